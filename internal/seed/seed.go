@@ -69,6 +69,9 @@ func command(name string, seed uint64, args []string) string {
 		levels[i] = "^" + regexp.QuoteMeta(level) + "$"
 	}
 	line := fmt.Sprintf("SEED=%d go test -tags systest -count 1 -run '%s' %s", seed, strings.Join(levels, "/"), packageDir())
+	if Long() {
+		line = "TEST_LONG=1 " + line
+	}
 	var own []string
 	for i := 0; i < len(args); i++ {
 		switch {

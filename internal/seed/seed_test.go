@@ -25,8 +25,9 @@ func TestNumbersFollowTheSeed(t *testing.T) {
 }
 
 func TestCommand(t *testing.T) {
+	t.Setenv("TEST_LONG", "1")
 	got := command("TestA/b(1)", 7, []string{"-test.v=true", "-seed", "3", "-chaos", "6"})
-	want := `SEED=7 go test -tags systest -count 1 -run '^TestA$/^b\(1\)$' ./internal/seed -args -chaos 6`
+	want := `TEST_LONG=1 SEED=7 go test -tags systest -count 1 -run '^TestA$/^b\(1\)$' ./internal/seed -args -chaos 6`
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
