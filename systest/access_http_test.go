@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"dragg/alpha"
+	"dragg/internal/await"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
 )
@@ -124,7 +125,7 @@ func TestHTTPWithAccessControl(t *testing.T) {
 	}
 	changeAccess(t, d, &pb.AccessChange{Disable: true})
 	token = ""
-	eventually(t.Context(), t, "disable access control", func() error {
+	await.Until(t, "disable access control", func() error {
 		if _, text := call("GET", "/health", ""); strings.Contains(text, `"acl"`) {
 			return errors.New(text)
 		}

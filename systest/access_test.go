@@ -28,6 +28,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
 	"dragg/systest/golden"
@@ -389,7 +390,7 @@ func TestInvalidNamespace(t *testing.T) {
 	}
 	defer conn.Close()
 	for _, ns := range []string{"abc", "-1", ""} {
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 		defer cancel()
 		ctx = metadata.AppendToOutgoingContext(ctx, "galaxy-operation", "true", "force-namespace", ns)
 		_, err := api.NewDgraphClient(conn).Query(ctx, &api.Request{

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 
 	"dragg/adapter"
+	"dragg/internal/await"
 	"dragg/systest/embedded"
 )
 
@@ -58,9 +59,8 @@ func TestInterruptedCopy(t *testing.T) {
 	client := graphClient{api.NewDgraphClient(connection)}
 	expect := func(want string) {
 		t.Helper()
-		ctx, stop := context.WithTimeout(t.Context(), 10*time.Second)
-		defer stop()
-		eventually(ctx, t, want, func() error {
+		ctx := guarded(t)
+		await.Until(t, want, func() error {
 			r, err := client.Query(ctx, &api.Request{ReadOnly: true, Query: "{ q(func: has(note.id), orderasc: note.id) { note.id } }"})
 			if err == nil && string(r.Json) != want {
 				err = fmt.Errorf("got %s", r.Json)

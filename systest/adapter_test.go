@@ -4,7 +4,6 @@ package systest
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -24,6 +23,8 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/jackc/pgx/v5"
 
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/systest/servers"
 )
 
@@ -50,7 +51,7 @@ type otherDatabase interface {
 
 // adapterTest has a Dragg database, a shop in another database, and an adapter that keeps both equal.
 type adapterTest struct {
-	*testing.T
+	testing.TB
 	ctx     context.Context
 	db      *Dragg
 	client  *Client
@@ -60,15 +61,14 @@ type adapterTest struct {
 	log     bytes.Buffer
 }
 
-func newAdapterTest(t *testing.T, timeout time.Duration, other otherDatabase, statements string) *adapterTest {
+func newAdapterTest(t testing.TB, other otherDatabase, statements string) *adapterTest {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), timeout)
-	t.Cleanup(cancel)
+	ctx := guarded(t)
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := &adapterTest{T: t, ctx: ctx, db: &Dragg{Bin: bin, Data: t.TempDir()}, shop: other}
+	a := &adapterTest{TB: t, ctx: ctx, db: &Dragg{Bin: bin, Data: t.TempDir()}, shop: other}
 	if err := a.db.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +111,7 @@ func (a *adapterTest) kill() {
 // want waits until the query q returns the JSON response want.
 func (a *adapterTest) want(q, want string) {
 	a.Helper()
-	eventually(a.ctx, a.T, q, func() error {
+	await.Until(a.TB, q, func() error {
 		r, err := a.client.API.Query(a.ctx, &api.Request{Query: q, ReadOnly: true})
 		if err == nil && string(r.Json) != want {
 			err = fmt.Errorf("got  %s\nwant %s", r.Json, want)
@@ -123,7 +123,7 @@ func (a *adapterTest) want(q, want string) {
 // wantRow waits until the SQL query q returns the text want.
 func (a *adapterTest) wantRow(q, want string) {
 	a.Helper()
-	eventually(a.ctx, a.T, q, func() error {
+	await.Until(a.TB, q, func() error {
 		if got := a.shop.Query(q); got != want {
 			return fmt.Errorf("got  %s\nwant %s", got, want)
 		}
@@ -145,7 +145,7 @@ func (a *adapterTest) mutate(set, del string) map[string]string {
 // A PostgreSQL database is copied into the graph. After that, each side receives the changes of the other one.
 func TestAdapter(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	a := newAdapterTest(t, 40*time.Second, servers.StartPostgres(t), shop)
+	a := newAdapterTest(t, servers.StartPostgres(t), shop)
 	a.want(`{ q(func: eq(purchase.id, 1)) { purchase.note purchase.customer { customer.name customer.invited_by { customer.name customer.tags customer.born } }
 		item(orderasc: product.sku) @facets { product.title product.price product.sold } } }`,
 		`{"q":[{"purchase.note":"first","purchase.customer":{"customer.name":"Bob","customer.invited_by":{"customer.name":"Ann",`+
@@ -193,8 +193,8 @@ func TestAdapter(t *testing.T) {
 // If the database fails during the first copy, the adapter begins the copy again.
 func TestAdapterCopyAgain(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	a := newAdapterTest(t, time.Minute, servers.StartPostgres(t), "CREATE TABLE n (id int PRIMARY KEY); INSERT INTO n SELECT generate_series(1, 30000)")
-	eventually(a.ctx, t, "the first rows", func() error {
+	a := newAdapterTest(t, servers.StartPostgres(t), "CREATE TABLE n (id int PRIMARY KEY); INSERT INTO n SELECT generate_series(1, 30000)")
+	await.Until(t, "the first rows", func() error {
 		r, err := a.client.API.Query(a.ctx, &api.Request{Query: "{ q(func: has(n.id), first: 1) { uid } }", ReadOnly: true})
 		if err == nil && !bytes.Contains(r.Json, []byte("uid")) {
 			err = fmt.Errorf("got %s", r.Json)
@@ -214,7 +214,7 @@ func TestAdapterCopyAgain(t *testing.T) {
 // both rows and the reference when it is available again.
 func TestAdapterOutage(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	a := newAdapterTest(t, 20*time.Second, servers.StartPostgres(t), shop)
+	a := newAdapterTest(t, servers.StartPostgres(t), shop)
 	a.want(`{ q(func: has(adapter.position)) { count(uid) } }`, `{"q":[{"count":1}]}`) // the first copy is complete
 	a.shop.Kill()
 	create := func(name string) string {
@@ -231,7 +231,7 @@ func TestAdapterOutage(t *testing.T) {
 // The graph and a MariaDB database exchange changes like the graph and PostgreSQL in TestAdapter. Types of MariaDB are converted.
 func TestAdapterMariaDB(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	a := newAdapterTest(t, 40*time.Second, servers.StartMariaDB(t), `
+	a := newAdapterTest(t, servers.StartMariaDB(t), `
 		CREATE TABLE customer (id int unsigned AUTO_INCREMENT PRIMARY KEY, name varchar(50) NOT NULL, level enum('new', 'old') DEFAULT 'new',
 			active tinyint(1), seen datetime(3), balance decimal(10,2), invited_by int unsigned REFERENCES customer (id));
 		CREATE TABLE product (sku varchar(20) PRIMARY KEY, title text);
@@ -273,6 +273,7 @@ func TestAdapterMariaDB(t *testing.T) {
 
 // The plugin in examples/plugin-ts passes the tests of dragg adapter check, and its notes become graph nodes.
 func TestPluginInTypeScript(t *testing.T) {
+	longOnly(t, "installs packages with npm")
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join("..", "examples", "plugin-ts"))); err != nil {
 		t.Fatal(err)
@@ -298,7 +299,7 @@ func TestPluginInTypeScript(t *testing.T) {
 	if out, err := runDragg(t, "adapter", "check", "grpc://"+address, "note"); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	a := newAdapterTest(t, 40*time.Second, plugin{"grpc://" + address}, "")
+	a := newAdapterTest(t, plugin{"grpc://" + address}, "")
 	if _, err := fmt.Fprintln(notes, "buy tea"); err != nil {
 		t.Fatal(err)
 	}
@@ -320,8 +321,7 @@ func (plugin) Kill()               {}
 // The commands of the tutorial in docs/adapters.md print the output that the tutorial shows.
 func TestAdapterTutorial(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	page, err := os.ReadFile("../docs/adapters.md")
 	if err != nil {
 		t.Fatal(err)
@@ -355,7 +355,7 @@ func TestAdapterTutorial(t *testing.T) {
 	for _, b := range blocks {
 		script := strings.Replace(b[1], "dragg up &\n", "", 1) // the test has already started the database
 		script, service, _ := strings.Cut(script, "dragg adapter run")
-		eventually(ctx, t, b[1], func() error {
+		await.Until(t, b[1], func() error {
 			out, err := command(script).CombinedOutput()
 			if err != nil || b[2] != "" && !shownAs(b[2]).MatchString(strings.TrimSpace(string(out))) {
 				return fmt.Errorf("%s\n%v\ngot\n%s\nwant\n%s", script, err, out, b[2])
@@ -490,9 +490,8 @@ func (a *adapterTest) changeGraph(rng *rand.Rand) {
 // are equal.
 func TestAdapterChaos(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	a := newAdapterTest(t, time.Duration(*chaosRounds)*4*time.Second+90*time.Second, servers.StartPostgres(t), shop)
-	seed := cmp.Or(*chaosSeed, uint64(time.Now().UnixNano()))
-	t.Logf("reproduce with -chaos-seed %d", seed)
+	a := newAdapterTest(t, servers.StartPostgres(t), shop)
+	seed := seed.Of(t)
 	a.want(`{ q(func: has(product.sku)) { count(uid) } }`, `{"q":[{"count":2}]}`)
 	ctx, stop := context.WithCancel(a.ctx)
 	defer stop()
@@ -529,7 +528,7 @@ func TestAdapterChaos(t *testing.T) {
 	a.start()
 	began := time.Now()
 	var database, graph string
-	eventually(a.ctx, t, "equal data", func() (err error) {
+	await.Until(t, "equal data", func() (err error) {
 		if database, graph, err = a.rows(); err == nil && database != graph {
 			n := 0
 			for n < min(len(database), len(graph)) && database[n] == graph[n] {

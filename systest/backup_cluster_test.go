@@ -15,6 +15,8 @@ import (
 	"github.com/dgraph-io/dgo/v250"
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/systest/embedded"
 )
 
@@ -25,8 +27,7 @@ const (
 
 // transfer moves money between random accounts until ctx ends. It subtracts 1 from the predicate left of one account and adds 1
 // to the predicate right of another. Different groups may serve the two predicates.
-func transfer(ctx context.Context, client *dgo.Dgraph, seed uint64, committed func(ts uint64)) {
-	rng := rand.New(rand.NewPCG(seed, 1))
+func transfer(ctx context.Context, client *dgo.Dgraph, rng *rand.Rand, committed func(ts uint64)) {
 	for ctx.Err() == nil {
 		a, b := 1+rng.IntN(bankAccounts), 1+rng.IntN(bankAccounts)
 		r, err := client.RunDQL(ctx, fmt.Sprintf(`upsert {
@@ -60,13 +61,11 @@ func totalOf(ctx context.Context, t *testing.T, client *dgo.Dgraph) (total, move
 // Backups are consistent while predicates move between two groups and clients transfer money. A restore to the time of a random
 // transfer equals the original data at that time, and the accounts have the initial total. The restored cluster has one group.
 func TestBackupOfCluster(t *testing.T) {
-	t.Setenv("DRAGG_HISTORY", "1h")
-	c, _ := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	c, _ := startCluster(t, 1, 2, 1, keepHistory)
+	ctx := guarded(t)
 	address := c.Alphas[0].GRPC()
 	client, original := openBackupsAt(t, address)
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 1000) })
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 1000) })
 	alter(t, client, &api.Operation{Schema: "left: int @index(int) .\nright: int ."})
 	var accounts strings.Builder
 	for i := range bankAccounts {
@@ -80,28 +79,32 @@ func TestBackupOfCluster(t *testing.T) {
 	var workers sync.WaitGroup
 	for i := range 3 {
 		workers.Go(func() {
-			transfer(working, client, uint64(i), func(ts uint64) { mu.Lock(); commits = append(commits, ts); mu.Unlock() })
+			transfer(working, client, seed.Stream(t, uint64(1+i)), func(ts uint64) { mu.Lock(); commits = append(commits, ts); mu.Unlock() })
 		})
 	}
 	m := &mover{z: c.Zero(), groups: []uint32{1, 2}, splitUpto: 20}
-	workers.Go(func() { m.run(working, rand.New(rand.NewPCG(1, 1)), 200*time.Millisecond, "left", "right") })
+	workers.Go(func() { m.run(working, seed.Rand(t), 200*time.Millisecond, "left", "right") })
+	committed := func() int {
+		mu.Lock()
+		defer mu.Unlock()
+		return len(commits)
+	}
 	dir, first := t.TempDir(), 0
 	for round := range 3 {
-		time.Sleep(500 * time.Millisecond)
+		before, moves := committed(), m.successes.Load()
+		await.Until(t, "transfers and a move", func() bool { return committed() > before+50 && m.successes.Load() > moves })
 		if out, err := runDragg(t, "backup", "--to", dir, "--alpha", address); err != nil {
 			t.Fatal(out, err)
 		}
 		if round == 0 {
-			mu.Lock()
-			first = len(commits)
-			mu.Unlock()
+			first = committed()
 		}
 	}
 	stop()
 	workers.Wait()
 	mu.Lock()
 	defer mu.Unlock()
-	at := commits[first+rand.IntN((len(commits)-first)/2)]
+	at := commits[first+seed.Rand(t).IntN((len(commits)-first)/2)]
 	copyAddress := serveTCP(t, embedded.ForTest(t))
 	copied, restored := openBackupsAt(t, copyAddress)
 	if out, err := runDragg(t, "restore", "--from", dir, "--at", fmt.Sprint(at), "--alpha", copyAddress); err != nil {
@@ -112,7 +115,7 @@ func TestBackupOfCluster(t *testing.T) {
 	compareContents(t, got, want)
 	total, moved := totalOf(ctx, t, copied)
 	t.Logf("%v; %d commits, %d moved from left to right", m, len(commits), moved)
-	if total != 2*bankAccounts*bankBalance || moved == 0 || m.successes == 0 {
+	if total != 2*bankAccounts*bankBalance || moved == 0 {
 		t.Errorf("the restored accounts have %d", total)
 	}
 }

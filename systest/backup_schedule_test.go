@@ -3,18 +3,17 @@
 package systest
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"os/exec"
 	"path/filepath"
 	"strconv"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/cluster/admin"
+	"dragg/internal/await"
 )
 
 // The cluster makes scheduled backups, even after it was killed, until the schedule is removed. A restore from them returns all
@@ -33,8 +32,7 @@ func TestScheduledBackups(t *testing.T) {
 		return out
 	}
 	run(d, "backup", "schedule", "add", "test", "--to", dir, "--every", "1s", "--keep", "1h")
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	for round := range 3 {
 		written, err := connect(t, d).API.Query(ctx, &api.Request{
 			CommitNow: true, Mutations: []*api.Mutation{{SetNquads: fmt.Appendf(nil, "_:x <number> \"%d\" .", round)}},
@@ -42,17 +40,16 @@ func TestScheduledBackups(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for last := (admin.BackupSchedule{}); last.Position < written.Txn.CommitTs || last.Error != ""; {
-			if ctx.Err() != nil {
-				t.Fatalf("the commit %d is not in a backup: %+v", written.Txn.CommitTs, last)
-			}
-			time.Sleep(100 * time.Millisecond)
+		await.Until(t, "a backup with the commit", func() error {
 			var all admin.BackupSchedules
 			if err := json.Unmarshal(run(d, "backup", "schedule", "list", "--json"), &all); err != nil || len(all.Backups) != 1 {
 				t.Fatal(all, err)
 			}
-			last = all.Backups[0]
-		}
+			if last := all.Backups[0]; last.Position < written.Txn.CommitTs || last.Error != "" {
+				return fmt.Errorf("%+v", last)
+			}
+			return nil
+		})
 		if err := d.Kill(); err != nil {
 			t.Fatal(err)
 		}

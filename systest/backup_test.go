@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -29,6 +28,7 @@ import (
 	"dragg/alpha"
 	"dragg/cmd/command"
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/load/backup"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
@@ -181,11 +181,11 @@ func TestRestoreToAnyMoment(t *testing.T) {
 		working, stop := context.WithCancel(t.Context())
 		var workers sync.WaitGroup
 		for i := range 3 {
-			workers.Go(func() { w.run(working, uint64(10*round+i)) })
+			workers.Go(func() { w.run(working, seed.Stream(t, uint64(10*round+i))) })
 		}
-		time.Sleep(200 * time.Millisecond)
+		w.awaitCommits(t, 100)
 		m, err := backup.Run(t.Context(), cfg)
-		time.Sleep(100 * time.Millisecond)
+		w.awaitCommits(t, 50)
 		stop()
 		workers.Wait()
 		if err != nil {
@@ -215,7 +215,7 @@ func TestRestoreToAnyMoment(t *testing.T) {
 			moments = append(moments, ts)
 		}
 	}
-	for i, at := range []uint64{first, moments[rand.IntN(len(moments))], 0} {
+	for i, at := range []uint64{first, moments[seed.Rand(t).IntN(len(moments))], 0} {
 		copied, restored := openBackups(t, embedded.ForTest(t))
 		cfg.Target = restored
 		ts, err := backup.Restore(t.Context(), cfg, graph.Timestamp(at))
@@ -302,6 +302,7 @@ _:x <later> "new predicate" .`)
 			names = append(names, f.Name)
 		}
 	}
+	rng := seed.Rand(t)
 	for _, name := range names {
 		file := filepath.Join(dir, name)
 		good, err := os.ReadFile(file)
@@ -310,8 +311,8 @@ _:x <later> "new predicate" .`)
 		}
 		for range 10 {
 			bad := slices.Clone(good)
-			at := rand.IntN(len(bad))
-			bad[at] ^= 1 << rand.IntN(8)
+			at := rng.IntN(len(bad))
+			bad[at] ^= 1 << rng.IntN(8)
 			if err := os.WriteFile(file, bad, 0o600); err != nil {
 				t.Fatal(err)
 			}
@@ -345,7 +346,7 @@ _:x <later> "new predicate" .`)
 }
 
 // runDragg runs a command in this process and returns its output.
-func runDragg(t *testing.T, args ...string) (string, error) {
+func runDragg(t testing.TB, args ...string) (string, error) {
 	t.Helper()
 	root, out := command.Root(), &strings.Builder{}
 	root.SetArgs(args)

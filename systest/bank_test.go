@@ -20,6 +20,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/systest/history"
 )
 
@@ -245,7 +246,7 @@ func (b *bank) stall() (p99, longest time.Duration) {
 func (b *bank) verify(ctx context.Context, t *testing.T, name string, c *Client) {
 	t.Helper()
 	var rows struct{ Q []struct{ Value int } }
-	eventually(ctx, t, "a read at "+name, func() error {
+	await.Until(t, "a read at "+name, func() error {
 		resp, err := c.API.Query(ctx, &api.Request{Query: `{ q(func: has(value)) { value } }`, ReadOnly: true})
 		if err == nil {
 			err = json.Unmarshal(resp.Json, &rows)

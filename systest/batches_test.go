@@ -14,11 +14,14 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"testing"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"dragg/internal/await"
 )
 
 // batches is a workload that writes batches of graph nodes, records the outcomes, and checks that each batch exists completely
@@ -224,6 +227,13 @@ type queryResponse struct {
 	Members []struct{ C int }
 	Tagged  []struct{ C int }
 	Numbers []struct{ C int }
+}
+
+// awaitMore waits until n more batches were acknowledged.
+func (b *batches) awaitMore(t testing.TB, n int) {
+	t.Helper()
+	want := b.counts()[present] + n
+	await.Until(t, "more batches", func() bool { return b.counts()[present] >= want })
 }
 
 // verify reads all batches in one query. It compares the data, indexes, reverse edges and counts with each other and with the

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
 )
 
 // bombs are short queries whose responses or intermediate results exceed any memory. Each must fail with an error that names
@@ -116,7 +118,7 @@ func keepReading(t *testing.T, d *Dragg, uid string) (stop func(), slowest func(
 		defer close(done)
 		for ctx.Err() == nil {
 			start := time.Now()
-			asking, cancel := context.WithTimeout(context.Background(), maxHostileTime)
+			asking, cancel := context.WithTimeout(context.Background(), await.Limit)
 			_, err := c.NewReadOnlyTxn().Query(asking, `{ q(func: uid(`+uid+`)) { n } }`)
 			cancel()
 			if err != nil {

@@ -4,7 +4,6 @@ package systest
 
 import (
 	"context"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -15,6 +14,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 )
 
@@ -45,10 +46,8 @@ func followThroughFailures(
 // The change stream of a cluster, applied up to any commit, equals the data at this commit, although predicates move between the
 // groups and Alphas are killed.
 func TestChangeStreamOfCluster(t *testing.T) {
-	t.Setenv("DRAGG_HISTORY", "1h")
-	c, _ := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-	defer cancel()
+	c, _ := startCluster(t, 1, 2, 1, keepHistory)
+	ctx := guarded(t)
 	var alphas []grpc.ClientConnInterface
 	var addresses []string
 	for _, n := range c.Alphas {
@@ -64,11 +63,11 @@ func TestChangeStreamOfCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(client.Close)
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 1000) })
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 1000) })
 	if err := client.Alter(ctx, &api.Operation{Schema: writerSchema}); err != nil {
 		t.Fatal(err)
 	}
-	working, stop := context.WithTimeout(ctx, *chaosTime/2)
+	working, stop := context.WithCancel(ctx)
 	defer stop()
 	var end atomic.Uint64
 	var stream []*pb.Transaction
@@ -77,14 +76,16 @@ func TestChangeStreamOfCluster(t *testing.T) {
 	follower.Go(func() { stream, interruptions = followThroughFailures(ctx, alphas, &end) })
 	w := &writer{client: client, nodes: 50}
 	for i := range 4 {
-		workers.Go(func() { w.run(working, uint64(i)) })
+		workers.Go(func() { w.run(working, seed.Stream(t, uint64(1+i))) })
 	}
 	m := &mover{z: c.Zero(), groups: []uint32{1, 2}, splitUpto: 20}
 	workers.Go(func() {
-		m.run(working, rand.New(rand.NewPCG(1, 1)), 200*time.Millisecond, "name", "age", "tags", "friend")
+		m.run(working, seed.Rand(t), 200*time.Millisecond, "name", "age", "tags", "friend")
 	})
-	for i := 0; working.Err() == nil; i++ {
-		time.Sleep(*chaosTime / 10)
+	for i := range *chaosRounds {
+		moves := m.successes.Load()
+		w.awaitCommits(t, 100)
+		await.Until(t, "a move", func() bool { return m.successes.Load() > moves })
 		n := c.Alphas[i%2]
 		if err := n.Kill(); err != nil {
 			t.Fatal(err)
@@ -93,14 +94,16 @@ func TestChangeStreamOfCluster(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	stop()
 	workers.Wait()
 	if err := c.Await(ctx); err != nil {
 		t.Fatal(err)
 	}
-	last, err := client.NewTxn().Mutate(ctx, &api.Mutation{SetNquads: []byte(`<0x1> <name> "last" .`), CommitNow: true})
-	if err != nil {
-		t.Fatal(err)
-	}
+	var last *api.Response
+	await.Until(t, "the last write", func() (err error) { // the client connects again after a pause
+		last, err = client.NewTxn().Mutate(ctx, &api.Mutation{SetNquads: []byte(`<0x1> <name> "last" .`), CommitNow: true})
+		return err
+	})
 	end.Store(last.Txn.CommitTs)
 	follower.Wait()
 	if len(stream) == 0 || stream[len(stream)-1].CommitTs < last.Txn.CommitTs {
@@ -114,8 +117,8 @@ func TestChangeStreamOfCluster(t *testing.T) {
 		in[tx.CommitTs] = true
 	}
 	t.Logf("%v; %d commits; the stream was interrupted %d times", m, len(w.commits), interruptions)
-	if m.successes == 0 || interruptions == 0 {
-		t.Error("the test needs at least one completed move and one interruption")
+	if interruptions == 0 {
+		t.Error("the stream was never interrupted")
 	}
 	compareHistory(ctx, t, client, stream, 200)
 }

@@ -3,11 +3,9 @@
 package systest
 
 import (
-	"context"
 	"errors"
 	"io"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
@@ -18,7 +16,6 @@ import (
 
 // An Alpha of a new group streams the schema changes from before the group was founded, including those of dropped predicates.
 func TestChangeStreamOfNewGroup(t *testing.T) {
-	t.Setenv("DRAGG_HISTORY", "1h")
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
@@ -28,10 +25,12 @@ func TestChangeStreamOfNewGroup(t *testing.T) {
 		t.Fatal(err)
 	}
 	endCluster(t, c)
+	for _, n := range c.Nodes() {
+		n.Env = []string{keepHistory}
+	}
 	late := c.Alphas[1]
 	c.Alphas = c.Alphas[:1]
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +47,7 @@ func TestChangeStreamOfNewGroup(t *testing.T) {
 	if err := late.Run(); err != nil {
 		t.Fatal(err)
 	}
-	await(ctx, t, late.Dragg)
+	awaitReady(t, late.Dragg)
 	conn, err := grpc.NewClient(late.GRPC(), grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		t.Fatal(err)

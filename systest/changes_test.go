@@ -23,6 +23,8 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	"dragg/alpha"
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
 )
@@ -38,9 +40,20 @@ type writer struct {
 
 const writerSchema = "name: string @index(exact) @lang .\nage: int @index(int) .\ntags: [string] .\nfriend: [uid] @reverse @count ."
 
+// awaitCommits waits until n more transactions have committed.
+func (w *writer) awaitCommits(t *testing.T, n int) {
+	t.Helper()
+	count := func() int {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		return len(w.commits)
+	}
+	want := count() + n
+	await.Until(t, "more commits", func() bool { return count() >= want })
+}
+
 // run writes until ctx ends. Errors are expected while nodes fail.
-func (w *writer) run(ctx context.Context, seed uint64) {
-	random := rand.New(rand.NewPCG(seed, 1))
+func (w *writer) run(ctx context.Context, random *rand.Rand) {
 	for ctx.Err() == nil {
 		var set, del strings.Builder
 		for range 1 + random.IntN(4) {
@@ -166,10 +179,10 @@ func compareHistory(ctx context.Context, t *testing.T, client *dgo.Dgraph, strea
 	if !slices.IsSortedFunc(stream, func(a, b *pb.Transaction) int { return cmp.Compare(a.CommitTs, b.CommitTs) }) {
 		t.Error("the stream is not in the order of the commits")
 	}
-	now, compared := facts{}, 0
+	now, compared, rng := facts{}, 0, seed.Rand(t)
 	for i, tx := range stream {
 		now.apply(t, tx)
-		if i < len(stream)-1 && (len(tx.Changes) == 0 || rand.IntN(len(stream)) >= samples) {
+		if i < len(stream)-1 && (len(tx.Changes) == 0 || rng.IntN(len(stream)) >= samples) {
 			continue
 		}
 		want, err := factsAt(ctx, client, tx.CommitTs)
@@ -195,8 +208,18 @@ func compareHistory(ctx context.Context, t *testing.T, client *dgo.Dgraph, strea
 }
 
 // follow collects the stream of an Alpha until the stream or ctx ends.
-func follow(ctx context.Context, t *testing.T, conn grpc.ClientConnInterface, req *pb.FollowRequest) (all []*pb.Transaction) {
+func follow(ctx context.Context, t testing.TB, conn grpc.ClientConnInterface, req *pb.FollowRequest) []*pb.Transaction {
 	t.Helper()
+	return followUntil(ctx, t, conn, req, func(*pb.Transaction) bool { return false })
+}
+
+// followUntil is like follow, but also returns after a transaction for which isLast returns true.
+func followUntil(
+	ctx context.Context, t testing.TB, conn grpc.ClientConnInterface, req *pb.FollowRequest, isLast func(*pb.Transaction) bool,
+) (all []*pb.Transaction) {
+	t.Helper()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	stream, err := pb.NewChangeStreamClient(conn).Follow(ctx, req)
 	if err != nil {
 		t.Error(err)
@@ -211,7 +234,9 @@ func follow(ctx context.Context, t *testing.T, conn grpc.ClientConnInterface, re
 			t.Error(err)
 			return all
 		}
-		all = append(all, tx)
+		if all = append(all, tx); isLast(tx) {
+			return all
+		}
 	}
 }
 
@@ -305,22 +330,23 @@ func TestChangeStream(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := &writer{client: client, nodes: 20}
-	working, stop := context.WithTimeout(t.Context(), 2*time.Second)
+	working, stop := context.WithCancel(t.Context())
 	defer stop()
-	following, end := context.WithCancel(t.Context())
-	defer end()
+	dropsTags := func(tx *pb.Transaction) bool {
+		return slices.ContainsFunc(tx.Schema, func(s *pb.SchemaChange) bool { return s.Predicate == "tags" && s.Definition == "" })
+	}
 	live := make(chan []*pb.Transaction, 1)
-	go func() { live <- follow(following, t, conn, &pb.FollowRequest{After: 1}) }()
+	go func() { live <- followUntil(guarded(t), t, conn, &pb.FollowRequest{After: 1}, dropsTags) }()
 	var workers sync.WaitGroup
 	for i := range 4 {
-		workers.Go(func() { w.run(working, uint64(i)) })
+		workers.Go(func() { w.run(working, seed.Stream(t, uint64(1+i))) })
 	}
+	w.awaitCommits(t, seed.Rounds(1000, 10_000))
+	stop()
 	workers.Wait()
 	if err := client.Alter(t.Context(), &api.Operation{DropAttr: "tags"}); err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(300 * time.Millisecond)
-	end()
 	seen := map[uint64]int{}
 	stream := <-live
 	for _, tx := range stream {
@@ -335,13 +361,18 @@ func TestChangeStream(t *testing.T) {
 	if len(again) < len(w.commits)/2 {
 		t.Errorf("only %d transactions for %d commits", len(again), len(w.commits))
 	}
-	if got, want := len(stream), len(again); got < want-5 || got > want+5 { // the number of empty transactions varies; they only advance the position
-		t.Errorf("the stream had %d transactions while they were written, and %d afterwards", got, want)
+	commits := func(all []*pb.Transaction) (out []uint64) {
+		for _, tx := range all {
+			if len(tx.Changes) > 0 { // empty transactions only advance the position
+				out = append(out, tx.CommitTs)
+			}
+		}
+		return out
 	}
-	dropped := slices.IndexFunc(again, func(tx *pb.Transaction) bool {
-		return slices.ContainsFunc(tx.Schema, func(s *pb.SchemaChange) bool { return s.Predicate == "tags" && s.Definition == "" })
-	})
-	if dropped < 0 {
+	if got, want := commits(stream), commits(again); !slices.Equal(got, want) {
+		t.Errorf("the stream had %d transactions while they were written, and %d afterwards", len(got), len(want))
+	}
+	if !slices.ContainsFunc(again, dropsTags) {
 		t.Error("the stream does not show that a predicate was dropped")
 	}
 	hasTags := func(tx *pb.Transaction) bool {

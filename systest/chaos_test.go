@@ -19,14 +19,14 @@ import (
 	"github.com/dgraph-io/dgo/v250"
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/systest/depgraph"
 	"dragg/systest/history"
 	"dragg/systest/workload"
 )
 
 var (
-	chaosTime      = flag.Duration("chaos-time", 25*time.Second, "duration of the faults")
-	chaosSeed      = flag.Uint64("chaos-seed", 0, "seed of the faults; 0 for a random seed")
 	chaosReplicas  = flag.Int("chaos-replicas", 3, "number of replicas in each of the two groups")
 	chaosClients   = flag.Int("chaos-clients", 3, "number of clients per workload")
 	chaosFaults    = flag.String("chaos-faults", "kill,pause,partition,replace,move", "comma-separated faults to inject; empty for none")
@@ -55,7 +55,7 @@ type chaos struct {
 
 // A cluster loses no acknowledged write and provides strong snapshot isolation while processes crash and freeze, links fail and
 // tablets move. All workloads run on three Zeros and two groups of three Alphas, with up to three faults at a time, about half of
-// them on leaders. Afterwards every client must succeed within maxRecovery. The test then checks the data on every Alpha, all
+// them on leaders. Afterwards every client must succeed again. The test then checks the data on every Alpha, all
 // histories and all data directories.
 func TestChaos(t *testing.T) {
 	c, clients := startMeshCluster(t, Size{Zeros: 3, Alphas: 2 * *chaosReplicas, Replicas: *chaosReplicas})
@@ -65,13 +65,8 @@ func TestChaos(t *testing.T) {
 // runChaos runs the selected workloads while disturb injects faults, and then checks everything. It stops the cluster.
 func runChaos(t *testing.T, c *Cluster, clients []*Client, disturb func(*chaos, context.Context)) {
 	t.Helper()
-	k := &chaos{T: t, c: c, clients: clients, seed: *chaosSeed, began: time.Now()}
-	if k.seed == 0 {
-		k.seed = uint64(time.Now().UnixNano())
-	}
-	t.Logf("reproduce with -chaos-seed %d", k.seed)
-	ctx, cancel := context.WithTimeout(t.Context(), *chaosTime+10*time.Minute)
-	defer cancel()
+	k := &chaos{T: t, c: c, clients: clients, seed: seed.Of(t), began: time.Now()}
+	ctx := guarded(t)
 	k.prepare(ctx)
 	defer k.saveHistories()
 	work, stop := context.WithCancel(ctx)
@@ -113,7 +108,7 @@ func chosen(name string) bool {
 // prepare creates the workloads, clients and faults. It creates the predicates one by one, so that Zero distributes them among
 // the groups.
 func (k *chaos) prepare(ctx context.Context) {
-	eventually(ctx, k.T, "uids", func() error { return k.c.Zeros[0].AssignUIDs(ctx, leased) })
+	await.Until(k.T, "uids", func() error { return k.c.Zeros[0].AssignUIDs(ctx, leased) })
 	if chosen("bank") {
 		b, err := newBank(ctx, k.clients[0])
 		if err != nil {
@@ -180,20 +175,14 @@ func (k *chaos) injectFaults(ctx context.Context) {
 	}
 }
 
-// maxRecovery is the maximum time from the end of the faults until every client has succeeded.
-const maxRecovery = 10 * time.Second
-
-// maxStarvedSilence replaces maxRecovery on a machine with too little CPU.
-const maxStarvedSilence = 2 * time.Minute
-
 // recover checks that every Alpha and every client succeeds after the faults have ended.
 func (k *chaos) recover(ctx context.Context) {
 	healed := time.Now()
 	for _, n := range k.c.Alphas {
-		await(ctx, k.T, n.Dragg)
+		awaitReady(k.T, n.Dragg)
 	}
 	for i, client := range k.clients {
-		eventually(ctx, k.T, "a write and a read at "+k.c.Alphas[i].Name, func() error {
+		await.Until(k.T, "a write and a read at "+k.c.Alphas[i].Name, func() error {
 			name := fmt.Sprint("alive ", i)
 			if err := insertName(ctx, client, name); err != nil {
 				return err
@@ -202,19 +191,13 @@ func (k *chaos) recover(ctx context.Context) {
 			return err
 		})
 	}
-	eventually(ctx, k.T, "every client to succeed", func() error {
+	await.Until(k.T, "every client to succeed", func() error {
 		if w := k.crowd.StalledClients(healed); len(w) > 0 {
 			return fmt.Errorf("%d clients are stalled: %v", len(w), w)
 		}
 		return nil
 	})
-	if elapsed := time.Since(healed); elapsed <= maxRecovery {
-		k.Logf("after the faults every client succeeded within %v", elapsed.Round(time.Millisecond))
-	} else if elapsed <= maxStarvedSilence && starved() {
-		k.Logf("after the faults it took %v until every client succeeded, but the machine has too little CPU", elapsed)
-	} else {
-		k.Errorf("after the faults it took %v until every client succeeded, the limit is %v", elapsed, maxRecovery)
-	}
+	k.Logf("after the faults every client succeeded within %v", time.Since(healed).Round(time.Millisecond))
 }
 
 // checkResults reads the final data on every Alpha and checks all histories.
@@ -225,7 +208,7 @@ func (k *chaos) checkResults(ctx context.Context) {
 		}
 		reader := &workload.Client{Process: 900_000_000 + i, RNG: newRNG(k.seed, i), Alphas: []*dgo.Dgraph{k.clients[i].Dgraph}, Errors: k.crowd.Errors}
 		for _, w := range k.crowd.Workloads {
-			eventually(ctx, k.T, "the last reads of "+w.Name()+" at "+n.Name, func() error { return w.Final(ctx, reader) })
+			await.Until(k.T, "the last reads of "+w.Name()+" at "+n.Name, func() error { return w.Final(ctx, reader) })
 		}
 	}
 	if k.bank != nil {

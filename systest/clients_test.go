@@ -12,6 +12,7 @@ import (
 // Dgraph's JavaScript clients for gRPC and HTTP, and common GraphQL clients, work with the database. The first two log in. The test
 // needs Node.js, and installs the clients with npm.
 func TestJavaScriptClients(t *testing.T) {
+	longOnly(t, "installs packages with npm")
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

@@ -22,6 +22,8 @@ import (
 	"dragg/protos/pb"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
 )
 
 // The ten commands of docs/security.md close an open database. Afterwards, a client on another machine can do nothing without
@@ -68,7 +70,7 @@ func TestGuideClosesDatabase(t *testing.T) {
 			t.Errorf("%v\n%s", err, n.Log())
 		}
 	}()
-	waitFor(t, "the closed database", func() bool { return n.Healthy(t.Context()) })
+	await.Until(t, "the closed database", func() bool { return n.Healthy(t.Context()) })
 	run := func(script string, want ...string) {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), "bash", "-ec", script)

@@ -16,6 +16,7 @@ import (
 	"dragg/cluster"
 	"dragg/cluster/rpc"
 	"dragg/internal/netfault"
+	"dragg/internal/ports"
 )
 
 // Node is one process of a cluster.
@@ -92,7 +93,7 @@ func NewMeshCluster(ctx context.Context, bin, dir string, size Size) (*Cluster, 
 
 // prepare creates the nodes.
 func (c *Cluster) prepare(bin, dir string, size Size) error {
-	offset, err := freeOffsets(size.Zeros + size.Alphas)
+	offset, err := ports.Offsets(size.Zeros + size.Alphas)
 	if err != nil {
 		return err
 	}
@@ -128,7 +129,7 @@ func (c *Cluster) prepare(bin, dir string, size Size) error {
 // AddZero prepares an additional Zero with the given id. Call Run to start it. It does not support clusters with a simulated
 // network.
 func (c *Cluster) AddZero(bin, dir string, id int) (*Node, error) {
-	offset, err := freeOffsets(1)
+	offset, err := ports.Offsets(1)
 	if err != nil {
 		return nil, err
 	}

@@ -74,6 +74,7 @@ func TestConsole(t *testing.T) {
 // The libraries in console/lib are those that make console-lib builds from package-lock.json. The same command checks the types and
 // the format of the console's code.
 func TestConsoleLibraries(t *testing.T) {
+	longOnly(t, "installs packages with npm")
 	runIn(t, "..", nil, "make", "console-lib")
 	runIn(t, "..", nil, "git", "diff", "--exit-code", "--stat", "--", "console/lib")
 }

@@ -21,7 +21,9 @@ import (
 
 	"dragg/adapter"
 	"dragg/adapter/debezium"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/systest/embedded"
 )
 
@@ -338,10 +340,8 @@ func (d *debeziumTest) start() (stop func()) {
 // wantRows waits until the graph has the rows of the database.
 func (d *debeziumTest) wantRows() {
 	d.t.Helper()
-	ctx, stop := context.WithTimeout(d.t.Context(), 20*time.Second)
-	defer stop()
 	want := d.rows()
-	eventually(ctx, d.t, fmt.Sprint(d.id, " transactions"), func() error {
+	await.Until(d.t, fmt.Sprint(d.id, " transactions"), func() error {
 		got := rowsOfGraph(d.t, d.client)
 		if !d.metadata { // a purchase can arrive after the deletion of its customer, of which the graph then keeps a node with only the key
 			got = slices.DeleteFunc(got, func(row string) bool { return strings.HasSuffix(row, " ") })
@@ -364,9 +364,7 @@ func TestDebeziumRestarts(t *testing.T) {
 		t.Run(fmt.Sprint("metadata=", metadata), func(t *testing.T) {
 			t.Parallel()
 			d := newDebeziumTest(t, metadata)
-			seed := uint64(time.Now().UnixNano())
-			t.Logf("seed %d", seed)
-			rng := rand.New(rand.NewPCG(seed, 0))
+			rng := seed.Rand(t)
 			for range 50 {
 				stop := d.start()
 				for range 20 {

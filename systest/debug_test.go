@@ -14,6 +14,8 @@ import (
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
 )
 
 // dragg debug prints the same for a running node and for its directory after the node has stopped. It refuses the directory of a
@@ -42,7 +44,7 @@ func TestDebug(t *testing.T) {
 		{"shard", `"watermark"`},
 		{"zero", `"clusterId"`},
 	}
-	eventually(t.Context(), t, "the group has confirmed all events", func() error {
+	await.Until(t, "the group has confirmed all events", func() error {
 		out, err := run("zero", "--http", zero)
 		if err == nil && strings.Contains(out, `"events"`) {
 			err = errors.New(out)

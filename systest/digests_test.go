@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"testing"
 
+	"dragg/internal/await"
 	"dragg/protos/pb"
 )
 
@@ -34,7 +35,7 @@ func sameReplicas(ctx context.Context, t *testing.T, c *Cluster) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			eventually(ctx, t, fmt.Sprintf("the digest of %s at %s", tb.Predicate, m.Address), func() error {
+			await.Until(t, fmt.Sprintf("the digest of %s at %s", tb.Predicate, m.Address), func() error {
 				d, err := pb.NewPeerClient(conn).Digest(ctx, r)
 				sums[fmt.Sprint(d.GetDigest())] += m.Address + " "
 				return err

@@ -21,6 +21,9 @@ import (
 	"golang.org/x/sys/unix"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"dragg/internal/await"
+	"dragg/internal/seed"
 )
 
 // smallDisk mounts a file system of the given size.
@@ -139,7 +142,7 @@ func (f *fullDisk) fill(c *Client) {
 		f.t.Fatal(err)
 	}
 	refused := 0
-	for deadline := time.Now().Add(time.Minute); refused < 20; {
+	for deadline := time.Now().Add(await.Limit); refused < 20; {
 		err := f.blobs.write(context.Background(), c, f.rng)
 		switch {
 		case isFull(err):
@@ -224,7 +227,7 @@ func TestFullDisk(t *testing.T) {
 	d := startOn(t, dir)
 	ctx := context.Background()
 	c := connect(t, d)
-	f := &fullDisk{t: t, dir: dir, d: d, blobs: &blobs{sums: map[string][32]byte{}}, rng: rand.New(rand.NewPCG(3, 3))}
+	f := &fullDisk{t: t, dir: dir, d: d, blobs: &blobs{sums: map[string][32]byte{}}, rng: seed.Rand(t)}
 	var err error
 	if f.batches, err = newBatches(ctx, c); err != nil {
 		t.Fatal(err)
@@ -245,15 +248,11 @@ func TestFullDisk(t *testing.T) {
 	more := f.fillDisk("all.but.a.little", 4<<20)
 	f.check(c, false)
 	loading := startLive(t, d, "--files", smallLoad(t))
-	waitFor(t, "the loader to report the full disk", func() bool { return strings.Contains(loading.output(), "full") })
+	await.Until(t, "the loader to report the full disk", func() bool { return strings.Contains(loading.output(), "full") })
 	f.kill()
 	started := make(chan error, 1)
-	go func() {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-		defer cancel()
-		started <- d.Start(ctx)
-	}()
-	waitFor(t, "the server to log that it waits for free space", func() bool { return strings.Contains(d.Log(), "waiting for free space") })
+	go func() { started <- d.Start(guarded(t)) }()
+	await.Until(t, "the server to log that it waits for free space", func() bool { return strings.Contains(d.Log(), "waiting for free space") })
 	more()
 	giveBack() // temporarily, because the start may need more space than before
 	if err := <-started; err != nil {
@@ -265,7 +264,7 @@ func TestFullDisk(t *testing.T) {
 
 	pid := d.PID()
 	giveBack()
-	waitFor(t, "writes to succeed again", func() bool { return f.batches.write(ctx, c, f.rng) == nil })
+	await.Until(t, "writes to succeed again", func() bool { return f.batches.write(ctx, c, f.rng) == nil })
 	loading.wait(t)
 	f.check(c, true)
 	if d.PID() != pid {
@@ -292,13 +291,13 @@ func TestStopOnFullDisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(300 * time.Millisecond)
+	b.awaitMore(t, 30)
 	giveBack := filler(t, dir, "somebody.else", 30<<20) // interrupts commits, so accepted writes are only in the log
 	time.Sleep(300 * time.Millisecond)
-	elapsed, err := d.Stop()
+	_, err = d.Stop()
 	stop()
-	if err != nil || elapsed > maxStop && !starved() {
-		t.Errorf("stopping took %v: %v", elapsed, err)
+	if err != nil {
+		t.Errorf("stop: %v", err)
 	}
 	giveBack()
 	restart(t, d)
@@ -310,8 +309,7 @@ func TestStopOnFullDisk(t *testing.T) {
 // startConfigured starts a server that the caller has configured.
 func startConfigured(t testing.TB, d *Dragg) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -321,16 +319,6 @@ func startConfigured(t testing.TB, d *Dragg) {
 			t.Errorf("the server panicked:\n%s", d.Log())
 		}
 	})
-}
-
-// waitFor waits until the function condition returns true.
-func waitFor(t testing.TB, goal string, condition func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(30 * time.Second); !condition(); time.Sleep(50 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("timed out waiting for %s", goal)
-		}
-	}
 }
 
 // smallLoad creates a small file for the loader.

@@ -4,16 +4,16 @@ package systest
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"dragg/internal/await"
 )
 
 // The example docs-search prints passages of documentation that answer its questions, with their topics. With dragg mcp, a language
@@ -27,8 +27,7 @@ func TestDocsSearch(t *testing.T) {
 		Bin: bin, Data: filepath.Join(t.TempDir(), "data"),
 		Args: []string{"--log-level", "error", "--example", filepath.Join("..", "examples", "docs-search")},
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +36,7 @@ func TestDocsSearch(t *testing.T) {
 			t.Errorf("%v\n%s", err, d.Log())
 		}
 	}()
-	waitFor(t, "the example", func() bool { return strings.Contains(d.Log(), "Press Ctrl-C to stop.") })
+	await.Until(t, "the example", func() bool { return strings.Contains(d.Log(), "Press Ctrl-C to stop.") })
 	for _, want := range []string{
 		`"title": "Deploying an SAP Fiori Application (ABAP and Cloud Foundry)"`, `"highlight(text)": [`, `"name": "cloud foundry"`,
 	} {

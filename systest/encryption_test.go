@@ -4,7 +4,6 @@ package systest
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +17,8 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
 )
 
 // secretWord is in the data of these tests, and nowhere else.
@@ -144,7 +145,7 @@ func searchFiles(t *testing.T, d *Dragg) (killed, stopped []string) {
 	t.Helper()
 	query := writeSecrets(t, d)
 	var want string
-	waitFor(t, "the indexes", func() bool {
+	await.Until(t, "the indexes", func() bool {
 		want = ask(t, d, query)
 		return strings.Contains(want, `"count":1000`)
 	})
@@ -195,8 +196,7 @@ func rotateKey(t *testing.T, d *Dragg, old string) {
 // checkRefusesStart checks that the server does not start, and that the last line of its output contains want.
 func checkRefusesStart(t *testing.T, d *Dragg, want string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	err := d.Start(ctx)
 	if line := lastLine(d.Log()); err == nil || !strings.Contains(line, want) || !strings.Contains(line, "--encryption-key") {
 		t.Errorf("the server started, or printed %q instead of %q: %v", line, want, err)

@@ -2,7 +2,6 @@ package systest
 
 import (
 	"bufio"
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
@@ -97,8 +95,7 @@ func readElsewhere(t *testing.T) map[string]string {
 
 // Values that are too large for an index are rejected. Without such an index they are stored (docs/dql-facts.md, fact 113).
 func TestFact113LargeValues(t *testing.T) {
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	d := embedded.ForTest(t)
 	if err := d.Executor().Alter(ctx, access.System(0), &api.Operation{Schema: "title: string @index(exact) .\nbody: string .\nsum: string @index(hash) ."}); err != nil {
 		t.Fatal(err)

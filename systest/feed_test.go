@@ -6,16 +6,17 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"os/exec"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"dragg/protos/pb"
 
+	"dragg/internal/seed"
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -82,8 +83,7 @@ func TestFeedOnce(t *testing.T) {
 	t.Parallel() // the test mostly waits
 	d := start(t)
 	logOnFailure(t, d)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	w := &writer{client: connect(t, d).Dgraph, nodes: 20}
 	if err := w.client.Alter(ctx, &api.Operation{Schema: writerSchema}); err != nil {
 		t.Fatal(err)
@@ -97,14 +97,16 @@ func TestFeedOnce(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	writing, stop := context.WithCancel(ctx)
+	working, stop := context.WithCancel(ctx)
 	defer stop()
-	go w.run(writing, 1)
+	var writing sync.WaitGroup
+	writing.Go(func() { w.run(working, seed.Stream(t, 1)) })
+	rng := seed.Rand(t)
 	for round := range *chaosRounds {
-		time.Sleep(time.Duration(500+rand.IntN(2000)) * time.Millisecond)
+		time.Sleep(time.Duration(500+rng.IntN(2000)) * time.Millisecond)
 		if round%3 == 2 {
 			b.cluster.Close()
-			time.Sleep(time.Duration(rand.IntN(500)) * time.Millisecond)
+			time.Sleep(time.Duration(rng.IntN(500)) * time.Millisecond)
 			b.start()
 			continue
 		}
@@ -113,8 +115,9 @@ func TestFeedOnce(t *testing.T) {
 		}
 		restart(t, d)
 	}
-	time.Sleep(time.Second)
+	w.awaitCommits(t, 10)
 	stop()
+	writing.Wait()
 	defer func() {
 		if t.Failed() {
 			out, err := exec.Command(d.Bin, "feed", "list", "--port-offset", strconv.Itoa(d.offset)).CombinedOutput()

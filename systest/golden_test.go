@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 )
 
 // start starts a database in a temporary directory.
@@ -18,8 +17,7 @@ func start(t testing.TB, args ...string) *Dragg {
 		t.Fatal(err)
 	}
 	d := &Dragg{Bin: bin, Data: filepath.Join(t.TempDir(), "data"), Args: args}
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -61,6 +59,7 @@ func TestGolden(t *testing.T) {
 
 // A cluster of three groups, which distributes the predicates of every file, also returns the recorded responses.
 func TestGoldenOnGroups(t *testing.T) {
+	longOnly(t, "TestGoldenWhileSplitting is the short form")
 	t.Parallel() // the test mostly waits
 	c, _ := startCluster(t, 1, 3, 1)
 	if err := c.Zeros[0].AssignUIDs(context.Background(), 100_000); err != nil {

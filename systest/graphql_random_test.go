@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/systest/embedded"
 )
 
@@ -299,7 +300,7 @@ func TestGraphQLRandom(t *testing.T) {
 		return out
 	}
 	send("/admin/schema", "text/plain", randomSchema)
-	seed := rand.Uint64()
+	seed := seed.Of(t)
 	g := &graphModel{nodes: map[string]*modelNode{}, r: rand.New(rand.NewPCG(seed, 1))}
 	for i := range 240 {
 		change := g.change()

@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"dragg/alpha"
 	"dragg/alpha/txn"
+	"dragg/internal/await"
 	"dragg/systest/embedded"
 	"dragg/systest/golden"
 )
@@ -43,7 +43,7 @@ func replayGraphQL(t *testing.T, url, file string) {
 	defer remote.Close()
 	s := &golden.GraphQL{URL: url, Remote: remote}
 	for _, c := range golden.Parse(string(text)) {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 		got, err := s.Run(ctx, c)
 		cancel()
 		if err != nil || !s.Match(c, got) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
+	"dragg/internal/await"
 	"dragg/systest/golden"
 )
 
@@ -19,7 +20,7 @@ import (
 // last one.
 func subscribeGraphQL(t *testing.T, to target, header, document string) (next func() string) {
 	t.Helper()
-	ctx, stop := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, stop := context.WithTimeout(t.Context(), await.Limit)
 	t.Cleanup(stop)
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, to.http+"/graphql?query="+url.QueryEscape(document), nil)
 	if err != nil {

@@ -3,10 +3,8 @@
 package systest
 
 import (
-	"context"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
@@ -17,8 +15,7 @@ import (
 
 // Clients can compress gRPC requests with gzip. The limit on the request size applies to the uncompressed data.
 func TestGzipOverGRPC(t *testing.T) {
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	client := connect(t, start(t, "--limit-request-size", "1MiB")).API
 	packed := grpc.UseCompressor(gzip.Name)
 	set := func(value string) error {

@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"math/rand/v2"
 	"net"
 	"strconv"
 	"strings"
@@ -24,6 +23,9 @@ import (
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"dragg/internal/await"
+	"dragg/internal/seed"
 )
 
 // zeros is an endless stream of one character.
@@ -46,8 +48,7 @@ func TestHostileSizes(t *testing.T) {
 		v.checkRefusedHTTP("a stream of 1 GiB to "+path, texts, reset(err), true)
 		v.checkHealthy("a stream of 1 GiB to " + path)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	_, err := v.c.API.Query(ctx, &api.Request{Query: strings.Repeat(" ", huge)})
 	if status.Code(err) != codes.ResourceExhausted || err.Error() == "" {
 		t.Errorf("a message of 1 GiB: %v", err)
@@ -136,7 +137,7 @@ func TestHostileMessages(t *testing.T) {
 	}
 	defer conn.Close()
 	call := func(method string, msg []byte) error {
-		ctx, cancel := context.WithTimeout(context.Background(), maxHostileTime)
+		ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 		defer cancel()
 		var reply []byte
 		return conn.Invoke(ctx, "/api.Dgraph/"+method, &msg, &reply)
@@ -145,7 +146,7 @@ func TestHostileMessages(t *testing.T) {
 		"Login", "Query", "Alter", "CommitOrAbort", "CheckVersion", "RunDQL", "AllocateIDs", "UpdateExtSnapshotStreamingState",
 		"CreateNamespace", "DropNamespace", "ListNamespaces", "NoSuchMethod",
 	}
-	rng := rand.New(rand.NewPCG(4, 4))
+	rng := seed.Rand(t)
 	bad := "\xff\xfe\xc3("
 	for _, method := range methods {
 		for field := protowire.Number(1); field <= 20; field++ {
@@ -191,7 +192,7 @@ func TestHostileMessages(t *testing.T) {
 // Invalid protocol data and idle connections do not affect other clients.
 func TestHostileConnections(t *testing.T) {
 	v := newAttackedServer(t)
-	rng := rand.New(rand.NewPCG(5, 5))
+	rng := seed.Rand(t)
 	http1 := strings.TrimPrefix(v.HTTP(), "http://")
 	zero := strings.TrimPrefix(v.ZeroHTTP(), "http://")
 	port := func(base int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+v.offset)) }
@@ -220,7 +221,7 @@ func TestHostileConnections(t *testing.T) {
 	v.checkHealthy("400 idle connections")
 	// The server closes a connection that sends an incomplete header.
 	half := idle[1]
-	if err := half.SetReadDeadline(time.Now().Add(maxHostileTime)); err != nil {
+	if err := half.SetReadDeadline(time.Now().Add(await.Limit)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := bufio.NewReader(half).ReadString(0); !errors.Is(err, io.EOF) && !strings.Contains(err.Error(), "reset") {

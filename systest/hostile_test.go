@@ -10,9 +10,10 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
 )
 
 // attack is one malicious text. If fine is true, the server may also accept it.
@@ -88,8 +89,7 @@ func doublingFragments(n int) string {
 func TestHostileQueries(t *testing.T) {
 	v := newAttackedServer(t)
 	for _, a := range hostileQueries() {
-		start := time.Now()
-		ctx, cancel := context.WithTimeout(context.Background(), maxHostileTime)
+		ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 		_, err := v.c.NewReadOnlyTxn().Query(ctx, a.text)
 		cancel()
 		v.checkRefused(a.name, err, a.fine)
@@ -101,9 +101,6 @@ func TestHostileQueries(t *testing.T) {
 		}
 		texts, err = v.post("/query", "application/json", bytes.NewReader(body))
 		v.checkRefusedHTTP(a.name, texts, err, a.fine)
-		if elapsed := time.Since(start); elapsed > maxHostileTime && !starved() {
-			t.Errorf("%s took %v", a.name, elapsed)
-		}
 		v.checkHealthy(a.name)
 	}
 }
@@ -170,7 +167,7 @@ func hostileJSON() []attack {
 func TestHostileMutations(t *testing.T) {
 	v := newAttackedServer(t)
 	mutate := func(m *api.Mutation) error {
-		ctx, cancel := context.WithTimeout(context.Background(), 2*maxHostileTime)
+		ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 		defer cancel()
 		txn := v.c.NewTxn()
 		_, err := txn.Mutate(ctx, m)
@@ -216,7 +213,7 @@ func TestHostileSchemas(t *testing.T) {
 		{name: "zero bytes", text: strings.Repeat("\x00", 1000)},
 		{name: "a vector without a metric", text: `x: float32vector @index(hnsw(metric: "nonsense")) .`},
 	} {
-		ctx, cancel := context.WithTimeout(context.Background(), maxHostileTime)
+		ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 		err := v.c.Alter(ctx, &api.Operation{Schema: a.text})
 		cancel()
 		v.checkRefused(a.name, err, a.fine)

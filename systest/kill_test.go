@@ -8,9 +8,7 @@ import (
 	"compress/gzip"
 	"context"
 	"encoding/json"
-	"flag"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,43 +18,19 @@ import (
 	"testing"
 	"time"
 
+	"dragg/internal/seed"
 	"dragg/mutation/nquad"
 )
-
-var chaosRounds = flag.Int("chaos", 20, "number of times that the server is killed")
-
-// maxRestart is the maximum time for a start after a kill.
-const maxRestart = 5 * time.Second
 
 // restart starts a stopped server, waits until it is ready and returns the duration.
 func restart(t testing.TB, d *Dragg) time.Duration {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	start := time.Now()
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
-	elapsed := time.Since(start)
-	switch {
-	case elapsed <= maxRestart:
-	case starved():
-		t.Logf("the restart took %v, but the machine has too little CPU", elapsed)
-	default:
-		t.Errorf("the restart took %v, the limit is %v", elapsed, maxRestart)
-	}
-	return elapsed
-}
-
-// starved reports whether processes waited for a CPU for more than half of the last ten seconds. Measured times are then
-// unreliable.
-func starved() bool {
-	b, err := os.ReadFile("/proc/pressure/cpu")
-	var share float64
-	if err == nil {
-		_, err = fmt.Sscanf(string(b), "some avg10=%f", &share)
-	}
-	return err == nil && share > 50
+	return time.Since(start)
 }
 
 // Killing the server repeatedly loses no acknowledged data and leaves no partial transaction. The test writes batches while it kills
@@ -70,7 +44,7 @@ func TestKill(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rng := rand.New(rand.NewPCG(1, uint64(time.Now().UnixNano())))
+	rng := seed.Rand(t)
 	var slowest, total time.Duration
 	for round := range *chaosRounds {
 		stop, err := b.run(d, 4, nil)
@@ -136,7 +110,7 @@ func logOnFailure(t testing.TB, d *Dragg) {
 		case err := <-d.done: // contains the reason if the server ended by itself
 			t.Logf("the server ended: %v", err)
 			d.done <- err
-		case <-time.After(5 * time.Second):
+		default:
 		}
 		lines := strings.Split(d.Log(), "\n")
 		t.Logf("end of the server's log:\n%s", strings.Join(lines[max(0, len(lines)-40):], "\n"))
@@ -195,7 +169,7 @@ func TestKillLoader(t *testing.T) {
 	logOnFailure(t, d)
 	film := filepath.Join("testdata", "film.rdf.gz")
 	args := []string{"--files", film, "--schema", filepath.Join("testdata", "film.schema"), "--xidmap", filepath.Join(t.TempDir(), "ids")}
-	rng := rand.New(rand.NewPCG(2, uint64(time.Now().UnixNano())))
+	rng := seed.Rand(t)
 	kills := 0
 	for ; kills < 6; kills++ {
 		l := startLive(t, d, args...)

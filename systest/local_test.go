@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"context"
 	"encoding/json"
 	"os"
 	"os/exec"
@@ -13,7 +12,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // dragg up with several groups starts a cluster that is easy to operate. alpha2 has the node id 2, and the command that dragg
@@ -23,13 +24,12 @@ func TestLocalCluster(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	offset, err := freeOffsets(3)
+	offset, err := ports.Offsets(3)
 	if err != nil {
 		t.Fatal(err)
 	}
 	d := &Dragg{Bin: bin, Data: filepath.Join(t.TempDir(), "data"), Args: []string{"--groups", "3", "--log-level", "error"}, offset: offset}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func TestLocalCluster(t *testing.T) {
 			t.Errorf("%v\n%s", err, d.Log())
 		}
 	}()
-	waitFor(t, "the cluster", func() bool { return strings.Contains(d.Log(), "Ctrl-C stops all of them.") })
+	await.Until(t, "the cluster", func() bool { return strings.Contains(d.Log(), "Ctrl-C stops all of them.") })
 	silent := func() (ids []int) {
 		t.Helper()
 		show := exec.CommandContext(ctx, bin, "cluster", "nodes", "--json")
@@ -64,7 +64,7 @@ func TestLocalCluster(t *testing.T) {
 		}
 		return ids
 	}
-	waitFor(t, "all nodes to respond", func() bool { return len(silent()) == 0 })
+	await.Until(t, "all nodes to respond", func() bool { return len(silent()) == 0 })
 
 	second := exec.CommandContext(ctx, bin, "up", "--groups", "2", "--bind", "127.0.0.1", "--port-offset", strconv.Itoa(offset+2), "--data", t.TempDir())
 	if out, err := second.CombinedOutput(); err == nil || !strings.Contains(string(out), "is taken by another process") {
@@ -79,14 +79,14 @@ func TestLocalCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	printed := regexp.MustCompile(`(?m)^alpha2 has ended.*\n  (.*)$`)
-	waitFor(t, "the command that restarts alpha2", func() bool { return printed.MatchString(d.Log()) })
+	await.Until(t, "the command that restarts alpha2", func() bool { return printed.MatchString(d.Log()) })
 	again := exec.CommandContext(ctx, "sh", "-c", "exec "+printed.FindStringSubmatch(d.Log())[1])
 	again.Dir = t.TempDir()
 	if err := again.Start(); err != nil {
 		t.Fatal(err)
 	}
 	alpha2 := &Dragg{offset: offset + 1}
-	waitFor(t, "alpha2 to be ready again", func() bool { return alpha2.Healthy(ctx) })
+	await.Until(t, "alpha2 to be ready again", func() bool { return alpha2.Healthy(ctx) })
 	if err := again.Process.Signal(syscall.SIGINT); err != nil {
 		t.Error(err)
 	}

@@ -4,7 +4,6 @@ package systest
 
 import (
 	"bufio"
-	"context"
 	"net/http"
 	"os"
 	"os/exec"
@@ -12,7 +11,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
@@ -51,8 +49,7 @@ func startFilms(t *testing.T) *Dragg {
 		t.Fatal(err)
 	}
 	d := &Dragg{Bin: bin, Data: filepath.Join(t.TempDir(), "data"), Args: []string{"--log-level", "error"}}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}

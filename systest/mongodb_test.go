@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -22,6 +21,8 @@ import (
 
 	"dragg/adapter"
 	"dragg/adapter/mongodb"
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
 	"dragg/systest/servers"
@@ -29,6 +30,7 @@ import (
 
 // The adapter for MongoDB passes the conformance tests for adapters.
 func TestMongoDBConformance(t *testing.T) {
+	longOnly(t, "needs a MongoDB server")
 	server := servers.StartMongoDB(t)
 	id := bson.NewObjectID()
 	if _, err := server.DB.Collection("note").InsertMany(t.Context(), []any{
@@ -59,7 +61,7 @@ type mongoTest struct {
 
 func newMongoTest(t *testing.T, documents map[string][]any) *mongoTest {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithCancel(guarded(t))
 	t.Cleanup(cancel)
 	m := &mongoTest{T: t, ctx: ctx, server: servers.StartMongoDB(t)}
 	for name, list := range documents {
@@ -108,7 +110,7 @@ func (m *mongoTest) start() {
 // want waits until the query q returns the JSON response want.
 func (m *mongoTest) want(q, want string) {
 	m.Helper()
-	eventually(m.ctx, m.T, q, func() error {
+	await.Until(m.T, q, func() error {
 		r, err := m.client.Query(m.ctx, &api.Request{Query: q, ReadOnly: true})
 		if err == nil && string(r.Json) != want {
 			err = fmt.Errorf("got  %s\nwant %s", r.Json, want)
@@ -120,7 +122,7 @@ func (m *mongoTest) want(q, want string) {
 // wantDocument waits until the document with the given name equals want, which is extended JSON without _id.
 func (m *mongoTest) wantDocument(collection, name, want string) {
 	m.Helper()
-	eventually(m.ctx, m.T, name, func() error {
+	await.Until(m.T, name, func() error {
 		var doc bson.D
 		if err := m.server.DB.Collection(collection).FindOne(m.ctx, bson.D{{Key: "name", Value: name}}).Decode(&doc); err != nil {
 			return err
@@ -136,6 +138,7 @@ func (m *mongoTest) wantDocument(collection, name, want string) {
 
 // Documents become graph nodes, and each side receives the changes of the other one.
 func TestMongoDB(t *testing.T) {
+	longOnly(t, "needs a MongoDB server")
 	ann, bob := bson.NewObjectID(), bson.NewObjectID()
 	m := newMongoTest(t, map[string][]any{
 		"customers": {
@@ -204,7 +207,7 @@ func TestMongoDB(t *testing.T) {
 	if err := customers.FindOne(m.ctx, bson.M{"name": "Dee"}).Decode(&dee); err != nil {
 		t.Fatal(err)
 	}
-	eventually(m.ctx, t, "the reference", func() error {
+	await.Until(t, "the reference", func() error {
 		return purchases.FindOne(m.ctx, bson.M{"_id": 3, "customer_id": dee.ID, "total": 1.5}).Err()
 	})
 	if _, err := m.client.Query(m.ctx, &api.Request{
@@ -212,7 +215,7 @@ func TestMongoDB(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	eventually(m.ctx, t, "the deletion", func() error {
+	await.Until(t, "the deletion", func() error {
 		if n, err := purchases.CountDocuments(m.ctx, bson.M{}); err != nil || n != 1 {
 			return fmt.Errorf("%d documents: %w", n, err)
 		}
@@ -233,10 +236,7 @@ func TestMongoDB(t *testing.T) {
 		t.Fatal(err)
 	}
 	time.Sleep(500 * time.Millisecond) // the adapter tries to write the new document
-	began := time.Now()
-	if m.stop(); time.Since(began) > 5*time.Second {
-		t.Errorf("it took %v", time.Since(began))
-	}
+	m.stop()
 }
 
 // rows returns the customers as text, from the database and from the graph.
@@ -284,11 +284,11 @@ func (m *mongoTest) rows() (database, graph []string, err error) {
 
 // No change is lost while clients change both sides, and the adapter and the database are killed. At the end, both sides are equal.
 func TestMongoDBChaos(t *testing.T) {
+	longOnly(t, "needs a MongoDB server")
 	first := bson.NewObjectID()
 	m := newMongoTest(t, map[string][]any{"customers": {bson.M{"_id": first, "name": "Ann", "address": bson.M{"city": "Ulm"}, "customer_id": first}}})
 	m.want(`{ q(func: type(customers)) { customers.name } }`, `{"q":[{"customers.name":"Ann"}]}`)
-	seed := cmp.Or(*chaosSeed, uint64(time.Now().UnixNano()))
-	t.Logf("reproduce with -chaos-seed %d", seed)
+	seed := seed.Of(t)
 	ctx, stop := context.WithCancel(m.ctx)
 	defer stop()
 	var writers sync.WaitGroup
@@ -342,7 +342,7 @@ func TestMongoDBChaos(t *testing.T) {
 	stop()
 	writers.Wait()
 	var database []string
-	eventually(m.ctx, t, "equal data", func() (err error) {
+	await.Until(t, "equal data", func() (err error) {
 		var graph []string
 		if database, graph, err = m.rows(); err == nil && !slices.Equal(database, graph) {
 			missing := func(all, others []string) []string {

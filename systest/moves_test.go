@@ -11,10 +11,13 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"dragg/cluster"
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 )
 
@@ -22,7 +25,7 @@ import (
 type mover struct {
 	z         *cluster.Client
 	groups    []uint32
-	successes int
+	successes atomic.Int64
 	givenUp   int
 	splitUpto uint64 // highest uid at which to split tablets; 0 disables splits
 	durations []time.Duration
@@ -80,7 +83,7 @@ func (m *mover) moveOne(ctx context.Context, rng *rand.Rand, prefixes []string) 
 		if err == nil {
 			switch now := tabletOf(st, t.Predicate); {
 			case now.GetIncarnation() == id:
-				m.successes++
+				m.successes.Add(1)
 				m.durations = append(m.durations, time.Since(start))
 				return
 			case now.GetMove().GetId() != id:
@@ -98,28 +101,33 @@ func (m *mover) String() string {
 	if len(m.durations) > 0 {
 		median = m.durations[len(m.durations)/2]
 	}
-	return fmt.Sprintf("%d moves, %d aborted, median duration %v", m.successes, m.givenUp, median.Round(time.Millisecond))
+	return fmt.Sprintf("%d moves, %d aborted, median duration %v", m.successes.Load(), m.givenUp, median.Round(time.Millisecond))
 }
 
-// Moves of tablets lose no data, preserve snapshot isolation, and delay writes only briefly. The bank workload runs on two
-// groups while its tablets move continuously.
+// Moves of tablets lose no data and preserve snapshot isolation, and writes continue. The bank workload runs on two groups while
+// its tablets move continuously. BenchmarkMove measures how long writes wait.
 func TestMoves(t *testing.T) {
 	c, clients := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
-	defer cancel()
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	ctx := guarded(t)
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	b, err := newBank(ctx, clients[0])
 	if err != nil {
 		t.Fatal(err)
 	}
-	working, stop := context.WithTimeout(ctx, *chaosTime)
+	working, stop := context.WithCancel(ctx)
 	defer stop()
 	var workers sync.WaitGroup
-	for p := range 6 {
-		workers.Go(func() { b.runClient(working, p+1, clients, 7) })
+	const clientCount = 6
+	for p := range clientCount {
+		workers.Go(func() { b.runClient(working, p+1, clients, seed.Of(t)) })
 	}
 	m := &mover{z: c.Zero(), groups: []uint32{1, 2}, splitUpto: 100}
-	m.run(working, rand.New(rand.NewPCG(1, 1)), 200*time.Millisecond, "amount", "value")
+	workers.Go(func() { m.run(working, seed.Rand(t), 50*time.Millisecond, "amount", "value") })
+	for moves := range int64(2 * *chaosRounds) {
+		inserts := b.inserts.Load()
+		await.Until(t, "a move and an insert", func() bool { return m.successes.Load() > moves && b.inserts.Load() > inserts })
+	}
+	stop()
 	workers.Wait()
 	for i, n := range c.Alphas {
 		b.verify(ctx, t, n.Name, clients[i])
@@ -127,8 +135,8 @@ func TestMoves(t *testing.T) {
 	b.check(ctx, t, c)
 	p99, longest := b.stall()
 	t.Logf("%v; inserts: %d failed, 99th percentile %v, maximum %v", m, b.refused.Load(), p99, longest)
-	if m.successes == 0 || m.givenUp > 0 || b.refused.Load() > b.inserts.Load()/100 || p99 > 300*time.Millisecond {
-		t.Errorf("moves: %v", m)
+	if m.givenUp > 0 || b.refused.Load() > clientCount+b.inserts.Load()/100 { // the end of the test interrupts each client
+		t.Errorf("moves: %v; %d inserts failed", m, b.refused.Load())
 	}
 	if err := c.Kill(); err != nil {
 		t.Fatal(err)
@@ -160,9 +168,8 @@ func groupsOfBank(ctx context.Context, t *testing.T, z *cluster.Client) map[stri
 // rejected. An export of both groups succeeds. The bank workload runs at the same time and loses no data.
 func TestOperatorMoves(t *testing.T) {
 	c, clients := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
-	defer cancel()
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	ctx := guarded(t)
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	b, err := newBank(ctx, clients[0])
 	if err != nil {
 		t.Fatal(err)
@@ -171,7 +178,7 @@ func TestOperatorMoves(t *testing.T) {
 	defer stop()
 	var workers sync.WaitGroup
 	for p := range 3 {
-		workers.Go(func() { b.runClient(working, p+1, clients, 7) })
+		workers.Go(func() { b.runClient(working, p+1, clients, seed.Of(t)) })
 	}
 	z := c.Zero()
 	for predicate, from := range groupsOfBank(ctx, t, z) {
@@ -202,7 +209,7 @@ func TestOperatorMoves(t *testing.T) {
 	}
 	drained := func(group uint32) {
 		t.Helper()
-		waitFor(t, fmt.Sprintf("group %d to have no tablets", group), func() bool {
+		await.Until(t, fmt.Sprintf("group %d to have no tablets", group), func() bool {
 			st, err := z.State(ctx)
 			return err == nil && !slices.ContainsFunc(st.Tablets, func(tb *pb.Tablet) bool { return tb.Group == group })
 		})

@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -11,7 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
+
+	"dragg/internal/await"
 )
 
 // runOperator runs dragg cluster on the Zero with the given index, and decodes the JSON output.
@@ -79,24 +79,23 @@ func TestOperator(t *testing.T) {
 		t.Fatal(err)
 	}
 	endCluster(t, c)
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	client := connect(t, c.Alphas[0].Dragg)
 	b, err := newBank(ctx, client)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var g groupInfo
-	waitFor(t, "three voters and a leader", func() bool {
+	await.Until(t, "three voters and a leader", func() bool {
 		g = groupsNow(t, c, 0)[1]
 		vote := strings.Contains(string(get(t, c.Alphas[0].HTTP()+"/metrics")), "\ndragg_raft_members{group=\"1\",role=\"voter\"} 3\n")
 		return len(g.Voters) == 3 && g.Leader != 0 && vote
 	})
-	waitFor(t, "every node to be ready", func() bool {
+	await.Until(t, "every node to be ready", func() bool {
 		return !slices.ContainsFunc(c.Zeros, func(n *Node) bool { return statusCode(t, n.ZeroHTTP()+"/ready") != 200 }) &&
 			!slices.ContainsFunc(c.Alphas, func(n *Node) bool { return statusCode(t, n.HTTP()+"/ready") != 200 })
 	})
@@ -117,7 +116,7 @@ func TestOperator(t *testing.T) {
 	if out, err := exec.Command(bin, "cluster", "transfer-leader", "0", fmt.Sprint(next), "--zero", c.Zeros[0].ZeroHTTP()).CombinedOutput(); err != nil {
 		t.Logf("promoting a Zero: %v: %s", err, out) // the old leader may not know the outcome
 	}
-	waitFor(t, "the other Zero to lead", func() bool { return groupsNow(t, c, 2)[0].Leader == next })
+	await.Until(t, "the other Zero to lead", func() bool { return groupsNow(t, c, 2)[0].Leader == next })
 	b.check(ctx, t, c)
 	checkShown(t, c)
 	for _, n := range c.Alphas[1:] {
@@ -126,7 +125,7 @@ func TestOperator(t *testing.T) {
 		}
 		n.done <- nil
 	}
-	waitFor(t, "an Alpha without a quorum to report that it is not ready", func() bool {
+	await.Until(t, "an Alpha without a quorum to report that it is not ready", func() bool {
 		return statusCode(t, c.Alphas[0].HTTP()+"/ready") == 503
 	})
 	if statusCode(t, c.Alphas[0].HTTP()+"/health?live") != 200 {
@@ -138,7 +137,7 @@ func TestOperator(t *testing.T) {
 func checkShown(t *testing.T, c *Cluster) {
 	t.Helper()
 	// A deposed Zero knows no leader until it receives a message from the new one.
-	waitFor(t, "every node to report that it is healthy", func() bool {
+	await.Until(t, "every node to report that it is healthy", func() bool {
 		type node struct{ Instance, Status, Version string }
 		var nodes []node
 		if err := json.Unmarshal(get(t, c.Alphas[1].HTTP()+"/health?all"), &nodes); err != nil || len(nodes) != 6 {

@@ -27,6 +27,7 @@ import (
 	"dragg/alpha/txn"
 	"dragg/graph"
 	"dragg/internal/audit"
+	"dragg/internal/await"
 	"dragg/systest/embedded"
 )
 
@@ -94,15 +95,14 @@ func (c adminClient) start(document string, headers ...[2]string) string {
 // await waits until a task has ended successfully.
 func (c adminClient) await(id string, headers ...[2]string) {
 	c.t.Helper()
-	for deadline := time.Now().Add(20 * time.Second); ; time.Sleep(5 * time.Millisecond) {
+	await.Until(c.t, "the end of task "+id, func() bool {
 		text := c.send(`{ task(input: {id: "`+id+`"}) { kind status lastUpdated } }`, headers...)
-		if strings.Contains(text, `"status":"Success"`) && strings.Contains(text, `"lastUpdated":"2`) {
-			return
-		}
-		if !strings.Contains(text, "Queued") && !strings.Contains(text, "Running") || time.Now().After(deadline) {
+		done := strings.Contains(text, `"status":"Success"`) && strings.Contains(text, `"lastUpdated":"2`)
+		if !done && !strings.Contains(text, "Queued") && !strings.Contains(text, "Running") {
 			c.t.Fatalf("task %s: %s", id, text)
 		}
-	}
+		return done
+	})
 }
 
 const (
@@ -244,12 +244,10 @@ func restoreByRequest(t *testing.T, location, series string, names int) {
 		}
 		// The last step of the restore enables access control.
 		var client *dgo.Dgraph
-		for deadline := time.Now().Add(20 * time.Second); client == nil; time.Sleep(10 * time.Millisecond) {
-			var err error
-			if client, err = dgo.Open("dgraph://groot:password@" + address + "?sslmode=disable"); err != nil && time.Now().After(deadline) {
-				t.Fatal(err)
-			}
-		}
+		await.Until(t, "a login", func() (err error) {
+			client, err = dgo.Open("dgraph://groot:password@" + address + "?sslmode=disable")
+			return err
+		})
 		defer client.Close()
 		token := [2]string{"X-Dgraph-AccessToken", client.GetJwt().AccessJwt}
 		admin.await(task, token)
@@ -325,7 +323,7 @@ func TestWhoMayOperate(t *testing.T) {
 	}
 	select {
 	case <-stopped:
-	case <-time.After(10 * time.Second):
+	case <-time.After(await.Limit):
 		t.Error("the process was not stopped")
 	}
 }

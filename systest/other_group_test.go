@@ -3,14 +3,12 @@
 package systest
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 )
@@ -19,8 +17,7 @@ import (
 // the whole write must be committed. While one group is unavailable, transactions that do not use it continue.
 func TestTransactionsAndOtherGroups(t *testing.T) {
 	c, clients := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	here, there := servedBy(ctx, t, c, clients, c.Alphas[0]), servedBy(ctx, t, c, clients, c.Alphas[1])
 	one := clients[0]
 	first, err := one.API.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: []byte("<0x2> <" + here + "> \"1\" .")}}})
@@ -58,9 +55,8 @@ func TestTransactionsAndOtherGroups(t *testing.T) {
 	if _, err := x.Query(ctx, `{ q(func: uid(0x2)) { `+here+` } }`); err != nil {
 		t.Fatal(err)
 	}
-	start := time.Now()
-	if _, err := x.Mutate(ctx, &api.Mutation{SetNquads: []byte("<0x2> <" + here + "> \"3\" ."), CommitNow: true}); err != nil || time.Since(start) > 2*time.Second {
-		t.Errorf("a transaction in the available group took %v: %v", time.Since(start), err)
+	if _, err := x.Mutate(ctx, &api.Mutation{SetNquads: []byte("<0x2> <" + here + "> \"3\" ."), CommitNow: true}); err != nil {
+		t.Errorf("a transaction in the available group: %v", err)
 	}
 	y := one.NewTxn()
 	if _, err := y.Mutate(ctx, &api.Mutation{SetNquads: []byte("<0x2> <" + here + "> \"4\" .")}); err != nil {

@@ -11,6 +11,9 @@ import (
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // sh runs a shell script and returns its output. Cleanup functions can also call it, although the context of the test has ended.
@@ -36,7 +39,7 @@ func startUnit(t *testing.T, offset int) *Dragg {
 	}
 	go func() { d.done <- d.cmd.Wait() }() // ends with the process
 	t.Cleanup(func() { _ = d.cmd.Process.Kill() })
-	eventually(t.Context(), t, "the service", func() error {
+	await.Until(t, "the service", func() error {
 		if !d.Healthy(t.Context()) {
 			return fmt.Errorf("it is not ready:\n%s", d.Log())
 		}
@@ -67,7 +70,7 @@ func TestPackage(t *testing.T) {
 	t.Cleanup(func() { sh(t, "dpkg --purge dragg; rm -rf /var/lib/dragg /etc/dragg; userdel dragg") })
 
 	sh(t, `dpkg -i "$1"`, old)
-	offset, err := freeOffset()
+	offset, err := ports.Offsets(1)
 	if err != nil {
 		t.Fatal(err)
 	}

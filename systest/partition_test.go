@@ -11,6 +11,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/await"
 	"dragg/internal/netfault"
 )
 
@@ -46,15 +47,14 @@ func insert(ctx context.Context, c *Client, nquads string) error {
 func TestPartitionedAlpha(t *testing.T) {
 	t.Parallel() // the test mostly waits
 	c, clients := startMeshCluster(t, Size{Zeros: 3, Alphas: 3, Replicas: 3})
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := clients[0].Alter(ctx, &api.Operation{Schema: "name: string @index(exact) ."}); err != nil {
 		t.Fatal(err)
 	}
-	waitFor(t, "three voters", func() bool { return metric(c.Alphas[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
+	await.Until(t, "three voters", func() bool { return metric(c.Alphas[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
 	write := func(at int, name string) {
 		t.Helper()
-		eventually(ctx, t, "a write at "+c.Alphas[at].Name, func() error { return insertName(ctx, clients[at], name) })
+		await.Until(t, "a write at "+c.Alphas[at].Name, func() error { return insertName(ctx, clients[at], name) })
 	}
 	write(1, "before")
 	nodes := c.Nodes()
@@ -156,8 +156,7 @@ func TestShapes(t *testing.T) {
 // the link between each Alpha and the leader of the other group, and writes to both groups in one transaction.
 func TestWritesWithoutTheOtherLeader(t *testing.T) {
 	c, clients := startMeshCluster(t, Size{Zeros: 1, Alphas: 6, Replicas: 3})
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	for i := range 4 { // both groups get some of the predicates
 		if err := clients[0].Alter(ctx, &api.Operation{Schema: fmt.Sprintf("p%d: string .", i)}); err != nil {
 			t.Fatal(err)
@@ -167,9 +166,9 @@ func TestWritesWithoutTheOtherLeader(t *testing.T) {
 		return insert(ctx, clients[at], "_:n <p0> \"x\" .\n_:n <p1> \"x\" .\n_:n <p2> \"x\" .\n_:n <p3> \"x\" .")
 	}
 	for i := range clients {
-		eventually(ctx, t, "a write at "+c.Alphas[i].Name, func() error { return write(i) })
+		await.Until(t, "a write at "+c.Alphas[i].Name, func() error { return write(i) })
 	}
-	waitFor(t, "every group to have a leader", func() bool { return len(c.roles(ctx).leaders) == 3 })
+	await.Until(t, "every group to have a leader", func() bool { return len(c.roles(ctx).leaders) == 3 })
 	r := c.roles(ctx)
 	cut := 0
 	for i, n := range c.Alphas {
@@ -180,7 +179,7 @@ func TestWritesWithoutTheOtherLeader(t *testing.T) {
 			c.Mesh.Set(n.Name, l.Name, netfault.Condition{Refuse: true})
 			c.Mesh.Set(l.Name, n.Name, netfault.Condition{Refuse: true})
 			cut++
-			eventually(ctx, t, fmt.Sprintf("a write at %s, which does not reach %s", n.Name, l.Name), func() error { return write(i) })
+			await.Until(t, fmt.Sprintf("a write at %s, which does not reach %s", n.Name, l.Name), func() error { return write(i) })
 			c.Mesh.Heal()
 		}
 	}

@@ -32,6 +32,7 @@ import (
 	"dragg/alpha"
 	"dragg/alpha/server"
 	"dragg/cluster/admin"
+	"dragg/internal/await"
 	"dragg/internal/certs"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
@@ -276,7 +277,7 @@ func methodsOf(s *grpc.Server) (names []string) {
 
 // call sends a request to a method and returns the error. Most requests are empty.
 func call(ctx context.Context, conn *grpc.ClientConn, method string) error {
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, await.Limit)
 	defer cancel()
 	var in proto.Message = &emptypb.Empty{}
 	switch method {

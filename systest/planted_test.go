@@ -17,6 +17,7 @@ import (
 	"github.com/dgraph-io/dgo/v250"
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/await"
 	"dragg/systest/workload"
 )
 
@@ -218,18 +219,18 @@ func startWithBug(ctx context.Context, t *testing.T, program string, bug planted
 		}
 		d = c.Zeros[0].Dragg
 	}
-	eventually(ctx, t, "uids", func() error { return d.AssignUIDs(ctx, leased) })
+	await.Until(t, "uids", func() error { return d.AssignUIDs(ctx, leased) })
 	return alphas
 }
 
 // Each workload detects the violations for which it was written. The test activates one bug at a time. The corresponding
 // workload must report the expected violation and no other.
 func TestPlantedBugs(t *testing.T) {
+	longOnly(t, "builds a program with bugs")
 	program := buildWithBugs(t, "build", "-C", filepath.Join("cmd", "dragg"))
 	for _, bug := range plantedBugs {
 		t.Run(bug.name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
-			defer cancel()
+			ctx := guarded(t)
 			alphas := startWithBug(ctx, t, program, bug)
 			var w workload.Workload
 			for _, one := range workload.All(firstOwnUID) {
@@ -265,6 +266,7 @@ func TestPlantedBugs(t *testing.T) {
 
 // The simulation of several sites detects each bug in their exchange.
 func TestPlantedSiteBugs(t *testing.T) {
+	longOnly(t, "builds a program with bugs")
 	program := buildWithBugs(t, "test", "-C", filepath.Join("systest", "sitesim"), "-c", "-vet=off")
 	for _, bug := range plantedSiteBugs {
 		t.Run(bug.name, func(t *testing.T) {

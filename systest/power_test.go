@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -16,13 +15,15 @@ import (
 	"testing"
 	"time"
 
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/systest/diskfault"
 )
 
-var powerCuts = flag.Int("power", 4, "number of power losses of a single server; a cluster has half as many")
+var powerCuts = flag.Int("power", seed.Rounds(3, 40), "number of power losses of a single server; a cluster has half as many")
 
 // powerEnv is set in the process that has its own mount namespace.
-const powerEnv = "DRAGG_SYSTEST_POWER"
+const powerEnv = "SYSTEST_POWER"
 
 // Acknowledged transactions survive a power loss, and every node restarts. A server and then a cluster of three replicas run on an
 // ext4 file system that loses its unsynced data at random times. In every second round a part of that data survives. With a disk
@@ -63,7 +64,7 @@ func inMountNamespace(t *testing.T) {
 		t.Skipf("simulating a power loss needs a loop device: %v", err)
 	}
 	cmd := exec.Command(os.Args[0], "-test.run", "^"+t.Name()+"$", "-test.v", "-power", strconv.Itoa(*powerCuts))
-	cmd.Env = append(os.Environ(), powerEnv+"=1")
+	cmd.Env = append(os.Environ(), powerEnv+"=1", fmt.Sprint("SEED=", seed.Of(t)))
 	cmd.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS, Pdeathsig: syscall.SIGTERM}
 	out, err := cmd.CombinedOutput()
 	if errors.Is(err, syscall.EPERM) {
@@ -88,7 +89,7 @@ type powerTest struct {
 
 // newPowerTest starts a single server, or a cluster with the given number of replicas.
 func newPowerTest(t *testing.T, replicas int) *powerTest {
-	p := &powerTest{T: t, rng: newRNG(uint64(time.Now().UnixNano()), replicas)}
+	p := &powerTest{T: t, rng: seed.Rand(t)}
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
@@ -119,12 +120,11 @@ func newPowerTest(t *testing.T, replicas int) *powerTest {
 		n.start = p.disk.Start
 	}
 	endCluster(t, c)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	eventually(ctx, t, "a schema", func() error {
+	await.Until(t, "a schema", func() error {
 		client, err := p.alphas[0].Client()
 		if err != nil {
 			return err
@@ -151,7 +151,7 @@ func (p *powerTest) losePower(round int) error {
 		building := startBuild(p.T, p.alphas[0].Dragg, round%4)
 		stops = append(stops, func() { <-building })
 	}
-	time.Sleep(time.Duration(300+p.rng.IntN(1200)) * time.Millisecond)
+	p.batches.awaitMore(p.T, 10+p.rng.IntN(100))
 	ranges := 0
 	if round%2 == 1 {
 		var err error
@@ -186,8 +186,7 @@ func (p *powerTest) losePower(round int) error {
 
 // restart starts every node and waits until all Alphas are ready.
 func (p *powerTest) restart() error {
-	ctx, cancel := context.WithTimeout(p.Context(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(p.T)
 	for _, n := range p.nodes {
 		if err := n.Run(); err != nil {
 			return err
@@ -215,7 +214,6 @@ func (p *powerTest) verify(n *Node) (err error) {
 		return err
 	}
 	defer client.Close()
-	ctx, cancel := context.WithTimeout(p.Context(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(p.T)
 	return p.batches.verify(ctx, client)
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
@@ -22,6 +21,9 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // Dragg is a database in a separate process, started with dragg up and a data directory.
@@ -74,37 +76,10 @@ func (d *Dragg) Log() string {
 	return d.log.String()
 }
 
-// freeOffset returns a port offset for which all ports of a process are free.
-func freeOffset() (int, error) { return freeOffsets(1) }
-
-// freeOffsets returns the first of n consecutive port offsets for which all ports are free. The ports are below the range that
-// the system uses for outgoing connections.
-func freeOffsets(n int) (int, error) {
-	for range 200 {
-		offset := 2000 + rand.IntN(20_000)
-		if portsFree(offset, n) {
-			return offset, nil
-		}
-	}
-	return 0, errors.New("no free ports")
-}
-
-func portsFree(offset, n int) bool {
-	for i := range n {
-		for _, p := range []int{9080, 8080, 7080, 6080, 5080} {
-			l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(p+offset+i)))
-			if err != nil || l.Close() != nil {
-				return false
-			}
-		}
-	}
-	return true
-}
-
 // Start starts the process and waits until it is ready.
 func (d *Dragg) Start(ctx context.Context) error {
 	if d.offset == 0 {
-		offset, err := freeOffset()
+		offset, err := ports.Offsets(1)
 		if err != nil {
 			return err
 		}
@@ -173,8 +148,8 @@ func (d *Dragg) Stop() (time.Duration, error) {
 	select {
 	case err := <-d.done:
 		return time.Since(start), err
-	case <-time.After(30 * time.Second):
-		return 0, errors.Join(errors.New("dragg did not stop within 30 s"), d.Kill())
+	case <-time.After(await.Limit):
+		return 0, errors.Join(errors.New("dragg does not stop"), d.Kill())
 	}
 }
 

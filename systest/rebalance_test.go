@@ -13,6 +13,9 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
+	"dragg/internal/seed"
 )
 
 // evenLoad is a workload that reads several predicates equally often, so that all have the same load.
@@ -47,7 +50,7 @@ func (e *evenLoad) read(ctx context.Context, client *Client) {
 			e.lastErr.Store(err.Error())
 		}
 		e.asked.Add(1)
-		time.Sleep(2 * time.Millisecond)
+		time.Sleep(10 * time.Millisecond)
 	}
 }
 
@@ -85,13 +88,11 @@ func operationsNow(t *testing.T, c *Cluster) []operationInfo {
 }
 
 // Rebalancing distributes predicates evenly while they are in use, and then stops. All predicates start in group 1 with the
-// same load. A policy with a short interval must move half of them to group 2. No further move may follow, even after all loads
-// have been measured again.
+// same load. A policy with a short interval must move half of them to group 2. No further move may follow.
 func TestRebalance(t *testing.T) {
 	c, clients := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	defer cancel()
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	ctx := guarded(t)
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	e, err := newEven(ctx, clients[0], 6)
 	if err != nil {
 		t.Fatal(err)
@@ -115,7 +116,7 @@ func TestRebalance(t *testing.T) {
 	for i := range 4 {
 		workers.Go(func() { e.read(working, clients[i%2]) })
 	}
-	waitFor(t, "a plan", func() bool {
+	await.Until(t, "a plan", func() bool {
 		var p struct {
 			Off     bool
 			Blocked []string
@@ -125,9 +126,9 @@ func TestRebalance(t *testing.T) {
 		return p.Off && len(p.Blocked) == 0 && len(p.Moves) == 3
 	})
 	runOperator(t, c, 0, &set, "rebalance", "policy", "--on", "--interval", "1s")
-	waitFor(t, "half of them to be in group 2", func() bool { n := e.groupSizes(t, c); return n[1] == 3 && n[2] == 3 })
+	await.Until(t, "half of them to be in group 2", func() bool { n := e.groupSizes(t, c); return n[1] == 3 && n[2] == 3 })
 	before := len(operationsNow(t, c))
-	time.Sleep(25 * time.Second)
+	time.Sleep(seed.Rounds(3*time.Second, 25*time.Second)) // three rounds of the policy, or until all loads were measured again
 	stop()
 	workers.Wait()
 	after := operationsNow(t, c)

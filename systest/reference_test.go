@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"io"
@@ -15,7 +14,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
+
+	"dragg/internal/await"
 )
 
 // reference is the path of the language reference.
@@ -62,8 +62,7 @@ func (e *example) run(t *testing.T, d *Dragg) string {
 	if len(flags) > 0 && (flags[0] == "mutate" || flags[0] == "schema") {
 		command, flags = flags[0], flags[1:]
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	args := slices.Concat([]string{command, "--alpha", d.GRPC(), "--file", "-"}, flags)
 	cmd := exec.CommandContext(ctx, d.Bin, args...)
 	cmd.Stdin = strings.NewReader(e.text)
@@ -136,7 +135,7 @@ func TestReference(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := start(t, "--example", "film")
-	waitFor(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
+	await.Until(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
 	runReadme(t, d)
 	list := readExamples(string(text))
 	if len(list) < 40 {
@@ -153,7 +152,7 @@ func TestFilmTour(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := start(t, "--example", "film")
-	waitFor(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
+	await.Until(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
 	list := readExamples(string(text))
 	if len(list) < 10 {
 		t.Fatalf("only %d examples found", len(list))

@@ -3,11 +3,12 @@
 package systest
 
 import (
-	"context"
 	"encoding/json"
 	"strings"
 	"testing"
 	"time"
+
+	"dragg/internal/await"
 )
 
 // A removed node stops and cannot rejoin, even if it was the leader. A new node replaces it and receives all data. The test
@@ -24,12 +25,11 @@ func TestRemoveNode(t *testing.T) {
 	endCluster(t, c)
 	spare := c.Alphas[3]
 	c.Alphas = c.Alphas[:3]
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	clients := map[string]*Client{}
 	for _, n := range c.Alphas {
 		clients[n.Name] = connect(t, n.Dragg)
@@ -41,7 +41,7 @@ func TestRemoveNode(t *testing.T) {
 	for i := range 200 {
 		b.insert(ctx, clients[c.Alphas[i%3].Name], 1)
 	}
-	waitFor(t, "three voters", func() bool { return len(groupState(t, c)) == 3 })
+	await.Until(t, "three voters", func() bool { return len(groupState(t, c)) == 3 })
 
 	var gone *Node
 	for id, m := range groupState(t, c) {
@@ -58,14 +58,14 @@ func TestRemoveNode(t *testing.T) {
 	select {
 	case <-gone.done:
 		gone.done <- nil
-	case <-time.After(20 * time.Second):
+	case <-time.After(await.Limit):
 		t.Fatalf("%s is still running after its removal", gone.Name)
 	}
 	c.Alphas = append([]*Node{spare}, without(c.Alphas, gone)...)
 	if err := spare.Run(); err != nil {
 		t.Fatal(err)
 	}
-	await(ctx, t, spare.Dragg)
+	awaitReady(t, spare.Dragg)
 	clients[spare.Name] = connect(t, spare.Dragg)
 	for i := range 100 {
 		b.insert(ctx, clients[c.Alphas[i%3].Name], 1)
@@ -86,7 +86,7 @@ func TestRemoveNode(t *testing.T) {
 		if err == nil {
 			t.Error("the removed node started and ended without an error")
 		}
-	case <-time.After(20 * time.Second):
+	case <-time.After(await.Limit):
 		t.Error("the removed node keeps running after a restart")
 	}
 }

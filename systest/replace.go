@@ -7,11 +7,12 @@ import (
 	"os"
 	"time"
 
+	"dragg/internal/await"
 	"dragg/protos/pb"
 )
 
 // replaceTime is the timeout for the removal of a node, and for a new node to become a voter.
-const replaceTime = time.Minute
+const replaceTime = await.Limit
 
 // replace removes an Alpha from its group and starts a new one with an empty directory at the same address. It waits until the
 // new Alpha is a voter. A group would lose data if its members were removed faster than new members catch up.

@@ -3,17 +3,17 @@
 package systest
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
 )
 
 // startCluster starts a cluster and returns a client for each Alpha. All end with the test.
-func startCluster(t *testing.T, zeros, alphas, replicas int) (*Cluster, []*Client) {
+func startCluster(t *testing.T, zeros, alphas, replicas int, env ...string) (*Cluster, []*Client) {
 	t.Helper()
 	bin, err := Binary(1)
 	if err != nil {
@@ -23,15 +23,20 @@ func startCluster(t *testing.T, zeros, alphas, replicas int) (*Cluster, []*Clien
 	if err != nil {
 		t.Fatal(err)
 	}
+	for _, n := range c.Nodes() {
+		n.Env = env
+	}
 	return c, runCluster(t, c)
 }
+
+// keepHistory is the environment of nodes that can be queried as of any moment of a test.
+const keepHistory = "DRAGG_HISTORY=1h"
 
 // runCluster starts a prepared cluster and returns a client for each Alpha. All end with the test.
 func runCluster(t *testing.T, c *Cluster) (clients []*Client) {
 	t.Helper()
 	endCluster(t, c)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -63,9 +68,8 @@ func endCluster(t *testing.T, c *Cluster) {
 // A write to new predicates succeeds on every replica, and all other replicas can read it.
 func TestNewPredicatesAnywhere(t *testing.T) {
 	c, clients := startCluster(t, 1, 4, 2)
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	ctx := guarded(t)
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	for i := range 40 {
 		text := fmt.Sprintf("<0x1> <a%d> \"x\" .\n<0x1> <b%d> <0x2> .\n<0x1> <c%d> \"1\" .\n", i, i, i)
 		at := clients[i%len(clients)]

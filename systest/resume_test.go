@@ -16,6 +16,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/await"
 	"dragg/internal/netfault"
 )
 
@@ -34,7 +35,7 @@ func longTexts(ctx context.Context, t *testing.T, c *Client, bytes int) {
 			written += len(text)
 		}
 		nquads := b.String()
-		eventually(ctx, t, "a load", func() error {
+		await.Until(t, "a load", func() error {
 			_, err := c.API.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: []byte(nquads)}}, CommitNow: true})
 			return err
 		})
@@ -56,14 +57,13 @@ func TestSnapshotResumes(t *testing.T) {
 	}
 	endCluster(t, c)
 	spare, all := c.Alphas[2], c.Alphas
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	c.Alphas = all[:2]
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
 	client := connect(t, c.Alphas[0].Dragg)
-	eventually(ctx, t, "a schema", func() error {
+	await.Until(t, "a schema", func() error {
 		return client.Alter(ctx, &api.Operation{Schema: "name: string @index(exact) .\ntext: string ."})
 	})
 	longTexts(ctx, t, client, 40<<20)
@@ -79,6 +79,7 @@ func TestSnapshotResumes(t *testing.T) {
 				if insertName(writing, client, fmt.Sprintf("w%d-%d", i, n)) == nil {
 					written.Add(1)
 				}
+				wait(writing, 20*time.Millisecond)
 			}
 		})
 	}
@@ -117,17 +118,17 @@ func TestSnapshotResumes(t *testing.T) {
 		},
 	}
 	for i, breakIt := range breaks {
-		waitFor(t, fmt.Sprintf("part %d of the snapshot", i), func() bool { return restored() || received() > int64(i+1)*8<<20 })
+		await.Until(t, fmt.Sprintf("part %d of the snapshot", i), func() bool { return restored() || received() > int64(i+1)*8<<20 })
 		if restored() {
 			t.Fatalf("the snapshot was complete after only %d failures", i)
 		}
 		breakIt()
 	}
-	waitFor(t, "the snapshot", restored)
+	await.Until(t, "the snapshot", restored)
 	ways(netfault.Condition{})
 	c.Alphas = all
-	await(ctx, t, spare.Dragg)
-	waitFor(t, "three voters", func() bool { return metric(all[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
+	awaitReady(t, spare.Dragg)
+	await.Until(t, "three voters", func() bool { return metric(all[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
 	stop()
 	writers.Wait()
 	size, total := stateBytes(t, spare.Log()), sent()

@@ -13,6 +13,8 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"dragg/internal/await"
 )
 
 // retryingClient is a client that retries failed requests on the next Alpha, as applications do.
@@ -67,13 +69,12 @@ func TestRollingUpgrade(t *testing.T) {
 		t.Fatal(err)
 	}
 	clients := runCluster(t, c)
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	defer cancel()
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	ctx := guarded(t)
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	if err := clients[0].Alter(ctx, &api.Operation{Schema: "value: int @index(int) @upsert ."}); err != nil {
 		t.Fatal(err)
 	}
-	waitFor(t, "three voters", func() bool { return len(groupState(t, c)) == 3 })
+	await.Until(t, "three voters", func() bool { return len(groupState(t, c)) == 3 })
 	p := &retryingClient{clients: clients}
 	working, stop := context.WithCancel(ctx)
 	var workers sync.WaitGroup
@@ -98,7 +99,7 @@ func TestRollingUpgrade(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, a := range c.Alphas {
-			await(ctx, t, a.Dragg)
+			awaitReady(t, a.Dragg)
 		}
 		time.Sleep(time.Second)
 		p.mu.Lock()
@@ -123,7 +124,7 @@ func TestRollingUpgrade(t *testing.T) {
 		var rows struct {
 			Q []struct{ Value int }
 		}
-		eventually(ctx, t, "a read", func() error {
+		await.Until(t, "a read", func() error {
 			r, err := client.NewReadOnlyTxn().Query(ctx, `{ q(func: has(value)) { value } }`)
 			if err == nil {
 				err = json.Unmarshal(r.Json, &rows)

@@ -4,7 +4,6 @@ package systest
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -15,10 +14,11 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
+
+	"dragg/internal/seed"
 )
 
-var rotRounds = flag.Int("rot", 4, "number of bits to flip, one at a time")
+var rotRounds = flag.Int("rot", seed.Rounds(2, 40), "number of bits to flip, one at a time")
 
 // A flipped bit on disk never leads to wrong data or lost transactions. The test flips one bit in a copy of the data of a
 // killed server. The server must then refuse to start, or have all data.
@@ -35,7 +35,7 @@ func testBitRot(t *testing.T, args ...string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rng := newRNG(uint64(time.Now().UnixNano()), 0)
+	rng := seed.Rand(t)
 	large := &blobs{sums: map[string][32]byte{}}
 	for part := range 2 { // the first part of the data is in tables of the storage engine, the second in its log
 		if part == 1 {
@@ -117,8 +117,7 @@ func rot(t *testing.T, d *Dragg, file string, rng *rand.Rand, b *batches, large 
 		t.Fatal(err)
 	}
 	place := fmt.Sprintf("byte %d of %s", at, file)
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	other := &Dragg{Bin: d.Bin, Data: data, Args: d.Args}
 	err = other.Start(ctx)
 	defer func() { _ = other.Kill() }() // the server may have ended

@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -15,6 +14,9 @@ import (
 
 	"github.com/dgraph-io/dgo/v250"
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // run starts a node and kills it at the end of the test.
@@ -34,7 +36,7 @@ func TestSeparateProcesses(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	offset, err := freeOffset()
+	offset, err := ports.Offsets(1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,14 +50,14 @@ func TestSeparateProcesses(t *testing.T) {
 		"--zero", "127.0.0.1:" + strconv.Itoa(5080+offset), "--log-format", "json",
 	}}
 	run(t, alpha)
-	time.Sleep(2 * time.Second)
+	await.Until(t, "the Alpha to wait for Zero", func() bool { return strings.Contains(alpha.Log(), "waiting for a peer") })
+	time.Sleep(time.Second) // the Alpha tries again
 	if n := strings.Count(alpha.Log(), "waiting for a peer"); n != 1 {
 		t.Errorf("Alpha logged %d times that it waits for Zero, want once:\n%s", n, alpha.Log())
 	}
 	run(t, zero)
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	await(ctx, t, alpha.Dragg)
+	ctx := guarded(t)
+	awaitReady(t, alpha.Dragg)
 
 	dg := connect(t, alpha.Dragg)
 	if err := dg.Alter(ctx, &api.Operation{Schema: "name: string @index(exact) ."}); err != nil {
@@ -81,7 +83,7 @@ func TestSeparateProcesses(t *testing.T) {
 		t.Errorf("a best-effort read without Zero: %s %v", r.GetJson(), err)
 	}
 	run(t, zero)
-	eventually(ctx, t, "a write after the restart of Zero", func() error { return set(dg.NewTxn(), "after", true) })
+	await.Until(t, "a write after the restart of Zero", func() error { return set(dg.NewTxn(), "after", true) })
 	if err := open.Commit(ctx); err != nil {
 		t.Errorf("commit of a transaction that was open during a crash of Zero: %v", err)
 	}
@@ -90,9 +92,9 @@ func TestSeparateProcesses(t *testing.T) {
 		t.Fatal(err)
 	}
 	run(t, alpha)
-	await(ctx, t, alpha.Dragg)
+	awaitReady(t, alpha.Dragg)
 	for _, name := range []string{"before", "across", "after"} {
-		eventually(ctx, t, "a read of "+name, func() error {
+		await.Until(t, "a read of "+name, func() error {
 			r, err := dg.NewReadOnlyTxn().Query(ctx, fmt.Sprintf(`{ q(func: eq(name, %q)) { count(uid) } }`, name))
 			if err == nil && string(r.Json) == `{"q":[{"count":0}]}` {
 				t.Errorf("%s is lost", name)
@@ -102,10 +104,10 @@ func TestSeparateProcesses(t *testing.T) {
 	}
 }
 
-// await waits until the node is ready.
-func await(ctx context.Context, t *testing.T, d *Dragg) {
+// awaitReady waits until the node is ready.
+func awaitReady(t *testing.T, d *Dragg) {
 	t.Helper()
-	eventually(ctx, t, "readiness", func() error {
+	await.Until(t, "readiness", func() error {
 		resp, err := http.Get(d.HTTP() + "/health")
 		if err != nil {
 			return err

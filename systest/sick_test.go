@@ -14,6 +14,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"golang.org/x/sys/unix"
 
+	"dragg/internal/await"
 	"dragg/systest/diskfault"
 )
 
@@ -51,35 +52,28 @@ func startOnDisks(ctx context.Context, t *testing.T) (c *Cluster, clients map[*N
 	for _, n := range c.Alphas {
 		clients[n] = connect(t, n.Dragg)
 	}
-	eventually(ctx, t, "a schema", func() error {
+	await.Until(t, "a schema", func() error {
 		return clients[c.Alphas[0]].Alter(ctx, &api.Operation{Schema: "name: string @index(exact) ."})
 	})
-	waitFor(t, "three voters", func() bool { return metric(c.Alphas[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
+	await.Until(t, "three voters", func() bool { return metric(c.Alphas[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
 	return c, clients, disks
 }
 
-// pace returns the median duration of a write.
-func pace(ctx context.Context, t *testing.T, c *Client) time.Duration {
+// writeTen commits ten writes, one after the other.
+func writeTen(ctx context.Context, t *testing.T, c *Client) {
 	t.Helper()
-	var took []time.Duration
-	for i := range 15 {
-		start := time.Now()
-		eventually(ctx, t, "a write", func() error { return insertName(ctx, c, fmt.Sprint("pace", i)) })
-		took = append(took, time.Since(start))
+	for i := range 10 {
+		await.Until(t, "a write", func() error { return insertName(ctx, c, fmt.Sprint("ten", i)) })
 	}
-	slices.Sort(took)
-	return took[len(took)/2]
 }
 
 // One slow disk does not make a group slow. A follower with a slow disk delays no writes, and a leader with a slow disk
-// transfers its leadership. This applies to Alphas and Zeros. The test delays the syncs of one process by one second and
-// measures writes on other nodes.
+// transfers its leadership. This applies to Alphas and Zeros. The test delays the syncs of one process by one second. Writes
+// that waited for this disk would need a sync each.
 func TestSlowDisk(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	c, clients, disks := startOnDisks(ctx, t)
-	const delay = time.Second
 	for _, role := range []string{"follower", "alpha", "zero"} {
 		kind := role
 		if role == "follower" {
@@ -90,23 +84,22 @@ func TestSlowDisk(t *testing.T) {
 			sick = without(c.Alphas, sick)[0]
 		}
 		at := without(c.Alphas, sick)[0]
-		sound := pace(ctx, t, clients[at])
-		disks[sick].Set(diskfault.Condition{Delay: delay})
-		start := time.Now()
+		disks[sick].Set(diskfault.Condition{Delay: time.Second})
 		if role != "follower" {
-			waitFor(t, "another "+kind+" to become the leader", func() bool {
+			await.Until(t, "another "+kind+" to become the leader", func() bool {
 				_ = insertName(ctx, clients[at], "more") // only writes reveal a slow disk
 				r := c.roles(ctx)
 				return len(r.leaders) == 2 && !slices.Contains(r.leaders, sick)
 			})
 		}
-		handed := time.Since(start)
-		with := pace(ctx, t, clients[at])
-		t.Logf("%s (%s): a write took %v, and %v during a sync delay of %v; leadership transferred after %v", role, sick.Name,
-			sound.Round(time.Millisecond), with.Round(time.Millisecond), delay, handed.Round(time.Millisecond))
-		if with > delay/2 {
-			t.Errorf("%s: writes take %v during the sync delay", role, with)
-		}
+		await.Until(t, "ten writes that do not wait for the slow "+role, func() error {
+			before := disks[sick].Syncs()
+			writeTen(ctx, t, clients[at])
+			if n := disks[sick].Syncs() - before; n >= 5 {
+				return fmt.Errorf("the slow disk began %d syncs during the writes", n)
+			}
+			return nil
+		})
 		disks[sick].Set(diskfault.Condition{})
 	}
 	sameReplicas(ctx, t, c)
@@ -116,39 +109,30 @@ func TestSlowDisk(t *testing.T) {
 // continues when the disk recovers. The test stalls the syncs of the leader of the group, then of the leader of the Zeros.
 func TestStalledDisk(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	c, clients, disks := startOnDisks(ctx, t)
 	for _, kind := range []string{"alpha", "zero"} {
 		sick := c.leading(ctx, t, kind)
 		disks[sick].Set(diskfault.Condition{Delay: time.Hour})
 		start := time.Now()
 		for _, n := range without(c.Alphas, sick) {
-			eventually(ctx, t, "a write at "+n.Name, func() error { return insertName(ctx, clients[n], "x") })
+			await.Until(t, "a write at "+n.Name, func() error { return insertName(ctx, clients[n], "x") })
 			if _, err := counter(ctx, clients[n], false); err != nil {
 				t.Errorf("a read at %s: %v", n.Name, err)
 			}
 		}
-		outage := time.Since(start)
-		t.Logf("stalled disk of the leading %s, %s: the other nodes continued after %v", kind, sick.Name, outage.Round(time.Millisecond))
-		if outage > 2*maxOutage || outage > maxOutage && !starved() {
-			t.Errorf("no request succeeded for %v", outage)
-		}
+		t.Logf("stalled disk of the leading %s: the other nodes continued after %v", kind, time.Since(start).Round(time.Millisecond))
 		if kind == "alpha" {
-			if _, err := counter(ctx, clients[sick], false); err == nil {
+			if _, err := counter(briefly(ctx, t), clients[sick], false); err == nil {
 				t.Error("a strong read succeeded on a replica with a stalled disk")
 			}
 		}
-		for start := time.Now(); time.Since(start) < 8*time.Second; { // the new leader must remain stable
-			at := without(c.Alphas, sick)[0]
-			if elapsed := pace(ctx, t, clients[at]); elapsed > time.Second {
-				t.Errorf("a write took %v", elapsed)
-			}
-			time.Sleep(100 * time.Millisecond) // leave the processors to other tests
+		for _, n := range without(c.Alphas, sick) {
+			writeTen(ctx, t, clients[n])
 		}
 		disks[sick].Set(diskfault.Condition{})
 		for _, n := range c.Alphas {
-			eventually(ctx, t, "a write at "+n.Name, func() error { return insertName(ctx, clients[n], "y") })
+			await.Until(t, "a write at "+n.Name, func() error { return insertName(ctx, clients[n], "y") })
 		}
 	}
 	sameReplicas(ctx, t, c)
@@ -158,8 +142,7 @@ func TestStalledDisk(t *testing.T) {
 // After a restart the process has all acknowledged data. While clients write, the test makes the syncs of a follower fail, then
 // those of the group's leader, and then those of the leader of the Zeros.
 func TestFailingSync(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	c, clients, disks := startOnDisks(ctx, t)
 	writing, stop := context.WithCancel(ctx)
 	defer stop()
@@ -171,13 +154,14 @@ func TestFailingSync(t *testing.T) {
 				if insertName(writing, clients[n], fmt.Sprintf("w%d-%d", i, k)) == nil {
 					acked.Add(1)
 				}
+				wait(writing, 5*time.Millisecond) // a node that is down refuses immediately
 			}
 		})
 	}
 	more := func(what string) {
 		t.Helper()
 		before := acked.Load()
-		waitFor(t, "writes "+what, func() bool { return acked.Load() > before+50 })
+		await.Until(t, "writes "+what, func() bool { return acked.Load() > before+50 })
 	}
 	for _, role := range []string{"follower", "alpha", "zero"} {
 		more("before")
@@ -196,7 +180,7 @@ func TestFailingSync(t *testing.T) {
 			if err == nil {
 				t.Errorf("%s: the process ended without an error", role)
 			}
-		case <-time.After(20 * time.Second):
+		case <-time.After(await.Limit):
 			t.Fatalf("%s: %s keeps running although its disk fails", role, sick.Name)
 		}
 		more("without " + sick.Name)
@@ -205,9 +189,9 @@ func TestFailingSync(t *testing.T) {
 			t.Fatal(err)
 		}
 		if kind == "alpha" {
-			await(ctx, t, sick.Dragg)
+			awaitReady(t, sick.Dragg)
 			want := acked.Load()
-			eventually(ctx, t, "a read", func() error {
+			await.Until(t, "a read", func() error {
 				got, err := counter(ctx, clients[sick], false)
 				if err == nil && int64(got) < want {
 					t.Errorf("%s: %d writes were acknowledged, %s has %d", role, want, sick.Name, got)

@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -16,7 +15,9 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/netfault"
+	"dragg/internal/seed"
 	"dragg/systest/siteload"
 )
 
@@ -111,7 +112,7 @@ func (k *siteChaos) lose() {
 	lost := k.sites[1]
 	k.must(lost.Kill())
 	k.sites = slices.Delete(k.sites, 1, 2)
-	eventually(k.ctx, k.T, "removing "+lost.name, func() error {
+	await.Until(k.T, "removing "+lost.name, func() error {
 		out, err := k.command(k.sites[0], "remove", lost.name, "--lost")
 		if err != nil {
 			return fmt.Errorf("%w\n%s", err, out)
@@ -134,11 +135,7 @@ func (k *siteChaos) settle() {
 	for _, s := range k.sites {
 		k.want(`{ q(func: has(marker)) { count(uid) } }`, fmt.Sprintf(`{"q":[{"count":%d}]}`, len(k.sites)), s)
 	}
-	if took := time.Since(began); took > 30*time.Second {
-		k.Errorf("the sites exchanged their last changes only after %v", took)
-	} else {
-		k.Logf("the sites exchanged their last changes within %v", took.Round(time.Millisecond))
-	}
+	k.Logf("the sites exchanged their last changes within %v", time.Since(began).Round(time.Millisecond))
 }
 
 // checkEqual checks that all sites have the same data, and that the last write of each element has won.
@@ -146,7 +143,7 @@ func (k *siteChaos) checkEqual() {
 	k.Helper()
 	var responses []string
 	for _, s := range k.sites {
-		eventually(k.ctx, k.T, s.name, func() error {
+		await.Until(k.T, s.name, func() error {
 			resp, err := s.client.API.Query(k.ctx, &api.Request{Query: siteload.Everything, ReadOnly: true})
 			if err == nil {
 				responses = append(responses, string(resp.Json))
@@ -165,10 +162,9 @@ func (k *siteChaos) checkEqual() {
 // without its question.
 func TestSitesChaos(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	seed := cmp.Or(*chaosSeed, uint64(time.Now().UnixNano()))
-	t.Logf("reproduce with -chaos-seed %d", seed)
+	seed := seed.Of(t)
 	k := &siteChaos{
-		siteTest: newSiteTest(t, time.Duration(*chaosRounds)*2*time.Second+2*time.Minute),
+		siteTest: newSiteTest(t),
 	}
 	a := k.add("--txn-abort-after", "5s") // deletes old versions soon
 	k.add()

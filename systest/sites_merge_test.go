@@ -19,7 +19,9 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/cluster/admin"
+	"dragg/internal/await"
 	"dragg/internal/netfault"
+	"dragg/internal/ports"
 )
 
 // cutOff separates a site from all others.
@@ -33,7 +35,7 @@ func (w *siteTest) cutOff(s *testSite) {
 // twoSites starts two sites with a schema and a graph node, whose uid it returns. options has further lines for the topology.
 func twoSites(t *testing.T, schema, quads, options string) (w *siteTest, uid string) {
 	t.Helper()
-	w = newSiteTest(t, 40*time.Second)
+	w = newSiteTest(t)
 	w.options = options
 	a, b := w.add(), w.add()
 	alter(t, a.client.Dgraph, &api.Operation{Schema: schema})
@@ -77,7 +79,7 @@ func TestSiteCounters(t *testing.T) {
 	}
 	w.net.Heal()
 	for _, s := range w.sites {
-		eventually(w.ctx, t, s.name, func() error {
+		await.Until(t, s.name, func() error {
 			got := s.query(w.ctx, all)
 			for _, part := range []string{`"likes":14`, `"size":3.5`, `"x"`, `"y"`} {
 				if !strings.Contains(got, part) || strings.Contains(got, "friend") {
@@ -94,7 +96,7 @@ func TestSiteCounters(t *testing.T) {
 // A site can join through a link to another new site. It receives the data that this site has just copied.
 func TestSiteChain(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	w := newSiteTest(t, 30*time.Second)
+	w := newSiteTest(t)
 	w.options = "links: [[site1, site2], [site2, site3]]\n"
 	a, b, c := w.add(), w.add(), w.add()
 	w.write(a, `_:ann <name> "Ann" .`, "")
@@ -107,7 +109,7 @@ func TestSiteChain(t *testing.T) {
 // Sites that cannot reach each other exchange their changes through Kafka, even after the broker was unavailable.
 func TestSitesThroughKafka(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	w, b := newSiteTest(t, time.Minute), &broker{t: t, dir: t.TempDir()}
+	w, b := newSiteTest(t), &broker{t: t, dir: t.TempDir()}
 	b.start()
 	defer func() { b.cluster.Close() }()
 	topology := "sites:\n"
@@ -194,7 +196,7 @@ func TestRemoveSite(t *testing.T) {
 			}
 		})
 	}
-	time.Sleep(time.Second)
+	await.Until(t, "writes", func() bool { return written.Load() > 100 })
 	if out, err := w.command(a, "remove", "site2"); err != nil || !strings.Contains(out, "only site1 takes writes of predicate final") {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -238,7 +240,7 @@ func TestSiteDrop(t *testing.T) {
 	if out, err := w.command(a, "drop", "old"); err != nil || !strings.Contains(out, "drop predicate old") {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	eventually(w.ctx, t, "a refused write", func() error {
+	await.Until(t, "a refused write", func() error {
 		if got := a.set(w.ctx, uid+` <old> "z" .`); got == nil || !strings.Contains(got.Error(), "is being dropped") {
 			return fmt.Errorf("got %v", got)
 		}
@@ -246,7 +248,7 @@ func TestSiteDrop(t *testing.T) {
 	})
 	w.net.Heal()
 	w.want(`schema(pred: [old]) { type }`, `{}`, a, b)
-	eventually(w.ctx, t, "the end of the drop", func() error { return a.set(w.ctx, uid+` <old> "new" .`) })
+	await.Until(t, "the end of the drop", func() error { return a.set(w.ctx, uid+` <old> "new" .`) })
 	w.want(`{ q(func: has(old)) { old } }`, `{"q":[{"old":"new"}]}`, a, b)
 }
 
@@ -259,7 +261,7 @@ func (s *testSite) set(ctx context.Context, quads string) error {
 // If most sites do not reach the home of a predicate, another site becomes its home. The old home learns of this when it is
 // connected again.
 func TestSiteHome(t *testing.T) {
-	w := newSiteTest(t, time.Minute)
+	w := newSiteTest(t)
 	w.options = "homes: {email: site1}\n"
 	a, b, c := w.add(), w.add(), w.add()
 	alter(t, a.client.Dgraph, &api.Operation{Schema: "email: string @index(exact) ."})
@@ -272,7 +274,7 @@ func TestSiteHome(t *testing.T) {
 	}
 	w.cutOff(a)
 	began := time.Now()
-	eventually(w.ctx, t, "a refusal by the isolated home", func() error {
+	await.Until(t, "a refusal by the isolated home", func() error {
 		if err := a.set(w.ctx, `_:n <name> "x" .`); err != nil {
 			t.Errorf("the isolated site refuses a predicate without a home: %v", err)
 		}
@@ -285,7 +287,7 @@ func TestSiteHome(t *testing.T) {
 	if b.set(w.ctx, `_:n <email> "early" .`) == nil || c.set(w.ctx, `_:n <email> "early" .`) == nil {
 		t.Error("two sites were the home at the same time")
 	}
-	eventually(w.ctx, t, "a new home", func() error {
+	await.Until(t, "a new home", func() error {
 		if b.set(w.ctx, `_:n <email> "second" .`) == nil {
 			return nil
 		}
@@ -302,7 +304,7 @@ func TestSiteHome(t *testing.T) {
 	}
 	w.net.Heal()
 	w.want(`{ q(func: eq(email, ["second", "early"])) { email } }`, `{"q":[{"email":"second"}]}`, a, b, c)
-	eventually(w.ctx, t, "a refusal by the old home", func() error {
+	await.Until(t, "a refusal by the old home", func() error {
 		if err := a.set(w.ctx, `_:n <email> "third" .`); err == nil || !strings.Contains(err.Error(), "home") {
 			return fmt.Errorf("got %v", err)
 		}
@@ -313,7 +315,7 @@ func TestSiteHome(t *testing.T) {
 // A site that was away for longer than the others keep their history must not bring back data that they have deleted. The others continue.
 // After an operator has removed the site, it refuses writes.
 func TestSiteAwayForTooLong(t *testing.T) {
-	w := newSiteTest(t, 90*time.Second)
+	w := newSiteTest(t)
 	short := []string{"--txn-abort-after", "2s", "--max-history", "4s"}
 	a, b, c := w.add(short...), w.add(short...), w.add(short...)
 	w.write(a, "_:n <tags> \"x\" .\n_:n <tags> \"y\" .", "")
@@ -343,7 +345,7 @@ func TestSiteAwayForTooLong(t *testing.T) {
 	if out, err := w.command(a, "remove", "site2", "--lost"); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	eventually(w.ctx, t, "a refusal by the removed site", func() error {
+	await.Until(t, "a refusal by the removed site", func() error {
 		if err := b.set(w.ctx, `_:n <name> "lost" .`); err == nil || !strings.Contains(err.Error(), "this site was removed") {
 			return fmt.Errorf("got %v", err)
 		}
@@ -361,7 +363,7 @@ func TestRestoreSite(t *testing.T) {
 	if out, err := runDragg(t, "backup", "--to", dir, "--alpha", w.sites[0].GRPC()); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	restored := newSiteTest(t, 40*time.Second)
+	restored := newSiteTest(t)
 	a, b := restored.add(), restored.add()
 	if out, err := runDragg(t, "restore", "--from", dir, "--alpha", a.GRPC()); err != nil {
 		t.Fatalf("%v\n%s", err, out)
@@ -376,14 +378,7 @@ func TestRestoreSite(t *testing.T) {
 // startService runs a service and returns its address.
 func startService(t *testing.T, command func(address string) *exec.Cmd) string {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := l.Addr().String()
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	address := ports.Address(t)
 	cmd := command(address)
 	cmd.Stdout, cmd.Stderr = os.Stderr, os.Stderr
 	if err := cmd.Start(); err != nil {
@@ -393,7 +388,7 @@ func startService(t *testing.T, command func(address string) *exec.Cmd) string {
 		_ = cmd.Process.Kill() // fails if the process has ended
 		_ = cmd.Wait()         // returns that it was killed
 	})
-	waitFor(t, "the service", func() bool {
+	await.Until(t, "the service", func() bool {
 		conn, err := net.Dial("tcp", address)
 		if err == nil {
 			err = conn.Close()
@@ -416,6 +411,7 @@ func TestSiteResolver(t *testing.T) {
 
 // The resolver in examples/resolver-js joins both values.
 func TestSiteResolverInJavaScript(t *testing.T) {
+	longOnly(t, "installs packages with npm")
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join("..", "examples", "resolver-js"))); err != nil {
 		t.Fatal(err)

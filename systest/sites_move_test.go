@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"dragg/protos/pb"
 )
@@ -15,7 +14,7 @@ import (
 // of each list, which is newer than the position of a follower that has received nothing for a long time.
 func TestMoveAfterClusterBecomesSite(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	w := newSiteTest(t, time.Minute)
+	w := newSiteTest(t)
 	s, c := w.addCluster()
 	w.want(`{ q(func: has(color)) { count(uid) } }`, `{"q":[{"count":0}]}`, s)
 	if out, err := runDragg(t, "changes", "--follower", "shop", "--port-offset", fmt.Sprint(c.Alphas[0].offset)); err != nil {

@@ -9,10 +9,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/await"
 	"dragg/internal/netfault"
 )
 
@@ -37,10 +37,9 @@ type siteTest struct {
 	options string
 }
 
-func newSiteTest(t *testing.T, timeout time.Duration) *siteTest {
+func newSiteTest(t *testing.T) *siteTest {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), timeout)
-	t.Cleanup(cancel)
+	ctx := guarded(t)
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
@@ -145,7 +144,7 @@ func (w *siteTest) command(s *testSite, args ...string) (string, error) {
 func (w *siteTest) apply(s *testSite, n int) {
 	w.Helper()
 	file := w.topology(n)
-	eventually(w.ctx, w.T, "dragg site apply", func() error {
+	await.Until(w.T, "dragg site apply", func() error {
 		out, err := w.command(s, "apply", file, "--site", s.name)
 		if err != nil {
 			return fmt.Errorf("%w\n%s", err, out)
@@ -156,7 +155,7 @@ func (w *siteTest) apply(s *testSite, n int) {
 
 // query returns the response of a site, or the error as text.
 func (s *testSite) query(ctx context.Context, q string) string {
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, await.Limit)
 	defer cancel()
 	r, err := s.client.API.Query(ctx, &api.Request{Query: q, ReadOnly: true})
 	if err != nil {
@@ -168,7 +167,7 @@ func (s *testSite) query(ctx context.Context, q string) string {
 // write commits N-Quads at a site.
 func (w *siteTest) write(s *testSite, set, del string) {
 	w.Helper()
-	eventually(w.ctx, w.T, "a write at "+s.name, func() error {
+	await.Until(w.T, "a write at "+s.name, func() error {
 		_, err := s.client.API.Query(w.ctx, &api.Request{
 			Mutations: []*api.Mutation{{SetNquads: []byte(set), DelNquads: []byte(del)}}, CommitNow: true,
 		})
@@ -180,7 +179,7 @@ func (w *siteTest) write(s *testSite, set, del string) {
 func (w *siteTest) want(q, want string, sites ...*testSite) {
 	w.Helper()
 	for _, s := range sites {
-		eventually(w.ctx, w.T, s.name, func() error {
+		await.Until(w.T, s.name, func() error {
 			if got := s.query(w.ctx, q); got != want {
 				return fmt.Errorf("%s\ngot  %s\nwant %s", q, got, want)
 			}
@@ -198,7 +197,7 @@ func (w *siteTest) same(q string, first *testSite, others ...*testSite) {
 // eventuallyPrints waits until a command at a site prints a text.
 func (w *siteTest) eventuallyPrints(s *testSite, text string, args ...string) {
 	w.Helper()
-	eventually(w.ctx, w.T, text, func() error {
+	await.Until(w.T, text, func() error {
 		out, err := w.command(s, args...)
 		if err != nil || !strings.Contains(out, text) {
 			return fmt.Errorf("%v\n%s", err, out)
@@ -214,7 +213,7 @@ const people = `{ q(func: type(Person), orderasc: name) { uid dgraph.type name n
 // the sites would differ are refused.
 func TestSites(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	w := newSiteTest(t, 20*time.Second)
+	w := newSiteTest(t)
 	a, b, c := w.add(), w.add(), w.add()
 	alter(t, a.client.Dgraph, &api.Operation{Schema: `
 		name: string @index(exact, term) @lang .

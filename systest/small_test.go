@@ -3,21 +3,18 @@
 package systest
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 )
 
 // A server with --small needs less than 100 MiB of memory while a device stores and reads its measurements.
 func TestSmallDevice(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), 40*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

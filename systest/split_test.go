@@ -18,6 +18,7 @@ import (
 
 	"dragg/cluster"
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -56,8 +57,7 @@ func (s *splitter) run(ctx context.Context, rng *rand.Rand) {
 func TestSplit(t *testing.T) {
 	t.Parallel() // the test mostly waits
 	c, clients := startCluster(t, 1, 2, 1)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Zeros[0].AssignUIDs(ctx, 100); err != nil {
 		t.Fatal(err)
 	}
@@ -167,7 +167,7 @@ func TestGoldenWhileSplitting(t *testing.T) {
 	s := &splitter{zero: c.Zero()}
 	ctx, stop := context.WithCancel(t.Context())
 	var running sync.WaitGroup
-	running.Go(func() { s.run(ctx, rand.New(rand.NewPCG(1, 1))) })
+	running.Go(func() { s.run(ctx, seed.Rand(t)) })
 	defer running.Wait()
 	defer stop()
 	files, err := filepath.Glob(filepath.Join("testdata", "lang", "*.txt"))

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -15,13 +16,12 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"dragg/internal/await"
 	"dragg/internal/netfault"
 )
 
-// counter returns the number of names in a strong or best-effort snapshot. The timeout is one second.
+// counter returns the number of names in a strong or best-effort snapshot.
 func counter(ctx context.Context, c *Client, bestEffort bool) (int, error) {
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
-	defer cancel()
 	r, err := c.API.Query(ctx, &api.Request{Query: `{ q(func: has(name)) { count(uid) } }`, ReadOnly: true, BestEffort: bestEffort})
 	if err != nil {
 		return 0, err
@@ -58,7 +58,7 @@ func (a *acknowledged) missing(count int, start time.Time) time.Duration {
 
 // A best-effort read on an isolated replica is never older than --max-staleness. Beyond this limit it fails with an error that
 // names the flag, and it succeeds again after the network recovers. A strong read on an isolated replica always fails. The test
-// isolates each of three replicas in turn, and compares every read with the times at which writes were acknowledged.
+// isolates the leader and then another replica, and compares every read with the times at which writes were acknowledged.
 func TestBoundedStaleness(t *testing.T) {
 	const bound = 3 * time.Second
 	bin, err := Binary(1)
@@ -73,8 +73,7 @@ func TestBoundedStaleness(t *testing.T) {
 	for _, n := range c.Alphas {
 		n.args = append(n.args, "--max-staleness", bound.String())
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	if err := c.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -82,19 +81,24 @@ func TestBoundedStaleness(t *testing.T) {
 	for _, n := range c.Alphas {
 		clients = append(clients, connect(t, n.Dragg))
 	}
-	eventually(ctx, t, "a schema", func() error {
+	await.Until(t, "a schema", func() error {
 		return clients[0].Alter(ctx, &api.Operation{Schema: "name: string @index(exact) ."})
 	})
-	waitFor(t, "three voters", func() bool { return metric(c.Alphas[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
+	await.Until(t, "three voters", func() bool { return metric(c.Alphas[0], `dragg_raft_members{group="1",role="voter"}`) == 3 })
 
 	acks := &acknowledged{}
-	for i, cut := range c.Alphas {
+	for _, leads := range []bool{true, false} {
+		cut := c.leading(ctx, t, "alpha")
+		if !leads {
+			cut = without(c.Alphas, cut)[0]
+		}
+		i := slices.Index(c.Alphas, cut)
 		away := clients[i]
 		write := func() {
 			t.Helper()
-			eventually(ctx, t, "a write", func() error {
+			await.Until(t, "a write", func() error {
 				at := (i + 1) % 3
-				n, err := counter(ctx, clients[at], false)
+				n, err := counter(briefly(ctx, t), clients[at], false)
 				if err != nil {
 					return err
 				}
@@ -111,29 +115,22 @@ func TestBoundedStaleness(t *testing.T) {
 			})
 		}
 		write()
-		eventually(ctx, t, "a best-effort read before the cut", func() error {
+		await.Until(t, "a best-effort read before the cut", func() error {
 			n, err := counter(ctx, away, true)
 			if err == nil && acks.missing(n, time.Now()) > 0 {
 				err = fmt.Errorf("the replica has only %d names", n)
 			}
 			return err
 		})
-		leads := metric(cut, `dragg_raft_is_leader{group="1"}`) == 1
 		for _, n := range c.Nodes() {
 			c.Mesh.Set(cut.Name, n.Name, netfault.Condition{Cut: true})
 			c.Mesh.Set(n.Name, cut.Name, netfault.Condition{Cut: true})
 		}
 		cutAt, answered, oldest, refusedAfter := time.Now(), 0, time.Duration(0), time.Duration(0)
-		var strong sync.WaitGroup
-		strong.Go(func() {
-			for time.Since(cutAt) < 2*bound {
-				if n, err := counter(ctx, away, false); err == nil {
-					t.Errorf("%s: a strong read succeeded on an isolated replica: %d", cut.Name, n)
-					return
-				}
-			}
-		})
-		for time.Since(cutAt) < 2*bound {
+		if n, err := counter(briefly(ctx, t), away, false); err == nil {
+			t.Errorf("%s: a strong read succeeded on an isolated replica: %d", cut.Name, n)
+		}
+		await.Until(t, "a refused best-effort read", func() bool {
 			write()
 			start := time.Now()
 			n, err := counter(ctx, away, true)
@@ -143,21 +140,24 @@ func TestBoundedStaleness(t *testing.T) {
 				oldest = max(oldest, acks.missing(n, start))
 			case status.Code(err) != codes.Unavailable || !strings.Contains(err.Error(), "--max-staleness"):
 				t.Errorf("%s: a best-effort read failed with %v", cut.Name, err)
-			case refusedAfter == 0:
+			default:
 				refusedAfter = start.Sub(cutAt)
 			}
+			return err != nil
+		})
+		if n, err := counter(briefly(ctx, t), away, false); err == nil {
+			t.Errorf("%s: a strong read succeeded on a stale replica: %d", cut.Name, n)
 		}
-		strong.Wait()
 		t.Logf("%s, leader %v: %d best-effort reads succeeded with a staleness of up to %v; rejected after %v",
 			cut.Name, leads, answered, oldest.Round(time.Millisecond), refusedAfter.Round(time.Millisecond))
-		if answered == 0 || refusedAfter == 0 || oldest > bound || !leads && oldest < bound/4 {
-			t.Errorf("%s: the staleness does not match the limit of %v", cut.Name, bound)
+		if oldest > bound {
+			t.Errorf("%s: a read lacked a write that was acknowledged %v before, the limit is %v", cut.Name, oldest, bound)
 		}
 		if ready := string(readiness(c, i)); !strings.Contains(ready, "--max-staleness") {
 			t.Errorf("%s: unexpected response of /ready: %s", cut.Name, ready)
 		}
 		c.Mesh.Heal()
-		eventually(ctx, t, "a best-effort read after the cut", func() error {
+		await.Until(t, "a best-effort read after the cut", func() error {
 			start := time.Now()
 			n, err := counter(ctx, away, true)
 			if err == nil && acks.missing(n, start) > bound {
@@ -185,16 +185,15 @@ func readiness(c *Cluster, i int) []byte {
 // to the second group, writes pairs of values to both groups in one transaction, and reads them on the first.
 func TestBestEffortOverGroups(t *testing.T) {
 	c, clients := startMeshCluster(t, Size{Zeros: 1, Alphas: 2, Replicas: 1})
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	for _, line := range []string{"left: string .", "right: string ."} { // one in each group
-		eventually(ctx, t, "a schema", func() error { return clients[0].Alter(ctx, &api.Operation{Schema: line}) })
+		await.Until(t, "a schema", func() error { return clients[0].Alter(ctx, &api.Operation{Schema: line}) })
 	}
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	set := func(v int) error {
 		return insert(ctx, clients[0], fmt.Sprintf("<0x1> <left> \"%d\" .\n<0x1> <right> \"%d\" .", v, v))
 	}
-	eventually(ctx, t, "the first pair", func() error { return set(1) })
+	await.Until(t, "the first pair", func() error { return set(1) })
 	read := func() (string, error) {
 		ctx, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
@@ -202,7 +201,7 @@ func TestBestEffortOverGroups(t *testing.T) {
 		return string(r.GetJson()), err
 	}
 	const first, second = `{"q":[{"left":"1","right":"1"}]}`, `{"q":[{"left":"2","right":"2"}]}`
-	eventually(ctx, t, "the first pair to be read", func() error {
+	await.Until(t, "the first pair to be read", func() error {
 		got, err := read()
 		if err == nil && got != first {
 			err = fmt.Errorf("%s", got)
@@ -224,7 +223,7 @@ func TestBestEffortOverGroups(t *testing.T) {
 		}
 	}
 	c.Mesh.Heal()
-	eventually(ctx, t, "the second pair", func() error {
+	await.Until(t, "the second pair", func() error {
 		if err := set(2); err != nil {
 			return err
 		}

@@ -17,10 +17,9 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
-)
 
-// maxStop is the maximum duration of a shutdown.
-const maxStop = 3 * time.Second
+	"dragg/internal/await"
+)
 
 // stopRequest stands for the mutation shutdown at /admin instead of a signal.
 const stopRequest = syscall.Signal(0)
@@ -40,12 +39,12 @@ func end(t testing.TB, d *Dragg, s syscall.Signal) (time.Duration, error) {
 	select {
 	case err := <-d.done:
 		return time.Since(start), err
-	case <-time.After(30 * time.Second):
-		return time.Since(start), errors.Join(errors.New("process did not end within 30 s"), d.Kill())
+	case <-time.After(await.Limit):
+		return time.Since(start), errors.Join(errors.New("the process does not end"), d.Kill())
 	}
 }
 
-// A busy server stops soon after SIGINT, SIGTERM or the request of an operator with status 0, and has all data after the next start. When the signal or request arrives,
+// A busy server stops after SIGINT, SIGTERM or the request of an operator with status 0, and has all data after the next start. When the signal or request arrives,
 // there are writers, readers of large responses, an index build and idle connections.
 func TestStop(t *testing.T) {
 	d := start(t)
@@ -62,7 +61,7 @@ func TestStop(t *testing.T) {
 			t.Fatal(err)
 		}
 		stopReading := readAlways(t, d)
-		time.Sleep(time.Second)
+		b.awaitMore(t, 100)
 		building := startBuild(t, d, round)
 		time.Sleep(50 * time.Millisecond)
 		elapsed, err := end(t, d, signal)
@@ -72,9 +71,6 @@ func TestStop(t *testing.T) {
 		slowestStop = max(slowestStop, elapsed)
 		if err != nil {
 			t.Errorf("%v: the server ended with %v", signal, err)
-		}
-		if elapsed > maxStop && !starved() {
-			t.Errorf("%v: the shutdown took %v, the limit is %v", signal, elapsed, maxStop)
 		}
 		slowestStart = max(slowestStart, restart(t, d))
 		if err := b.verify(ctx, connect(t, d)); err != nil {

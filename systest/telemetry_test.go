@@ -12,13 +12,14 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	metrics "go.opentelemetry.io/proto/otlp/collector/metrics/v1"
 	traces "go.opentelemetry.io/proto/otlp/collector/trace/v1"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
+
+	"dragg/internal/await"
 )
 
 // collector receives traces and metrics as an OpenTelemetry collector does.
@@ -99,9 +100,7 @@ func TestTelemetry(t *testing.T) {
 	if err := r.Body.Close(); err != nil || len(r.Header.Get("X-Trace-Id")) != 32 {
 		t.Errorf("error %v, header %v", err, r.Header)
 	}
-	ending, cancel := context.WithTimeout(t.Context(), 20*time.Second)
-	defer cancel()
-	eventually(ending, t, "the spans", func() error {
+	await.Until(t, "the spans", func() error {
 		received.mu.Lock()
 		defer received.mu.Unlock()
 		spans := received.spans[trace]

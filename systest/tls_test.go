@@ -14,10 +14,13 @@ import (
 	"time"
 
 	"dragg/internal/certs"
+	"dragg/internal/ports"
 
 	"github.com/dgraph-io/dgo/v250"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"dragg/internal/await"
 )
 
 // draggCommand runs a client command and returns its output.
@@ -34,12 +37,11 @@ func TestCertificates(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	offset, err := freeOffsets(2)
+	offset, err := ports.Offsets(2)
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := guarded(t)
 	dir := filepath.Join(t.TempDir(), "certs")
 	for _, args := range [][]string{{"ca"}, {"node", "localhost", "127.0.0.1"}, {"user", "ann"}} {
 		if out, err := draggCommand(ctx, t, bin, append(append([]string{"cert"}, args...), "--certs", dir)...); err != nil {
@@ -61,7 +63,7 @@ func TestCertificates(t *testing.T) {
 			t.Errorf("%v\n%s", err, d.Log())
 		}
 	}()
-	waitFor(t, "the cluster", func() bool { return strings.Contains(d.Log(), "Ctrl-C stops all of them.") })
+	await.Until(t, "the cluster", func() bool { return strings.Contains(d.Log(), "Ctrl-C stops all of them.") })
 	port := strconv.Itoa(offset)
 	if out, err := draggCommand(ctx, t, bin, "mutate", `{ set { _:a <name> "Ann" . } }`, "--certs", dir, "-o", port); err != nil {
 		t.Fatalf("%v %s", err, out)
@@ -170,8 +172,7 @@ func TestConnectionString(t *testing.T) {
 	d := &Dragg{
 		Bin: bin, Data: filepath.Join(t.TempDir(), "data"), Args: []string{"--certs", dir, "--client-certs", "optional"}, TLS: store.DialServer(),
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
-	defer cancel()
+	ctx := guarded(t)
 	if err := d.Start(ctx); err != nil {
 		t.Fatal(err)
 	}

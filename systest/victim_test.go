@@ -14,19 +14,17 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"dragg/internal/await"
 )
 
 // maxHostileMemory is the maximum anonymous memory of the server, whose limit is 1 GiB. It excludes mapped files and includes
 // some overhead of the garbage collector.
 const maxHostileMemory = 1200 << 20
-
-// maxHostileTime is the timeout of a malicious request.
-const maxHostileTime = 20 * time.Second
 
 // attackedServer is a server that receives malicious requests.
 type attackedServer struct {
@@ -66,15 +64,13 @@ func (v *attackedServer) createData() {
 // checkHealthy checks that the server responds over gRPC and HTTP, has not panicked, and does not use too much memory.
 func (v *attackedServer) checkHealthy(attack string) {
 	v.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), maxHostileTime)
+	ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 	defer cancel()
 	resp, err := v.c.NewReadOnlyTxn().Query(ctx, `{ q(func: eq(name, "alive")) { name } }`)
 	if err != nil || string(resp.Json) != `{"q":[{"name":"alive"}]}` {
 		v.t.Fatalf("after %s: %s %v\n%s", attack, resp.GetJson(), err, v.Log())
 	}
-	if !v.Healthy(ctx) {
-		v.t.Fatalf("after %s: /health fails", attack)
-	}
+	await.Until(v.t, "/health after "+attack, func() bool { return v.Healthy(ctx) })
 	if n := v.memory(); n > maxHostileMemory {
 		v.t.Errorf("after %s: the server uses %d MiB", attack, n>>20)
 	}
@@ -123,8 +119,7 @@ func short(s string) string { return s[:min(len(s), 300)] }
 
 // post sends a request over HTTP and returns the error messages in the response. There are none if it was accepted.
 func (v *attackedServer) post(path, contentType string, body io.Reader, header ...string) ([]string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
+	ctx := guarded(v.t)
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, v.HTTP()+path, body)
 	if err != nil {
 		return nil, err

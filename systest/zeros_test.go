@@ -3,12 +3,12 @@
 package systest
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
-	"time"
+
+	"dragg/internal/await"
 )
 
 // voting returns an error unless a Zero reports the given number of voters.
@@ -25,9 +25,8 @@ func voting(n *Node, want int) error {
 func TestReplaceZeros(t *testing.T) {
 	t.Parallel() // the test mostly waits
 	c, clients := startCluster(t, 1, 1, 1)
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	defer cancel()
-	eventually(ctx, t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
+	ctx := guarded(t)
+	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
 	b, err := newBank(ctx, clients[0])
 	if err != nil {
 		t.Fatal(err)
@@ -48,7 +47,7 @@ func TestReplaceZeros(t *testing.T) {
 	work := func(what string) {
 		t.Helper()
 		before := b.inserts.Load()
-		eventually(ctx, t, "an insert "+what, func() error {
+		await.Until(t, "an insert "+what, func() error {
 			b.insert(ctx, clients[0], 1)
 			if b.inserts.Load() == before {
 				return fmt.Errorf("insert failed")
@@ -59,7 +58,7 @@ func TestReplaceZeros(t *testing.T) {
 	work("with one Zero")
 	for id := 2; id <= 3; id++ {
 		n := join(id)
-		eventually(ctx, t, fmt.Sprint(id, " Zeros to be voters"), func() error { return voting(n, id) })
+		await.Until(t, fmt.Sprint(id, " Zeros to be voters"), func() error { return voting(n, id) })
 		work(fmt.Sprint("with ", id))
 	}
 	for id := 4; id <= 6; id++ {
@@ -69,12 +68,12 @@ func TestReplaceZeros(t *testing.T) {
 		}
 		c.Zeros = slices.Clone(c.Zeros[1:])
 		work("after a crash of one Zero")
-		eventually(ctx, t, "the removal of a Zero", func() error {
+		await.Until(t, "the removal of a Zero", func() error {
 			_, err := tryPost(fmt.Sprintf("%s/removeNode?group=0&id=%d", c.Zeros[0].ZeroHTTP(), id-3))
 			return err
 		})
 		n := join(id)
-		eventually(ctx, t, "three Zeros to be voters", func() error { return voting(n, 3) })
+		await.Until(t, "three Zeros to be voters", func() error { return voting(n, 3) })
 		work("with another Zero")
 	}
 	old, err := c.AddZero(c.Zeros[0].Bin, dir, 1)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"dragg/internal/seed"
 	"dragg/systest/history"
 )
 
@@ -297,7 +298,7 @@ func ordered(txns []*Txn) bool {
 // accept an invalid history only if the reads do not determine the order of the versions.
 func TestAgainstAllSchedules(t *testing.T) {
 	for _, kind := range []Act{Append, Write} {
-		rng := rand.New(rand.NewPCG(7, uint64(len(kind))))
+		rng := seed.Stream(t, uint64(len(kind)))
 		good, bad, vague := 0, 0, 0
 		for n := range 6000 {
 			d := &faultyDatabase{rng: rng, writes: kind, flawRate: []int{0, 6, 20}[n%3]}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/systest/history"
 )
 
@@ -131,7 +132,8 @@ func acked(txns []*Txn, key string, value int64) bool {
 func TestMutations(t *testing.T) {
 	for act, changes := range mutations() {
 		made := map[string]int{}
-		for seed := range uint64(60) {
+		first := seed.Of(t)
+		for seed := first; seed < first+60; seed++ {
 			rng := rand.New(rand.NewPCG(seed, 1))
 			d := &faultyDatabase{rng: rng, writes: act}
 			good := d.run(20 + rng.IntN(200))

@@ -23,6 +23,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/protos/pb"
 	"dragg/storage/memkv"
 	"dragg/zero"
@@ -64,7 +65,7 @@ func ForTest(tb testing.TB) *Database { return ForTestWith(tb, alpha.Config{}) }
 // ForTestWith is like ForTest, with settings for the Alpha.
 func ForTestWith(tb testing.TB, cfg alpha.Config) *Database {
 	tb.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 	defer cancel()
 	d, err := Start(ctx, tb.TempDir(), cfg)
 	if err != nil {

@@ -10,10 +10,12 @@ import (
 	"time"
 
 	"github.com/coder/websocket"
+
+	"dragg/internal/await"
 )
 
 // messageTimeout is the maximum time until an expected message arrives.
-const messageTimeout = 10 * time.Second
+const messageTimeout = await.Limit
 
 // socket opens a WebSocket and executes the lines of the body.
 func (g *GraphQL) socket(ctx context.Context, protocols []string, body string) (string, error) {

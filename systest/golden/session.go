@@ -9,11 +9,12 @@ import (
 	"net/http"
 	"sort"
 	"strings"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250"
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/metadata"
+
+	"dragg/internal/await"
 )
 
 // Session runs the cases of one file and holds their open transactions.
@@ -29,7 +30,7 @@ type Session struct {
 }
 
 // caseTimeout is the timeout of one request.
-const caseTimeout = 60 * time.Second
+const caseTimeout = await.Limit
 
 // Run executes one case and returns the response in the format that Match expects.
 func (s *Session) Run(ctx context.Context, c Case) string {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 )
 
 // database is a correct, single-threaded store with snapshot isolation. It generates valid histories.
@@ -119,7 +120,8 @@ func (d *database) end(t *Txn, rng *rand.Rand) {
 
 // Histories of a correct database have no violations, even if some outcomes are unknown.
 func TestGoodHistoriesPass(t *testing.T) {
-	for seed := range uint64(400) {
+	first := seed.Of(t)
+	for seed := first; seed < first+400; seed++ {
 		txns := run(rand.New(rand.NewPCG(seed, 1)), 40)
 		if r := Check(txns); len(r.Violations) > 0 {
 			t.Fatalf("seed %d: %v", seed, r)
@@ -224,7 +226,8 @@ func corrupt(rng *rand.Rand, txns []*Txn) {
 // Check must agree with the naive check on valid histories with one to three random changes.
 func TestCorruptedHistoriesAgreeWithTheDefinition(t *testing.T) {
 	bad, kinds := 0, map[Kind]int{}
-	for seed := range uint64(3000) {
+	first := seed.Of(t)
+	for seed := first; seed < first+3000; seed++ {
 		rng := rand.New(rand.NewPCG(seed, 2))
 		txns := run(rng, 12)
 		for _, x := range txns { // the naive check does not support unknown outcomes

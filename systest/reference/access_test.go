@@ -15,6 +15,7 @@ import (
 	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/internal/seed"
 	"dragg/systest/embedded"
 )
 
@@ -24,7 +25,7 @@ func TestHiddenDataHasNoEffect(t *testing.T) {
 	s := serverWithAccess(t)
 	total := 0
 	for i := range uint64(max(*graphs/4, 1)) {
-		rnd := rand.New(rand.NewPCG(*seed+i, 7))
+		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 7))
 		g, other := randomGraph(rnd), randomGraph(rnd)
 		s.load(g)
 		var hidden []string
@@ -55,7 +56,7 @@ func TestHiddenDataHasNoEffect(t *testing.T) {
 				if got := s.answerTo(reader, q); got != want[j] {
 					text, vars := q.request()
 					t.Fatalf("seed %d, query %d: the response changed when data in %v were %s\n%s%v\nbefore %s\nafter  %s",
-						*seed+i, j, hidden, change, text, vars, want[j], got)
+						seed.Of(t)+i, j, hidden, change, text, vars, want[j], got)
 				}
 			}
 		}

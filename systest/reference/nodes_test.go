@@ -12,6 +12,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 )
 
@@ -22,7 +23,7 @@ func TestRulesHideNodes(t *testing.T) {
 	s := serverWithAccess(t)
 	total, shown, hidden := 0, 0, 0
 	for i := range uint64(max(*graphs/4, 1)) {
-		rnd := rand.New(rand.NewPCG(*seed+i, 8))
+		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 8))
 		m := &generator{rnd: rnd, g: randomGraph(rnd)}
 		s.load(m.g)
 		reader := s.addReader()
@@ -53,7 +54,7 @@ func TestRulesHideNodes(t *testing.T) {
 			all, own := s.responseTo(access.System(0), r), s.responseTo(again, r)
 			if all.json != want[j].json || own != want[j] {
 				t.Fatalf("seed %d, query %d, with the rules\n%son\n%s%s%v\nvisible are %v\nuser       %s\nsuperuser  %s\nuser again %s",
-					*seed+i, j, ruleText, m.g.quads(), r.Query, r.Vars, rest.nodes, want[j], all, own)
+					seed.Of(t)+i, j, ruleText, m.g.quads(), r.Query, r.Vars, rest.nodes, want[j], all, own)
 			}
 		}
 	}

@@ -15,14 +15,14 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/internal/seed"
 	"dragg/systest/embedded"
 )
 
 var (
-	graphs   = flag.Int("graphs", 60, "number of random graphs")
+	graphs   = flag.Int("graphs", seed.Rounds(60, 2000), "number of random graphs")
 	queries  = flag.Int("queries", 50, "number of queries per graph")
 	writeDir = flag.String("write", "", "directory for the golden cases of TestWriteCases; empty disables it")
-	seed     = flag.Uint64("seed", 1, "seed of the first graph")
 )
 
 // Size and seed of the cases that TestWriteCases writes.
@@ -43,9 +43,9 @@ func TestEngineAgreesWithReference(t *testing.T) {
 	s := newServer(t)
 	start, total, failures := time.Now(), 0, 0
 	for i := range uint64(*graphs) {
-		rnd := rand.New(rand.NewPCG(*seed+i, 0))
+		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 0))
 		g := randomGraph(rnd)
-		s.loadSeed = rnd.Uint64N(2) * (*seed + i)
+		s.loadSeed = rnd.Uint64N(2) * (seed.Of(t) + i)
 		s.load(g)
 		for j := range *queries {
 			q := randomQuery(rnd, g)
@@ -58,7 +58,7 @@ func TestEngineAgreesWithReference(t *testing.T) {
 			g = shrinkGraph(g, func(g *triples) bool { s.load(g); return !s.agrees(g, q) })
 			s.load(g)
 			text, vars := q.request()
-			t.Errorf("seed %d, query %d, way %d, on\n%s%s\n%v\nwant %s\ngot  %s", *seed+i, j, s.loadSeed, g.quads(), text, vars, evaluate(g, q), s.ask(q))
+			t.Errorf("seed %d, query %d, way %d, on\n%s%s\n%v\nwant %s\ngot  %s", seed.Of(t)+i, j, s.loadSeed, g.quads(), text, vars, evaluate(g, q), s.ask(q))
 			if failures++; failures == maxFailures {
 				return
 			}
@@ -77,9 +77,9 @@ func TestPathsAgreeWithReference(t *testing.T) {
 	s := newServer(t)
 	start, total, found, failures := time.Now(), 0, 0, 0
 	for i := range uint64(*graphs) {
-		rnd := rand.New(rand.NewPCG(*seed+i, 1))
+		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 1))
 		g := randomGraph(rnd)
-		s.loadSeed = rnd.Uint64N(2) * (*seed + i)
+		s.loadSeed = rnd.Uint64N(2) * (seed.Of(t) + i)
 		s.load(g)
 		for j := range *queries {
 			r := (&generator{rnd: rnd, g: g}).route()
@@ -95,7 +95,7 @@ func TestPathsAgreeWithReference(t *testing.T) {
 			r = r.shrink(func(r *route) bool { return s.checkPaths(g, r) != nil })
 			g = shrinkGraph(g, func(g *triples) bool { s.load(g); return s.checkPaths(g, r) != nil })
 			s.load(g)
-			t.Errorf("seed %d, query %d, way %d, on\n%s%s\n%v\ngot  %s", *seed+i, j, s.loadSeed, g.quads(), r.text(), s.checkPaths(g, r), s.answer(r.text(), nil))
+			t.Errorf("seed %d, query %d, way %d, on\n%s%s\n%v\ngot  %s", seed.Of(t)+i, j, s.loadSeed, g.quads(), r.text(), s.checkPaths(g, r), s.answer(r.text(), nil))
 			if failures++; failures == maxFailures {
 				return
 			}

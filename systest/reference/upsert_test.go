@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/dql"
+	"dragg/internal/seed"
 )
 
 // Random upserts change a graph exactly as the evaluator does. After each upsert the test compares the whole graph and some
@@ -20,12 +21,12 @@ func TestUpsertsAgreeWithReference(t *testing.T) {
 	}
 	s := newServer(t)
 	for i := range uint64(*graphs) {
-		rnd := rand.New(rand.NewPCG(*seed+i, 4))
+		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 4))
 		g := randomGraph(rnd)
 		if len(g.nodes) > 40 {
 			continue // an upsert can link every pair of graph nodes, which is slow for large graphs
 		}
-		s.loadSeed = rnd.Uint64N(2) * (*seed + i)
+		s.loadSeed = rnd.Uint64N(2) * (seed.Of(t) + i)
 		s.load(g)
 		for j := range 8 {
 			u := (&generator{rnd: rnd, g: g}).upsert()
@@ -39,7 +40,7 @@ func TestUpsertsAgreeWithReference(t *testing.T) {
 				if !s.agrees(after, q) {
 					text, vars := q.request()
 					t.Fatalf("seed %d, upsert %d, way %d, on\n%s%s\n%s\n%v\nwant %s\ngot  %s",
-						*seed+i, j, s.loadSeed, g.quads(), u.text(), text, vars, evaluate(after, q), s.ask(q))
+						seed.Of(t)+i, j, s.loadSeed, g.quads(), u.text(), text, vars, evaluate(after, q), s.ask(q))
 				}
 			}
 			g = after

@@ -2,13 +2,14 @@ package servers
 
 import (
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // MariaDB is a running MariaDB server.
@@ -34,15 +35,8 @@ func StartMariaDB(t *testing.T) *MariaDB {
 	if err != nil {
 		t.Fatal(err)
 	}
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := &MariaDB{t: t, dir: t.TempDir(), port: listener.Addr().(*net.TCPAddr).Port, program: program}
+	m := &MariaDB{t: t, dir: t.TempDir(), port: ports.One(t), program: program}
 	m.url = fmt.Sprintf("mariadb://root@127.0.0.1:%d/shop", m.port)
-	if err := listener.Close(); err != nil {
-		t.Fatal(err)
-	}
 	create := exec.Command("mariadb-install-db", "--no-defaults", "--datadir="+filepath.Join(m.dir, "data"),
 		"--auth-root-authentication-method=normal", "--skip-test-db", "--user="+userName())
 	if out, err := create.CombinedOutput(); err != nil {
@@ -75,15 +69,12 @@ func (m *MariaDB) Start() {
 	if err := m.server.Start(); err != nil {
 		m.t.Fatal(err)
 	}
-	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(50 * time.Millisecond) {
-		out, err := m.client("", "SELECT 1")
-		if err == nil {
-			return
+	await.Until(m.t, "MariaDB accepts connections", func() error {
+		if out, err := m.client("", "SELECT 1"); err != nil {
+			return fmt.Errorf("%w: %s", err, out)
 		}
-		if time.Now().After(deadline) {
-			m.t.Fatalf("%v: %s", err, out)
-		}
-	}
+		return nil
+	})
 }
 
 // Kill ends the server immediately.

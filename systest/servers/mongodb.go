@@ -3,7 +3,6 @@ package servers
 import (
 	"context"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +12,9 @@ import (
 	"go.mongodb.org/mongo-driver/v2/bson"
 	"go.mongodb.org/mongo-driver/v2/mongo"
 	"go.mongodb.org/mongo-driver/v2/mongo/options"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // MongoDB is a running MongoDB server, the only member of a replica set.
@@ -35,15 +37,8 @@ func StartMongoDB(t *testing.T) *MongoDB {
 	if err != nil {
 		t.Fatal(err)
 	}
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := listener.Addr().String()
-	port := listener.Addr().(*net.TCPAddr).Port
-	if err := listener.Close(); err != nil {
-		t.Fatal(err)
-	}
+	port := ports.One(t)
+	address := fmt.Sprint("127.0.0.1:", port)
 	dir := t.TempDir()
 	m := &MongoDB{t: t, URL: "mongodb://" + address + "/shop", args: []string{
 		program, "--replSet", "rs", "--port", fmt.Sprint(port), "--bind_ip", "127.0.0.1", "--dbpath", dir, "--logpath", filepath.Join(dir, "log"),
@@ -51,7 +46,7 @@ func StartMongoDB(t *testing.T) *MongoDB {
 	}}
 	m.Start()
 	t.Cleanup(m.Kill)
-	ctx, stop := context.WithTimeout(context.Background(), time.Minute)
+	ctx, stop := context.WithTimeout(context.Background(), await.Limit)
 	defer stop()
 	direct, err := mongo.Connect(options.Client().ApplyURI("mongodb://" + address).SetDirect(true))
 	if err != nil {

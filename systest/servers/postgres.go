@@ -9,15 +9,16 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"dragg/internal/await"
 )
 
 // Postgres is a running PostgreSQL server.
 type Postgres struct {
 	url     string
-	t       *testing.T
+	t       testing.TB
 	program string
 	dir     string
 	attr    *syscall.SysProcAttr
@@ -25,7 +26,7 @@ type Postgres struct {
 }
 
 // StartPostgres starts a server with an empty database. If PostgreSQL is not installed, it skips the test, or fails it in CI.
-func StartPostgres(t *testing.T) *Postgres {
+func StartPostgres(t testing.TB) *Postgres {
 	t.Helper()
 	bin, err := exec.LookPath("initdb")
 	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb"); err != nil && len(found) > 0 { // Debian
@@ -74,17 +75,13 @@ func (p *Postgres) Start() {
 	if err := p.server.Start(); err != nil {
 		p.t.Fatal(err)
 	}
-	for deadline := time.Now().Add(30 * time.Second); ; {
+	await.Until(p.t, "PostgreSQL accepts connections", func() error {
 		conn, err := pgx.Connect(context.Background(), p.url)
-		if err == nil {
-			_ = conn.Close(context.Background())
-			return
+		if err != nil {
+			return err
 		}
-		if time.Now().After(deadline) {
-			p.t.Fatal(err)
-		}
-		time.Sleep(20 * time.Millisecond)
-	}
+		return conn.Close(context.Background())
+	})
 }
 
 // Kill ends the server immediately, without a checkpoint.

@@ -5,12 +5,11 @@ import (
 	"fmt"
 	"regexp"
 	"testing"
+
+	"dragg/internal/seed"
 )
 
-var (
-	seeds = flag.Int("seeds", 300, "number of seeds to run")
-	first = flag.Uint64("seed", 1, "first seed to run")
-)
+var seeds = flag.Int("seeds", seed.Rounds(300, 5000), "number of seeds to run, beginning with that of -seed")
 
 // A cluster stays consistent in spite of faults and moves. To debug one seed, run with -seed N -seeds 1 -v.
 func TestSeeds(t *testing.T) {
@@ -22,7 +21,8 @@ func TestSeeds(t *testing.T) {
 	if *seeds == 1 {
 		trace = func(line string) { t.Log(line) }
 	}
-	for seed := *first; seed < *first+uint64(*seeds); seed++ {
+	first := seed.Of(t)
+	for seed := first; seed < first+uint64(*seeds); seed++ {
 		r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Trace: trace})
 		if err != nil {
 			t.Fatalf("seed %d: %v\n%v", seed, err, r)

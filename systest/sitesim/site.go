@@ -21,6 +21,7 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster/rpc"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/storage/memkv"
 	"dragg/zero"
@@ -35,9 +36,10 @@ type site struct {
 	skew             time.Duration // deviation of its clock
 	hasAccessControl bool          // the cluster has access control
 
-	mu     sync.Mutex
-	zero   *zero.Server
-	alphas [groups]*alphaNode // nil while the node is down; guarded by mu
+	mu       sync.Mutex
+	requests int // number of requests of clients; guarded by mu
+	zero     *zero.Server
+	alphas   [groups]*alphaNode // nil while the node is down; guarded by mu
 
 	engines [groups]*memkv.Engine
 	stops   [1 + groups]func() // stop the Zero and the Alphas
@@ -136,9 +138,7 @@ func (s *site) start() {
 
 func (s *site) awaitReady() {
 	for _, a := range s.alphas {
-		for !a.Ready() {
-			time.Sleep(10 * time.Millisecond)
-		}
+		await.Until(s.T, "a ready Alpha", a.Ready)
 	}
 }
 
@@ -162,10 +162,11 @@ func (s *site) crash(rng *rand.Rand) {
 
 var errDown = errors.New("the node is down")
 
-// query sends a request to a random Alpha, with all permissions.
+// query sends a request to the next Alpha, with all permissions.
 func (s *site) query(ctx context.Context, r *api.Request) (*api.Response, error) {
 	s.mu.Lock()
-	a := s.alphas[rand.IntN(groups)]
+	a := s.alphas[s.requests%groups]
+	s.requests++
 	s.mu.Unlock()
 	if a == nil {
 		return nil, errDown
@@ -174,16 +175,12 @@ func (s *site) query(ctx context.Context, r *api.Request) (*api.Response, error)
 	return resp, fault.ToGRPC(err)
 }
 
-// retry repeats a function until it succeeds. The test fails after ten minutes.
-func retry[T any](t *testing.T, what string, fn func() (T, error)) T {
+// retry repeats a function until it succeeds, and returns its result.
+func retry[T any](t *testing.T, what string, fn func() (T, error)) (v T) {
 	t.Helper()
-	for end := time.Now().Add(10 * time.Minute); ; time.Sleep(50 * time.Millisecond) {
-		v, err := fn()
-		if err == nil {
-			return v
-		}
-		if time.Now().After(end) {
-			t.Fatalf("%s: %v", what, err)
-		}
-	}
+	await.Until(t, what, func() (err error) {
+		v, err = fn()
+		return err
+	})
+	return v
 }

@@ -20,14 +20,12 @@ import (
 
 	"dragg/cluster/topology"
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/systest/siteload"
 )
 
-var (
-	seeds = flag.Int("seeds", 2, "number of seeds to run")
-	first = flag.Uint64("seed", 1, "first seed to run")
-)
+var seeds = flag.Int("seeds", seed.Rounds(2, 100), "number of seeds to run, beginning with that of -seed")
 
 // Sites that write the same data are equal in the end, and the last write of each value and edge has won. To debug one seed, run with
 // -seed N -seeds 1 -v.
@@ -35,7 +33,8 @@ func TestSeeds(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	for seed := *first; seed < *first+uint64(*seeds) && !t.Failed(); seed++ {
+	first := seed.Of(t)
+	for seed := first; seed < first+uint64(*seeds) && !t.Failed(); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			dir := t.TempDir()
 			synctest.Test(t, func(t *testing.T) { run(t, dir, seed) })
