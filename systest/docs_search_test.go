@@ -38,7 +38,7 @@ func TestDocsSearch(t *testing.T) {
 	}()
 	await.Until(t, "the example", func() bool { return strings.Contains(d.Log(), "Press Ctrl-C to stop.") })
 	for _, want := range []string{
-		`"title": "Deploying an SAP Fiori Application (ABAP and Cloud Foundry)"`, `"highlight(text)": [`, `"name": "cloud foundry"`,
+		`"title": "Replace a dead node"`, `"highlight(text)": [`, `"name": "docs/operations.md"`, `"passages": `,
 	} {
 		if !strings.Contains(d.Log(), want) {
 			t.Errorf("%s is missing in\n%s", want, d.Log())
@@ -59,18 +59,18 @@ func TestDocsSearch(t *testing.T) {
 		}
 		return titles, uid
 	}
-	byWords, uid := search(map[string]any{"words": "preview on an external launchpad", "first": 1})
-	if len(byWords) != 1 || !strings.Contains(byWords[0], "External SAP Fiori Launchpad") {
+	byWords, uid := search(map[string]any{"words": "full and incremental backups", "first": 1})
+	if len(byWords) != 1 || byWords[0] != "Back up" {
 		t.Errorf("by words: %q", byWords)
 	}
 	near, _ := search(map[string]any{"near": uid, "first": 3, "fields": "title"})
-	if len(near) != 3 || !strings.Contains(strings.Join(near, "\n"), "Launchpad") || near[0] == byWords[0] {
+	if len(near) != 3 || !slices.Contains(near, "Back up") {
 		t.Errorf("near %s: %q", uid, near)
 	}
 	// The best passage by words and vector is among the first 20 of both rankings.
-	both, _ := search(map[string]any{"near": uid, "words": "mock data", "fields": "title", "first": 4})
+	both, _ := search(map[string]any{"near": uid, "words": "encryption key", "fields": "title", "first": 4})
 	nearer, _ := search(map[string]any{"near": uid, "fields": "title", "first": 20})
-	worded, _ := search(map[string]any{"words": "mock data", "fields": "title", "first": 20})
+	worded, _ := search(map[string]any{"words": "encryption key", "fields": "title", "first": 20})
 	if len(both) != 4 || !slices.Contains(nearer, both[0]) || !slices.Contains(worded, both[0]) {
 		t.Errorf("near %s and by words: %q", uid, both)
 	}

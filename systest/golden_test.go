@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"dragg/internal/dataset"
 )
 
 // start starts a database in a temporary directory.
@@ -72,8 +74,9 @@ func TestGoldenOnGroups(t *testing.T) {
 
 // The server returns the recorded responses for the film data after dragg live has loaded it.
 func TestGoldenFilm(t *testing.T) {
+	data, schema := dataset.Require(t, "film.rdf.gz"), dataset.Require(t, "film.schema")
 	d := start(t)
-	load(t, d, "--files", filepath.Join("testdata", "film.rdf.gz"), "--schema", filepath.Join("testdata", "film.schema"))
+	load(t, d, "--files", data, "--schema", schema)
 	to := targetOf(t, d)
 	known := deviations(t)
 	files, err := filepath.Glob(filepath.Join("testdata", "film", "*.txt"))

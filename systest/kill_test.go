@@ -167,8 +167,8 @@ func lastLine(s string) string {
 func TestKillLoader(t *testing.T) {
 	d := start(t)
 	logOnFailure(t, d)
-	film := filepath.Join("testdata", "film.rdf.gz")
-	args := []string{"--files", film, "--schema", filepath.Join("testdata", "film.schema"), "--xidmap", filepath.Join(t.TempDir(), "ids")}
+	film, schema := filmFiles(t)
+	args := []string{"--files", film, "--schema", schema, "--xidmap", filepath.Join(t.TempDir(), "ids")}
 	rng := seed.Rand(t)
 	kills := 0
 	for ; kills < 6; kills++ {

@@ -3,14 +3,20 @@
 package systest
 
 import (
+	"bytes"
 	"cmp"
+	"compress/gzip"
 	"encoding/json"
+	"fmt"
+	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/dgraph-io/dgo/v250/protos/api"
 )
 
 // Every example in the guide to searches returns the documented response.
@@ -64,17 +70,10 @@ type handbookAnswer struct{ Near, Found, Passages, Things, More []passage }
 // be the same after a restart, which reads all indexes from disk.
 func TestSearchInHandbook(t *testing.T) {
 	d := start(t)
-	schema := filepath.Join(t.TempDir(), "schema")
-	if err := os.WriteFile(schema, []byte(handbookSchema), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	load := exec.CommandContext(t.Context(), d.Bin, "live", "--alpha", d.GRPC(), "--schema", schema, "--files", "testdata/search/passages.rdf.gz")
-	if out, err := load.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
+	loadHandbook(t, d)
 	var first []string
 	questions := map[string]string{ // with a word that the best passage by words must contain
-		"how to deploy to cloud foundry": "Foundry", `"mock data"`: "Mock Data", "certif* -navigation": "Certificates",
+		"how to restore a backup": "backup", `"access control"`: "control", "certif* -kubernetes": "certificate",
 	}
 	for question, word := range questions {
 		a, text := askHandbook(t, d, question)
@@ -94,6 +93,34 @@ func TestSearchInHandbook(t *testing.T) {
 		if _, text := askHandbook(t, d, question); !slices.Contains(first, text) {
 			t.Errorf("%s: another response after a restart: %s", question, text)
 		}
+	}
+}
+
+// loadHandbook loads the passages of the example docs-search. Two of three belong to the tenant acme.
+func loadHandbook(t *testing.T, d *Dragg) {
+	t.Helper()
+	packed, err := os.ReadFile(filepath.Join("..", "examples", "docs-search", "docs.rdf.gz"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	z, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	quads, err := io.ReadAll(z)
+	if err != nil {
+		t.Fatal(err)
+	}
+	quads = regexp.MustCompile(`(?m)^(\S+) <topic> `).ReplaceAll(quads, []byte("$1 <mentions> "))
+	for i, match := range regexp.MustCompile(`(?m)^(\S+) <text> `).FindAllStringSubmatch(string(quads), -1) {
+		quads = fmt.Appendf(quads, "%s <tenant> %q .\n", match[1], []string{"acme", "acme", "other"}[i%3])
+	}
+	c := connect(t, d)
+	if err := c.Alter(t.Context(), &api.Operation{Schema: handbookSchema}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := c.NewTxn().Mutate(t.Context(), &api.Mutation{SetNquads: quads, CommitNow: true}); err != nil {
+		t.Fatal(err)
 	}
 }
 

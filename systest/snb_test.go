@@ -1,14 +1,9 @@
 package systest
 
 import (
-	"bufio"
 	"bytes"
-	"compress/gzip"
 	"context"
 	"encoding/json"
-	"io"
-	"os"
-	"path/filepath"
 	"reflect"
 	"testing"
 
@@ -16,6 +11,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/internal/dataset"
 	"dragg/systest/embedded"
 )
 
@@ -196,15 +192,16 @@ var networkQueries = map[string]string{
 // The queries of the LDBC Social Network Benchmark return the expected rows. The rows for the small data set were computed by
 // another database.
 func TestSocialNetwork(t *testing.T) {
+	dir := dataset.Require(t, "snb")
+	data, maxUID := convertNetwork(t, dir)
 	d := embedded.ForTest(t)
 	ctx := context.Background()
 	if err := d.Executor().Alter(ctx, access.System(0), &api.Operation{Schema: networkSchema}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := d.Lease(ctx, 12_000); err != nil {
+	if _, err := d.Lease(ctx, uint64(maxUID)); err != nil {
 		t.Fatal(err)
 	}
-	data := unpacked(t, "social.rdf.gz")
 	for len(data) > 0 {
 		n := bytes.LastIndexByte(data[:min(1<<20, len(data))], '\n') + 1
 		if _, err := d.Executor().Execute(ctx, access.System(0), &api.Request{CommitNow: true, Mutations: []*api.Mutation{{SetNquads: data[:n]}}}, txn.Options{}); err != nil {
@@ -213,52 +210,21 @@ func TestSocialNetwork(t *testing.T) {
 		data = data[n:]
 	}
 	asked := map[string]int{}
-	questions := bufio.NewScanner(bytes.NewReader(unpacked(t, "questions.jsonl.gz")))
-	questions.Buffer(nil, 1<<20)
-	for questions.Scan() {
-		var q struct {
-			Question  string
-			Variables map[string]string
-			Rows      []map[string]any
-		}
-		if err := json.Unmarshal(questions.Bytes(), &q); err != nil {
-			t.Fatal(err)
-		}
-		vars := map[string]string{}
-		for name, value := range q.Variables {
-			vars["$"+name] = value
-		}
-		resp, err := d.Executor().Execute(ctx, access.System(0), &api.Request{Query: networkQueries[q.Question], Vars: vars, ReadOnly: true}, txn.Options{})
+	for _, q := range readNetworkCases(t, dir) {
+		vars := q.variables()
+		resp, err := d.Executor().Execute(ctx, access.System(0), &api.Request{Query: networkQueries[q.Query], Vars: vars, ReadOnly: true}, txn.Options{})
 		if err != nil {
-			t.Fatalf("%s %v: %v", q.Question, vars, err)
+			t.Fatalf("%s %v: %v", q.Query, vars, err)
 		}
 		var response struct{ Q []map[string]any }
 		if err := json.Unmarshal(resp.Json, &response); err != nil {
 			t.Fatal(err)
 		}
-		if asked[q.Question]++; len(response.Q)+len(q.Rows) > 0 && !reflect.DeepEqual(response.Q, q.Rows) {
-			t.Errorf("%s %v:\n%v\nwant\n%v", q.Question, vars, response.Q, q.Rows)
+		if asked[q.Query]++; len(response.Q)+len(q.Rows) > 0 && !reflect.DeepEqual(response.Q, q.Rows) {
+			t.Errorf("%s %v:\n%v\nwant\n%v", q.Query, vars, response.Q, q.Rows)
 		}
 	}
 	if len(asked) != len(networkQueries) {
 		t.Errorf("only these queries were tested: %v", asked)
 	}
-}
-
-func unpacked(t *testing.T, name string) []byte {
-	t.Helper()
-	f, err := os.Open(filepath.Join("testdata", "snb", name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer f.Close()
-	z, err := gzip.NewReader(f)
-	if err != nil {
-		t.Fatal(err)
-	}
-	data, err := io.ReadAll(z)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return data
 }

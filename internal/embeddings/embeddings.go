@@ -1,7 +1,7 @@
 // Package embeddings makes vectors like those of texts, for tests and benchmarks.
 //
-// It combines the embeddings of 256 passages of documentation, which the file texts.bin contains: 384 components each, as signed bytes.
-// They come from the npm package @sap-ux/fiori-docs-embeddings 1.2.6 (Apache License 2.0), and were made by the model all-MiniLM-L6-v2.
+// It combines the embeddings of 165 passages of documentation, which the file texts.bin contains: 384 components each, as signed bytes.
+// The passages are from Dragg's guides, as in examples/docs-search. The model all-MiniLM-L6-v2 made the embeddings.
 package embeddings
 
 import (

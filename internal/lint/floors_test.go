@@ -18,7 +18,7 @@ var levels = map[string]int{
 	"storage/diskspace": 20, "storage/keyring": 20, "cluster/rpc": 20, "raftgroup/fsm": 20,
 	"posting/mvcc": 25, "storage/storagetest": 25, "raftgroup/fsm/fsmtest": 25,
 	"posting/cache": 28,
-	"examples/film": 0, "internal/embeddings": 0,
+	"examples/film": 0, "internal/embeddings": 0, "internal/dataset": 0,
 	"posting": 30, "storage/badgerkv": 30, "storage/memkv": 30, "query/arith": 30, "cluster/wire": 30, "cluster/topology": 30, "query/output": 30,
 	"raftgroup/raftlog": 30, "raftgroup/transport": 30, "zero/oracle": 30,
 	"query/plan":    35,

@@ -18,6 +18,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/dataset"
 	"dragg/systest"
 )
 
@@ -193,10 +194,10 @@ func BenchmarkCommit(b *testing.B) {
 
 // BenchmarkLiveFilm loads the film data with term, exact, fulltext, trigram, year, reverse and count indexes.
 func BenchmarkLiveFilm(b *testing.B) {
-	data := filepath.Join("..", "testdata")
+	data, schema := dataset.Require(b, "film.rdf.gz"), dataset.Require(b, "film.schema")
 	for b.Loop() {
 		d := start(b)
-		rate := runLive(b, d, "-f", filepath.Join(data, "film.rdf.gz"), "-s", filepath.Join(data, "film.schema"))
+		rate := runLive(b, d, "-f", data, "-s", schema)
 		b.ReportMetric(0, "ns/op")
 		b.ReportMetric(rate, "quads/s")
 		b.ReportMetric(rss(b, d.PID()), "server-MiB")

@@ -36,7 +36,9 @@ func chapters() []chapter {
 			"docs/operations.md", "docs/scale.md", "docs/security.md", "docs/changes.md", "docs/sites.md", "docs/adapters.md",
 		}},
 		{"Reference", []string{commandsFile, "docs/metrics.md", "docs/glossary.md", "docs/benchmarks.md", "CHANGELOG.md"}},
-		{"Design", []string{"ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "docs/decisions/*.md", "docs/format/*.md"}},
+		{"Design", []string{
+			"ARCHITECTURE.md", "CONTRIBUTING.md", "docs/test-data.md", "SECURITY.md", "docs/decisions/*.md", "docs/format/*.md",
+		}},
 	}
 }
 
