@@ -190,17 +190,20 @@ func TestSitesChaos(t *testing.T) {
 	}
 	m := &mover{z: c.Zero(), groups: []uint32{1, 2}, splitUpto: 20}
 	workers.Go(func() { m.run(working, newRNG(seed, 1), time.Second, "") })
-	rng := newRNG(seed, 0)
+	rng, isShared := newRNG(seed, 0), true
 	for i := range *chaosRounds {
 		if i == *chaosRounds/2 {
 			s := k.add()
-			k.apply(a, 4) // lose changes the topology there, too; another site may be lost before it has told the others
+			isShared = k.apply(k.sites[rng.IntN(3)], 4)
 			workers.Go(func() {
 				k.awaitJoined(working, s)
 				work(s, 4)
 			})
 		}
 		if i == *chaosRounds*3/4 {
+			if !isShared { // dragg site apply has asked for this
+				k.apply(a, 4)
+			}
 			k.lose()
 		}
 		k.disturb(working, rng)

@@ -140,8 +140,9 @@ func (w *siteTest) command(s *testSite, args ...string) (string, error) {
 	return runDragg(w.T, append(append([]string{"site"}, args...), "--port-offset", fmt.Sprint(port.offset))...)
 }
 
-// apply connects the first n sites with a command that it runs at site s.
-func (w *siteTest) apply(s *testSite, n int) {
+// apply connects the first n sites with a command that it runs at site s. It reports whether another site has received
+// the topology.
+func (w *siteTest) apply(s *testSite, n int) (isShared bool) {
 	w.Helper()
 	file := w.topology(n)
 	await.Until(w.T, "dragg site apply", func() error {
@@ -149,8 +150,10 @@ func (w *siteTest) apply(s *testSite, n int) {
 		if err != nil {
 			return fmt.Errorf("%w\n%s", err, out)
 		}
+		isShared = !strings.Contains(out, "No other site has the new topology yet")
 		return nil
 	})
+	return isShared
 }
 
 // query returns the response of a site, or the error as text.
@@ -302,4 +305,23 @@ func TestSites(t *testing.T) {
 		}
 	}
 	w.same(people, a, b, c)
+}
+
+// dragg site apply says if the new topology exists only at its own site, and returns as soon as the others have it.
+func TestTopologyAtOneSite(t *testing.T) {
+	t.Parallel()
+	w, _ := twoSites(t, "name: string .", `_:n <name> "Ann" .`, "")
+	a := w.sites[0]
+	w.cutOff(a)
+	w.options = "stay: [ssn]\n"
+	if w.apply(a, 2) {
+		t.Error("no warning at a site that reaches no other one")
+	}
+	w.eventuallyPrints(a, `"lacks_topology": true`, "status", "--json")
+	w.net.Heal()
+	await.Until(t, "the other site to have the topology", func() bool {
+		out, err := w.command(a, "status", "--json")
+		return err == nil && !strings.Contains(out, "lacks_topology")
+	})
+	w.eventuallyPrints(w.sites[1], "ssn", "topology")
 }

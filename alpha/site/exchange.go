@@ -108,7 +108,7 @@ func (x *Exchange) runLinks(ctx context.Context, own *pb.OwnSite) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	if own.JoinedTs == 0 {
-		all.Go(func() { x.join(ctx, links) })
+		all.Go(func() { x.join(ctx, own, links) })
 		return
 	}
 	retry(ctx, x.cfg.Logger, "publishing the state of this site", func() error { return x.publish(ctx, own) })
@@ -121,6 +121,9 @@ func (x *Exchange) runLinks(ctx context.Context, own *pb.OwnSite) {
 	all.Go(func() { x.watchHomes(ctx, own) })
 	all.Go(func() { x.removeLeaving(ctx, own) })
 	all.Go(func() {
+		if sleep.For(ctx, checkInterval) == nil {
+			_ = x.reportPositions(ctx, own) // an operator may wait for the first greetings; the next report follows in any case
+		}
 		x.repeat(ctx, reportInterval, "reporting the positions of the other sites", func() error { return x.reportPositions(ctx, own) })
 	})
 }
@@ -246,13 +249,16 @@ func (x *Exchange) progressOf(
 	if l := x.linkTo(id); l != nil {
 		l.mu.Lock()
 		p.Merged, p.Lost = uint64(l.merged), uint64(l.lost)
+		if l.greeted {
+			p.Topology = l.own.Topology.Version
+		}
 		l.mu.Unlock()
 	}
 	other := states[id]
 	if other == nil { // it has not joined
 		return p, nil
 	}
-	p.Sent = uint64(other.Has[self])
+	p.Sent, p.Topology = uint64(other.Has[self]), max(p.Topology, other.Topology)
 	if time.Since(other.Has[self].Time()) < quietInterval {
 		return p, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"dragg/alpha/txn"
+	"dragg/cluster/topology"
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -63,9 +64,10 @@ func (x *Exchange) createPredicates(ctx context.Context) error {
 }
 
 // join copies the data of a neighbor, and then what it has committed in the meantime. After that, this site serves clients and other sites.
-func (x *Exchange) join(ctx context.Context, links []*link) {
+func (x *Exchange) join(ctx context.Context, own *pb.OwnSite, links []*link) {
 	retry(ctx, x.cfg.Logger, "joining the other sites", func() error {
 		if len(links) == 0 {
+			x.greetOthers(ctx, own)
 			return errors.New("this site has no neighbor in the topology")
 		}
 		var failed []error
@@ -76,8 +78,41 @@ func (x *Exchange) join(ctx context.Context, links []*link) {
 			}
 			failed = append(failed, fmt.Errorf("from site %s: %w", l.peer.Name, err))
 		}
+		x.greetOthers(ctx, own)
 		return errors.Join(failed...)
 	})
+}
+
+// greetOthers exchanges the topology with the sites that are no neighbors. If the only neighbor of a new site is lost, the new site
+// learns of its removal in this way, and the others learn of the new site.
+func (x *Exchange) greetOthers(ctx context.Context, own *pb.OwnSite) {
+	id := graph.SiteID(own.Id)
+	if topology.Find(own.Topology, id).GetRemoved() {
+		return
+	}
+	for _, s := range own.Topology.Sites {
+		if s.Id == own.Id || s.Removed || x.linkTo(graph.SiteID(s.Id)) != nil {
+			continue
+		}
+		l := &link{Exchange: x, own: own, id: id, peer: s, lg: x.cfg.Logger.With("site", s.Name)}
+		for range s.Addresses {
+			if err := l.greetOnce(ctx); err == nil {
+				break
+			}
+		}
+	}
+}
+
+// greetOnce greets the site at its next address. The network need not permit this connection, so it does not wait long.
+func (l *link) greetOnce(ctx context.Context) error {
+	client, err := l.connect()
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, greetInterval)
+	defer cancel()
+	_, err = l.greet(ctx, client)
+	return err
 }
 
 // join copies the data of this neighbor.

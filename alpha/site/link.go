@@ -41,6 +41,7 @@ type link struct {
 	err          string          // error of the last attempt, or ""; guarded by mu
 	failingSince time.Time       // last time at which err was ""; guarded by mu
 	works        bool            // whether the last attempt has succeeded; false before the first one ends; guarded by mu
+	greeted      bool            // whether the neighbor has received the topology of this link; guarded by mu
 	merged       int64           // number of merged values and edges; guarded by mu
 	lost         int64           // number of writes that lost a conflict in these merges; guarded by mu
 	arrived      graph.Timestamp // end of the last merged window; guarded by mu
@@ -121,6 +122,9 @@ func (l *link) greet(ctx context.Context, client pb.SiteExchangeClient) (*pb.Gre
 	if err != nil {
 		return nil, fault.FromPeer(err)
 	}
+	l.mu.Lock()
+	l.greeted = true
+	l.mu.Unlock()
 	if err := l.checkAge(ctx, states[l.id], reply); err != nil {
 		return nil, err
 	}

@@ -106,6 +106,7 @@ func (x *Exchange) adopt(ctx context.Context, t *pb.Topology) error {
 	}
 	t = proto.CloneOf(t)
 	changed := topology.KeepSites(own.Topology, t)
+	changed = topology.Reconnect(t) || changed
 	if own.Topology.DroppingSince > t.DroppingSince { // the topologies were changed at the same time at different sites
 		t.Dropping, t.DroppingSince, changed = own.Topology.Dropping, own.Topology.DroppingSince, true
 	}

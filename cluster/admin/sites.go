@@ -34,6 +34,8 @@ type SiteProgress struct {
 	Merged      uint64 `json:"merged"`          // values and edges that were merged
 	Lost        uint64 `json:"lost"`            // writes of the other site that lost against a later write of this site
 	Error       string `json:"error,omitempty"` // error of the last attempt
+	// LacksTopology is true until the other site is known to have the topology of this one.
+	LacksTopology bool `json:"lacks_topology,omitempty"`
 }
 
 func sitesOf(s *pb.ZeroState) Sites {
@@ -50,6 +52,7 @@ func sitesOf(s *pb.ZeroState) Sites {
 				out.Progress = append(out.Progress, SiteProgress{
 					Site: other.Name, Received: timeOf(f.Site.GetReceived()), Sent: timeOf(f.Site.GetSent()), Needed: timeOf(f.Position),
 					Waiting: f.Site.GetWaiting(), MoreWaiting: f.Site.GetMoreWaiting(), Merged: f.Site.GetMerged(), Lost: f.Site.GetLost(), Error: f.Error,
+					LacksTopology: f.Site.GetTopology() < s.Site.Topology.Version,
 				})
 			}
 		}

@@ -227,7 +227,15 @@ func checkConnected(t *pb.Topology) error {
 	if first < 0 {
 		return errors.New("every site is removed")
 	}
-	reached := []*pb.Site{t.Sites[first]}
+	if s := findUnconnected(t, t.Sites[first]); s != nil {
+		return fmt.Errorf("site %s is not connected to %s, directly or through others that stay: add a link", s.Name, t.Sites[first].Name)
+	}
+	return nil
+}
+
+// findUnconnected returns a site that cannot receive the changes of the site from, or nil if there is none.
+func findUnconnected(t *pb.Topology, from *pb.Site) *pb.Site {
+	reached := []*pb.Site{from}
 	for i := 0; i < len(reached); i++ {
 		if reached[i].Leaving {
 			continue
@@ -240,10 +248,23 @@ func checkConnected(t *pb.Topology) error {
 	}
 	for _, s := range t.Sites {
 		if !s.Removed && !slices.Contains(reached, s) {
-			return fmt.Errorf("site %s is not connected to %s, directly or through others that stay: add a link", s.Name, reached[0].Name)
+			return s
 		}
 	}
 	return nil
+}
+
+// Reconnect links the sites that are not connected to the first site that stays, and reports whether there were any. They arise
+// if KeepSites combines two topologies: the newer one has no links for a site that it lacks, or links only to a removed site.
+func Reconnect(t *pb.Topology) (changed bool) {
+	first := slices.IndexFunc(t.Sites, stays)
+	if first < 0 {
+		return false
+	}
+	for s := findUnconnected(t, t.Sites[first]); s != nil; s = findUnconnected(t, t.Sites[first]) {
+		t.Links, changed = append(t.Links, &pb.SiteLink{A: t.Sites[first].Id, B: s.Id}), true
+	}
+	return changed
 }
 
 // NewDocument returns the document of a topology.

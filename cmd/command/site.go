@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -17,6 +18,7 @@ import (
 	"dragg/alpha/site"
 	"dragg/cluster/admin"
 	"dragg/cluster/topology"
+	"dragg/internal/sleep"
 	"dragg/schema"
 )
 
@@ -93,11 +95,51 @@ func (o *operation) setTopology(ctx context.Context, d *topology.Document, previ
 	}
 	if preview {
 		_, err = fmt.Fprintln(o.out, "Nothing was changed. Repeat the command without --preview to apply this.")
-	} else {
-		_, err = fmt.Fprintf(o.out, "This cluster is site %s, and sends the topology to the others. Check them with dragg site status.\n",
-			out.Site)
+		return err
 	}
-	return err
+	_, err = fmt.Fprintf(o.out, "This cluster is site %s, and sends the topology to the others. Check them with dragg site status.\n", out.Site)
+	if err != nil {
+		return err
+	}
+	return o.awaitTopology(ctx)
+}
+
+// topologyWait is the time for which a command waits until the other sites have a new topology.
+const topologyWait = 5 * time.Second
+
+// awaitTopology waits until the other sites have the topology of this one. After topologyWait, it names those that lack it.
+func (o *operation) awaitTopology(ctx context.Context) error {
+	for end := time.Now().Add(topologyWait); ; {
+		var s admin.Sites
+		raw, err := o.send(ctx, http.MethodGet, "/v1/topology", nil)
+		if err == nil {
+			err = o.read(raw, &s)
+		}
+		var lacking []string
+		for _, p := range s.Progress {
+			if p.LacksTopology {
+				lacking = append(lacking, p.Site)
+			}
+		}
+		switch {
+		case err != nil:
+			_, err = fmt.Fprintln(o.out, "The topology is applied here, but the state of the other sites is unknown:", err)
+			return err
+		case len(lacking) == 0:
+			return nil
+		case time.Now().Before(end):
+			if err := sleep.For(ctx, 100*time.Millisecond); err != nil {
+				return err
+			}
+		case len(lacking) == len(s.Progress):
+			_, err := fmt.Fprintln(o.out, "No other site has the new topology yet. If this site is lost before one has it, repeat the "+
+				"command at another site.")
+			return err
+		default:
+			_, err := fmt.Fprintf(o.out, "These sites do not have the new topology yet: %s.\n", strings.Join(lacking, ", "))
+			return err
+		}
+	}
 }
 
 func showSites(ctx context.Context, o *operation) error {
@@ -132,6 +174,8 @@ func showSites(ctx context.Context, o *operation) error {
 			state = p.Error
 		case p.Sent.IsZero() && p.Received.IsZero():
 			state = "joining"
+		case p.LacksTopology:
+			state = "does not have the newest topology yet"
 		}
 		waiting := fmt.Sprint(p.Waiting)
 		if p.MoreWaiting {

@@ -453,6 +453,7 @@ type SiteProgress struct {
 	Lost          uint64                 `protobuf:"varint,4,opt,name=lost,proto3" json:"lost,omitempty"`                                  // number of received writes that lost against a later write of this cluster
 	Waiting       uint64                 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`                            // number of values and edges that the other site lacks
 	MoreWaiting   bool                   `protobuf:"varint,6,opt,name=more_waiting,json=moreWaiting,proto3" json:"more_waiting,omitempty"` // waiting is only a part of them
+	Topology      uint64                 `protobuf:"varint,7,opt,name=topology,proto3" json:"topology,omitempty"`                          // the other site has at least this version of the topology
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -527,6 +528,13 @@ func (x *SiteProgress) GetMoreWaiting() bool {
 		return x.MoreWaiting
 	}
 	return false
+}
+
+func (x *SiteProgress) GetTopology() uint64 {
+	if x != nil {
+		return x.Topology
+	}
+	return 0
 }
 
 // BackupSchedule makes an Alpha back up the cluster at regular intervals. The position of its Follower is the end of the last
@@ -9726,14 +9734,15 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04feed\x18\x05 \x01(\v2\v.dragg.FeedR\x04feed\x12\x14\n" +
 	"\x05error\x18\x06 \x01(\tR\x05error\x12-\n" +
 	"\x06backup\x18\a \x01(\v2\x15.dragg.BackupScheduleR\x06backup\x12'\n" +
-	"\x04site\x18\b \x01(\v2\x13.dragg.SiteProgressR\x04site\"\xa7\x01\n" +
+	"\x04site\x18\b \x01(\v2\x13.dragg.SiteProgressR\x04site\"\xc3\x01\n" +
 	"\fSiteProgress\x12\x1a\n" +
 	"\breceived\x18\x01 \x01(\x04R\breceived\x12\x12\n" +
 	"\x04sent\x18\x02 \x01(\x04R\x04sent\x12\x16\n" +
 	"\x06merged\x18\x03 \x01(\x04R\x06merged\x12\x12\n" +
 	"\x04lost\x18\x04 \x01(\x04R\x04lost\x12\x18\n" +
 	"\awaiting\x18\x05 \x01(\x04R\awaiting\x12!\n" +
-	"\fmore_waiting\x18\x06 \x01(\bR\vmoreWaiting\"o\n" +
+	"\fmore_waiting\x18\x06 \x01(\bR\vmoreWaiting\x12\x1a\n" +
+	"\btopology\x18\a \x01(\x04R\btopology\"o\n" +
 	"\x0eBackupSchedule\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x19\n" +
 	"\bevery_ms\x18\x02 \x01(\x03R\aeveryMs\x12\x17\n" +

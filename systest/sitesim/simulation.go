@@ -200,17 +200,22 @@ func (w *simulation) join(ctx context.Context) {
 }
 
 // lose destroys a site, and removes it from the topology.
-func (w *simulation) lose() {
-	i := w.rng.IntN(len(w.sites))
-	s := w.sites[i]
-	w.lost, w.sites = s.id, slices.Delete(w.sites, i, i+1)
+func (w *simulation) lose(s *site) {
+	w.lost, w.sites = s.id, slices.DeleteFunc(w.sites, func(o *site) bool { return o == s })
 	s.stop()
-	w.changeTopology(w.sites[w.rng.IntN(len(w.sites))], func(d *topology.Document) error {
-		if err := w.addMissing(d); err != nil { // the lost site may not have told the others of a new one
-			return err
-		}
-		return d.Remove(s.name(), "", true)
-	})
+	members := slices.DeleteFunc(slices.Clone(w.sites), func(o *site) bool { return !o.hasJoined(w.Context()) })
+	at := members[w.rng.IntN(len(members))]
+	w.changeTopology(at, func(d *topology.Document) error { return d.Remove(s.name(), "", true) })
+	// If no other site had received a topology with the newest site, dragg site apply has asked the operator to repeat it.
+	if !slices.ContainsFunc(w.sites, func(o *site) bool { return o.knows(w.newestID) }) {
+		w.changeTopology(at, w.addMissing)
+	}
+}
+
+// knows reports whether the topology of s has the site with the given id.
+func (s *site) knows(id graph.SiteID) bool {
+	st := retry(s.T, "the state of "+s.name(), func() (*pb.ZeroState, error) { return s.zero.State(s.Context()) })
+	return topology.Find(st.Site.GetTopology(), id) != nil
 }
 
 // drop begins to drop a predicate at all sites.

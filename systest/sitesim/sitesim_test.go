@@ -20,6 +20,7 @@ import (
 
 	"dragg/cluster/topology"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/systest/siteload"
@@ -201,6 +202,33 @@ func TestInterruptedJoin(t *testing.T) {
 	})
 }
 
+// A new site joins although the site that has invited it is lost before any other one knows of the new site, also if the lost site
+// was its only neighbor.
+func TestInviterIsLost(t *testing.T) {
+	for name, links := range map[string][]topology.Link{"mesh": nil, "chain": {{"s1", "s2"}, {"s2", "s3"}}} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			synctest.Test(t, func(t *testing.T) {
+				w := newSimulation(t, dir, 31)
+				a, b := w.sites[0], w.sites[1]
+				if links != nil {
+					w.changeTopology(a, func(d *topology.Document) error { d.Links = links[:1]; return nil })
+					time.Sleep(time.Minute)
+				}
+				c := w.add()
+				w.net.setCut(a.id, b.id, true)
+				w.net.setCut(a.id, c.id, true)
+				w.changeTopology(b, func(d *topology.Document) error { d.Links = links; return w.addMissing(d) })
+				await.Until(t, "the invitation", func() bool { return c.knows(c.id) })
+				w.lose(b)
+				w.net.heal()
+				w.awaitJoined(c)
+				w.settle()
+			})
+		})
+	}
+}
+
 func run(t *testing.T, dir string, seed uint64) {
 	w := newSimulation(t, dir, seed)
 	working, stop := context.WithCancel(t.Context())
@@ -216,7 +244,7 @@ func run(t *testing.T, dir string, seed uint64) {
 			w.join(working)
 		}
 		if i == lose && len(w.sites) > 2 {
-			w.lose()
+			w.lose(w.sites[w.rng.IntN(len(w.sites))])
 		}
 		if i == drop {
 			at := w.sites[w.rng.IntN(len(w.sites))]
