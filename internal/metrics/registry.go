@@ -36,8 +36,8 @@ func (r *Registry) Register(all ...prometheus.Collector) error {
 // Gatherer returns the interface with which the values of all metrics can be read.
 func (r *Registry) Gatherer() prometheus.Gatherer { return r.all }
 
-// Handler serves all metrics in the text format of Prometheus. It does not compress the response; a surrounding handler can do
-// so.
+// Handler serves all metrics in the text format of Prometheus, renamed ones also under their earlier names. It does not
+// compress the response; a surrounding handler can do so.
 func (r *Registry) Handler() http.Handler {
-	return promhttp.HandlerFor(r.all, promhttp.HandlerOpts{DisableCompression: true})
+	return promhttp.HandlerFor(prometheus.GathererFunc(r.gatherWithOldNames), promhttp.HandlerOpts{DisableCompression: true})
 }
