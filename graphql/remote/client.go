@@ -161,6 +161,7 @@ func (c *Client) Get(ctx context.Context, address string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.Header.Set("User-Agent", UserAgent) // a user chooses the address, and a GET request can remove a node
 	resp, err := c.HTTP.Do(r)
 	if err != nil {
 		return nil, err
