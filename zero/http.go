@@ -49,21 +49,9 @@ func (s *Server) Routes() []admin.Route {
 		{Pattern: "GET /debug/state", Handler: a.Restrict(admin.Manager, stored)},
 		// These handlers check the caller's role themselves, because the audit log must also contain rejected attempts.
 		{Pattern: "/assign", Handler: http.HandlerFunc(s.http.assign)},
-		{Pattern: "/removeNode", Handler: requirePost(s.http.removeNode)},
-		{Pattern: "/moveTablet", Handler: requirePost(s.http.moveTablet)},
+		{Pattern: "/removeNode", Handler: s.http.changing(s.http.removeNode)},
+		{Pattern: "/moveTablet", Handler: s.http.changing(s.http.moveTablet)},
 	}, admin.NewV1(admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool}, a, s.http.auditor, nil).Routes()...)
-}
-
-// requirePost rejects all methods except POST, because a link or an image in a web page can make a browser send a GET request.
-func requirePost(next http.HandlerFunc) http.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) {
-		if r.Method != http.MethodPost {
-			w.Header().Set("Allow", http.MethodPost)
-			writeError(w, http.StatusMethodNotAllowed, "this changes the cluster: use POST")
-			return
-		}
-		next(w, r)
-	}
 }
 
 // httpAPI serves the administrative requests of Dgraph's HTTP API.

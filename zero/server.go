@@ -70,6 +70,8 @@ type Config struct {
 	DiskReserveBytes int64
 	// Audit is the audit log. Default: none.
 	Audit *audit.Log
+	// Hosts contains further host names under which operators reach the HTTP service.
+	Hosts []string
 	// Warnings, if not nil, returns problems of the process that /ready reports.
 	Warnings func() []string
 	// Metrics is the registry to which this Zero adds its metrics, and which it serves. Default: a new one.
