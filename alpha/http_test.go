@@ -373,7 +373,9 @@ func TestHTTPOtherEndpoints(t *testing.T) {
 		t.Errorf("graphql: %s", out.Body)
 	}
 	check(t, w.send("POST", "/state", ""), "!ErrorInvalidMethod ")
-	check(t, w.send("GET", "/admin/schema", ""), "!ErrorInvalidMethod ")
+	if out := w.send("GET", "/admin/schema", ""); out.Code != http.StatusOK || !strings.Contains(out.Body.String(), "ErrorInvalidMethod") {
+		t.Errorf("GET /admin/schema: %d %s", out.Code, out.Body)
+	}
 	if out := w.send("GET", "/nothing", ""); out.Code != http.StatusNotFound {
 		t.Errorf("an unknown path: %d", out.Code)
 	}

@@ -84,7 +84,7 @@ func (s *Server) routes() []route {
 		{"/login", everybody, postOnly(s.withAdminToken("", s.httpLogin))},
 		{"GET /admin", checked, s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpAdmin)},
 		{"/admin", checked, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpAdmin))},
-		{"/admin/schema", checked, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpGraphQLSchema))},
+		{"/admin/schema", checked, withOKForGet(postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpGraphQLSchema)))},
 		{"/admin/schema/validate", checked, postOnly(s.httpCheckGraphQLSchema)},
 		// These handlers check the sender's permissions themselves, because the audit log must also contain refused requests.
 		{"/admin/shutdown", everybody, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", operationHandler(s, "shutdown")))},
@@ -124,10 +124,24 @@ func postOnly(next http.HandlerFunc) http.Handler {
 	})
 }
 
+// errInvalidMethod is the error for a method that a path does not accept.
+var errInvalidMethod = fault.New(fault.Invalid, "Invalid method")
+
 func invalidMethod(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(http.StatusBadRequest)
-	sendError(w, codeInvalidMethod, fault.New(fault.Invalid, "Invalid method"), false)
+	sendError(w, codeInvalidMethod, errInvalidMethod, false)
+}
+
+// withOKForGet returns a handler that refuses GET with the status 200, which scripts for earlier versions expect.
+func withOKForGet(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet {
+			sendError(w, codeInvalidMethod, errInvalidMethod, false)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
 }
 
 // allowAllOrigins allows web pages of any origin to use the API. Browsers first send an OPTIONS request.

@@ -97,7 +97,7 @@ func (s *Server) httpQuery(w http.ResponseWriter, r *http.Request) {
 	p := &urlParams{r: r}
 	req := &api.Request{StartTs: p.number("startTs"), Hash: p.text("hash"), ReadOnly: p.flag("ro"), BestEffort: p.flag("be")}
 	req.ReadOnly = req.ReadOnly || req.BestEffort
-	opts, timeout := p.options(), p.duration("timeout")
+	opts, timeout := p.options(s), p.duration("timeout")
 	switch f := p.text("respFormat"); strings.ToLower(f) {
 	case "", "json":
 	case "rdf":
@@ -153,7 +153,7 @@ func (s *Server) httpQuery(w http.ResponseWriter, r *http.Request) {
 func (s *Server) httpMutate(w http.ResponseWriter, r *http.Request) {
 	p := &urlParams{r: r}
 	commitNow, startTs, timeout := p.flag("commitNow"), p.number("startTs"), p.duration("timeout")
-	opts := txn.Options{Limits: p.options().Limits, ReturnPredicates: true}
+	opts := txn.Options{Limits: p.options(s).Limits, ReturnPredicates: true}
 	body, memory, err := s.readRequest(r)
 	defer memory.Release()
 	if err := errors.Join(p.err, err); err != nil {

@@ -20,8 +20,8 @@ type urlParams struct {
 func (p *urlParams) text(name string) string { return p.r.URL.Query().Get(name) }
 
 // options reads the txn.Options of a request from its URL parameters.
-func (p *urlParams) options() txn.Options {
-	limits, err := txn.ReadQueryLimits(p.text)
+func (p *urlParams) options(s *Server) txn.Options {
+	limits, err := readQueryLimits(s, p.text)
 	if err != nil && p.err == nil {
 		p.err = err
 	}

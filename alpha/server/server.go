@@ -77,6 +77,8 @@ type Server struct {
 	runCtx     context.Context
 	lg         *slog.Logger
 	started    time.Time
+
+	warnedParams sync.Map // the earlier names of parameters that were logged
 }
 
 // New returns a Server.

@@ -64,7 +64,7 @@ func (s *service) Query(ctx context.Context, req *api.Request) (*api.Response, e
 
 // do executes a request. doc is the document from which it was parsed, or nil.
 func (s *service) do(ctx context.Context, req *api.Request, doc txn.Document) (*api.Response, error) {
-	opts, err := optionsOf(ctx)
+	opts, err := optionsOf(ctx, s.server)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (s *service) do(ctx context.Context, req *api.Request, doc txn.Document) (*
 }
 
 // optionsOf reads the options in the metadata of a request.
-func optionsOf(ctx context.Context) (opts txn.Options, err error) {
+func optionsOf(ctx context.Context, s *Server) (opts txn.Options, err error) {
 	md, _ := metadata.FromIncomingContext(ctx)
 	first := func(name string) string {
 		if v := md[name]; len(v) > 0 {
@@ -86,7 +86,7 @@ func optionsOf(ctx context.Context) (opts txn.Options, err error) {
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {
 		return opts, fault.Wrap(fault.Invalid, err)
 	}
-	opts.Limits, err = txn.ReadQueryLimits(first)
+	opts.Limits, err = readQueryLimits(s, first)
 	return opts, fault.Wrap(fault.Invalid, err)
 }
 
