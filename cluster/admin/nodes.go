@@ -2,8 +2,10 @@ package admin
 
 import (
 	"fmt"
+	"net"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"dragg/internal/fault"
@@ -53,7 +55,8 @@ func (v *V1) addNode(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	command := "dragg alpha --zero " + strings.Join(zerosOf(st), ",") + " --my HOST:7080 --data DIR"
+	flags, note := joinFlags(st, r.TLS != nil)
+	command := "dragg alpha --zero " + strings.Join(zerosOf(st), ",") + " " + flags
 	if want.Learner {
 		command += " --learner"
 	}
@@ -63,8 +66,48 @@ func (v *V1) addNode(r *http.Request) (any, error) {
 		}
 		command += fmt.Sprintf(" --group %d", want.Group)
 	}
-	note := "Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory."
 	return AddNodeReply{command, note}, nil
+}
+
+// alphaNodePort is the default port of an Alpha for other nodes, and zeroNodePort that of a Zero.
+const alphaNodePort, zeroNodePort = 7080, 5080
+
+// joinFlags returns the flags with which the other nodes can reach a new Alpha, and a note about their placeholders.
+func joinFlags(st *pb.ZeroState, hasCerts bool) (flags, note string) {
+	offset, isLocal := nextLocalOffset(st)
+	if isLocal {
+		flags = fmt.Sprintf("--my localhost:%d --port-offset %d --data DIR", alphaNodePort+offset, offset)
+		note = "Run this on the machine of the cluster, because its Zeros have local addresses. Replace DIR with an empty directory."
+	} else {
+		flags = "--my HOST:7080 --data DIR --bind 0.0.0.0"
+		note = "Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory."
+	}
+	switch {
+	case hasCerts:
+		return flags + " --certs CERTS", note + " CERTS is a directory with ca.crt, node.crt and node.key; see dragg cert node."
+	case !isLocal:
+		return flags + " --insecure", note + " The cluster has no certificates, so everyone who reaches the ports can read and change all data."
+	}
+	return flags, note
+}
+
+// nextLocalOffset reports whether the Zeros can be reached only from their own machine. It also returns a --port-offset above those
+// of all Alphas.
+func nextLocalOffset(st *pb.ZeroState) (offset int, isLocal bool) {
+	for _, m := range st.Members {
+		host, text, err1 := net.SplitHostPort(m.Address)
+		port, err2 := strconv.Atoi(text)
+		switch {
+		case err1 != nil || err2 != nil:
+		case m.Group != 0:
+			offset = max(offset, port-alphaNodePort+1)
+		case host == "localhost" || net.ParseIP(host).IsLoopback():
+			offset, isLocal = max(offset, port-zeroNodePort), true
+		default:
+			return 0, false
+		}
+	}
+	return offset, isLocal
 }
 
 func zerosOf(st *pb.ZeroState) (addresses []string) {

@@ -89,10 +89,11 @@ func TestPlanIsRun(t *testing.T) {
 
 // The response for a new node is the command that starts it, or an error if its group is full.
 func TestAddNode(t *testing.T) {
+	const open = ` The cluster has no certificates, so everyone who reaches the ports can read and change all data."}`
 	for body, want := range map[string]string{
-		`{}`:                         `200 {"command":"dragg alpha --zero z:5080 --my HOST:7080 --data DIR","note":"Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory."}`,
-		`{"group":3}`:                `200 {"command":"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --group 3","note":"Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory."}`,
-		`{"group":1,"learner":true}`: `200 {"command":"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --learner --group 1","note":"Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory."}`,
+		`{}`:                         `200 {"command":"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --bind 0.0.0.0 --insecure","note":"Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory.` + open,
+		`{"group":3}`:                `200 {"command":"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --bind 0.0.0.0 --insecure --group 3","note":"Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory.` + open,
+		`{"group":1,"learner":true}`: `200 {"command":"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --bind 0.0.0.0 --insecure --learner --group 1","note":"Replace HOST with the name of the new machine that other nodes can resolve, and DIR with an empty directory.` + open,
 		`{"group":1}`:                `409 {"code":"conflict","message":"group: group 1 is full: it has 1 of 1 voters; remove a voter, add a learner, or choose another group"}`,
 		`{"group":4}`:                `400 {"code":"invalid","message":"group: there is no group 4; the next new group is 3"}`,
 	} {

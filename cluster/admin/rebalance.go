@@ -28,9 +28,15 @@ func (v *V1) setPolicy(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := policyOf(st)
-	if err := readBody(r, &p); err != nil {
+	body := withOldFields(policyOf(st))
+	if err := readBody(r, &body); err != nil {
 		return nil, err
+	}
+	p, usesOldName := body.policy(policyOf(st))
+	if usesOldName {
+		v.oldPolicyWarning.Do(func() {
+			v.auditor.Logger.Warn("deprecated name; use its successor", "name", "least_gain, least_bytes", "successor", "min_gain, min_bytes")
+		})
 	}
 	if err := v.zeros.SetPolicy(r.Context(), &pb.RebalancePolicy{
 		Off: p.Off, IntervalMs: p.IntervalMs, MinGain: p.MinGain, MinBytes: p.MinBytes,

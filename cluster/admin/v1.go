@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"sync"
 
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -59,11 +60,13 @@ type V1 struct {
 	authorizer *Authorizer
 	auditor    Auditor
 	alpha      Alpha // nil at a Zero
+
+	oldPolicyWarning sync.Once
 }
 
 // NewV1 returns the API. The auditor records requests that change the cluster. alpha is nil at a Zero.
 func NewV1(zeros Operator, a *Authorizer, b Auditor, alpha Alpha) *V1 {
-	return &V1{zeros, a, b, alpha}
+	return &V1{zeros: zeros, authorizer: a, auditor: b, alpha: alpha}
 }
 
 // route is one operation of the API. Operations that change the cluster are logged.

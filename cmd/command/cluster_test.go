@@ -95,7 +95,7 @@ func TestClusterCommands(t *testing.T) {
 		{"transfer-leader 1 1", []string{"!(disabled)"}, true},
 		{"transfer-leader x y", []string{"!GROUP: \"x\"", "!NODE: \"y\""}, true},
 		{"transfer-leader 1", []string{"!accepts 2 arg(s)"}, true},
-		{"join-command", []string{"dragg alpha --zero z:5080 --my HOST:7080 --data DIR\n", "an empty directory."}, false},
+		{"join-command", []string{"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --bind 0.0.0.0 --insecure\n", "an empty directory."}, false},
 		{"join-command --group 1", []string{"!group: group 1 is full"}, true},
 		{"moves", []string{"MOVE  PREDICATE  FROM  TO  PHASE  STEP  RECEIVED  TRIES  SINCE\n"}, false},
 		{"rebalance policy", []string{"STATE  INTERVAL  MIN-GAIN  MIN-BYTES\n", "on     8m0s      3.0 %     64.0 MiB\n"}, false},

@@ -1,0 +1,40 @@
+package admin
+
+import (
+	"encoding/json"
+	"log/slog"
+	"strings"
+	"testing"
+)
+
+// A request can change the policy under both names of a field, also if it is an edited response. The policy has the gain 30 and 100
+// bytes before.
+func TestPolicyWithOldNames(t *testing.T) {
+	for body, want := range map[string]string{
+		`{"least_gain":7,"least_bytes":0}`:                                 `"min_gain":7,"min_bytes":0,"least_gain":7,"least_bytes":0}`,
+		`{"min_gain":30,"min_bytes":100,"least_gain":7,"least_bytes":100}`: `"min_gain":7,"min_bytes":100,"least_gain":7,"least_bytes":100}`,
+		`{"min_gain":8,"min_bytes":100,"least_gain":30,"least_bytes":100}`: `"min_gain":8,"min_bytes":100,"least_gain":8,"least_bytes":100}`,
+		`{"min_gain":8,"least_gain":7}`:                                    `"min_gain":8,"min_bytes":100,"least_gain":8,"least_bytes":100}`,
+	} {
+		var log strings.Builder
+		code, got := request(someZeros(), slog.New(slog.NewTextHandler(&log, nil)), here, "PUT", "/v1/rebalance/policy", body)
+		if code != 200 || !strings.HasSuffix(got, want) {
+			t.Errorf("%s: %d %s, want %s", body, code, got, want)
+		}
+		if strings.Contains(log.String(), "deprecated") != strings.Contains(want, `"min_gain":7`) {
+			t.Errorf("%s: the log is %s", body, log.String())
+		}
+	}
+}
+
+// isOldField reports whether a property of the OpenAPI document is deprecated. If so, it checks that the encoding of v has the field.
+func isOldField(t *testing.T, v any, field string, property any) bool {
+	t.Helper()
+	if p, ok := property.(map[string]any); !ok || p["deprecated"] != true {
+		return false
+	}
+	if b, err := json.Marshal(v); err != nil || !strings.Contains(string(b), `"`+field+`":`) {
+		t.Errorf("%T lacks the field %s: %s, %v", v, field, b, err)
+	}
+	return true
+}
