@@ -57,9 +57,6 @@ func (f *alphaFlags) check(security *securityFlags) error {
 	if f.rootPassword != "" && !f.access {
 		return errors.New("--root-password-file needs --access")
 	}
-	if f.requestBytes < 1<<20 || f.requestBytes > nodeMessageBytes/2 {
-		return fmt.Errorf("--limit-request-size %s: must be from 1MiB to 128MiB", f.requestBytes.String())
-	}
 	return nil
 }
 

@@ -43,6 +43,7 @@ func Cluster() *cobra.Command {
 		moveTablet(), splitTablet(), showCommand("moves", "Show the running moves and their progress", showMoves), cancelMove(),
 		operations(), rebalance(),
 	)
+	cmd.AddCommand(oldClusterCommands()...)
 	return cmd
 }
 

@@ -29,7 +29,7 @@ func (f *serverFlags) acquireResources(ctx context.Context, lg *slog.Logger, dir
 			err = errors.Join(err, o.release())
 		}
 	}()
-	if err := f.security.open(f.ownAddress, lg); err != nil {
+	if err := f.security.open(lg); err != nil {
 		return o, err
 	}
 	if err := f.waitForSpace(ctx, lg); err != nil {

@@ -27,11 +27,13 @@ type securityFlags struct {
 	hosts       []string
 	origins     []string
 
-	store *certs.Store // set by open; nil if there is no flag --certs
+	bindFlag *pflag.Flag
+	store    *certs.Store // set by open; nil if there is no flag --certs
 }
 
 func (f *securityFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.bind, "bind", "localhost", "address to listen on, such as 0.0.0.0 for all interfaces; needs --certs or --insecure")
+	f.bindFlag = flags.Lookup("bind")
 	flags.BoolVar(&f.insecure, "insecure", false, "let everyone who reaches the ports read and change all data")
 	flags.StringVar(&f.certs, "certs", "", "directory with ca.crt, node.crt and node.key; encrypts all connections; see dragg cert")
 	flags.StringVar(&f.clientCerts, "client-certs", "required", "with --certs, whether clients need a certificate: required or optional")
@@ -59,11 +61,8 @@ func isLoopback(host string) bool {
 	return host == "localhost" || net.ParseIP(host).IsLoopback()
 }
 
-// open loads the certificates of a server. ownAddress is the server's address for other nodes, or "".
-func (f *securityFlags) open(ownAddress string, lg *slog.Logger) (err error) {
-	if host, _, err := net.SplitHostPort(ownAddress); err == nil && isLoopback(f.bind) && !isLoopback(host) {
-		lg.Warn("other machines cannot reach this node; set --bind", "my", ownAddress, "bind", f.bind)
-	}
+// open loads the certificates of a server.
+func (f *securityFlags) open(lg *slog.Logger) (err error) {
 	if f.certs != "" {
 		if f.store, err = certs.Open(f.certs, lg); err != nil {
 			return fmt.Errorf("--certs: %w", err)

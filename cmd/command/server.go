@@ -112,7 +112,7 @@ func (f *serverFlags) address(p int) string {
 func (f *serverFlags) zero(dir string, lg *slog.Logger) zero.Config {
 	return zero.Config{
 		Dir: dir, EncryptionKey: f.keyFile, My: f.address(zeroNodePort), DiskReserveBytes: int64(f.reserve),
-		Metrics: metrics.New(Version()), Logger: lg, Warnings: f.security.warnings, Audit: f.audit.log,
+		Metrics: metrics.New(Version()), Logger: lg, Warnings: f.security.warnings, Audit: f.audit.log, Hosts: f.security.hosts,
 	}
 }
 
@@ -162,7 +162,7 @@ func (f *alphaFlags) add(flags *pflag.FlagSet) {
 	f.addQuery(flags)
 	flags.DurationVar(&f.limits.SlowQuery, "slow-query", 0, "duration from which a query is logged with its plan, such as 500ms; 0 for none")
 	flags.IntVar(&f.limits.InFlight, "limit-in-flight", 10_000, "maximum number of concurrent requests")
-	f.requestBytes = 64 << 20
+	f.requestBytes = defaultRequestBytes
 	flags.Var(&f.requestBytes, "limit-request-size", "maximum size of a request, up to 128MiB")
 	f.moveRate = 64 << 20
 	flags.Var(&f.moveRate, "move-rate", "maximum bytes per second that a group receives for moved predicates")
@@ -199,8 +199,25 @@ func (f *alphaFlags) addQuery(flags *pflag.FlagSet) {
 	flags.Var(&f.queryText, "limit-query-text", "maximum size of a query text")
 }
 
+// The default and the maximum of --limit-request-size. A message between nodes must have space for a request.
+const (
+	defaultRequestBytes = 64 << 20
+	maxRequestBytes     = nodeMessageBytes / 2
+)
+
+// requestLimit returns the maximum size of a request. It lowers a limit that is too high instead of refusing it, because earlier
+// versions accepted every limit.
+func (f *alphaFlags) requestLimit(lg *slog.Logger) int {
+	if f.requestBytes > maxRequestBytes {
+		lg.Warn("--limit-request-size is above its maximum; using the maximum", "limit", f.requestBytes.String(),
+			"maximum", formatSize(maxRequestBytes))
+		return maxRequestBytes
+	}
+	return int(cmp.Or(f.requestBytes, defaultRequestBytes))
+}
+
 func (f *alphaFlags) config(s *serverFlags, dir string, memory int64, lg *slog.Logger) alpha.Config {
-	f.limits.RequestBytes = int(f.requestBytes)
+	f.limits.RequestBytes = f.requestLimit(lg)
 	if f.compare == 0 {
 		f.compare = -1
 	}
@@ -297,7 +314,11 @@ func runZero(ctx context.Context, f *serverFlags, zf *zeroFlags, stderr io.Write
 	if f.ownAddress == "" && zf.id <= uint64(len(zf.zeros)) {
 		f.ownAddress = zf.zeros[zf.id-1] // the address in --zeros, at which the other Zeros call this one
 	}
-	held, err := f.acquireResources(ctx, lg.With("node", "zero", "id", zf.id), []string{f.data}, zeroNodePort, zeroHTTPPort)
+	nodeLog := lg.With("node", "zero", "id", zf.id)
+	if err := f.checkOwnAddress(ctx, zeroNodePort, nodeLog); err != nil {
+		return err
+	}
+	held, err := f.acquireResources(ctx, nodeLog, []string{f.data}, zeroNodePort, zeroHTTPPort)
 	if err != nil {
 		return err
 	}
@@ -387,6 +408,9 @@ func runAlpha(ctx context.Context, f *serverFlags, a *alphaFlags, zeros []string
 		return err
 	}
 	nodeLog := lg.With("node", "alpha") // this logger has no id and group, because they are unknown until the node joins
+	if err := f.checkOwnAddress(ctx, alphaNodePort, nodeLog); err != nil {
+		return err
+	}
 	held, err := f.acquireResources(ctx, nodeLog, []string{f.data}, alphaGRPCPort, alphaHTTPPort, alphaNodePort)
 	if err != nil {
 		return err
@@ -574,8 +598,9 @@ func serveUp(ctx context.Context, f *serverFlags, a *alphaFlags, tour *tour) err
 		return errors.Join(err, <-zeroDone)
 	}
 	defer stopTelemetry()
-	alphaCfg.SitePool = f.newPool()
-	err = errors.Join(serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run), alphaCfg.SitePool.Close())
+	pool := f.newPool()
+	alphaCfg.Pool, alphaCfg.SitePool = pool, pool // further Alphas can join
+	err = errors.Join(serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run), pool.Close())
 	stopZero()
 	if alphaCtx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = nil

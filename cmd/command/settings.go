@@ -19,53 +19,101 @@ const envPrefix = "DRAGG_"
 // configurable lets users set the flags of a command by environment variables and in a YAML file.
 func configurable(cmd *cobra.Command) *cobra.Command {
 	cmd.Flags().String("config", "", "YAML file with flags, one 'name: value' per line")
+	addOldFlags(cmd.Flags())
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := fill(cmd.Flags(), os.LookupEnv); err != nil {
+		renames, err := fill(cmd.Flags(), os.LookupEnv)
+		if err != nil {
 			return err
 		}
+		lg := warningLogger(cmd)
+		for _, r := range renames {
+			r.warn(lg)
+		}
+		warnOfUnknownVariables(lg, os.Environ())
 		return run(cmd, args)
 	}
 	return cmd
 }
 
-// fill sets the flags that are not set on the command line, from environment variables and the YAML file.
-func fill(flags *pflag.FlagSet, lookup func(string) (string, bool)) error {
+// fill sets the flags that are not set on the command line, from environment variables and the YAML file. It returns the earlier
+// names that have set a flag, also on the command line.
+func fill(flags *pflag.FlagSet, lookup func(string) (string, bool)) (renames []rename, err error) {
 	if v, ok := lookup(envName("config")); ok && !flags.Changed("config") {
 		if err := flags.Set("config", v); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	path, err := flags.GetString("config")
 	if err != nil {
-		return err
+		return nil, err
 	}
 	file, err := readSettings(path)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var problems []error
 	for name := range file {
 		problems = append(problems, file.check(path, name, flags.Lookup(name)))
 	}
 	flags.VisitAll(func(f *pflag.Flag) {
-		if f.Changed || f.Name == "config" || f.Name == "help" {
+		alias, isAlias := f.Value.(*flagAlias)
+		if isAlias && f.Changed {
+			renames = append(renames, rename{"--" + f.Name, "--" + alias.current.Name})
+		}
+		if isAlias || f.Changed || f.Name == "config" || f.Name == "help" {
 			return
 		}
-		v, from := file[f.Name].text, path
-		if env, ok := lookup(flagVariable(f)); ok {
-			v, from = env, flagVariable(f)
-		}
-		if v == "" {
+		s := findSetting(f, flags.Lookup(oldFlags[f.Name].name), lookup, file, path)
+		if s.text == "" {
 			return
 		}
-		if err := f.Value.Set(v); err != nil {
-			problems = append(problems, fmt.Errorf("%s: --%s: %w", from, f.Name, err))
+		if err := s.flag.Value.Set(s.text); err != nil {
+			problems = append(problems, fmt.Errorf("%s: --%s: %w", s.source, s.flag.Name, err))
 			return
 		}
 		f.Changed = true
+		if s.rename.old != "" {
+			renames = append(renames, s.rename)
+		}
 	})
-	return errors.Join(problems...)
+	return renames, errors.Join(problems...)
+}
+
+// setting is the value of a flag in the environment or the YAML file.
+type setting struct {
+	flag   *pflag.Flag
+	text   string
+	source string // name of the variable or file
+	rename rename // zero if the setting has its current name
+}
+
+// findSetting returns the setting of a flag. alias is the flag with its earlier name, or nil. The environment takes precedence over
+// the file at path, and in each of them the current name over the earlier one.
+func findSetting(f, alias *pflag.Flag, lookup func(string) (string, bool), file fileSettings, path string) setting {
+	variable := flagVariable(f)
+	text, isSet := lookup(variable)
+	if text != "" {
+		return setting{flag: f, text: text, source: variable}
+	}
+	if old, ok := oldVariables[variable]; ok {
+		if text, _ := lookup(old.name); old.applies(text) {
+			return setting{f, text, old.name, rename{old.name, variable}}
+		}
+	}
+	if alias != nil {
+		old := flagVariable(alias)
+		if text, ok := lookup(old); ok {
+			return setting{alias, text, old, rename{old, variable}}
+		}
+	}
+	switch {
+	case isSet: // an empty variable hides the value in the file
+		return setting{}
+	case alias != nil && file[f.Name].text == "":
+		return setting{alias, file[alias.Name].text, path, rename{alias.Name, f.Name}}
+	}
+	return setting{flag: f, text: file[f.Name].text, source: path}
 }
 
 func envName(flag string) string {
