@@ -97,8 +97,8 @@ func (o *operation) setTopology(ctx context.Context, d *topology.Document, previ
 		_, err = fmt.Fprintln(o.out, "Nothing was changed. Repeat the command without --preview to apply this.")
 		return err
 	}
-	_, err = fmt.Fprintf(o.out, "This cluster is site %s, and sends the topology to the others. Check them with dragg site status.\n", out.Site)
-	if err != nil {
+	const sent = "This cluster is site %s, and sends the topology to the others. Check them with dragg site status.\n"
+	if _, err := fmt.Fprintf(o.out, sent, out.Site); err != nil {
 		return err
 	}
 	return o.awaitTopology(ctx)
