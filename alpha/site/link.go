@@ -25,7 +25,6 @@ import (
 	"dragg/internal/telemetry"
 	"dragg/protos/pb"
 	"dragg/query/task"
-	"dragg/schema"
 )
 
 // link pulls and merges the changes of one neighbor.
@@ -285,56 +284,6 @@ func (l *link) withState(edges []graph.Edge, own *State, has Vector, ts graph.Ti
 	next.Errors = l.linkErrors()
 	e, err := next.edge(l.id)
 	return append(edges, e), err
-}
-
-// define creates the predicates and types that this site lacks. It returns an error if the predicate of an edge has another kind of data
-// here.
-func (x *Exchange) define(ctx context.Context, definitions []*pb.SchemaChange, edges []*pb.Edge) error {
-	now := x.cfg.Shard.State().Schema()
-	var missing []*schema.Predicate
-	for _, d := range definitions {
-		update, err := schema.Parse(d.Definition)
-		if err != nil {
-			return fault.New(fault.Invalid, "definition of %s%s at another site: %w", d.Predicate, d.Type, err)
-		}
-		update.SetNamespace(graph.Namespace(d.Namespace))
-		for _, p := range update.Predicates {
-			if m := p.MergePredicate(); m != nil && !now.Has(m.Name) {
-				missing = append(missing, m)
-			}
-			old, exists := now.Predicate(p.Name)
-			if !exists {
-				missing = append(missing, p)
-			} else if (old.IsUID() != p.IsUID() || old.List != p.List || old.CRDT != p.CRDT) &&
-				slices.ContainsFunc(edges, func(e *pb.Edge) bool { return isOf(p, e) }) {
-				return fault.New(fault.Invalid, "predicate %s differs between the sites: it is %q here and %q there. Change the schema of "+
-					"one site, so that both have edges or values, both a list or a single one, and the same @crdt",
-					p.Name, old.AppendText(nil), d.Definition)
-			}
-		}
-		if d.Type != "" && !hasType(now, d) {
-			if err := x.cfg.Alterer.RestoreDefinition(ctx, d); err != nil {
-				return err
-			}
-		}
-	}
-	if len(missing) == 0 {
-		return nil
-	}
-	return x.cfg.Alterer.CreatePredicates(ctx, missing)
-}
-
-// isOf reports whether an edge has the given predicate, or its merge predicate.
-func isOf(p *schema.Predicate, e *pb.Edge) bool {
-	name := predicateOf(e)
-	if of, ok := schema.MergedPredicate(name.Name); ok {
-		name.Name = of
-	}
-	return name == p.Name
-}
-
-func hasType(s schema.Snapshot, d *pb.SchemaChange) bool {
-	return slices.ContainsFunc(s.Types(), func(t *schema.Type) bool { return t.Name == d.Type && uint64(t.Namespace) == d.Namespace })
 }
 
 // setError records the error of the last attempt, or nil for success. It reports whether the error has changed.

@@ -292,58 +292,6 @@ func predicateOf(e *pb.Edge) graph.Predicate {
 	return graph.Predicate{Namespace: graph.Namespace(e.Namespace), Name: e.Predicate}
 }
 
-// isRedefined reports whether a predicate was created or dropped, or changed between edges and values.
-func isRedefined(before, now schema.Snapshot, name graph.Predicate) bool {
-	old, existed := before.Predicate(name)
-	p, exists := now.Predicate(name)
-	return existed != exists || exists && old.IsUID() != p.IsUID()
-}
-
-func definitionOf(p *schema.Predicate) *pb.SchemaChange {
-	return &pb.SchemaChange{Namespace: uint64(p.Name.Namespace), Predicate: p.Name.Name, Definition: string(p.AppendText(nil))}
-}
-
-// definitionsOf returns the definitions of the predicates of edges.
-func (s *service) definitionsOf(edges []*pb.Edge) (out []*pb.SchemaChange) {
-	now := s.cfg.Shard.State().Schema()
-	seen := map[graph.Predicate]bool{}
-	for _, e := range edges {
-		name := predicateOf(e)
-		if of, ok := schema.MergedPredicate(name.Name); ok { // its definition follows from that of the predicate with a CRDT
-			name.Name = of
-		}
-		if seen[name] {
-			continue
-		}
-		seen[name] = true
-		if p, ok := now.Predicate(name); ok {
-			out = append(out, definitionOf(p))
-		}
-	}
-	return out
-}
-
-// definitions returns the definitions of the predicates and types that have changed in an interval and were not dropped since.
-func (s *service) definitions(t *pb.Topology, after, upto graph.Timestamp) (out []*pb.SchemaChange) {
-	st := s.cfg.Shard.State()
-	now := st.Schema()
-	changes, _ := st.SchemaChanges(after, upto) // if the group is newer than after, these include all current definitions
-	for _, c := range changes {
-		name := graph.Predicate{Namespace: graph.Namespace(c.Namespace), Name: c.Predicate}
-		p, exists := now.Predicate(name)
-		switch {
-		case c.Namespace != 0: // see isShared
-		case c.Type != "":
-			if c.Definition != "" && !schema.IsReserved(c.Type) {
-				out = append(out, c)
-			}
-		case exists && !schema.IsReserved(c.Predicate) && !slices.Contains(t.Stay, c.Predicate) && !slices.Contains(t.Dropping, c.Predicate):
-			out = append(out, definitionOf(p))
-		}
-	}
-	return out
-}
-
 // copiedTs is the timestamp in the stamps of copied data. It is older than every write that can still arrive.
 const copiedTs = 1
 
