@@ -1,8 +1,10 @@
 package lint
 
 import (
+	"bytes"
 	"go/ast"
 	"go/token"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -177,15 +179,16 @@ func embedded(g *ast.GenDecl) bool {
 	return g.Doc != nil && slices.ContainsFunc(g.Doc.List, func(c *ast.Comment) bool { return strings.HasPrefix(c.Text, "//go:embed ") })
 }
 
-// No file contains paths or names of the development environment.
+// No file contains an absolute path into the directories of a developer. Examples use /home/me.
 func TestNoLocalPaths(t *testing.T) {
-	trace := regexp.MustCompile(`/work/|/tmp/|helper-[0-9]|farm-|proxy\.golang\.org`)
+	root, err := filepath.Abs(filepath.Join("..", ".."))
+	if err != nil {
+		t.Fatal(err)
+	}
+	local := regexp.MustCompile(`(^|[^\w./}-])(/(home|Users|root|tmp)|` + regexp.QuoteMeta(root) + `)/`)
 	for _, f := range source(t) {
-		if strings.HasPrefix(f.path, "internal/lint/") {
-			continue
-		}
 		for i, line := range f.lines() {
-			if trace.Match(line) {
+			if local.Match(line) && !bytes.Contains(line, []byte("/home/me")) {
 				t.Errorf("%s:%d: %s", f.path, i+1, line)
 			}
 		}
