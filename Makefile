@@ -14,10 +14,12 @@ KEEP ?=
 OLD ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help build run test test-fast unit race race-rest timed rest lint static generated calmly released systest damage chaos bench compare fuzz proto proto-check dist docs manifests console console-lib console-check clean
+.PHONY: help build run test test-fast unit race race-rest timed rest calmly systest damage chaos bench compare fuzz proto proto-check dist docs manifests console console-lib console-check clean
+
+include tools/released.mk tools/lint.mk
 
 help: ## what can be made
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-12s %s\n", $$1, $$2}'
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  %-18s %s\n", $$1, $$2}'
 
 build: ## build bin/dragg, bin/zero and bin/alpha
 	@mkdir -p bin
@@ -63,38 +65,17 @@ rest: ## unit tests of the other packages; those of ./systest run with its whole
 calmly:
 	@nice -n 19 $(MAKE) -j1 static rest race-rest
 
-generated: proto-check console-check
-
-lint: generated static ## vet, staticcheck, gofumpt, house rules, fresh generated code
-
-static:
-	$(GO) vet -tags systest ./...
-	$(TOOL) staticcheck -tags systest ./...
-	@out=$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.pb\.go$$')); test -z "$$out" || { echo "gofumpt would change:"; echo "$$out"; exit 1; }
-	@out=$$($(TOOL) deadcode -tags systest -test ./...); test -z "$$out" || { echo "unused functions:"; echo "$$out"; exit 1; }
-	$(GO) test ./internal/lint
-
 # These take minutes, and rarely find what the others do not: they are for before a release, and for changes of what they test.
 LONG_TESTS = ^Test(PlantedBugs|PlantedSiteBugs|GoldenOnGroups|Moves|PowerLoss|BitRot|SlowGroupKeepsUp|FullDisk|FailingSync|BoundedStaleness|Rebalance|Upgrade|JavaScriptClients|SiteHome|SiteAwayForTooLong|RestoreSite|SiteResolverInJavaScript|PluginInTypeScript|ConsoleLibraries|KillLoader|AdapterDelay|MongoDB.*)$$
 
-# RELEASED contains the source of the last release. The system tests upgrade clusters from it.
-RELEASED = systest/testdata/released.tar.gz
-
-released: ## after a release: archive the source of this commit, from which the tests upgrade
-	git archive HEAD -- $(patsubst %,':!%',*_test.go *testdata* docs systest tools examples/docs-search) | gzip -9n > $(RELEASED)
-
-bin/released/dragg: $(RELEASED)
-	@rm -rf bin/released && mkdir -p bin/released && tar -xzf $(RELEASED) -C bin/released
-	$(GO) build -C bin/released -buildvcs=false ./cmd/dragg
-
-systest: build bin/released/dragg ## whole-system tests against real processes
+systest: build released-programs ## whole-system tests against real processes
 	$(GO) test -tags systest -timeout 20m -parallel 4 -skip '$(LONG_TESTS)' ./systest -args -chaos $(CHAOS)
 
-damage: build bin/released/dragg ## planted bugs, power losses, flipped bits, bad disks and rebalancing at length, and the JavaScript clients
+damage: build released-programs ## planted bugs, power losses, flipped bits, bad disks and rebalancing at length, and the JavaScript clients
 	$(GO) test -tags systest -timeout 30m -v -run '$(LONG_TESTS)' ./systest
 	$(GO) test -race $(SHORT) $(RACE_LAST)
 
-chaos: build bin/released/dragg ## every workload (or WORKLOAD=a,b) for DURATION under FAULTS; SEED=n repeats a run, KEEP=dir keeps its histories; OLD=dragg upgrades from that
+chaos: build released-programs ## every workload (or WORKLOAD=a,b) for DURATION under FAULTS; SEED=n repeats a run, KEEP=dir keeps its histories; OLD=dragg upgrades from that
 	$(GO) test -tags systest -count 1 -timeout 0 -v -run '^Test(Chaos$(if $(OLD),|Upgrade))$$' ./systest -args -chaos-time $(DURATION) -chaos-seed $(SEED) \
 	  -chaos-workload "$(WORKLOAD)" -chaos-faults "$(FAULTS)" -chaos-keep "$(abspath $(KEEP))" \
 	  -old "$(abspath $(OLD))"

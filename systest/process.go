@@ -59,9 +59,6 @@ func Binary(depth int) (string, error) {
 	return path, nil
 }
 
-// ReleasedBinary returns the path of the last release. make systest builds it beside bin, the current program.
-func ReleasedBinary(bin string) string { return filepath.Join(filepath.Dir(bin), "released", "dragg") }
-
 // Write stores the output of the process.
 func (d *Dragg) Write(p []byte) (int, error) {
 	d.mu.Lock()

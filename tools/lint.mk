@@ -1,0 +1,42 @@
+# The checks that run no test of the product.
+.PHONY: lint static generated format-check house-rules vet staticcheck deadcode golangci-lint eslint console-types
+
+# golangci-lint and ESLint report only the lines that are newer than this commit.
+LINT_BASE := a988e687
+
+lint: generated static ## all static checks: linters, format, house rules, Go API, types of the console, fresh generated code
+
+generated: proto-check console-check
+
+static: format-check house-rules console-types eslint api-check vet staticcheck golangci-lint deadcode
+
+format-check:
+	@out=$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.pb\.go$$')) && test -z "$$out" || { echo "gofumpt would change:"; echo "$$out"; exit 1; }
+
+house-rules:
+	$(GO) test ./internal/lint
+
+vet:
+	$(GO) vet -tags systest ./...
+
+staticcheck:
+	$(TOOL) staticcheck -tags systest ./...
+
+deadcode:
+	@out=$$($(TOOL) deadcode -tags systest -test ./...) && test -z "$$out" || { echo "unused functions:"; echo "$$out"; exit 1; }
+
+# golangci-lint has its own module, because it would decide the versions of the other tools.
+golangci-lint:
+	@$(call require-commit,$(LINT_BASE))
+	$(GO) tool -modfile=tools/lint/go.mod golangci-lint run --config tools/lint/golangci.yaml --new-from-rev $(LINT_BASE) ./...
+
+# ESLint has its own package, because typescript-eslint needs an older TypeScript than the console uses.
+eslint: tools/lint/node_modules/.package-lock.json console/node_modules/.package-lock.json
+	@$(call require-commit,$(LINT_BASE))
+	node tools/lint/eslint_new.js $(LINT_BASE)
+
+console-types: console/node_modules/.package-lock.json
+	cd console && node_modules/.bin/tsc
+
+%/node_modules/.package-lock.json: %/package-lock.json
+	cd $* && npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel error

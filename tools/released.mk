@@ -1,0 +1,39 @@
+# The programs of the releases, which the tests upgrade from, and the comparison with the Go API of the last release.
+.PHONY: released released-programs api-check
+
+RELEASE_LIST := systest/releases.txt
+RELEASES := $(shell cat $(RELEASE_LIST))
+LAST_RELEASE := $(lastword $(RELEASES))
+
+# Go's build cache depends on the directory of the source. With a directory outside the clone, all clones share the compiled
+# packages of a release. -trimpath would do the same, but would compile all dependencies a second time.
+RELEASE_SOURCES ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/dragg/released
+
+# require-commit fails with advice if the clone lacks the commit $(1).
+require-commit = git cat-file -e '$(1)^{commit}' 2>/dev/null || \
+  { echo "commit $(1) is not in this clone; the checks need the whole history: run git fetch --unshallow" >&2; exit 1; }
+
+released: ## after a release: add this commit to the list of releases; commit the result
+	@commit=$$(git rev-parse --short=8 HEAD); grep -qx $$commit $(RELEASE_LIST) || echo $$commit >> $(RELEASE_LIST)
+
+released-programs: $(RELEASES:%=bin/released/%/dragg) ## build the program of each release from the git history
+
+.PRECIOUS: $(RELEASE_SOURCES)/%/go.mod
+$(RELEASE_SOURCES)/%/go.mod:
+	@$(call require-commit,$*)
+	@mkdir -p $(RELEASE_SOURCES)
+	set -eo pipefail; new=$$(mktemp -d $(@D).XXXXXX); git archive $* | tar -x -C $$new; \
+	  if [ -e $@ ]; then rm -rf $$new; else mv $$new $(@D); fi
+
+bin/released/%/dragg: | $(RELEASE_SOURCES)/%/go.mod
+	$(GO) build -C $(RELEASE_SOURCES)/$* -buildvcs=false -o $(abspath $@) ./cmd/dragg
+
+bin/released/%/api: | $(RELEASE_SOURCES)/%/go.mod
+	@mkdir -p $(@D)
+	apidiff=$$($(TOOL) -n apidiff) && cd $(RELEASE_SOURCES)/$* && $$apidiff -m -w $(abspath $@) dragg
+
+# apidiff omits internal packages. It succeeds also if it finds changes.
+api-check: bin/released/$(LAST_RELEASE)/api ## check that programs for the Go API of the last release still compile
+	@changes=$$($(TOOL) apidiff -m -incompatible $< dragg 2>&1) || { echo "$$changes"; exit 1; }; \
+	  changes=$$(echo "$$changes" | grep -vE -f <(grep '^[^#]' tools/api_exceptions.txt)); \
+	  test -z "$$changes" || { echo "incompatible changes of the Go API since $(LAST_RELEASE):"; echo "$$changes"; exit 1; }
