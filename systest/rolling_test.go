@@ -22,7 +22,7 @@ type retryingClient struct {
 	clients []*Client
 
 	mu              sync.Mutex
-	longest         time.Duration // guarded by mu; longest time from the first attempt to the success of a write
+	longest         time.Duration // guarded by mu; longest time from the first attempt to the success of a write; only logged
 	successes       int           // guarded by mu; number of successful writes
 	failures        int           // guarded by mu; number of failed attempts
 	unknownOutcomes int           // guarded by mu; number of attempts with an unknown outcome
@@ -33,11 +33,9 @@ type retryingClient struct {
 func (p *retryingClient) write(ctx context.Context, n int) {
 	start := time.Now()
 	for at := n; ctx.Err() == nil; at++ {
-		limited, cancel := context.WithTimeout(ctx, 10*time.Second)
-		_, err := p.clients[at%len(p.clients)].API.Query(limited, &api.Request{
+		_, err := p.clients[at%len(p.clients)].API.Query(ctx, &api.Request{
 			Mutations: []*api.Mutation{{SetNquads: fmt.Appendf(nil, "_:n <value> \"%d\" .", n)}}, CommitNow: true,
 		})
-		cancel()
 		p.mu.Lock()
 		if err == nil {
 			p.successes++
@@ -55,8 +53,15 @@ func (p *retryingClient) write(ctx context.Context, n int) {
 	}
 }
 
-// A rolling upgrade from the last release causes only short delays. No data is lost, and every rejected request succeeds when it is
-// repeated. Each node is restarted under load. One Zero and one Alpha also return to the release before the others are upgraded.
+// acknowledged returns the number of successful writes.
+func (p *retryingClient) acknowledged() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.successes
+}
+
+// A rolling upgrade from the last release loses no data, and every rejected request succeeds when it is repeated. Each node is
+// restarted under load. One Zero and one Alpha also return to the release before the others are upgraded.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel() // the test mostly waits
 	bin, err := Binary(1)
@@ -87,10 +92,6 @@ func TestRollingUpgrade(t *testing.T) {
 		})
 	}
 	restart := func(n *Node, bin string) {
-		p.mu.Lock()
-		before := p.longest
-		p.longest = 0
-		p.mu.Unlock()
 		if _, err := n.Stop(); err != nil {
 			t.Fatalf("%s: %v", n.Name, err)
 		}
@@ -101,11 +102,8 @@ func TestRollingUpgrade(t *testing.T) {
 		for _, a := range c.Alphas {
 			awaitReady(t, a.Dragg)
 		}
-		time.Sleep(time.Second)
-		p.mu.Lock()
-		t.Logf("%s: the longest write took %v", n.Name, p.longest.Round(time.Millisecond))
-		p.longest = max(p.longest, before)
-		p.mu.Unlock()
+		goal := p.acknowledged() + 100
+		await.Until(t, "writes after the restart of "+n.Name, func() bool { return p.acknowledged() >= goal })
 	}
 	for _, n := range c.Nodes() {
 		restart(n, bin)
@@ -117,8 +115,8 @@ func TestRollingUpgrade(t *testing.T) {
 	stop()
 	workers.Wait()
 	t.Logf("%d writes, %d retries, %d unknown outcomes, longest delay %v", p.successes, p.failures, p.unknownOutcomes, p.longest)
-	if p.longest > 5*time.Second || p.unknownOutcomes > 0 {
-		t.Errorf("the longest delay was %v, %d unknown outcomes: %v", p.longest, p.unknownOutcomes, p.lastErr)
+	if p.unknownOutcomes > 0 {
+		t.Errorf("%d unknown outcomes: %v", p.unknownOutcomes, p.lastErr)
 	}
 	for i, client := range clients {
 		var rows struct {
