@@ -86,7 +86,8 @@ func (f *file) line(p token.Pos) int { return fset.Position(p).Line }
 
 // product reports whether the file is a hand-written part of the programs, and neither a test nor a tool.
 func (f *file) product() bool {
-	if f.pkg == "internal/await" || f.pkg == "internal/dataset" || f.pkg == "internal/ports" || f.pkg == "internal/seed" {
+	switch f.pkg {
+	case "internal/await", "internal/dataset", "internal/ports", "internal/seed", "internal/simtime":
 		return false // only tests import them
 	}
 	return !f.test && !f.generated && !strings.HasPrefix(f.pkg, "tools") && !strings.HasPrefix(f.pkg, "systest") && !strings.HasPrefix(f.pkg, "examples")

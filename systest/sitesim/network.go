@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc/test/bufconn"
 
 	"dragg/graph"
+	"dragg/internal/simtime"
 )
 
 // siteDelay is the time that a message takes from one site to another.
@@ -60,42 +61,11 @@ func (n *network) dial(site graph.SiteID) func(ctx context.Context, address stri
 		if err != nil || l.site == site {
 			return c, err
 		}
-		own, far := net.Pipe()
-		go forward(c, far)
-		go forward(far, c)
+		own := simtime.Delay(c, siteDelay)
 		n.mu.Lock()
 		defer n.mu.Unlock()
-		n.conns[pair(site, l.site)] = append(n.conns[pair(site, l.site)], c, far)
+		n.conns[pair(site, l.site)] = append(n.conns[pair(site, l.site)], c, own)
 		return own, nil
-	}
-}
-
-// forward copies bytes with a delay until one side closes.
-func forward(to, from net.Conn) {
-	type chunk struct {
-		due  time.Time
-		data []byte
-	}
-	queue := make(chan chunk, 1000)
-	go func() {
-		defer close(queue)
-		for {
-			data := make([]byte, 32<<10)
-			n, err := from.Read(data)
-			if err != nil {
-				return
-			}
-			queue <- chunk{time.Now().Add(siteDelay), data[:n]}
-		}
-	}()
-	for c := range queue {
-		time.Sleep(time.Until(c.due))
-		if _, err := to.Write(c.data); err != nil {
-			break
-		}
-	}
-	_, _ = to.Close(), from.Close()
-	for range queue { // until the reader has noticed
 	}
 }
 
