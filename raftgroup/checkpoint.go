@@ -75,8 +75,8 @@ func (g *Group) Checkpoint() error {
 }
 
 func (g *Group) snapshot() (desc []byte, durable uint64, err error) {
-	g.machineMu.Lock()
-	defer g.machineMu.Unlock()
+	g.machineLock <- struct{}{}
+	defer func() { <-g.machineLock }()
 	desc, err = g.machine.Snapshot()
 	return desc, g.machine.Durable(), err
 }

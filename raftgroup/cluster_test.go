@@ -17,7 +17,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/raftgroup/raftlog"
 )
 
@@ -37,6 +39,8 @@ type cluster struct {
 	streams map[*io.PipeWriter]bool // transfers of Raft snapshots in progress; guarded by mu
 	common  link                    // faults that all connections have; guarded by mu
 	rng     *rand.Rand              // guarded by mu
+	latency time.Duration           // time that every message takes
+	queue   [][]byte                // messages in flight on links without a delay, in the order of their arrival; guarded by mu
 	network sync.WaitGroup          // counts the messages and the transfers of Raft snapshots in flight
 	writers uint64                  // guarded by mu
 	cancel  context.CancelFunc
@@ -59,15 +63,18 @@ type node struct {
 	err     error // error of Run; valid after done is closed
 }
 
-// newCluster starts a group with the members 1 to n.
+// newCluster starts a group with the members 1 to n. A test must call it in simulated time.
 func newCluster(t testing.TB, n int, cfg Config) *cluster {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	c := &cluster{
 		t: t, cfg: cfg, ctx: ctx, cancel: cancel, nodes: map[uint64]*node{}, disks: map[uint64]*counterState{}, dirs: map[uint64]string{},
-		links: map[[2]uint64]link{}, streams: map[*io.PipeWriter]bool{}, rng: rand.New(rand.NewPCG(uint64(n), 1)),
+		links: map[[2]uint64]link{}, streams: map[*io.PipeWriter]bool{}, rng: seed.Rand(t),
 	}
 	def(&c.cfg.TickInterval, tickInterval)
+	if _, isBenchmark := t.(*testing.B); !isBenchmark {
+		c.latency = c.cfg.TickInterval / 4 // without a latency, busy writers would keep simulated time from advancing
+	}
 	def(&c.cfg.RetainedLogBytes, 64<<10)
 	def(&c.cfg.MaxDeferredLogBytes, 512<<10)
 	for i := range n {
@@ -197,30 +204,40 @@ func (c *cluster) send(from uint64, m *raftpb.Message) {
 			c.t.Error(err)
 			return
 		}
-		if delay == 0 {
-			c.deliver(b, c.nodes[m.GetTo()])
-			continue
-		}
-		c.network.Add(1)
-		time.AfterFunc(delay, func() {
-			defer c.network.Done()
-			c.mu.Lock()
-			defer c.mu.Unlock()
-			if !c.links[[2]uint64{from, m.GetTo()}].cut {
-				c.deliver(b, c.nodes[m.GetTo()])
-			}
-		})
+		c.carry(b, delay)
 	}
 }
 
-// deliver passes a message to its receiver. It drops the message if the inbox is full.
-func (c *cluster) deliver(b []byte, to *node) {
-	if to == nil {
+// carry delivers a message after the latency and an additional delay. Messages without a delay keep their order. The caller holds mu.
+func (c *cluster) carry(b []byte, delay time.Duration) {
+	if c.latency+delay == 0 {
+		c.deliver(b)
 		return
 	}
+	if delay == 0 {
+		c.queue = append(c.queue, b)
+	}
+	c.network.Add(1)
+	time.AfterFunc(c.latency+delay, func() {
+		defer c.network.Done()
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if delay == 0 { // timers that are due together run in any order
+			b, c.queue = c.queue[0], c.queue[1:]
+		}
+		c.deliver(b)
+	})
+}
+
+// deliver passes a message to its receiver. It drops the message if the link is cut or the inbox is full. The caller holds mu.
+func (c *cluster) deliver(b []byte) {
 	m := &raftpb.Message{}
 	if err := proto.Unmarshal(b, m); err != nil {
 		c.t.Error(err)
+		return
+	}
+	to := c.nodes[m.GetTo()]
+	if to == nil || c.links[[2]uint64{m.GetFrom(), m.GetTo()}].cut {
 		return
 	}
 	now, cancel := context.WithCancel(c.ctx)
@@ -287,18 +304,11 @@ func (c *cluster) everyLink(l link) {
 	c.common = l
 }
 
-// testTimeout is the time after which a test fails if an event does not occur. Normally, the events take milliseconds.
-const testTimeout = 20 * time.Second
-
-// await waits until cond returns true.
+// await is await.Until, and adds the status of the members to a failure.
 func (c *cluster) await(event string, cond func() bool) {
 	c.t.Helper()
-	deadline := time.Now().Add(testTimeout)
-	for !cond() {
-		if time.Now().After(deadline) {
-			c.t.Fatalf("timeout: %s\n%s", event, c.describe())
-		}
-		time.Sleep(time.Millisecond)
+	if err := await.Poll(event, cond); err != nil {
+		c.t.Fatalf("%v\n%s", err, c.describe())
 	}
 }
 

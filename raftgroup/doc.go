@@ -98,7 +98,7 @@
 // # Concurrency
 //
 // All methods of Group are safe for concurrent use. An error of the log or the machine ends Run. The process must then stop,
-// because a retried fsync can succeed although data was lost. Group.machineMu and Group.checkpointMu are never held together.
+// because a retried fsync can succeed although data was lost. Group.machineLock and Group.checkpointMu are never held together.
 // tail.mu may be acquired while checkpointMu is held.
 //
 // See Ongaro, Consensus: Bridging Theory and Practice, chapters 3, 4 (membership changes), 6.4 (reads) and 9.6 (pre-vote).

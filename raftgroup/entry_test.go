@@ -2,13 +2,15 @@ package raftgroup
 
 import (
 	"bytes"
-	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
 
 	"go.etcd.io/raft/v3/raftpb"
+
+	"dragg/internal/seed"
+	"dragg/internal/simtime"
 )
 
 type entryCommand struct {
@@ -24,7 +26,7 @@ func commandsIn(e *raftpb.Entry) (out []entryCommand, err error) {
 // The entries for a batch contain its commands in order, each with its proposal id. Small commands share an entry until it has
 // its maximum size.
 func TestEntriesHoldTheBatch(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for range 2000 {
 		var batch []proposal
 		var want []entryCommand
@@ -113,43 +115,45 @@ func FuzzEachCommand(f *testing.F) {
 // Concurrent proposals share log entries. Each proposer must receive the result of its own command, and each command must be
 // applied once, even after a restart. The results are sums, which show the order in which the commands were applied.
 func TestProposalsShareEntries(t *testing.T) {
-	const proposers, rounds = 64, 20
-	dir, disk := filepath.Join(t.TempDir(), "wal"), &sumDisk{}
-	m := openSum(disk)
-	g, stop := startGroup(t, dir, m, 1<<30)
-	want := add(t, g, 1)
-	var got sync.Map // results of the proposals
-	for range rounds {
-		var wg sync.WaitGroup
-		for i := range uint64(proposers) {
-			wg.Go(func() {
-				sum, err := propose(g, i+1, 0)
-				if before, again := got.LoadOrStore(sum, i); err != nil || again {
-					t.Errorf("proposer %d got the sum %d, as did proposer %v; error %v", i, sum, before, err)
-				}
-			})
-			want += i + 1
+	simtime.Test(t, func(t *testing.T) {
+		const proposers, rounds = 64, 20
+		dir, disk := filepath.Join(t.TempDir(), "wal"), &sumDisk{}
+		m := openSum(disk)
+		g, stop := startGroup(t, dir, m, 1<<30)
+		want := add(t, g, 1)
+		var got sync.Map // results of the proposals
+		for range rounds {
+			var wg sync.WaitGroup
+			for i := range uint64(proposers) {
+				wg.Go(func() {
+					sum, err := propose(g, i+1, 0)
+					if before, again := got.LoadOrStore(sum, i); err != nil || again {
+						t.Errorf("proposer %d got the sum %d, as did proposer %v; error %v", i, sum, before, err)
+					}
+				})
+				want += i + 1
+			}
+			wg.Wait()
 		}
-		wg.Wait()
-	}
-	if entries := g.Applied(); entries > proposers*rounds/2 {
-		t.Errorf("%d proposals needed %d entries, want fewer", proposers*rounds, entries)
-	}
-	order := slices.Clone(m.order)
-	for i, sum := range m.sums() {
-		if by, ok := got.Load(sum); i > 0 && (!ok || by.(uint64)+1 != order[i]) {
-			t.Fatalf("command %d belongs to proposer %d, but proposer %v got its result", i, order[i], by)
+		if entries := g.Applied(); entries > proposers*rounds/2 {
+			t.Errorf("%d proposals needed %d entries, want fewer", proposers*rounds, entries)
 		}
-	}
-	if err := stop(); err != nil {
-		t.Fatal(err)
-	}
-	m = openSum(disk)
-	g, stop = startGroup(t, dir, m, 1<<30)
-	if sum := add(t, g, 0); sum != want || !slices.Equal(m.order[:len(order)], order) {
-		t.Errorf("sum after a restart is %d, want %d", sum, want)
-	}
-	if err := stop(); err != nil {
-		t.Fatal(err)
-	}
+		order := slices.Clone(m.order)
+		for i, sum := range m.sums() {
+			if by, ok := got.Load(sum); i > 0 && (!ok || by.(uint64)+1 != order[i]) {
+				t.Fatalf("command %d belongs to proposer %d, but proposer %v got its result", i, order[i], by)
+			}
+		}
+		if err := stop(); err != nil {
+			t.Fatal(err)
+		}
+		m = openSum(disk)
+		g, stop = startGroup(t, dir, m, 1<<30)
+		if sum := add(t, g, 0); sum != want || !slices.Equal(m.order[:len(order)], order) {
+			t.Errorf("sum after a restart is %d, want %d", sum, want)
+		}
+		if err := stop(); err != nil {
+			t.Fatal(err)
+		}
+	})
 }

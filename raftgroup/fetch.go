@@ -63,8 +63,8 @@ func (g *Group) fetch(ctx context.Context, m *raftpb.Message) error {
 	defer context.AfterFunc(ctx, src.close)()
 	defer src.close()
 	watch.Stop()
-	g.machineMu.Lock()
-	defer g.machineMu.Unlock()
+	g.machineLock <- struct{}{}
+	defer func() { <-g.machineLock }()
 	return g.machine.Restore(ctx, desc, src)
 }
 

@@ -153,8 +153,8 @@ type Group struct {
 	checkpointDue chan struct{}    // capacity 1; receives a value when a checkpoint is due
 	sending       chan struct{}    // contains an element for each Raft snapshot that is being sent
 	retainUntil   atomic.Int64     // Unix time in nanoseconds until which a Raft snapshot remains available for a resumed transfer
-	machineMu     sync.Mutex       // held while the machine makes or restores a Raft snapshot
-	checkpointMu  sync.Mutex       // held while a checkpoint is recorded in the log; never held together with machineMu
+	machineLock   chan struct{}    // full while the machine makes or restores a Raft snapshot; a mutex would stop the simulated time of tests
+	checkpointMu  sync.Mutex       // held while a checkpoint is recorded in the log; never held together with machineLock
 	diskDetector  slowDiskDetector // used only by drive
 	stall         *stallDetector
 	logFormats    sync.Map       // newest format of log entries that each other member can apply; its keys are ids
@@ -189,6 +189,7 @@ func Open(cfg Config, machine fsm.Machine) (*Group, error) {
 		sendLimiter: rate.NewLimiter(rate.Limit(cfg.SnapshotBytesPerSecond), throttleBurst),
 
 		checkpointDue: make(chan struct{}, 1),
+		machineLock:   make(chan struct{}, 1),
 		sending:       make(chan struct{}, maxSnapshotSends),
 	}
 	g.collector = groupcommit.New(g.propose, maxProposals)

@@ -67,6 +67,9 @@ func (l *load) one(ctx context.Context, c *cluster, cmd []byte) bool {
 			l.rejected++
 		}
 		l.mu.Unlock()
+		if err != nil {
+			time.Sleep(time.Millisecond)
+		}
 		if err == nil || class == fault.Unknown {
 			return err == nil
 		}
@@ -144,19 +147,15 @@ func (c *cluster) writer() uint64 {
 // write makes the leader execute count commands of a writer.
 func (c *cluster) write(writer, first uint64, count, padding int) {
 	c.t.Helper()
-	deadline := time.Now().Add(testTimeout)
-	for n := first; n < first+uint64(count); {
-		l := c.awaitLeader()
-		ctx, cancel := context.WithTimeout(c.ctx, time.Second)
-		_, err := l.Propose(ctx, command(writer, n, padding))
-		cancel()
-		switch {
-		case err == nil:
-			n++
-		case time.Now().After(deadline):
-			c.t.Fatalf("timeout while writing: %v\n%s", err, c.describe())
-		case fault.ClassOf(err) == fault.Unknown:
-			c.t.Fatalf("unknown outcome although there was no failure: %v", err)
-		}
+	for n := first; n < first+uint64(count); n++ {
+		c.await("a write", func() bool {
+			ctx, cancel := context.WithTimeout(c.ctx, time.Second)
+			defer cancel()
+			_, err := c.awaitLeader().Propose(ctx, command(writer, n, padding))
+			if err != nil && fault.ClassOf(err) == fault.Unknown {
+				c.t.Fatalf("unknown outcome although there was no failure: %v", err)
+			}
+			return err == nil
+		})
 	}
 }

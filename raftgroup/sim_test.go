@@ -16,6 +16,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
+	"dragg/internal/seed"
 	"dragg/raftgroup/raftlog"
 )
 
@@ -30,27 +31,20 @@ import (
 //
 //	DRAGG_RAFT_SEED=n go test -run TestSimulation ./raftgroup -v
 func TestSimulation(t *testing.T) {
-	first, count := uint64(0), uint64(250)
-	if testing.Short() || underRace {
-		count = 20
+	count := seed.Rounds(200, 5000)
+	if testing.Short() {
+		count = 5 // the race detector cannot find anything in a single goroutine
 	}
-	if s := os.Getenv("DRAGG_RAFT_SEEDS"); s != "" {
-		n, err := strconv.ParseUint(s, 10, 64)
-		if err != nil {
-			t.Fatal(err)
-		}
-		count = n
-	}
-	trace := false
+	seeds, trace := seed.Series(t, count), false
 	if s := os.Getenv("DRAGG_RAFT_SEED"); s != "" {
 		n, err := strconv.ParseUint(s, 10, 64)
 		if err != nil {
 			t.Fatal(err)
 		}
-		first, count, trace = n, 1, true
+		seeds, count, trace = []uint64{n}, 1, true
 	}
 	total := simCounts{}
-	for seed := first; seed < first+count; seed++ {
+	for _, seed := range seeds {
 		cryptotest.SetGlobalRandom(t, seed) // makes the random election timeouts of Raft repeatable
 		s := newSim(seed)
 		if trace {

@@ -5,50 +5,44 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"dragg/internal/simtime"
 )
 
 // A leader with a slow disk transfers its leadership. A leader with a fast disk does not.
 func TestSlowDiskGivesUpLeadership(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	c := newCluster(t, 3, Config{TickInterval: 50 * time.Millisecond, SlowSyncThreshold: 80 * time.Millisecond})
-	first := c.awaitLeader()
-	slow := &atomic.Bool{}
-	if err := first.call(t.Context(), func() {
-		first.diskDetector.beforeSync = func() {
-			if slow.Load() {
-				time.Sleep(200 * time.Millisecond) // less than an election timeout
+	simtime.Test(t, func(t *testing.T) {
+		c := newCluster(t, 3, Config{TickInterval: 50 * time.Millisecond, SlowSyncThreshold: 80 * time.Millisecond})
+		first := c.awaitLeader()
+		slow := &atomic.Bool{}
+		if err := first.call(t.Context(), func() {
+			first.diskDetector.beforeSync = func() {
+				if slow.Load() {
+					time.Sleep(200 * time.Millisecond) // less than an election timeout
+				}
 			}
+		}); err != nil {
+			t.Fatal(err)
 		}
-	}); err != nil {
-		t.Fatal(err)
-	}
-	writer, n := c.writer(), uint64(0)
-	write := func() {
-		n++
-		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-		defer cancel()
-		_, _ = c.awaitLeader().Propose(ctx, command(writer, n, 0)) // the error does not matter, because some proposals fail during the transfer
-	}
-	for range 20 {
-		write()
-	}
-	if c.awaitLeader() != first {
-		t.Fatal("the leadership changed although the disk is fast")
-	}
-	slow.Store(true)
-	for end := time.Now().Add(20 * time.Second); ; {
-		now := c.awaitLeader()
-		if now != first {
-			return
+		writer, n := c.writer(), uint64(0)
+		write := func() {
+			n++
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+			defer cancel()
+			_, _ = c.awaitLeader().Propose(ctx, command(writer, n, 0)) // the error does not matter, because some proposals fail during the transfer
 		}
-		if time.Now().After(end) {
-			t.Fatal("the leader with the slow disk did not transfer its leadership")
+		for range 20 {
+			write()
 		}
-		write()
-	}
+		if c.awaitLeader() != first {
+			t.Fatal("the leadership changed although the disk is fast")
+		}
+		slow.Store(true)
+		c.await("the leader with the slow disk transfers its leadership", func() bool {
+			write()
+			return c.awaitLeader() != first
+		})
+	})
 }
 
 func TestSlowDiskDetector(t *testing.T) {

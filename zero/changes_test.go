@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -19,12 +21,13 @@ import (
 func TestSchemaChangesAbortNoOtherTransactions(t *testing.T) {
 	s, stop := start(t, t.TempDir())
 	defer stop()
-	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
+	var commits atomic.Int64
 	var wg sync.WaitGroup
 	for range 16 {
 		wg.Go(func() {
-			for ctx.Err() == nil {
+			for ; ctx.Err() == nil; commits.Add(1) {
 				ts, _, err := s.Timestamps(t.Context(), 1)
 				if err != nil {
 					t.Error(err)
@@ -38,16 +41,13 @@ func TestSchemaChangesAbortNoOtherTransactions(t *testing.T) {
 			}
 		})
 	}
-	changes := 0
-	for ; ctx.Err() == nil; changes++ {
+	for changes := 0; (changes < 50 || commits.Load() < 500) && !t.Failed(); changes++ {
 		if _, err := s.ChangeSchema(t.Context(), &pb.AlterRequest{Types: []*pb.TypeChange{{Name: "T", Definition: (&schema.Type{Name: "T"}).AppendBinary(nil)}}}); err != nil {
 			t.Error(err)
 		}
 	}
+	cancel()
 	wg.Wait()
-	if changes < 10 {
-		t.Errorf("test too weak: only %d schema changes", changes)
-	}
 }
 
 // Readers wait until every allocated commit timestamp is decided. So a canceled schema change must not leave one undecided.
@@ -69,7 +69,7 @@ func TestCancelledChangesDelayNoReader(t *testing.T) {
 // awaitWatermark waits until the watermark in the event stream of group 1 has reached ts.
 func awaitWatermark(t *testing.T, s *Server, ts uint64) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 	defer cancel()
 	reached := errors.New("reached")
 	err := s.Stream(ctx, 1, 0, func(b *pb.StreamBatch) error {

@@ -12,6 +12,7 @@ import (
 	"dragg/cluster"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 )
@@ -27,7 +28,7 @@ func start(t testing.TB, dir string) (*Server, func()) {
 	go func() { done <- s.Run(ctx) }()
 	select {
 	case <-s.Ready():
-	case <-time.After(10 * time.Second):
+	case <-time.After(await.Limit):
 		t.Fatal("Zero did not become ready")
 	}
 	return s, func() {
@@ -260,9 +261,10 @@ func ended(s *Server) bool {
 func TestStopCompletesCommits(t *testing.T) {
 	s, stop := start(t, t.TempDir())
 	var wg sync.WaitGroup
+	var commits atomic.Int64
 	for range 50 {
 		wg.Go(func() {
-			for {
+			for ; ; commits.Add(1) {
 				ts, _, err := s.Timestamps(context.Background(), 1)
 				if err == nil {
 					_, err = s.Commit(context.Background(), &pb.CommitRequest{StartTs: uint64(ts)})
@@ -276,7 +278,7 @@ func TestStopCompletesCommits(t *testing.T) {
 			}
 		})
 	}
-	time.Sleep(20 * time.Millisecond)
+	await.Until(t, "the clients commit", func() bool { return commits.Load() >= 100 })
 	stop()
 	wg.Wait()
 	if _, err := s.Commit(context.Background(), &pb.CommitRequest{StartTs: 1}); fault.ClassOf(err) != fault.Unavailable {

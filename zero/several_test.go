@@ -21,12 +21,14 @@ import (
 	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/protos/pb"
 	"dragg/raftgroup/raftlog"
 )
 
-// testZeros contains the Zeros of a test on a simulated network.
+// testZeros contains the Zeros of a test on a simulated network. The test must run in simulated time.
 type testZeros struct {
 	t     *testing.T
 	dirs  map[uint64]string
@@ -54,7 +56,11 @@ func (w *testZeros) dial(ctx context.Context, address string) (net.Conn, error) 
 	if wire == nil {
 		return nil, errors.New("nobody there")
 	}
-	return wire.DialContext(ctx)
+	c, err := wire.DialContext(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return simtime.Delay(c, time.Millisecond), nil
 }
 
 // running is a running Zero.
@@ -137,53 +143,54 @@ func (w *testZeros) startAll() map[uint64]*running {
 	return all
 }
 
-func leaderOf(t *testing.T, all map[uint64]*running) uint64 {
+func leaderOf(t *testing.T, all map[uint64]*running) (leader uint64) {
 	t.Helper()
-	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+	await.Until(t, "a Zero leads", func() bool {
 		for id, r := range all {
 			if r.IsLeader() {
-				return id
+				leader = id
 			}
 		}
-	}
-	t.Fatal("no Zero became the leader")
-	return 0
+		return leader != 0
+	})
+	return leader
 }
 
 // Event streams end when their Zero loses the leadership, and a follower starts none. A follower may lag without knowing it, and
 // the readers of a group would wait for the missing events. The test transfers the leadership while a stream is open.
 func TestStreamEndsWithTheLeadership(t *testing.T) {
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leader := leaderOf(t, all)
-	streaming, ended := make(chan struct{}), make(chan error, 1)
-	begun := sync.OnceFunc(func() { close(streaming) })
-	go func() {
-		ended <- all[leader].Stream(t.Context(), 1, 0, func(*pb.StreamBatch) error { begun(); return nil })
-	}()
-	select {
-	case <-streaming:
-	case err := <-ended:
-		t.Fatal(err)
-	}
-	for all[leader].group.TransferLeadership(t.Context(), 0) != nil { // fails until the leader has received messages from the others
-		time.Sleep(10 * time.Millisecond)
-	}
-	select {
-	case err := <-ended:
-		if fault.ClassOf(err) != fault.Unavailable {
-			t.Errorf("the event stream ended with %v, want class Unavailable", err)
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leader := leaderOf(t, all)
+		streaming, ended := make(chan struct{}), make(chan error, 1)
+		begun := sync.OnceFunc(func() { close(streaming) })
+		go func() {
+			ended <- all[leader].Stream(t.Context(), 1, 0, func(*pb.StreamBatch) error { begun(); return nil })
+		}()
+		select {
+		case <-streaming:
+		case err := <-ended:
+			t.Fatal(err)
 		}
-	case <-time.After(10 * time.Second):
-		t.Error("the event stream of a former leader did not end")
-	}
-	next := leaderOf(t, all)
-	for id, z := range all {
-		err := z.Stream(t.Context(), 1, 0, func(*pb.StreamBatch) error { return errEnough })
-		if id == next && !errors.Is(err, errEnough) || id != next && fault.ClassOf(err) != fault.Unavailable {
-			t.Errorf("event stream of Zero %d while Zero %d leads: unexpected error %v", id, next, err)
+		// The transfer fails until the leader has received messages from the others.
+		await.Until(t, "the transfer", func() error { return all[leader].group.TransferLeadership(t.Context(), 0) })
+		select {
+		case err := <-ended:
+			if fault.ClassOf(err) != fault.Unavailable {
+				t.Errorf("the event stream ended with %v, want class Unavailable", err)
+			}
+		case <-time.After(10 * time.Second):
+			t.Error("the event stream of a former leader did not end")
 		}
-	}
+		next := leaderOf(t, all)
+		for id, z := range all {
+			err := z.Stream(t.Context(), 1, 0, func(*pb.StreamBatch) error { return errEnough })
+			if id == next && !errors.Is(err, errEnough) || id != next && fault.ClassOf(err) != fault.Unavailable {
+				t.Errorf("event stream of Zero %d while Zero %d leads: unexpected error %v", id, next, err)
+			}
+		}
+	})
 }
 
 var errEnough = errors.New("enough")
@@ -201,166 +208,166 @@ func define(ctx context.Context, t *testing.T, c *cluster.Client) uint64 {
 // If the leader of three Zeros is stopped repeatedly, timestamps remain unique and higher than acknowledged commits, decisions
 // remain, and conflicts are still detected. Two clients allocate timestamps and commit while the test restarts the leader.
 func TestLeaderFailover(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	first := leaderOf(t, all)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	c := w.client(20 * time.Second)
-	epoch := define(ctx, t, c)
-	var mu sync.Mutex
-	// start timestamps that were allocated, and commit timestamps by start timestamp
-	starts, commits := map[graph.Timestamp]bool{}, map[uint64]uint64{}
-	var newest uint64 // highest acknowledged commit timestamp
-	done := make(chan struct{})
-	var clients sync.WaitGroup
-	for range 2 {
-		clients.Go(func() {
-			for {
-				select {
-				case <-done:
-					return
-				default:
-				}
-				mu.Lock()
-				acked := newest
-				mu.Unlock()
-				ts, maxCommitTs, err := c.Timestamps(ctx, 1)
-				if err != nil {
-					t.Error("allocating a timestamp:", err)
-					return
-				}
-				mu.Lock()
-				if starts[ts] || uint64(ts) <= acked || uint64(maxCommitTs) < acked {
-					t.Errorf("start timestamp %d (repeated: %v) with maxCommitTs %d, although the commit at %d was acknowledged", ts, starts[ts], maxCommitTs, acked)
-				}
-				starts[ts] = true
-				mu.Unlock()
-				v, err := c.Commit(ctx, &pb.CommitRequest{StartTs: uint64(ts), Keys: []uint64{uint64(ts)}, Epochs: []uint64{epoch}, Groups: []uint32{1}})
-				if err != nil {
-					t.Error("committing:", err)
-					return
-				}
-				if v.CommitTs != 0 {
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		first := leaderOf(t, all)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		c := w.client(20 * time.Second)
+		epoch := define(ctx, t, c)
+		var mu sync.Mutex
+		// start timestamps that were allocated, and commit timestamps by start timestamp
+		starts, commits := map[graph.Timestamp]bool{}, map[uint64]uint64{}
+		var newest uint64 // highest acknowledged commit timestamp
+		done := make(chan struct{})
+		var clients sync.WaitGroup
+		for range 2 {
+			clients.Go(func() {
+				for {
+					select {
+					case <-done:
+						return
+					default:
+					}
 					mu.Lock()
-					commits[uint64(ts)], newest = v.CommitTs, max(newest, v.CommitTs)
+					acked := newest
 					mu.Unlock()
+					ts, maxCommitTs, err := c.Timestamps(ctx, 1)
+					if err != nil {
+						t.Error("allocating a timestamp:", err)
+						return
+					}
+					mu.Lock()
+					if starts[ts] || uint64(ts) <= acked || uint64(maxCommitTs) < acked {
+						t.Errorf("start timestamp %d (repeated: %v) with maxCommitTs %d, although the commit at %d was acknowledged", ts, starts[ts], maxCommitTs, acked)
+					}
+					starts[ts] = true
+					mu.Unlock()
+					v, err := c.Commit(ctx, &pb.CommitRequest{StartTs: uint64(ts), Keys: []uint64{uint64(ts)}, Epochs: []uint64{epoch}, Groups: []uint32{1}})
+					if err != nil {
+						t.Error("committing:", err)
+						return
+					}
+					if v.CommitTs != 0 {
+						mu.Lock()
+						commits[uint64(ts)], newest = v.CommitTs, max(newest, v.CommitTs)
+						mu.Unlock()
+					}
 				}
+			})
+		}
+		leader := first
+		for i := range 3 {
+			await.Until(t, "40 more commits", func() bool {
+				mu.Lock()
+				defer mu.Unlock()
+				return len(commits) >= 40*(i+1)
+			})
+			all[leader].kill()
+			old := leader
+			delete(all, old)
+			leader = leaderOf(t, all)
+			time.Sleep(100 * time.Millisecond)
+			all[old] = w.start(old)
+		}
+		close(done)
+		clients.Wait()
+		if len(commits) < 100 {
+			t.Errorf("test too weak: only %d commits", len(commits))
+		}
+		seen := map[uint64]bool{}
+		for start, commit := range commits {
+			got, known, err := c.Outcome(ctx, graph.Timestamp(start))
+			if err != nil || !known || uint64(got) != commit || seen[commit] {
+				t.Fatalf("transaction %d committed at %d, but its outcome is now %d, known %v, error %v (repeated: %v)", start, commit, got, known, err, seen[commit])
 			}
-		})
-	}
-	leader := first
-	for i := range 3 {
-		for enough := false; !enough && ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
-			mu.Lock()
-			enough = len(commits) >= 40*(i+1)
-			mu.Unlock()
+			seen[commit] = true
 		}
-		all[leader].kill()
-		old := leader
-		delete(all, old)
-		leader = leaderOf(t, all)
-		time.Sleep(100 * time.Millisecond)
-		all[old] = w.start(old)
-	}
-	close(done)
-	clients.Wait()
-	if len(commits) < 100 {
-		t.Errorf("test too weak: only %d commits", len(commits))
-	}
-	seen := map[uint64]bool{}
-	for start, commit := range commits {
-		got, known, err := c.Outcome(ctx, graph.Timestamp(start))
-		if err != nil || !known || uint64(got) != commit || seen[commit] {
-			t.Fatalf("transaction %d committed at %d, but its outcome is now %d, known %v, error %v (repeated: %v)", start, commit, got, known, err, seen[commit])
+		st, err := c.State(ctx)
+		if err != nil || st.Replicas != 3 || len(st.Members) != 3 || st.Leaders[0] == 0 {
+			t.Errorf("unexpected state %v, error %v", st, err)
 		}
-		seen[commit] = true
-	}
-	st, err := c.State(ctx)
-	if err != nil || st.Replicas != 3 || len(st.Members) != 3 || st.Leaders[0] == 0 {
-		t.Errorf("unexpected state %v, error %v", st, err)
-	}
-	t.Logf("%d timestamps and %d commits under three leaders", len(starts), len(commits))
+		t.Logf("%d timestamps and %d commits under three leaders", len(starts), len(commits))
+	})
 }
 
 // An Alpha whose address list contains only followers finds the leader. The leader may have joined later and be in no list. The
 // test uses a client that knows one follower.
 func TestLeaderIsFoundThroughOthers(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leader := leaderOf(t, all)
-	for id := range w.zeros {
-		if id == leader {
-			continue
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leader := leaderOf(t, all)
+		for id := range w.zeros {
+			if id == leader {
+				continue
+			}
+			c := cluster.NewClient(cluster.ClientConfig{Addresses: []string{w.zeros[id]}, Pool: w.pool(), LeaderTimeout: time.Second})
+			p := cluster.Retrier{Peer: "the leader", Logger: slog.New(slog.DiscardHandler)}
+			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+			defer cancel()
+			if err := p.Do(ctx, func(ctx context.Context) error { _, err := c.State(ctx); return err }); err != nil {
+				t.Errorf("request through Zero %d while Zero %d leads: %v", id, leader, err)
+			}
 		}
-		c := cluster.NewClient(cluster.ClientConfig{Addresses: []string{w.zeros[id]}, Pool: w.pool(), LeaderTimeout: time.Second})
-		p := cluster.Retrier{Peer: "the leader", Logger: slog.New(slog.DiscardHandler)}
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
-		defer cancel()
-		if err := p.Do(ctx, func(ctx context.Context) error { _, err := c.State(ctx); return err }); err != nil {
-			t.Errorf("request through Zero %d while Zero %d leads: %v", id, leader, err)
-		}
-	}
+	})
 }
 
 // A single Zero of three allocates no timestamps and commits no transactions while the others are down.
 func TestMinorityDecidesNothing(t *testing.T) {
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leader := leaderOf(t, all)
-	for id, r := range all {
-		if id != leader {
-			r.kill()
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leader := leaderOf(t, all)
+		for id, r := range all {
+			if id != leader {
+				r.kill()
+			}
 		}
-	}
-	// The others could have elected a leader, which has allocated this timestamp.
-	_, err := all[leader].Commit(t.Context(), &pb.CommitRequest{StartTs: 1 << 52})
-	if class := fault.ClassOf(err); class != fault.Unavailable && class != fault.Unknown {
-		t.Errorf("commit of a transaction of another leader: error %v, want class Unavailable", err)
-	}
-	c := w.client(300 * time.Millisecond)
-	if ts, _, err := c.Timestamps(t.Context(), 1); fault.ClassOf(err) != fault.Unavailable {
-		t.Errorf("timestamp request without a quorum: got %d, error %v, want class Unavailable", ts, err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-	defer cancel()
-	v, err := c.Commit(ctx, &pb.CommitRequest{StartTs: 1})
-	if class := fault.ClassOf(err); err == nil || class != fault.Unknown && class != fault.Unavailable {
-		t.Errorf("commit request without a quorum: reply %v, error %v", v, err)
-	}
+		// The others could have elected a leader, which has allocated this timestamp.
+		_, err := all[leader].Commit(t.Context(), &pb.CommitRequest{StartTs: 1 << 52})
+		if class := fault.ClassOf(err); class != fault.Unavailable && class != fault.Unknown {
+			t.Errorf("commit of a transaction of another leader: error %v, want class Unavailable", err)
+		}
+		c := w.client(300 * time.Millisecond)
+		if ts, _, err := c.Timestamps(t.Context(), 1); fault.ClassOf(err) != fault.Unavailable {
+			t.Errorf("timestamp request without a quorum: got %d, error %v, want class Unavailable", ts, err)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		v, err := c.Commit(ctx, &pb.CommitRequest{StartTs: 1})
+		if class := fault.ClassOf(err); err == nil || class != fault.Unknown && class != fault.Unavailable {
+			t.Errorf("commit request without a quorum: reply %v, error %v", v, err)
+		}
+	})
 }
 
 // If the first Zero has lost its log, it does not create a new cluster while the others are running.
 func TestLostFirstZero(t *testing.T) {
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leaderOf(t, all)
-	all[1].kill()
-	w.dirs[1] = t.TempDir()
-	pool := rpc.NewPool(rpc.Config{Dial: w.dial})
-	defer func() {
-		if err := pool.Close(); err != nil {
-			t.Error(err)
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leaderOf(t, all)
+		all[1].kill()
+		w.dirs[1] = t.TempDir()
+		pool := rpc.NewPool(rpc.Config{Dial: w.dial})
+		defer func() {
+			if err := pool.Close(); err != nil {
+				t.Error(err)
+			}
+		}()
+		_, err := Open(t.Context(), Config{Dir: w.dirs[1], ID: 1, Zeros: w.zeros, Pool: pool})
+		if fault.ClassOf(err) != fault.Invalid {
+			t.Errorf("Open created a new cluster: error %v, want class Invalid", err)
 		}
-	}()
-	_, err := Open(t.Context(), Config{Dir: w.dirs[1], ID: 1, Zeros: w.zeros, Pool: pool})
-	if fault.ClassOf(err) != fault.Invalid {
-		t.Errorf("Open created a new cluster: error %v, want class Invalid", err)
-	}
+	})
 }
 
 // awaitStarted waits until the replicated state contains that each Zero has a log.
 func (w *testZeros) awaitStarted(all map[uint64]*running) {
 	w.t.Helper()
-	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+	await.Until(w.t, "every Zero has reported its start", func() bool {
 		started := 0
 		for _, r := range all {
 			for _, m := range r.machine.Members() {
@@ -369,207 +376,193 @@ func (w *testZeros) awaitStarted(all map[uint64]*running) {
 				}
 			}
 		}
-		if started == len(all)*len(w.zeros) {
-			return
-		}
-	}
-	w.t.Fatal("timeout waiting for every Zero to report its start")
+		return started == len(all)*len(w.zeros)
+	})
 }
 
 // A stopped Zero is listed as unresponsive until it runs again.
 func TestUnresponsiveZero(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leader := leaderOf(t, all)
-	w.awaitStarted(all)
-	await := func(want ...uint64) {
-		t.Helper()
-		var got []uint64
-		for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
-			st, err := all[leader].State(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			got = nil
-			for _, m := range st.Unresponsive {
-				got = append(got, m.Id)
-			}
-			if slices.Equal(got, want) {
-				return
-			}
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leader := leaderOf(t, all)
+		w.awaitStarted(all)
+		expect := func(want ...uint64) {
+			t.Helper()
+			await.Until(t, "the list of unresponsive Zeros", func() error {
+				st, err := all[leader].State(t.Context())
+				if err != nil {
+					t.Fatal(err)
+				}
+				var got []uint64
+				for _, m := range st.Unresponsive {
+					got = append(got, m.Id)
+				}
+				if !slices.Equal(got, want) {
+					return fmt.Errorf("got %v, want %v", got, want)
+				}
+				return nil
+			})
 		}
-		t.Fatalf("unresponsive Zeros %v, want %v", got, want)
-	}
-	await()
-	other := leader%3 + 1
-	all[other].kill()
-	await(other)
-	alive := 6 - leader - other
-	if _, err := all[leader].RemoveMember(t.Context(), &pb.RemoveNodeRequest{Id: alive}); fault.ClassOf(err) != fault.Conflict {
-		t.Errorf("removal of one of the last two responsive Zeros: error %v, want class Conflict", err)
-	}
-	all[other] = w.start(other)
-	await()
+		expect()
+		other := leader%3 + 1
+		all[other].kill()
+		expect(other)
+		alive := 6 - leader - other
+		if _, err := all[leader].RemoveMember(t.Context(), &pb.RemoveNodeRequest{Id: alive}); fault.ClassOf(err) != fault.Conflict {
+			t.Errorf("removal of one of the last two responsive Zeros: error %v, want class Conflict", err)
+		}
+		all[other] = w.start(other)
+		expect()
+	})
 }
 
 // A Zero that has lost its log cannot return with the same id. It could vote twice in a term, and it lacks entries that it has
 // acknowledged. The test empties the directory of a follower other than the first Zero.
 func TestLostZero(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leaderOf(t, all)
-	w.awaitStarted(all)
-	all[2].kill()
-	_, err := Open(t.Context(), Config{Dir: t.TempDir(), My: w.zeros[2], ID: 2, Zeros: w.zeros, Pool: w.pool()})
-	if fault.ClassOf(err) != fault.Invalid || !strings.Contains(err.Error(), "remove it from the cluster") {
-		t.Errorf("Open without the data of a member: unexpected error %v", err)
-	}
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leaderOf(t, all)
+		w.awaitStarted(all)
+		all[2].kill()
+		_, err := Open(t.Context(), Config{Dir: t.TempDir(), My: w.zeros[2], ID: 2, Zeros: w.zeros, Pool: w.pool()})
+		if fault.ClassOf(err) != fault.Invalid || !strings.Contains(err.Error(), "remove it from the cluster") {
+			t.Errorf("Open without the data of a member: unexpected error %v", err)
+		}
+	})
 }
 
 // All Zeros stop, and the first one, which names new clusters, loses its directory and restarts before the others. The others
 // still continue the old cluster.
 func TestLostZeroStartsFirst(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leaderOf(t, all)
-	w.awaitStarted(all)
-	for _, z := range all {
-		z.kill()
-	}
-	w.dirs[1], w.failingID = t.TempDir(), 1
-	lost := w.start(1)
-	others := map[uint64]*running{}
-	for id := uint64(2); id <= 3; id++ {
-		others[id] = w.start(id)
-	}
-	leaderOf(t, others)
-	select {
-	case <-lost.stopped:
-	case <-time.After(20 * time.Second):
-		t.Error("the Zero without its data did not stop")
-	}
-	lost.kill()
-	if fault.ClassOf(w.failure) != fault.Invalid || !strings.Contains(w.failure.Error(), "remove it from the cluster") {
-		t.Errorf("the Zero without its data stopped with unexpected error %v", w.failure)
-	}
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leaderOf(t, all)
+		w.awaitStarted(all)
+		for _, z := range all {
+			z.kill()
+		}
+		w.dirs[1], w.failingID = t.TempDir(), 1
+		lost := w.start(1)
+		others := map[uint64]*running{}
+		for id := uint64(2); id <= 3; id++ {
+			others[id] = w.start(id)
+		}
+		leaderOf(t, others)
+		select {
+		case <-lost.stopped:
+		case <-time.After(20 * time.Second):
+			t.Error("the Zero without its data did not stop")
+		}
+		lost.kill()
+		if fault.ClassOf(w.failure) != fault.Invalid || !strings.Contains(w.failure.Error(), "remove it from the cluster") {
+			t.Errorf("the Zero without its data stopped with unexpected error %v", w.failure)
+		}
+	})
 }
 
 // A follower can be moved to another machine with its directory, and the others then use its new address. The test moves two
 // followers, so that the second needs the first for a quorum.
 func TestZeroChangesItsAddress(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	t.Parallel() // the test mostly waits
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leader := leaderOf(t, all)
-	w.awaitStarted(all)
-	for id := range maps.Clone(w.zeros) {
-		if id == leader {
-			continue
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leader := leaderOf(t, all)
+		w.awaitStarted(all)
+		for id := range maps.Clone(w.zeros) {
+			if id == leader {
+				continue
+			}
+			all[id].kill()
+			w.zeros = maps.Clone(w.zeros)
+			w.zeros[id] = fmt.Sprintf("moved%d", id)
+			all[id] = w.start(id)
+			await.Until(t, fmt.Sprintf("Zero %d is reachable at its new address", id), all[id].Healthy)
 		}
-		all[id].kill()
-		w.zeros = maps.Clone(w.zeros)
-		w.zeros[id] = fmt.Sprintf("moved%d", id)
-		all[id] = w.start(id)
-		for deadline := time.Now().Add(20 * time.Second); !all[id].Healthy(); time.Sleep(10 * time.Millisecond) {
-			if time.Now().After(deadline) {
-				t.Fatalf("Zero %d is not reachable at its new address: %v", id, all[id].Readiness())
+		st, err := w.client(20 * time.Second).State(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range st.Members {
+			if m.Address != w.zeros[m.Id] {
+				t.Errorf("member %v has the wrong address, want %s", m, w.zeros[m.Id])
 			}
 		}
-	}
-	st, err := w.client(20 * time.Second).State(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range st.Members {
-		if m.Address != w.zeros[m.Id] {
-			t.Errorf("member %v has the wrong address, want %s", m, w.zeros[m.Id])
-		}
-	}
+	})
 }
 
 // A Zero returns an error if its directory belongs to another Zero or cluster.
 func TestDirectoryOfAnotherZero(t *testing.T) {
-	w, o := newTestZeros(t, 3), newTestZeros(t, 3)
-	all, others := w.startAll(), o.startAll()
-	leaderOf(t, all)
-	leaderOf(t, others)
-	all[3].kill()
-	others[3].kill()
-	log := raftlog.Identity{Cluster: "c", Group: 2, Node: 5}
-	alphas := t.TempDir()
-	l, _, err := raftlog.Create(filepath.Join(alphas, "wal"), log, nil, raftlog.Checkpoint{})
-	if err == nil {
-		err = l.Close()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range []struct {
-		name, dir string
-		id        uint64
-		want      string
-	}{
-		{"other Zero", w.dirs[3], 2, "holds the log of Zero 3, not of Zero 2"},
-		{"other cluster", o.dirs[3], 3, "the other Zeros belong to"},
-		{"Alpha", alphas, 3, "holds the log of Alpha 5 of group 2"},
-	} {
-		t.Run(c.name, func(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		w, o := newTestZeros(t, 3), newTestZeros(t, 3)
+		all, others := w.startAll(), o.startAll()
+		leaderOf(t, all)
+		leaderOf(t, others)
+		all[3].kill()
+		others[3].kill()
+		log := raftlog.Identity{Cluster: "c", Group: 2, Node: 5}
+		alphas := t.TempDir()
+		l, _, err := raftlog.Create(filepath.Join(alphas, "wal"), log, nil, raftlog.Checkpoint{})
+		if err == nil {
+			err = l.Close()
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range []struct {
+			name, dir string
+			id        uint64
+			want      string
+		}{
+			{"other Zero", w.dirs[3], 2, "holds the log of Zero 3, not of Zero 2"},
+			{"other cluster", o.dirs[3], 3, "the other Zeros belong to"},
+			{"Alpha", alphas, 3, "holds the log of Alpha 5 of group 2"},
+		} {
 			_, err := Open(t.Context(), Config{Dir: c.dir, My: w.zeros[c.id], ID: c.id, Zeros: w.zeros, Pool: w.pool()})
 			if fault.ClassOf(err) != fault.Invalid || !strings.Contains(err.Error(), c.want) {
-				t.Errorf("%v, want %s", err, c.want)
+				t.Errorf("%s: %v, want %s", c.name, err, c.want)
 			}
-		})
-	}
+		}
+	})
 }
 
 // A change of the leading Zero does not abort transactions (docs/dql-facts.md, fact 129). The log contains all decisions, so
 // the new leader detects the same conflicts.
 func TestFact129TransactionsSurviveALeader(t *testing.T) {
-	w := newTestZeros(t, 3)
-	all := w.startAll()
-	leader := leaderOf(t, all)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	c := w.client(20 * time.Second)
-	epoch := define(ctx, t, c)
-	first, _, err := c.Timestamps(ctx, 3)
-	if err != nil {
-		t.Fatal(err)
-	}
-	commit := func(startTs graph.Timestamp, key uint64) *pb.CommitReply {
-		v, err := c.Commit(ctx, &pb.CommitRequest{
-			StartTs: uint64(startTs), Keys: []uint64{key}, Epochs: []uint64{epoch}, Groups: []uint32{1},
-		})
+	simtime.Test(t, func(t *testing.T) {
+		w := newTestZeros(t, 3)
+		all := w.startAll()
+		leader := leaderOf(t, all)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		c := w.client(20 * time.Second)
+		epoch := define(ctx, t, c)
+		first, _, err := c.Timestamps(ctx, 3)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return v
-	}
-	if v := commit(first, 7); v.CommitTs == 0 {
-		t.Fatalf("commit before the change of leader: reply %v", v)
-	}
-	all[leader].kill()
-	delete(all, leader)
-	leaderOf(t, all)
-	if v := commit(first+1, 8); v.CommitTs == 0 {
-		t.Errorf("transaction from the previous term without a conflict: reply %v, want a commit", v)
-	}
-	if v := commit(first+2, 7); v.CommitTs != 0 {
-		t.Errorf("transaction from the previous term with a conflict: reply %v, want an abort", v)
-	}
+		commit := func(startTs graph.Timestamp, key uint64) *pb.CommitReply {
+			v, err := c.Commit(ctx, &pb.CommitRequest{
+				StartTs: uint64(startTs), Keys: []uint64{key}, Epochs: []uint64{epoch}, Groups: []uint32{1},
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return v
+		}
+		if v := commit(first, 7); v.CommitTs == 0 {
+			t.Fatalf("commit before the change of leader: reply %v", v)
+		}
+		all[leader].kill()
+		delete(all, leader)
+		leaderOf(t, all)
+		if v := commit(first+1, 8); v.CommitTs == 0 {
+			t.Errorf("transaction from the previous term without a conflict: reply %v, want a commit", v)
+		}
+		if v := commit(first+2, 7); v.CommitTs != 0 {
+			t.Errorf("transaction from the previous term with a conflict: reply %v, want an abort", v)
+		}
+	})
 }

@@ -13,7 +13,9 @@ import (
 	"google.golang.org/grpc/test/bufconn"
 	"google.golang.org/protobuf/types/known/emptypb"
 
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 )
 
 const (
@@ -98,63 +100,59 @@ func (n *node) feed(t *testing.T) grpc.ClientStream {
 // If a node freezes, its calls and streams fail soon with code Unavailable, and later ones fail immediately. Calls succeed
 // again after the node resumes.
 func TestFrozenNode(t *testing.T) {
-	n := startNode(t, 0)
-	in := n.feed(t)
-	n.frozen.Store(true)
-	if err := n.work(t); status.Code(err) != codes.Unavailable || fault.ClassOf(fault.FromPeer(err)) != fault.Unknown {
-		t.Errorf("a call: %v", err)
-	}
-	if err := in.RecvMsg(&emptypb.Empty{}); status.Code(err) != codes.Unavailable {
-		t.Errorf("a stream: %v", err)
-	}
-	start := time.Now()
-	if err := n.work(t); fault.ClassOf(fault.FromPeer(err)) != fault.Unavailable || time.Since(start) > 100*time.Millisecond {
-		t.Errorf("a later call: %v after %v", err, time.Since(start))
-	}
-	if _, err := n.conn(t).NewStream(t.Context(), &grpc.StreamDesc{ServerStreams: true}, feedMethod); status.Code(err) != codes.Unavailable {
-		t.Errorf("a later stream: %v", err)
-	}
-	n.frozen.Store(false)
-	for start := time.Now(); n.work(t) != nil; time.Sleep(time.Millisecond) {
-		if time.Since(start) > 10*time.Second {
-			t.Fatal("calls still fail after the node resumed")
+	simtime.Test(t, func(t *testing.T) {
+		n := startNode(t, 0)
+		in := n.feed(t)
+		n.frozen.Store(true)
+		if err := n.work(t); status.Code(err) != codes.Unavailable || fault.ClassOf(fault.FromPeer(err)) != fault.Unknown {
+			t.Errorf("a call: %v", err)
 		}
-	}
-	n.feed(t)
+		if err := in.RecvMsg(&emptypb.Empty{}); status.Code(err) != codes.Unavailable {
+			t.Errorf("a stream: %v", err)
+		}
+		start := time.Now()
+		if err := n.work(t); fault.ClassOf(fault.FromPeer(err)) != fault.Unavailable || time.Since(start) > 0 {
+			t.Errorf("a later call: %v after %v", err, time.Since(start))
+		}
+		if _, err := n.conn(t).NewStream(t.Context(), &grpc.StreamDesc{ServerStreams: true}, feedMethod); status.Code(err) != codes.Unavailable {
+			t.Errorf("a later stream: %v", err)
+		}
+		n.frozen.Store(false)
+		await.Until(t, "calls succeed after the node resumed", func() error { return n.work(t) })
+		n.feed(t)
+	})
 }
 
 // Calls to a slow node are not canceled, because it responds to probes. An idle stream is not canceled either.
 func TestSlowNode(t *testing.T) {
-	n := startNode(t, time.Second)
-	in := n.feed(t)
-	if err := n.work(t); err != nil {
-		t.Error(err)
-	}
-	ended := make(chan error, 1)
-	go func() { ended <- in.RecvMsg(&emptypb.Empty{}) }() // this goroutine ends when the pool is closed
-	select {
-	case err := <-ended:
-		t.Errorf("the stream ended: %v", err)
-	case <-time.After(500 * time.Millisecond):
-	}
+	simtime.Test(t, func(t *testing.T) {
+		n := startNode(t, time.Second)
+		in := n.feed(t)
+		if err := n.work(t); err != nil {
+			t.Error(err)
+		}
+		ended := make(chan error, 1)
+		go func() { ended <- in.RecvMsg(&emptypb.Empty{}) }() // this goroutine ends when the pool is closed
+		select {
+		case err := <-ended:
+			t.Errorf("the stream ended: %v", err)
+		case <-time.After(500 * time.Millisecond):
+		}
+	})
 }
 
 // The pool stops probing a node when no calls to it are in flight.
 func TestProbingStops(t *testing.T) {
-	n := startNode(t, 0)
-	if err := n.work(t); err != nil {
-		t.Fatal(err)
-	}
-	l := n.conns["there"]
-	for start := time.Now(); ; time.Sleep(time.Millisecond) {
-		l.mu.Lock()
-		probing := l.probing
-		l.mu.Unlock()
-		if !probing {
-			return
+	simtime.Test(t, func(t *testing.T) {
+		n := startNode(t, 0)
+		if err := n.work(t); err != nil {
+			t.Fatal(err)
 		}
-		if time.Since(start) > 10*time.Second {
-			t.Fatal("the node is still probed")
-		}
-	}
+		l := n.conns["there"]
+		await.Until(t, "the probes stop", func() bool {
+			l.mu.Lock()
+			defer l.mu.Unlock()
+			return !l.probing
+		})
+	})
 }

@@ -5,11 +5,11 @@ import (
 	"net"
 	"strings"
 	"testing"
-	"time"
 
 	"google.golang.org/grpc"
 
 	"dragg/internal/fault"
+	"dragg/internal/ports"
 	"dragg/protos/pb"
 )
 
@@ -20,16 +20,16 @@ type dropping struct {
 	stop  func()
 }
 
-func (d *dropping) Identify(context.Context, *pb.IdentifyRequest) (*pb.IdentifyReply, error) {
+func (d *dropping) Identify(ctx context.Context, _ *pb.IdentifyRequest) (*pb.IdentifyReply, error) {
 	d.heard <- struct{}{}
 	go d.stop()
-	time.Sleep(time.Second) // the connection is closed before this ends
+	<-ctx.Done() // the connection is closed
 	return &pb.IdentifyReply{}, nil
 }
 
 // A call that was never sent was certainly not executed. If a call was received but not answered, its outcome is unknown.
 func TestUnsentCall(t *testing.T) {
-	on, err := net.Listen("tcp", "127.0.0.1:0")
+	on, err := net.Listen("tcp", ports.Address(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,6 +65,5 @@ func TestUnsentCall(t *testing.T) {
 		if class := call(); class != fault.Unavailable {
 			t.Errorf("call to a stopped server: class %d", class)
 		}
-		time.Sleep(10 * time.Millisecond)
 	}
 }

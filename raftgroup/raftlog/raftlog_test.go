@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,8 @@ import (
 	"testing"
 
 	"go.etcd.io/raft/v3/raftpb"
+
+	"dragg/internal/seed"
 )
 
 var me = Identity{Cluster: "c", Group: 1, Node: 2}
@@ -193,9 +194,9 @@ func TestTornTail(t *testing.T) {
 	save(t, l, 1, 5, entries(6, 10, 1, strings.Repeat("torn", 300)))
 	closeLog(t, l)
 	path, whole, used := tail(t, dir)
-	rng := rand.New(rand.NewPCG(1, 1))
+	rng := seed.Rand(t)
 	repaired := 0
-	for range 60 {
+	for range seed.Rounds(25, 300) {
 		cut := synced + rng.IntN(used-synced+1)
 		left := slices.Clone(whole[:cut])
 		if rng.IntN(2) == 0 {
@@ -252,7 +253,7 @@ func TestDamageIsRefused(t *testing.T) {
 	save(t, l, 1, last, nil)
 	closeLog(t, l)
 	path, whole, used := tail(t, dir)
-	rng := rand.New(rand.NewPCG(2, 1))
+	rng := seed.Rand(t)
 	refused, flips := 0, 300
 	for range flips {
 		at := rng.IntN(used)

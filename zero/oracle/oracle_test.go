@@ -2,11 +2,11 @@ package oracle
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 )
 
 // naive is a reference implementation that keeps all commits.
@@ -36,7 +36,7 @@ func (n *naive) decide(startTs, commitTs graph.Timestamp, keys []uint64) bool {
 func TestAgreesWithDefinition(t *testing.T) {
 	for _, limit := range []int{1 << 20, 40, 7} {
 		t.Run(fmt.Sprint("limit ", limit), func(t *testing.T) {
-			rnd := rand.New(rand.NewPCG(1, uint64(limit)))
+			rnd := seed.Rand(t)
 			o, n := New(Limits{Keys: limit, Outcomes: 100}), &naive{}
 			committed := 0
 			for ts := graph.Timestamp(10); ts < 3000; ts++ {
@@ -71,7 +71,7 @@ func TestAgreesWithDefinition(t *testing.T) {
 
 // Load returns an oracle that makes the same decisions as the dumped one.
 func TestDumpLoad(t *testing.T) {
-	rnd := rand.New(rand.NewPCG(2, 2))
+	rnd := seed.Rand(t)
 	limits := Limits{Keys: 50, Outcomes: 20}
 	a := New(limits)
 	for ts := graph.Timestamp(10); ts < 500; ts++ {

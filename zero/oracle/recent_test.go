@@ -2,11 +2,11 @@ package oracle
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 )
 
 // recent behaves like a map that also knows the order of insertions. The test makes random insertions and deletions and
@@ -17,7 +17,7 @@ func TestRecent(t *testing.T) {
 		first uint64
 	}{{5, 0}, {300, 0}, {20_000, 0}, {300, slotCount - 700}, {20_000, 5*slotCount - 9_000}} {
 		t.Run(fmt.Sprintf("%d keys from %d", c.keys, c.first), func(t *testing.T) {
-			rnd := rand.New(rand.NewPCG(uint64(c.keys), c.first))
+			rnd := seed.Rand(t)
 			r := &recent{first: c.first, end: c.first}
 			last, order := map[uint64]graph.Timestamp{}, []insertion(nil)
 			for step := range 60_000 {

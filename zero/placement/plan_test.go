@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 )
 
 func tablet(name string, group graph.GroupID, mib int64, load float64) Tablet {
@@ -54,7 +55,7 @@ func TestNextMove(t *testing.T) {
 
 // For random tablets, a plan is finite, never moves a tablet back, and improves the balance.
 func TestPlanNeverOscillates(t *testing.T) {
-	for seed := range uint64(300) {
+	for _, seed := range seed.Series(t, 300) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		var groups Groups
 		for g := range 2 + rng.IntN(4) {

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/fsm/fsmtest"
@@ -127,7 +128,7 @@ func TestConformance(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	for seed := range uint64(2) {
+	for _, seed := range seed.Series(t, 2) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			fsmtest.Run(t, fsmtest.Subject{
 				Open:     func(t *testing.T, dir string) fsm.Machine { return open(t, dir) },
@@ -142,7 +143,7 @@ func TestConformance(t *testing.T) {
 // Timestamps and numbers of events never decrease, whatever the log contains. The test checks them after each entry of random
 // logs.
 func TestCountersNeverDecrease(t *testing.T) {
-	for seed := range uint64(20) {
+	for _, seed := range seed.Series(t, 20) {
 		m := open(t, t.TempDir())
 		type marks struct{ ts, uid, decided, next, watermark uint64 }
 		var was marks

@@ -11,6 +11,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/schema"
@@ -303,7 +304,7 @@ func TestFenceIsAboveEarlierCommits(t *testing.T) {
 // For random sequences of steps, commits and schema changes, no transaction commits on a fenced tablet, epochs never decrease, and
 // only a cutover changes the group.
 func TestMoveInvariants(t *testing.T) {
-	for seed := range uint64(60) {
+	for _, seed := range seed.Series(t, 60) {
 		rng := rand.New(rand.NewPCG(seed, 5))
 		d := twoGroups(t)
 		now := d.m.State().Tablets[0]

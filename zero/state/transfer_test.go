@@ -6,10 +6,10 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 )
@@ -69,7 +69,7 @@ func TestOldDescriptorIsDiscarded(t *testing.T) {
 // Readers of event streams continue after Restore. In the test, one reader waits for events while its lagging Zero is restored
 // and makes checkpoints. The test is most useful with the race detector.
 func TestReadersSeeTheRestoredState(t *testing.T) {
-	log := randomLog(t, rand.New(rand.NewPCG(3, 1)), 80)
+	log := randomLog(t, seed.Rand(t), 80)
 	ahead, behind := open(t, t.TempDir()), open(t, t.TempDir())
 	for i, data := range log {
 		for _, m := range []*Machine{ahead, behind} {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/raftgroup/fsm"
 )
 
@@ -149,7 +150,7 @@ func testDeterminism(t *testing.T, s *Subject, expected expectation) {
 }
 
 func testBatches(t *testing.T, s *Subject, expected expectation) {
-	for seed := range uint64(5) {
+	for _, seed := range seed.Series(t, 5) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		m := s.Open(t, t.TempDir())
 		var got []string
@@ -168,7 +169,7 @@ func testBatches(t *testing.T, s *Subject, expected expectation) {
 // testShared applies several commands with the same log index. The results and the state must be the same as with a separate index for
 // each. After a snapshot, the index that the method Durable returns must cover all of them.
 func testShared(t *testing.T, s *Subject, expected expectation) {
-	for seed := range uint64(5) {
+	for _, seed := range seed.Series(t, 5) {
 		rng := rand.New(rand.NewPCG(seed, 2))
 		dir := t.TempDir()
 		m := s.Open(t, dir)

@@ -2,10 +2,10 @@ package fsmtest
 
 import (
 	"bytes"
-	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/raftgroup/fsm"
 )
 
@@ -22,7 +22,7 @@ func testResume(t *testing.T, s *Subject, expected expectation) {
 	whole := rest(t, source, desc, nil)
 	kept := 0
 	for i := range 24 {
-		rng := rand.New(rand.NewPCG(uint64(i), uint64(len(whole))))
+		rng := seed.Stream(t, uint64(i))
 		dir, before := t.TempDir(), rng.IntN(cut)
 		m := s.Open(t, dir)
 		s.apply(t, m, 0, before)

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/raftgroup/fsm"
 )
 
@@ -140,7 +140,7 @@ func testDamage(t *testing.T, s *Subject, expected expectation) {
 	cut := len(s.Log) * 2 / 3
 	desc0, stream := s.snapshotAfter(t, cut)
 	otherDesc, _ := s.snapshotAfter(t, cut-1)
-	rng := rand.New(rand.NewPCG(1, uint64(len(stream))))
+	rng := seed.Rand(t)
 	try := func(name string, desc []byte, r io.Reader) {
 		t.Helper()
 		dir, before := t.TempDir(), rng.IntN(len(s.Log))
