@@ -7,13 +7,14 @@ import (
 	"dragg/dql"
 	"dragg/query/output"
 	"dragg/query/plan"
+	"dragg/systest/golden"
 )
 
 func Example() {
 	// This task.Runner holds its data in maps.
 	data := newNaiveRunner()
-	data.step(step{cmd: "schema", body: "name: string @index(exact) .\nfriend: [uid] ."})
-	data.step(step{cmd: "set", body: "<0x1> <name> \"Ann\" .\n<0x1> <friend> <0x2> .\n<0x2> <name> \"Bob\" ."})
+	data.step(golden.Case{Command: "schema", Body: "name: string @index(exact) .\nfriend: [uid] ."})
+	data.step(golden.Case{Command: "set", Body: "<0x1> <name> \"Ann\" .\n<0x1> <friend> <0x2> .\n<0x2> <name> \"Bob\" ."})
 
 	doc, err := dql.Parse(`{ q(func: eq(name, "Ann")) { v as friend { name } } r(func: uid(v)) { uid } }`, nil)
 	if err != nil {

@@ -3,8 +3,8 @@ package query
 import (
 	"context"
 	"encoding/json"
-	"os"
-	"path/filepath"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,13 +12,14 @@ import (
 	"dragg/dql"
 	"dragg/query/output"
 	"dragg/query/plan"
+	"dragg/systest/golden"
 )
 
 // oneGraph returns a small graph with every kind of predicate.
 func oneGraph(tb testing.TB) *naiveRunner {
 	f := newNaiveRunner()
-	for _, st := range []step{
-		{cmd: "schema", body: `name: string @index(exact, term, trigram) @lang .
+	for _, st := range []golden.Case{
+		{Command: "schema", Body: `name: string @index(exact, term, trigram) @lang .
 			age: int @index(int) .
 			fee: float .
 			ok: bool .
@@ -35,7 +36,7 @@ func oneGraph(tb testing.TB) *naiveRunner {
 			 friend
 			 <~best>
 			}`},
-		{cmd: "set", body: `<0x1> <name> "Al" .
+		{Command: "set", Body: `<0x1> <name> "Al" .
 			<0x1> <name> "Albert"@en .
 			<0x1> <age> "30" .
 			<0x1> <fee> "1.5" .
@@ -82,18 +83,11 @@ func FuzzExecute(f *testing.F) {
 	} {
 		f.Add(text)
 	}
-	files, err := filepath.Glob("testdata/*.txt")
-	if err != nil {
-		f.Fatal(err)
-	}
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			f.Fatal(err)
-		}
-		for _, st := range steps(string(text)) {
-			if strings.HasPrefix(st.cmd, "query") {
-				f.Add(st.body)
+	all := scripts(f)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		for _, c := range all[name] {
+			if strings.HasPrefix(c.Command, "query") {
+				f.Add(c.Body)
 			}
 		}
 	}

@@ -1,9 +1,7 @@
 package query
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -19,80 +17,89 @@ import (
 	"dragg/query/output"
 	"dragg/query/plan"
 	"dragg/schema"
+	"dragg/systest/golden"
 )
 
-// The scripts in testdata have the format of systest: a command, its body, a line "----", and the expected response. They use
-// naiveRunner, so that failures concern the plan, the execution or the response.
+// sharedScripts are the scripts in systest/testdata that naiveRunner can run, by directory.
+var sharedScripts = map[string][]string{
+	"api": {
+		"json-facets", "nquad-facets", "rdf", "response-shape",
+	},
+	"bugs": {
+		"bugs-crash", "bugs-lang", "bugs-paging", "bugs-rdf", "bugs-shortest", "bugs-uid", "bugs-values",
+	},
+	"lang": {
+		"aggregate", "between", "cascade", "count", "deep-wide", "empty-results", "eq-forms", "errors-parse", "expand-args",
+		"facets-filter", "facets-select", "filters", "groupby-child", "groupby-root", "has", "inequality", "json-text", "lang",
+		"lists", "math", "normalize", "numbers", "order", "paging-child", "paging-root", "params", "rdf-response", "recurse",
+		"reflex-fragments", "shape", "shortest", "shortest-k", "type-expand", "uid-uidin", "uid-vars", "value-vars", "var-order",
+	},
+}
 
-func TestScripts(t *testing.T) {
+// refusedByTablets are the queries of these scripts whose error comes from a real tablet.
+var refusedByTablets = []string{
+	`{ q(func: eq(count(release), 0)) { artist } }`,
+	`{ q(func: between(note, "a", "b")) { item } }`,
+}
+
+// scripts returns the cases of the shared scripts and of those in testdata, by the name of their file.
+func scripts(t testing.TB) map[string][]golden.Case {
+	t.Helper()
 	files, err := filepath.Glob("testdata/*.txt")
 	if err != nil || len(files) == 0 {
 		t.Fatal("found no scripts:", err)
 	}
+	for dir, names := range sharedScripts {
+		for _, name := range names {
+			files = append(files, filepath.Join("..", "systest", "testdata", dir, name+".txt"))
+		}
+	}
+	cases := map[string][]golden.Case{}
 	for _, file := range files {
-		t.Run(filepath.Base(file), func(t *testing.T) {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cases[filepath.Base(file)] = golden.Parse(string(text))
+	}
+	return cases
+}
+
+// The queries of the scripts return the recorded responses. They use naiveRunner, so that failures concern the plan, the execution or
+// the response.
+func TestScripts(t *testing.T) {
+	for name, cases := range scripts(t) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			runScript(t, file)
+			f := newNaiveRunner()
+			for _, c := range cases {
+				if got, ok := f.step(c); ok && !golden.Match(c.Want, got) && !slices.Contains(refusedByTablets, c.Body) {
+					t.Errorf("line %d: %s\n%s\nwant %s\ngot  %s", c.Line, c.Command, c.Body, c.Want, got)
+				}
+			}
 		})
 	}
 }
 
-func runScript(t *testing.T, file string) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	f := newNaiveRunner()
-	for i, st := range steps(string(text)) {
-		got, ok := f.step(st)
-		if ok && !matches(st.want, got) {
-			t.Errorf("case %d: %s\n%s\nwant %s\ngot  %s", i+1, st.cmd, st.body, st.want, got)
-		}
-	}
-}
-
-type step struct{ cmd, body, want string }
-
-func steps(text string) (list []step) {
-	lines := strings.Split(text, "\n")
-	for i := 0; i < len(lines); {
-		if strings.TrimSpace(lines[i]) == "" || strings.HasPrefix(lines[i], "#") {
-			i++
-			continue
-		}
-		s := step{cmd: lines[i]}
-		var body, want []string
-		for i++; i < len(lines) && lines[i] != "----"; i++ {
-			body = append(body, lines[i])
-		}
-		for i++; i < len(lines) && strings.TrimSpace(lines[i]) != ""; i++ {
-			want = append(want, lines[i])
-		}
-		s.body, s.want = strings.Join(body, "\n"), strings.Join(want, "\n")
-		list = append(list, s)
-	}
-	return list
-}
-
 // step runs one command. ok is false if it has no result to compare.
-func (f *naiveRunner) step(st step) (got string, ok bool) {
-	words := strings.Fields(st.cmd)
+func (f *naiveRunner) step(st golden.Case) (got string, ok bool) {
+	words := strings.Fields(st.Command)
 	switch words[0] {
 	case "schema":
-		up, err := schema.Parse(st.body)
+		up, err := schema.Parse(st.Body)
 		if err == nil {
 			f.schema = f.schema.With(up)
 		}
 		return "", false
 	case "set", "del", "setjson", "deljson":
-		return "", f.change(words[0], st.body) == nil && false
+		return "", f.change(words[0], st.Body) == nil && false
 	case "query", "rdf":
 		vars := map[string]string{}
 		for _, kv := range words[1:] {
 			k, v, _ := strings.Cut(kv, "=")
 			vars[k] = v
 		}
-		out, err := f.query(st.body, vars, words[0] == "rdf")
+		out, err := f.query(st.Body, vars, words[0] == "rdf")
 		if err != nil {
 			return "error: " + err.Error(), true
 		}
@@ -204,74 +211,4 @@ func nodeUID(n nquad.Node) (graph.UID, error) {
 	}
 	u, err := strconv.ParseUint(n.Name, 0, 64)
 	return graph.UID(u), err
-}
-
-// matches compares a response. Errors must contain the expected text. JSON is compared by value, with ordered arrays unless the
-// expected text starts with "unordered".
-func matches(want, got string) bool {
-	if frag, isErr := strings.CutPrefix(want, "error:"); isErr {
-		return strings.HasPrefix(got, "error:") &&
-			strings.Contains(strings.ToLower(got), strings.ToLower(strings.TrimSpace(frag)))
-	}
-	if want == got {
-		return true
-	}
-	rest, bag := strings.CutPrefix(want, "unordered\n")
-	return json.Valid([]byte(rest)) && json.Valid([]byte(got)) && same(decode(rest), decode(got), bag)
-}
-
-func decode(s string) any {
-	d := json.NewDecoder(bytes.NewReader([]byte(s)))
-	d.UseNumber()
-	var v any
-	if err := d.Decode(&v); err != nil {
-		panic(err)
-	}
-	return v
-}
-
-func same(want, got any, bag bool) bool {
-	if want == "*" {
-		return true
-	}
-	switch w := want.(type) {
-	case map[string]any:
-		g, ok := got.(map[string]any)
-		if !ok || len(g) != len(w) {
-			return false
-		}
-		for k := range w {
-			if x, ok := g[k]; !ok || !same(w[k], x, bag) {
-				return false
-			}
-		}
-		return true
-	case []any:
-		g, ok := got.([]any)
-		return ok && len(g) == len(w) && sameList(w, g, bag)
-	case json.Number:
-		g, ok := got.(json.Number)
-		if !ok {
-			return false
-		}
-		a, err1 := w.Float64()
-		b, err2 := g.Float64()
-		return w == g || err1 == nil && err2 == nil && a == b
-	}
-	return want == got
-}
-
-func sameList(want, got []any, bag bool) bool {
-	if !bag {
-		return slices.EqualFunc(want, got, func(a, b any) bool { return same(a, b, false) })
-	}
-	rest := slices.Clone(got)
-	for _, w := range want {
-		i := slices.IndexFunc(rest, func(g any) bool { return same(w, g, true) })
-		if i < 0 {
-			return false
-		}
-		rest = slices.Delete(rest, i, i+1)
-	}
-	return true
 }

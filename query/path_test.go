@@ -9,6 +9,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/query/output"
 	"dragg/query/task"
 	"dragg/schema"
@@ -50,9 +51,9 @@ func (b incompleteReverse) Run(ctx context.Context, ts graph.Timestamp, batch []
 // TestSearchesAgree compares the algorithms on random graphs with many equally short paths. It searches from one
 // end, from both ends, with incomplete reverse edges, and with the search for several paths.
 func TestSearchesAgree(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	found := 0
-	for i := range 300 {
+	for i := range 500 {
 		seed, nodes := rng.Uint64(), 5+rng.IntN(60)
 		args := fmt.Sprintf("from: %d, to: %d", 1+rng.IntN(nodes), 1+rng.IntN(nodes))
 		if rng.IntN(4) == 0 {
@@ -95,7 +96,7 @@ func TestSearchesAgree(t *testing.T) {
 // TestOrderOfSeveralPaths compares the result with all paths of small random graphs. Paths are sorted by length, and equally
 // long ones edge by edge: by the order of the predicates, then by uid.
 func TestOrderOfSeveralPaths(t *testing.T) {
-	rng := rand.New(rand.NewPCG(5, 6))
+	rng := seed.Rand(t)
 	for range 100 {
 		const nodes = 8
 		f := roads(t, rng, nodes, 3*nodes, "")
@@ -154,7 +155,7 @@ func TestSeveralPathsOfDenseGraph(t *testing.T) {
 	}
 	f.schema = f.schema.With(update)
 	const nodes = 60
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := seed.Rand(t)
 	for from := range nodes {
 		for to := range nodes {
 			if from != to && rng.IntN(2) == 0 {

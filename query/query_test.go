@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -12,11 +11,13 @@ import (
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/query/plan"
 	"dragg/query/task"
+	"dragg/systest/golden"
 )
 
-// These tests check properties that the scripts in testdata cannot.
+// These tests check properties that the scripts of TestScripts cannot.
 
 func execute(t *testing.T, f *naiveRunner, text string, opts Options) (*Result, error) {
 	t.Helper()
@@ -187,7 +188,7 @@ func TestResponses(t *testing.T) {
 		if err != nil {
 			got = "error: " + err.Error()
 		}
-		if !matches(want, got) {
+		if !golden.Match(want, got) {
 			t.Errorf("%s\nwant %s\ngot  %s", text, want, got)
 		}
 	}
@@ -195,7 +196,7 @@ func TestResponses(t *testing.T) {
 
 // TestRows compares the operations of rows with naive ones on random rows.
 func TestRows(t *testing.T) {
-	rnd := rand.New(rand.NewPCG(3, 4))
+	rnd := seed.Rand(t)
 	for range 500 {
 		span := []int{8, 300, 1 << 40}[rnd.IntN(3)]
 		var plain [][]graph.UID
@@ -270,7 +271,7 @@ func checkRows(t *testing.T, x *rows, plain [][]graph.UID) {
 
 // TestTopRanks compares the ranks of the first rows with those of a complete sort.
 func TestTopRanks(t *testing.T) {
-	rnd := rand.New(rand.NewPCG(5, 6))
+	rnd := seed.Rand(t)
 	for range 300 {
 		n := rnd.IntN(60) + 1
 		keys := make([]sortKey, 2)
@@ -316,7 +317,7 @@ func notCanceled() bool { return false }
 // TestCanceledSort checks that a canceled sort ends quickly. It counts the comparisons.
 func TestCanceledSort(t *testing.T) {
 	const n = 50_000
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := seed.Rand(t)
 	values, exists := make([]types.Value, n), make([]bool, n)
 	for i := range values {
 		values[i], exists[i] = types.OfInt(rng.Int64()), true
