@@ -2,13 +2,11 @@ package alpha
 
 import (
 	"context"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
@@ -19,6 +17,7 @@ import (
 	"dragg/fsck"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -72,7 +71,7 @@ func TestAlterChecksConcurrentWrites(t *testing.T) {
 			}
 			late := func() { n.set(t, c.late) }
 			do.Store(&late)
-			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+			ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 			defer cancel()
 			if err := n.txns.Alter(ctx, access.System(0), &api.Operation{Schema: c.after}); err == nil || ctx.Err() != nil {
 				t.Errorf("the schema change succeeded or timed out: %v", err)
@@ -174,10 +173,13 @@ func TestHistoryAfterEdgesBecomeValues(t *testing.T) {
 }
 
 // lostAlters is a Zero that loses its first response to every schema change, so that the request is repeated.
-type lostAlters struct{ cluster.Zero }
+type lostAlters struct {
+	cluster.Zero
+	requests *atomic.Uint64
+}
 
 func (z lostAlters) ChangeSchema(ctx context.Context, a *pb.AlterRequest) (*pb.AlterReply, error) {
-	a.RequestId = rand.Uint64() | 1
+	a.RequestId = z.requests.Add(1)
 	if _, err := z.Zero.ChangeSchema(ctx, a); err != nil {
 		return nil, err
 	}
@@ -194,7 +196,7 @@ func TestCreateNamespaceAfterLostResponse(t *testing.T) {
 	var do atomic.Pointer[func()]
 	n := testConfig{
 		cfg:      Config{Access: true, RootPasswordFile: password},
-		wrapZero: func(z cluster.Zero) cluster.Zero { return beforeAlter{lostAlters{z}, &do} },
+		wrapZero: func(z cluster.Zero) cluster.Zero { return beforeAlter{lostAlters{z, new(atomic.Uint64)}, &do} },
 	}.start(t)
 	for want := range graph.Namespace(2) {
 		if ns, err := n.alterer.CreateNamespace(t.Context(), ""); err != nil || ns != want+1 {

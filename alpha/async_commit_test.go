@@ -11,6 +11,7 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/protos/pb"
 )
 
@@ -91,35 +92,37 @@ func TestAsyncCommit(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var n *inProcess
-			var armed atomic.Bool
-			var asks, commits atomic.Int64
-			n = testConfig{wrapZero: func(z cluster.Zero) cluster.Zero {
-				ask := func(zero cluster.AsyncCommitter, r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool {
-					if !armed.CompareAndSwap(true, false) {
-						return zero.CommitAsync(r, callback)
+			simtime.Test(t, func(t *testing.T) {
+				var n *inProcess
+				var armed atomic.Bool
+				var asks, commits atomic.Int64
+				n = testConfig{wrapZero: func(z cluster.Zero) cluster.Zero {
+					ask := func(zero cluster.AsyncCommitter, r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool {
+						if !armed.CompareAndSwap(true, false) {
+							return zero.CommitAsync(r, callback)
+						}
+						return c.ask(n, zero, r, callback)
 					}
-					return c.ask(n, zero, r, callback)
+					return countingZero{z, &asks, &commits, ask}
+				}}.start(t)
+				n.alter(t, "name: string @index(exact) @upsert .")
+				n.leaseUIDs(t, 10)
+				n.set(t, `<1> <name> "before" .`)
+				armed.Store(true)
+				asks.Store(0)
+				commits.Store(0)
+				resp, err := n.txns.Execute(context.Background(), access.System(0), setting(0, `<1> <name> "mine" .`, true), txn.Options{})
+				wantCode(t, name, err, c.code, "")
+				if err == nil && resp.Txn.CommitTs <= resp.Txn.StartTs {
+					t.Errorf("committed at %d, started at %d", resp.Txn.CommitTs, resp.Txn.StartTs)
 				}
-				return countingZero{z, &asks, &commits, ask}
-			}}.start(t)
-			n.alter(t, "name: string @index(exact) @upsert .")
-			n.leaseUIDs(t, 10)
-			n.set(t, `<1> <name> "before" .`)
-			armed.Store(true)
-			asks.Store(0)
-			commits.Store(0)
-			resp, err := n.txns.Execute(context.Background(), access.System(0), setting(0, `<1> <name> "mine" .`, true), txn.Options{})
-			wantCode(t, name, err, c.code, "")
-			if err == nil && resp.Txn.CommitTs <= resp.Txn.StartTs {
-				t.Errorf("committed at %d, started at %d", resp.Txn.CommitTs, resp.Txn.StartTs)
-			}
-			if asks.Load() != 1 || commits.Load() != c.commits {
-				t.Errorf("%d asynchronous and %d synchronous commit requests, want 1 and %d", asks.Load(), commits.Load(), c.commits)
-			}
-			if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[{"name":"`+c.value+`"}]}` {
-				t.Errorf("the value is %s, want %s", got, c.value)
-			}
+				if asks.Load() != 1 || commits.Load() != c.commits {
+					t.Errorf("%d asynchronous and %d synchronous commit requests, want 1 and %d", asks.Load(), commits.Load(), c.commits)
+				}
+				if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[{"name":"`+c.value+`"}]}` {
+					t.Errorf("the value is %s, want %s", got, c.value)
+				}
+			})
 		})
 	}
 }

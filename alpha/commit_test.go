@@ -12,6 +12,7 @@ import (
 	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/mutation"
 	"dragg/mutation/nquad"
 	"dragg/protos/pb"
@@ -54,17 +55,19 @@ func (z unreachableGroup) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.
 
 // A client repeats a transaction whose error means that it was not executed. So a committed transaction must not return such an error.
 func TestCommittedTransactionIsNotReportedAsUnexecuted(t *testing.T) {
-	db := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return unreachableGroup{repeatedCommits{z}} }}.start(t)
-	r, err := db.txns.Execute(t.Context(), access.System(0), setting(0, `_:n <name> "x" .`, false), txn.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := db.txns.CommitOrAbort(t.Context(), access.System(0), r.Txn); fault.ClassOf(err) != fault.Unknown {
-		t.Errorf("class %s: %v", fault.ClassOf(err), err)
-	}
-	if got := db.query(t, `{ q(func: has(name)) { name } }`); got != `{"q":[{"name":"x"}]}` {
-		t.Error(got)
-	}
+	simtime.Test(t, func(t *testing.T) {
+		db := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return unreachableGroup{repeatedCommits{z}} }}.start(t)
+		r, err := db.txns.Execute(t.Context(), access.System(0), setting(0, `_:n <name> "x" .`, false), txn.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := db.txns.CommitOrAbort(t.Context(), access.System(0), r.Txn); fault.ClassOf(err) != fault.Unknown {
+			t.Errorf("class %s: %v", fault.ClassOf(err), err)
+		}
+		if got := db.query(t, `{ q(func: has(name)) { name } }`); got != `{"q":[{"name":"x"}]}` {
+			t.Error(got)
+		}
+	})
 }
 
 // staleCommits is a Zero that refuses commits as if a predicate had moved.
@@ -90,30 +93,32 @@ func (z staleCommits) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.Comm
 // A request whose predicate has moved is repeated with a new timestamp, and reserves its memory only once. If the timestamp is fixed,
 // as in a GraphQL mutation, the request fails immediately.
 func TestRetryNeedsNewTimestamp(t *testing.T) {
-	refusals, onCommit := 0, func() {}
-	db := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return staleCommits{z, &refusals, &onCommit} }}.start(t)
-	db.set(t, `_:n <text> "x" .`)
-	var reserved []int64
-	onCommit = func() { reserved = append(reserved, db.txns.RequestMemory().Used()) }
-	refusals = 2
-	if _, err := db.txns.Execute(t.Context(), access.System(0), setting(0, `_:n <text> "`+strings.Repeat("x", 100_000)+`" .`, true), txn.Options{}); err != nil {
-		t.Error(err)
-	}
-	if len(reserved) != 3 || reserved[0] == 0 || reserved[1] != reserved[0] || reserved[2] != reserved[0] {
-		t.Errorf("%d bytes were reserved", reserved)
-	}
-	start, err := txn.NewSnapshot(t.Context(), db.txns, access.System(0))
-	if err != nil {
-		t.Fatal(err)
-	}
-	set, err := nquad.ReadRDF([]byte(`_:n <text> "y" .`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	reserved, refusals = nil, 1
-	program := &txn.Program{Steps: []mutation.Step{{Set: set}}, Start: start}
-	_, err = db.txns.Execute(t.Context(), access.System(0), &api.Request{CommitNow: true}, txn.Options{Program: program})
-	if fault.ClassOf(err) != fault.Aborted || len(reserved) != 1 {
-		t.Errorf("%v after %d attempts", err, len(reserved))
-	}
+	simtime.Test(t, func(t *testing.T) {
+		refusals, onCommit := 0, func() {}
+		db := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return staleCommits{z, &refusals, &onCommit} }}.start(t)
+		db.set(t, `_:n <text> "x" .`)
+		var reserved []int64
+		onCommit = func() { reserved = append(reserved, db.txns.RequestMemory().Used()) }
+		refusals = 2
+		if _, err := db.txns.Execute(t.Context(), access.System(0), setting(0, `_:n <text> "`+strings.Repeat("x", 100_000)+`" .`, true), txn.Options{}); err != nil {
+			t.Error(err)
+		}
+		if len(reserved) != 3 || reserved[0] == 0 || reserved[1] != reserved[0] || reserved[2] != reserved[0] {
+			t.Errorf("%d bytes were reserved", reserved)
+		}
+		start, err := txn.NewSnapshot(t.Context(), db.txns, access.System(0))
+		if err != nil {
+			t.Fatal(err)
+		}
+		set, err := nquad.ReadRDF([]byte(`_:n <text> "y" .`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		reserved, refusals = nil, 1
+		program := &txn.Program{Steps: []mutation.Step{{Set: set}}, Start: start}
+		_, err = db.txns.Execute(t.Context(), access.System(0), &api.Request{CommitNow: true}, txn.Options{Program: program})
+		if fault.ClassOf(err) != fault.Aborted || len(reserved) != 1 {
+			t.Errorf("%v after %d attempts", err, len(reserved))
+		}
+	})
 }

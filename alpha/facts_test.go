@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
+	"testing/synctest"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/codes"
@@ -17,6 +17,7 @@ import (
 	"dragg/alpha/server"
 	"dragg/alpha/txn"
 	"dragg/cluster"
+	"dragg/internal/simtime"
 	"dragg/protos/pb"
 )
 
@@ -172,45 +173,52 @@ func (z heldCommits) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.Commi
 // Fact 135: a mutation or schema change over HTTP is completed even if the client disconnects. A query is canceled by a
 // disconnect and by the timeout parameter. In the test, the clients disconnect while Zero delays the change.
 func TestFact135ClientsThatGoAway(t *testing.T) {
-	begun, free := make(chan struct{}, 1), make(chan struct{})
-	altering := func(a *pb.AlterRequest) bool {
-		return slices.ContainsFunc(a.Predicates, func(p *pb.PredicateChange) bool { return p.Predicate == "late" })
-	}
-	n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return heldCommits{delayedAlters{z, altering, begun, free}} }}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	send := func(ctx context.Context, url, body, header string) string {
-		r := httptest.NewRequestWithContext(ctx, "POST", url, strings.NewReader(body))
-		name, value, _ := strings.Cut(header, ": ")
-		r.Header.Set(name, value)
-		out := httptest.NewRecorder()
-		n.server.Handler().ServeHTTP(out, r)
-		return out.Body.String()
-	}
-	answers := make(chan string, 2)
-	for _, c := range [][2]string{{"/mutate?commitNow=true", `{ set { <1> <name> "x" . } }`}, {"/alter", "late: int ."}} {
-		ctx, leave := context.WithCancel(context.Background())
-		go func() { answers <- send(ctx, c[0], c[1], asRDF) }()
-		<-begun
-		leave()
-	}
-	time.Sleep(50 * time.Millisecond) // time to notice the disconnect
-	close(free)
-	for range 2 {
-		if got := <-answers; !strings.Contains(got, "Success") {
-			t.Errorf("response after a disconnect: %s", got)
+	simtime.Test(t, func(t *testing.T) {
+		begun, free := make(chan struct{}, 1), make(chan struct{})
+		altering := func(a *pb.AlterRequest) bool {
+			return slices.ContainsFunc(a.Predicates, func(p *pb.PredicateChange) bool { return p.Predicate == "late" })
 		}
-	}
-	if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[{"name":"x"}]}` {
-		t.Errorf("data after a disconnect: %s", got)
-	}
-	gone, leave := context.WithCancel(context.Background())
-	leave()
-	query := `{ q(func: uid(1)) { name } }`
-	if got := send(gone, "/query", query, asDQL); !strings.Contains(got, "context canceled") {
-		t.Errorf("query of a disconnected client: %s", got)
-	}
-	if got := send(context.Background(), "/query?timeout=1ns", query, asDQL); !strings.Contains(got, "deadline exceeded") {
-		t.Errorf("query with a timeout of 1 ns: %s", got)
-	}
+		gate := newGate()
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero {
+			return heldCommits{delayedAlters{pausedEvents{z, gate}, altering, begun, free}}
+		}}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		send := func(ctx context.Context, url, body, header string) string {
+			r := httptest.NewRequestWithContext(ctx, "POST", url, strings.NewReader(body))
+			name, value, _ := strings.Cut(header, ": ")
+			r.Header.Set(name, value)
+			out := httptest.NewRecorder()
+			n.server.Handler().ServeHTTP(out, r)
+			return out.Body.String()
+		}
+		answers := make(chan string, 2)
+		for _, c := range [][2]string{{"/mutate?commitNow=true", `{ set { <1> <name> "x" . } }`}, {"/alter", "late: int ."}} {
+			ctx, leave := context.WithCancel(context.Background())
+			go func() { answers <- send(ctx, c[0], c[1], asRDF) }()
+			<-begun
+			leave()
+		}
+		synctest.Wait() // until the node has noticed the disconnects
+		close(free)
+		for range 2 {
+			if got := <-answers; !strings.Contains(got, "Success") {
+				t.Errorf("response after a disconnect: %s", got)
+			}
+		}
+		if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[{"name":"x"}]}` {
+			t.Errorf("data after a disconnect: %s", got)
+		}
+		gone, leave := context.WithCancel(context.Background())
+		leave()
+		query := `{ q(func: uid(1)) { name } }`
+		if got := send(gone, "/query", query, asDQL); !strings.Contains(got, "context canceled") {
+			t.Errorf("query of a disconnected client: %s", got)
+		}
+		gate.Lock()
+		n.set(t, `<1> <name> "y" .`) // the group does not receive the decision, so the query waits
+		if got := send(context.Background(), "/query?timeout=1s", query, asDQL); !strings.Contains(got, "deadline exceeded") {
+			t.Errorf("query with a timeout: %s", got)
+		}
+	})
 }

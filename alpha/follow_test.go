@@ -7,7 +7,9 @@ import (
 
 	"dragg/cluster"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/protos/pb"
 )
 
@@ -37,12 +39,14 @@ func (f *deletesEvents) Stream(ctx context.Context, g graph.GroupID, seq uint64,
 // A leader can request events that Zero has deleted, because the leader was behind its group. The leader must then continue
 // from the current position.
 func TestStreamContinuesAfterDeletedEvents(t *testing.T) {
-	f := &deletesEvents{}
-	p := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { f.Zero = z; return f }}.start(t)
-	p.alter(t, "name: string @index(exact) .")
-	p.set(t, `_:a <name> "ada" .`)
-	if got := p.query(t, `{ q(func: eq(name, "ada")) { name } }`); got != `{"q":[{"name":"ada"}]}` {
-		t.Error(got)
-	}
-	waitUntil(t, "the second request of the stream", func() bool { return f.times.Load() >= 2 })
+	simtime.Test(t, func(t *testing.T) {
+		f := &deletesEvents{}
+		p := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { f.Zero = z; return f }}.start(t)
+		p.alter(t, "name: string @index(exact) .")
+		p.set(t, `_:a <name> "ada" .`)
+		if got := p.query(t, `{ q(func: eq(name, "ada")) { name } }`); got != `{"q":[{"name":"ada"}]}` {
+			t.Error(got)
+		}
+		await.Until(t, "the second request of the stream", func() bool { return f.times.Load() >= 2 })
+	})
 }

@@ -2,6 +2,7 @@ package alpha
 
 import (
 	"context"
+	"math"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -10,44 +11,44 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/alpha/access"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/systest/history"
 )
 
 // The results of random concurrent transactions must be possible under strong snapshot isolation, for every kind of index. A
 // transaction must also see its own writes. The test requires a minimum number of commits, conflicts and queries of each kind.
 func TestHistoryIsSnapshotIsolation(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	w := &workload{nodes: 7, leavesOpen: true, seed: uint64(time.Now().UnixNano())}
-	t.Logf("seed %d", w.seed)
-	w.n = testConfig{onDisk: true, cfg: Config{TxnAbortAfter: 2 * time.Second}}.start(t)
-	r := w.run(t, 8, 60)
-	t.Log(r, w.actionCounts)
-	if len(r.Violations) > 0 {
-		t.Error(r)
-	}
-	if r.Committed < 100 || r.Failed < 20 || r.Unknown > 0 || r.Own < 15 {
-		t.Errorf("too few transactions: %v", r)
-	}
-	for _, what := range []string{
-		"commit now", "discarded", "abandoned", "read only", "best effort", "node", "eq", "eq upsert", "range", "between", "has",
-		"count", "element", "uid_in",
-	} {
-		if w.actionCounts[what] < 3 {
-			t.Errorf("%s occurred %d times", what, w.actionCounts[what])
+	simtime.Test(t, func(t *testing.T) {
+		w := &workload{nodes: 7, leavesOpen: true}
+		w.n = testConfig{onDisk: true, cfg: Config{TxnAbortAfter: 2 * time.Second}}.start(t)
+		r := w.run(t, 8, 60)
+		t.Log(r, w.actionCounts)
+		if len(r.Violations) > 0 {
+			t.Error(r)
 		}
-	}
-	waitUntil(t, "abandoned transactions to be aborted", func() bool { n, _ := w.n.shard.PendingStats(); return n == 0 })
+		if r.Committed < 100 || r.Failed < 20 || r.Unknown > 0 || r.Own < 15 {
+			t.Errorf("too few transactions: %v", r)
+		}
+		for _, what := range []string{
+			"commit now", "discarded", "abandoned", "read only", "best effort", "node", "eq", "eq upsert", "range", "between", "has",
+			"count", "element", "uid_in",
+		} {
+			if w.actionCounts[what] < 3 {
+				t.Errorf("%s occurred %d times", what, w.actionCounts[what])
+			}
+		}
+		await.Until(t, "abandoned transactions to be aborted", func() bool { n, _ := w.n.shard.PendingStats(); return n == 0 })
+	})
 }
 
 // While indexes, reverse edges and counts are dropped and built again, queries may fail if an index is missing, but their
 // results must not be wrong.
 func TestHistoryWhileIndexesAreBuilt(t *testing.T) {
-	w := &workload{nodes: 5, allowFailures: true, seed: 5}
+	w := &workload{nodes: 5, allowFailures: true}
 	w.n = testConfig{}.start(t)
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 	defer cancel()
 	w.prepare(t, ctx)
 	done, built := make(chan struct{}), atomic.Int64{}
@@ -89,10 +90,10 @@ func TestHistoryWhileIndexesAreBuilt(t *testing.T) {
 
 // After restarts during the workload, no acknowledged write may be lost, and no other write may appear.
 func TestHistoryAcrossRestarts(t *testing.T) {
-	w := &workload{nodes: 5, leavesOpen: true, seed: 11}
+	w := &workload{nodes: 5, leavesOpen: true}
 	p := testConfig{dir: t.TempDir(), onDisk: true, cfg: Config{TxnAbortAfter: time.Minute}}
 	w.n = p.start(t)
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 	defer cancel()
 	w.prepare(t, ctx)
 	for life := range 3 {
@@ -104,13 +105,13 @@ func TestHistoryAcrossRestarts(t *testing.T) {
 		var stopping sync.WaitGroup
 		before := w.count(string(history.OK))
 		stopping.Go(func() {
-			for w.count(string(history.OK)) < before+40 && ctx.Err() == nil {
-				time.Sleep(time.Millisecond)
+			if err := await.Poll("40 more commits", func() bool { return w.count(string(history.OK)) >= before+40 }); err != nil {
+				t.Error(err)
 			}
 			w.n.kill()
 			stop()
 		})
-		w.clients(t, 6, 1000)
+		w.clients(t, 6, math.MaxInt) // until the restart
 		stopping.Wait()
 	}
 	w.n, w.ctx, w.allowFailures = p.start(t), ctx, false

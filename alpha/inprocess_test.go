@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
@@ -16,6 +15,7 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/raftgroup"
 	"dragg/storage"
 	"dragg/storage/badgerkv"
@@ -79,7 +79,7 @@ func (p testConfig) start(t testing.TB) *inProcess {
 		}
 	}
 	t.Cleanup(kill)
-	waitUntil(t, "the node to be ready", n.peers.Ready)
+	await.Until(t, "the node to be ready", n.peers.Ready)
 	return &inProcess{Node: n, zero: z, kill: kill}
 }
 
@@ -124,16 +124,6 @@ func (p testConfig) open(ctx context.Context, z cluster.Zero) (*Node, error) {
 	return n, n.cfg.Metrics.Register(n.metrics(), n.raft.Metrics())
 }
 
-// waitUntil waits until condition returns true. After a timeout, it fails the test.
-func waitUntil(t testing.TB, goal string, condition func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(10 * time.Second); !condition(); time.Sleep(time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("timeout while waiting for %s", goal)
-		}
-	}
-}
-
 func (p *inProcess) alter(t testing.TB, schema string) {
 	t.Helper()
 	if err := p.txns.Alter(context.Background(), access.System(0), &api.Operation{Schema: schema}); err != nil {
@@ -169,7 +159,7 @@ func (p *inProcess) leaseUIDs(t testing.TB, n uint64) {
 	if _, err := p.zero.LeaseUIDs(context.Background(), n); err != nil {
 		t.Fatal(err)
 	}
-	waitUntil(t, "the lease to be known", func() bool { return p.shard.State().FirstUnleasedUID() > graph.UID(n) })
+	await.Until(t, "the lease to be known", func() bool { return p.shard.State().FirstUnleasedUID() > graph.UID(n) })
 }
 
 func unmarshal(t testing.TB, raw []byte, into any) {

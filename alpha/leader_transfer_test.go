@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"dragg/alpha/peers"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 )
@@ -11,7 +12,7 @@ import (
 // Leadership is transferred only to voters of the leader's own group.
 func TestTransferLeadership(t *testing.T) {
 	n := testConfig{}.start(t)
-	waitUntil(t, "the node to lead", n.peers.IsLeader)
+	await.Until(t, "the node to lead", n.peers.IsLeader)
 	for _, c := range []struct {
 		group uint32
 		id    uint64
@@ -32,7 +33,7 @@ func TestTransferLeadership(t *testing.T) {
 // An elected leader that cannot start its duties, for example because its disk is full, can transfer leadership.
 func TestTransferFromInactiveLeader(t *testing.T) {
 	n := testConfig{}.start(t)
-	waitUntil(t, "the node to lead", n.peers.IsLeader)
+	await.Until(t, "the node to lead", n.peers.IsLeader)
 	n.peers.SetLeaderTerm(0)
 	defer n.peers.SetLeaderTerm(n.raft.Status().Term)
 	if _, err := peers.NewService(n.peers).Promote(t.Context(), &pb.TransferLeaderRequest{Group: 1, Id: n.id.Node}); err != nil {

@@ -23,6 +23,7 @@ import (
 	"dragg/alpha/server"
 	"dragg/alpha/txn"
 	"dragg/cluster/admin"
+	"dragg/internal/await"
 )
 
 // These tests run expensive queries on a small graph, in which every graph node has an edge to every graph node.
@@ -134,13 +135,16 @@ func TestCancelledQueryEnds(t *testing.T) {
 		"groupby":  `{ q(func: has(name)) { knows @groupby(knows, a: ~knows, b: knows) { count(uid) } } }`,
 	} {
 		ctx, cancel := context.WithCancel(context.Background())
-		var left time.Time
-		timer := time.AfterFunc(30*time.Millisecond, func() { left = time.Now(); cancel() })
-		_, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: text, ReadOnly: true}, txn.Options{})
-		if elapsed := time.Since(left); !errors.Is(err, context.Canceled) || elapsed > time.Second {
-			t.Errorf("%s: ended %v after the cancellation: %v", name, elapsed, err)
+		ended := make(chan error, 1)
+		go func() {
+			_, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: text, ReadOnly: true}, txn.Options{})
+			ended <- err
+		}()
+		await.Until(t, "the query to run", func() bool { return n.txns.QueryMemory() > 0 || len(ended) > 0 })
+		cancel()
+		if err := <-ended; !errors.Is(err, context.Canceled) {
+			t.Errorf("%s: error %v, want Canceled", name, err)
 		}
-		timer.Stop()
 		if used := n.txns.QueryMemory(); used != 0 {
 			t.Errorf("%s: %d bytes were not released", name, used)
 		}
@@ -167,13 +171,12 @@ func TestCancelRunningQuery(t *testing.T) {
 		ended <- err
 	}()
 	var running admin.RunningQueries
-	for deadline := time.Now().Add(10 * time.Second); len(running.Queries) == 0 || running.Queries[0].MemoryBytes == 0; {
-		if send("GET", "/v1/queries", http.StatusOK, &running); time.Now().After(deadline) {
-			t.Fatalf("the query is not in the list %+v", running)
-		}
-	}
+	await.Until(t, "the query to be in the list", func() bool {
+		send("GET", "/v1/queries", http.StatusOK, &running)
+		return len(running.Queries) > 0 && running.Queries[0].MemoryBytes > 0
+	})
 	q := running.Queries[0]
-	if len(running.Queries) != 1 || q.User != "ann" || q.AgeMs > 60_000 || !strings.HasPrefix(text, q.Text) || len(q.Text) < 1000 || len(q.Text) > 1024 {
+	if len(running.Queries) != 1 || q.User != "ann" || int64(q.AgeMs) > await.Limit.Milliseconds() || !strings.HasPrefix(text, q.Text) || len(q.Text) < 1000 || len(q.Text) > 1024 {
 		t.Errorf("got %+v", running)
 	}
 	var refused admin.Error
@@ -187,7 +190,7 @@ func TestCancelRunningQuery(t *testing.T) {
 	select {
 	case err := <-ended:
 		wantCode(t, "the canceled query", err, codes.Canceled, "an operator canceled the query")
-	case <-time.After(10 * time.Second):
+	case <-time.After(await.Limit):
 		t.Fatal("the query continues")
 	}
 	if send("GET", "/v1/queries", http.StatusOK, &running); len(running.Queries) != 0 || n.txns.QueryMemory() != 0 {

@@ -2,9 +2,10 @@ package alpha
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"dragg/internal/seed"
 )
 
 // A page of a sorted result must equal the same part of the complete result. The test covers indexes with few keys, indexes
@@ -15,17 +16,16 @@ func TestPaginatedOrder(t *testing.T) {
 	}
 	n := testConfig{}.start(t)
 	n.alter(t, "few: int @index(int) .\nrough: float @index(float) .\nname: string @index(exact) .\nserial: int .")
-	rnd := rand.New(rand.NewPCG(5, 6))
+	rnd := seed.Rand(t)
 	const nodes = 6000
 	n.leaseUIDs(t, nodes)
 	var quads strings.Builder
 	for u := 1; u <= nodes; u++ {
 		fmt.Fprintf(&quads, "<%d> <serial> \"%d\" .\n", u, u)
-		for pred, value := range map[string]string{
-			"few": fmt.Sprint(rnd.IntN(30)), "rough": fmt.Sprint(float64(rnd.IntN(1000)) / 100), "name": fmt.Sprintf("%08x", rnd.Uint32()),
-		} {
+		values := []string{fmt.Sprint(rnd.IntN(30)), fmt.Sprint(float64(rnd.IntN(1000)) / 100), fmt.Sprintf("%08x", rnd.Uint32())}
+		for i, pred := range []string{"few", "rough", "name"} {
 			if rnd.IntN(10) > 0 {
-				fmt.Fprintf(&quads, "<%d> <%s> %q .\n", u, pred, value)
+				fmt.Fprintf(&quads, "<%d> <%s> %q .\n", u, pred, values[i])
 			}
 		}
 	}

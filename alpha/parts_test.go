@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -26,7 +27,7 @@ func (p *inProcess) split(t testing.TB, predicate string, at graph.UID) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	waitUntil(t, "the split", func() bool { return p.shard.State().Parts(def.Name, graph.MaxTimestamp) != nil })
+	await.Until(t, "the split", func() bool { return p.shard.State().Parts(def.Name, graph.MaxTimestamp) != nil })
 }
 
 // The vectors of all parts must have the same length, for writes and for a new index. If a conflict that Dragg does not detect leads to

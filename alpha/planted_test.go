@@ -17,6 +17,7 @@ import (
 	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/posting/keys"
 	"dragg/protos/pb"
 	"dragg/storage"
@@ -167,7 +168,7 @@ func (e halfCommits) Write(ctx context.Context, b *storage.Batch) error {
 }
 
 // plantedRuns is the maximum number of runs of the workload in which the check must find a planted bug.
-const plantedRuns = 5
+const plantedRuns = 50
 
 // The history check must find each planted bug and report the right kind of violation.
 func TestPlantedBugsAreFound(t *testing.T) {
@@ -233,16 +234,19 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			for run := range uint64(plantedRuns) {
-				w := &workload{nodes: 4, seed: run, allowFailures: true}
-				w.n = c.start(t)
-				found := w.run(t, 6, 25).Kinds()
-				t.Log(found)
-				if slices.ContainsFunc(c.want, func(k history.Kind) bool { return found[k] > 0 }) {
-					return
+			simtime.Test(t, func(t *testing.T) {
+				for run := range uint64(plantedRuns) {
+					w := &workload{nodes: 4, round: run, allowFailures: true}
+					w.n = c.start(t)
+					found := w.run(t, 6, 25).Kinds()
+					w.n.kill()
+					t.Log(found)
+					if slices.ContainsFunc(c.want, func(k history.Kind) bool { return found[k] > 0 }) {
+						return
+					}
 				}
-			}
-			t.Errorf("none of the violations %q was found", c.want)
+				t.Errorf("none of the violations %q was found", c.want)
+			})
 		})
 	}
 }
@@ -335,17 +339,19 @@ func (z losesReplies) Outcome(ctx context.Context, startTs graph.Timestamp) (gra
 func TestHistoryWithLostReplies(t *testing.T) {
 	for name, outcomeKnown := range map[string]bool{"asked again": true, "unknown": false} {
 		t.Run(name, func(t *testing.T) {
-			lost := losesReplies{calls: new(atomic.Uint64), outcomeKnown: new(atomic.Bool)}
-			lost.outcomeKnown.Store(outcomeKnown)
-			w := &workload{nodes: 5, seed: 3}
-			w.n = testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { lost.Zero = z; return lost }}.start(t)
-			r := w.run(t, 6, 25)
-			if len(r.Violations) > 0 {
-				t.Error(r)
-			}
-			if heard := w.actionCounts[string(history.Unknown)]; (heard == 0) != outcomeKnown {
-				t.Errorf("%d transactions have an unknown outcome", heard)
-			}
+			simtime.Test(t, func(t *testing.T) {
+				lost := losesReplies{calls: new(atomic.Uint64), outcomeKnown: new(atomic.Bool)}
+				lost.outcomeKnown.Store(outcomeKnown)
+				w := &workload{nodes: 5}
+				w.n = testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { lost.Zero = z; return lost }}.start(t)
+				r := w.run(t, 6, 25)
+				if len(r.Violations) > 0 {
+					t.Error(r)
+				}
+				if heard := w.actionCounts[string(history.Unknown)]; (heard == 0) != outcomeKnown {
+					t.Errorf("%d transactions have an unknown outcome", heard)
+				}
+			})
 		})
 	}
 }

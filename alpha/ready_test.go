@@ -11,6 +11,7 @@ import (
 
 	"dragg/alpha/server"
 	"dragg/cluster/rpc"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/zero"
 )
@@ -79,7 +80,7 @@ func TestHealthOfAllNodes(t *testing.T) {
 			}()
 		}
 		n := testConfig{onDisk: true, cfg: cfg, zeroCfg: zero.Config{My: "there:5080"}}.start(t)
-		waitUntil(t, "the stream to name the Zero", func() bool { return len(n.shard.State().Members()) > 1 })
+		await.Until(t, "the stream to name the Zero", func() bool { return len(n.shard.State().Members()) > 1 })
 		var nodes []struct{ Instance, Address, Status, Group, Version string }
 		unmarshal(t, (&httpClient{n: n, h: n.server.Handler()}).send("GET", "/health?all", "").Body.Bytes(), &nodes)
 		if len(nodes) != 2 || nodes[0].Instance != "alpha" || nodes[0].Status != "healthy" ||

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -22,20 +21,33 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/simtime"
 	"dragg/protos/pb"
 )
+
+// gate is a lock that lets simulated time advance while a goroutine waits for it, which a mutex does not.
+type gate chan struct{}
+
+func newGate() gate    { return make(gate, 1) }
+func (g gate) Lock()   { g <- struct{}{} }
+func (g gate) Unlock() { <-g }
 
 // pausedEvents is a Zero whose event stream stops while gate is locked.
 type pausedEvents struct {
 	cluster.Zero
-	gate *sync.RWMutex
+	gate gate
 }
 
 func (z pausedEvents) Stream(ctx context.Context, g graph.GroupID, seq uint64, send func(*pb.StreamBatch) error) error {
 	return z.Zero.Stream(ctx, g, seq, func(b *pb.StreamBatch) error {
-		z.gate.RLock()
-		defer z.gate.RUnlock()
+		select {
+		case z.gate <- struct{}{}:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		defer z.gate.Unlock()
 		return send(b)
 	})
 }
@@ -130,93 +142,94 @@ func (z withoutTimestamps) Timestamps(ctx context.Context, n uint32) (first, max
 
 // A best-effort read succeeds while Zero does not respond.
 func TestBestEffortNeedsNoZero(t *testing.T) {
-	var off atomic.Bool
-	n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return withoutTimestamps{z, &off} }}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	n.set(t, `<1> <name> "x" .`)
-	n.query(t, `{q(func: uid(1)) {name}}`)
-	off.Store(true)
-	req := &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true}
-	_, err := n.txns.Execute(context.Background(), access.System(0), req, txn.Options{})
-	wantCode(t, "an ordinary query", err, codes.Unavailable, "no response")
-	req.BestEffort = true
-	resp, err := n.txns.Execute(context.Background(), access.System(0), req, txn.Options{})
-	if err != nil || string(resp.Json) != `{"q":[{"name":"x"}]}` {
-		t.Errorf("best effort: %s %v", resp.GetJson(), err)
-	}
+	simtime.Test(t, func(t *testing.T) {
+		var off atomic.Bool
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return withoutTimestamps{z, &off} }}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		n.set(t, `<1> <name> "x" .`)
+		n.query(t, `{q(func: uid(1)) {name}}`)
+		off.Store(true)
+		req := &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true}
+		_, err := n.txns.Execute(context.Background(), access.System(0), req, txn.Options{})
+		wantCode(t, "an ordinary query", err, codes.Unavailable, "no response")
+		req.BestEffort = true
+		resp, err := n.txns.Execute(context.Background(), access.System(0), req, txn.Options{})
+		if err != nil || string(resp.Json) != `{"q":[{"name":"x"}]}` {
+			t.Errorf("best effort: %s %v", resp.GetJson(), err)
+		}
+	})
 }
 
 // The best-effort reads of a transaction use one snapshot, without Zero. If the replica has not reached the snapshot yet, they wait.
 func TestBestEffortKeepsItsSnapshot(t *testing.T) {
-	var off atomic.Bool
-	n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return withoutTimestamps{z, &off} }}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	n.set(t, `<1> <name> "old" .`)
-	read := func(startTs uint64, bestEffort bool, want string) uint64 {
-		t.Helper()
-		req := &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true, BestEffort: bestEffort, StartTs: startTs}
-		resp, err := n.txns.Execute(t.Context(), access.System(0), req, txn.Options{})
-		if err != nil {
-			t.Fatal(err)
+	simtime.Test(t, func(t *testing.T) {
+		var off atomic.Bool
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return withoutTimestamps{z, &off} }}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		n.set(t, `<1> <name> "old" .`)
+		read := func(startTs uint64, bestEffort bool, want string) uint64 {
+			t.Helper()
+			req := &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true, BestEffort: bestEffort, StartTs: startTs}
+			resp, err := n.txns.Execute(t.Context(), access.System(0), req, txn.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if ts := resp.Txn.StartTs; string(resp.Json) != `{"q":[{"name":"`+want+`"}]}` || startTs != 0 && ts != startTs {
+				t.Errorf("read at %d: %s at %d, want %q", startTs, resp.Json, ts, want)
+			}
+			return resp.Txn.StartTs
 		}
-		if ts := resp.Txn.StartTs; string(resp.Json) != `{"q":[{"name":"`+want+`"}]}` || startTs != 0 && ts != startTs {
-			t.Errorf("read at %d: %s at %d, want %q", startTs, resp.Json, ts, want)
-		}
-		return resp.Txn.StartTs
-	}
-	read(0, false, "old") // now the replica has applied the commit
-	first := read(0, true, "old")
-	n.set(t, `<1> <name> "new" .`)
-	newest := read(0, false, "new")
-	read(newest, true, "new") // no commit has followed, so the replica has not reached this timestamp
-	off.Store(true)
-	read(first, true, "old")
+		read(0, false, "old") // now the replica has applied the commit
+		first := read(0, true, "old")
+		n.set(t, `<1> <name> "new" .`)
+		newest := read(0, false, "new")
+		read(newest, true, "new") // no commit has followed, so the replica has not reached this timestamp
+		off.Store(true)
+		read(first, true, "old")
+	})
 }
 
 // After Zero has failed, best-effort reads succeed until the replica may have reached the maximum staleness. Then they fail,
 // and the node is not ready, until Zero responds again. In an idle cluster with a Zero, they always succeed.
 func TestBestEffortIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
-	var off atomic.Bool
-	const bound = time.Second
-	n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return withoutTimestamps{z, &off} }, cfg: Config{MaxStaleness: bound}}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	n.set(t, `<1> <name> "x" .`)
-	req := &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true, BestEffort: true}
-	n.query(t, req.Query) // now the replica is known to have every commit
-	answered := func() error {
-		resp, err := n.txns.Execute(t.Context(), access.System(0), req, txn.Options{})
-		if err == nil && string(resp.Json) != `{"q":[{"name":"x"}]}` {
-			t.Errorf("best effort: %s", resp.Json)
+	simtime.Test(t, func(t *testing.T) {
+		var off atomic.Bool
+		const bound = time.Second
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return withoutTimestamps{z, &off} }, cfg: Config{MaxStaleness: bound}}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		n.set(t, `<1> <name> "x" .`)
+		req := &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true, BestEffort: true}
+		n.query(t, req.Query) // now the replica is known to have every commit
+		answered := func() error {
+			resp, err := n.txns.Execute(t.Context(), access.System(0), req, txn.Options{})
+			if err == nil && string(resp.Json) != `{"q":[{"name":"x"}]}` {
+				t.Errorf("best effort: %s", resp.Json)
+			}
+			return err
 		}
-		return err
-	}
-	for start := time.Now(); time.Since(start) < 2*bound; time.Sleep(50 * time.Millisecond) {
-		if err := answered(); err != nil {
-			t.Fatalf("at rest: %v", err)
+		for start := time.Now(); time.Since(start) < 2*bound; time.Sleep(50 * time.Millisecond) {
+			if err := answered(); err != nil {
+				t.Fatalf("at rest: %v", err)
+			}
 		}
-	}
-	off.Store(true)
-	away := time.Now()
-	var err error
-	for err == nil && time.Since(away) < 10*bound {
-		err = answered()
-	}
-	elapsed := time.Since(away)
-	wantCode(t, "a best-effort read beyond the bound", err, codes.Unavailable, "--max-staleness")
-	if elapsed > bound+500*time.Millisecond || elapsed < bound/2 {
-		t.Errorf("best-effort reads succeeded for %v without Zero, the limit is %v", elapsed, bound)
-	}
-	if r := n.Readiness(); r.Ready() {
-		t.Error("the node is ready although it refuses best-effort reads")
-	}
-	off.Store(false)
-	waitUntil(t, "best-effort reads to be answered again", func() bool { return answered() == nil })
+		off.Store(true)
+		away := time.Now()
+		var err error
+		await.Until(t, "a best-effort read to fail", func() bool { err = answered(); return err != nil })
+		elapsed := time.Since(away)
+		wantCode(t, "a best-effort read beyond the bound", err, codes.Unavailable, "--max-staleness")
+		if elapsed > bound+200*time.Millisecond || elapsed < bound/2 {
+			t.Errorf("best-effort reads succeeded for %v without Zero, the limit is %v", elapsed, bound)
+		}
+		if r := n.Readiness(); r.Ready() {
+			t.Error("the node is ready although it refuses best-effort reads")
+		}
+		off.Store(false)
+		await.Until(t, "best-effort reads to be answered again", func() bool { return answered() == nil })
+	})
 }
 
 // Requests above the limit fail with a text that clients recognize (docs/dql-facts.md, fact 132).
@@ -281,30 +294,32 @@ func TestUnknownOutcome(t *testing.T) {
 	} {
 		for _, now := range []bool{false, true} {
 			t.Run(name, func(t *testing.T) {
-				lost, outcomeKnown := true, c.outcomeKnown
-				n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return losesOneReply{z, &lost, &outcomeKnown, c.before} }}.start(t)
-				n.alter(t, "name: string .")
-				n.leaseUIDs(t, 10)
-				resp, err := n.txns.Execute(context.Background(), access.System(0), setting(0, `<1> <name> "x" .`, false), txn.Options{})
-				if err != nil {
-					t.Fatal(err)
-				}
-				lost = false
-				if now {
-					_, err = n.txns.Execute(context.Background(), access.System(0), setting(resp.Txn.StartTs, `<1> <name> "y" .`, true), txn.Options{})
-				} else {
-					_, err = n.txns.CommitOrAbort(context.Background(), access.System(0), resp.Txn)
-				}
-				wantCode(t, "the commit", err, c.code, "")
-				outcomeKnown = true
-				out, err := n.txns.CommitOrAbort(context.Background(), access.System(0), resp.Txn)
-				if err != nil || out.CommitTs == 0 {
-					t.Errorf("repeated commit: %v %v", out, err)
-				}
-				want := map[bool]string{false: "x", true: "y"}[now]
-				if got := n.query(t, `{q(func: uid(1)) {name}}`); !strings.Contains(got, `"`+want+`"`) {
-					t.Errorf("the value is %s, want %s", got, want)
-				}
+				simtime.Test(t, func(t *testing.T) {
+					lost, outcomeKnown := true, c.outcomeKnown
+					n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return losesOneReply{z, &lost, &outcomeKnown, c.before} }}.start(t)
+					n.alter(t, "name: string .")
+					n.leaseUIDs(t, 10)
+					resp, err := n.txns.Execute(context.Background(), access.System(0), setting(0, `<1> <name> "x" .`, false), txn.Options{})
+					if err != nil {
+						t.Fatal(err)
+					}
+					lost = false
+					if now {
+						_, err = n.txns.Execute(context.Background(), access.System(0), setting(resp.Txn.StartTs, `<1> <name> "y" .`, true), txn.Options{})
+					} else {
+						_, err = n.txns.CommitOrAbort(context.Background(), access.System(0), resp.Txn)
+					}
+					wantCode(t, "the commit", err, c.code, "")
+					outcomeKnown = true
+					out, err := n.txns.CommitOrAbort(context.Background(), access.System(0), resp.Txn)
+					if err != nil || out.CommitTs == 0 {
+						t.Errorf("repeated commit: %v %v", out, err)
+					}
+					want := map[bool]string{false: "x", true: "y"}[now]
+					if got := n.query(t, `{q(func: uid(1)) {name}}`); !strings.Contains(got, `"`+want+`"`) {
+						t.Errorf("the value is %s, want %s", got, want)
+					}
+				})
 			})
 		}
 	}
@@ -313,84 +328,90 @@ func TestUnknownOutcome(t *testing.T) {
 // A transaction must not accept writes after its commit request, because the decision does not include them. In the test, the
 // group does not receive the decision until the end.
 func TestNoWriteAfterTheCommit(t *testing.T) {
-	var gate sync.RWMutex
-	n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return pausedEvents{z, &gate} }, cfg: Config{TxnAbortAfter: 200 * time.Millisecond}}.start(t)
-	n.alter(t, "name: string .\nage: int .")
-	n.leaseUIDs(t, 10)
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
-	defer cancel()
-	wrote, err := n.txns.Execute(ctx, access.System(0), setting(0, `<1> <name> "x" .`, false), txn.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	looked, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: `{q(func: uid(1)) {uid}}`}, txn.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	now, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: `{q(func: uid(1)) {uid}}`}, txn.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	gate.Lock()
-	for _, txn := range []*api.TxnContext{wrote.Txn, looked.Txn} {
-		if _, err := n.txns.CommitOrAbort(ctx, access.System(0), txn); err != nil {
-			t.Error(err)
+	simtime.Test(t, func(t *testing.T) {
+		gate := newGate()
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return pausedEvents{z, gate} }, cfg: Config{TxnAbortAfter: 200 * time.Millisecond}}.start(t)
+		n.alter(t, "name: string .\nage: int .")
+		n.leaseUIDs(t, 10)
+		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+		defer cancel()
+		wrote, err := n.txns.Execute(ctx, access.System(0), setting(0, `<1> <name> "x" .`, false), txn.Options{})
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	if _, err := n.txns.Execute(ctx, access.System(0), setting(now.Txn.StartTs, `<2> <name> "y" .`, true), txn.Options{}); err != nil {
-		t.Error(err)
-	}
-	for what, t0 := range map[string]*api.TxnContext{"that wrote": wrote.Txn, "that only read": looked.Txn, "of commit now": now.Txn} {
-		for _, commit := range []bool{false, true} {
-			_, err := n.txns.Execute(ctx, access.System(0), setting(t0.StartTs, `<3> <age> "7" .`, commit), txn.Options{})
-			if c := fault.ClassOf(err); err == nil || c != fault.Aborted && c != fault.Conflict {
-				t.Errorf("a late write to a transaction %s: %v", what, err)
+		looked, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: `{q(func: uid(1)) {uid}}`}, txn.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		now, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: `{q(func: uid(1)) {uid}}`}, txn.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		gate.Lock()
+		for _, txn := range []*api.TxnContext{wrote.Txn, looked.Txn} {
+			if _, err := n.txns.CommitOrAbort(ctx, access.System(0), txn); err != nil {
+				t.Error(err)
 			}
 		}
-	}
-	gate.Unlock()
-	if got := n.query(t, `{q(func: uid(1, 2, 3)) {name age}}`); got != `{"q":[{"name":"x"},{"name":"y"}]}` {
-		t.Errorf("committed: %s", got)
-	}
-	waitUntil(t, "nothing to be pending", func() bool { pending, _ := n.shard.PendingStats(); return pending == 0 })
+		if _, err := n.txns.Execute(ctx, access.System(0), setting(now.Txn.StartTs, `<2> <name> "y" .`, true), txn.Options{}); err != nil {
+			t.Error(err)
+		}
+		for what, t0 := range map[string]*api.TxnContext{"that wrote": wrote.Txn, "that only read": looked.Txn, "of commit now": now.Txn} {
+			for _, commit := range []bool{false, true} {
+				_, err := n.txns.Execute(ctx, access.System(0), setting(t0.StartTs, `<3> <age> "7" .`, commit), txn.Options{})
+				if c := fault.ClassOf(err); err == nil || c != fault.Aborted && c != fault.Conflict {
+					t.Errorf("a late write to a transaction %s: %v", what, err)
+				}
+			}
+		}
+		gate.Unlock()
+		if got := n.query(t, `{q(func: uid(1, 2, 3)) {name age}}`); got != `{"q":[{"name":"x"},{"name":"y"}]}` {
+			t.Errorf("committed: %s", got)
+		}
+		await.Until(t, "nothing to be pending", func() bool { pending, _ := n.shard.PendingStats(); return pending == 0 })
+	})
 }
 
 // Pending changes that arrive after the decision can never commit, and are eventually aborted. This can happen if the group's
 // leader was restarted. The test creates such a change.
 func TestLateWriteIsAborted(t *testing.T) {
-	n := testConfig{cfg: Config{TxnAbortAfter: 100 * time.Millisecond}}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	ctx := context.Background()
-	startTs, _, err := n.zero.Timestamps(ctx, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if r, err := n.zero.Commit(ctx, &pb.CommitRequest{StartTs: uint64(startTs)}); err != nil || r.CommitTs == 0 {
-		t.Fatal(r, err)
-	}
-	if _, err := n.txns.Execute(ctx, access.System(0), setting(uint64(startTs), `<1> <name> "late" .`, false), txn.Options{}); err != nil {
-		t.Fatal(err)
-	}
-	waitUntil(t, "the late write to go", func() bool { pending, _ := n.shard.PendingStats(); return pending == 0 })
-	if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[]}` {
-		t.Errorf("the late write was committed: %s", got)
-	}
+	simtime.Test(t, func(t *testing.T) {
+		n := testConfig{cfg: Config{TxnAbortAfter: 100 * time.Millisecond}}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		ctx := context.Background()
+		startTs, _, err := n.zero.Timestamps(ctx, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r, err := n.zero.Commit(ctx, &pb.CommitRequest{StartTs: uint64(startTs)}); err != nil || r.CommitTs == 0 {
+			t.Fatal(r, err)
+		}
+		if _, err := n.txns.Execute(ctx, access.System(0), setting(uint64(startTs), `<1> <name> "late" .`, false), txn.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		await.Until(t, "the late write to go", func() bool { pending, _ := n.shard.PendingStats(); return pending == 0 })
+		if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[]}` {
+			t.Errorf("the late write was committed: %s", got)
+		}
+	})
 }
 
 // Idle transactions are aborted.
 func TestIdleTransactionIsAborted(t *testing.T) {
-	n := testConfig{cfg: Config{TxnAbortAfter: 150 * time.Millisecond}}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	ctx := context.Background()
-	resp, err := n.txns.Execute(ctx, access.System(0), setting(0, `<1> <name> "x" .`, false), txn.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	waitUntil(t, "the transaction to be aborted", func() bool { pending, _ := n.shard.PendingStats(); return pending == 0 })
-	_, err = n.txns.CommitOrAbort(ctx, access.System(0), resp.Txn)
-	wantCode(t, "its commit", err, codes.Aborted, "")
+	simtime.Test(t, func(t *testing.T) {
+		n := testConfig{cfg: Config{TxnAbortAfter: 150 * time.Millisecond}}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		ctx := context.Background()
+		resp, err := n.txns.Execute(ctx, access.System(0), setting(0, `<1> <name> "x" .`, false), txn.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		await.Until(t, "the transaction to be aborted", func() bool { pending, _ := n.shard.PendingStats(); return pending == 0 })
+		_, err = n.txns.CommitOrAbort(ctx, access.System(0), resp.Txn)
+		wantCode(t, "its commit", err, codes.Aborted, "")
+	})
 }
 
 // A transaction whose write failed cannot commit.
@@ -420,22 +441,24 @@ func TestFailedMutationAbortsTheTransaction(t *testing.T) {
 
 // If the client's context ends before the response, the client receives the error of this context.
 func TestCanceledClientGetsItsError(t *testing.T) {
-	var gate sync.RWMutex
-	n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return pausedEvents{z, &gate} }}.start(t)
-	n.alter(t, "name: string .")
-	n.leaseUIDs(t, 10)
-	gate.Lock()
-	n.set(t, `<1> <name> "x" .`) // the group does not receive the decision
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Millisecond)
-	defer cancel()
-	_, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true}, txn.Options{})
-	if !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("a query that waits: %v", err)
-	}
-	gate.Unlock()
-	if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[{"name":"x"}]}` {
-		t.Errorf("later: %s", got)
-	}
+	simtime.Test(t, func(t *testing.T) {
+		gate := newGate()
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return pausedEvents{z, gate} }}.start(t)
+		n.alter(t, "name: string .")
+		n.leaseUIDs(t, 10)
+		gate.Lock()
+		n.set(t, `<1> <name> "x" .`) // the group does not receive the decision
+		ctx, cancel := context.WithTimeout(context.Background(), 20*time.Millisecond)
+		defer cancel()
+		_, err := n.txns.Execute(ctx, access.System(0), &api.Request{Query: `{q(func: uid(1)) {name}}`, ReadOnly: true}, txn.Options{})
+		if !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("a query that waits: %v", err)
+		}
+		gate.Unlock()
+		if got := n.query(t, `{q(func: uid(1)) {name}}`); got != `{"q":[{"name":"x"}]}` {
+			t.Errorf("later: %s", got)
+		}
+	})
 }
 
 // headerRecorder records the header of a response.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -17,7 +18,9 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/systest/history"
 )
 
@@ -30,9 +33,11 @@ type workload struct {
 	nodes         int
 	leavesOpen    bool // clients leave some transactions open
 	allowFailures bool // requests may fail, because the schema changes or the database restarts during the workload
-	seed          uint64
 
-	round uint64
+	// clock orders the starts and ends of transactions. The clock of the recorder cannot, because simulated time stands still while
+	// clients work.
+	clock atomic.Int64
+	round uint64 // selects the random numbers of the next clients
 
 	mu           sync.Mutex
 	actionCounts map[string]int // number of times that each action occurred; guarded by mu
@@ -66,7 +71,7 @@ func (w *workload) count(what string) int {
 // run runs transactions from several concurrent clients and checks the history.
 func (w *workload) run(t *testing.T, clients, perClient int) *history.Report {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
 	defer cancel()
 	w.prepare(t, ctx)
 	w.clients(t, clients, perClient)
@@ -85,7 +90,7 @@ func (w *workload) clients(t *testing.T, clients, perClient int) {
 	w.round++
 	for p := range clients {
 		wg.Go(func() {
-			c := &client{w: w, t: t, process: p, rng: rand.New(rand.NewPCG(w.seed+w.round, uint64(p)))}
+			c := &client{w: w, t: t, process: p, rng: seed.Stream(t, w.round<<8+uint64(p))}
 			for i := 0; i < perClient && w.ctx.Err() == nil; i++ {
 				c.runTransaction()
 			}
@@ -103,7 +108,7 @@ func (w *workload) check(t *testing.T) *history.Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	last := &client{w: w, t: t, process: 99, rng: rand.New(rand.NewPCG(w.seed, 99))}
+	last := &client{w: w, t: t, process: 99, rng: seed.Rand(t)}
 	last.lookAtAll()
 	return history.Check(w.rec.History())
 }
@@ -124,12 +129,14 @@ type client struct {
 
 func (c *client) begin() {
 	c.txn, c.ctx, c.failed = c.w.rec.Begin(c.process), &api.TxnContext{}, false
+	c.txn.Invoke = time.Duration(c.w.clock.Add(1))
 	c.queryTemplate = &api.Request{}
 }
 
 func (c *client) end(o history.Outcome, commit uint64) {
 	c.w.note(string(o))
 	c.w.rec.End(c.txn, o, graph.Timestamp(commit))
+	c.txn.Return = time.Duration(c.w.clock.Add(1))
 }
 
 // do sends a request of the transaction. An error ends the transaction.

@@ -9,12 +9,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"dragg/internal/await"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -59,7 +62,7 @@ func transaction(ts uint64) *pb.Transaction {
 // of their work.
 func TestEachTransactionOnce(t *testing.T) {
 	c, f := kafkaFeed(t, "")
-	rnd := rand.New(rand.NewPCG(1, 2))
+	rnd := seed.Rand(t)
 	const last = 2000
 	for kills := 0; ; kills++ {
 		s := openSink(t, f)
@@ -71,7 +74,8 @@ func TestEachTransactionOnce(t *testing.T) {
 			t.Logf("%d sinks were abandoned", kills)
 			break
 		}
-		ctx, cancel := context.WithTimeout(t.Context(), time.Duration(rnd.IntN(60))*time.Millisecond)
+		// The lifetime grows, so that the sinks also make progress on a slow machine.
+		ctx, cancel := context.WithTimeout(t.Context(), time.Duration(rnd.IntN(60+kills))*time.Millisecond)
 		for next := uint64(ts) + 1; next <= last && ctx.Err() == nil; {
 			var batch []*pb.Transaction
 			for range rnd.IntN(20) + 1 {
@@ -95,7 +99,7 @@ func TestEachTransactionOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer reader.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 	defer cancel()
 	var got []string
 	for len(got) < last && ctx.Err() == nil {
@@ -196,19 +200,21 @@ func TestPositionBehindOpenTransaction(t *testing.T) {
 
 // A feed whose destination does not respond does not block the node when it stops. Its successor waits.
 func TestStuckDestination(t *testing.T) {
-	r := New(Config{Logger: slog.New(slog.DiscardHandler)})
-	w := &pb.Follower{Name: "f", Feed: &pb.Feed{To: "invalid"}}
-	stuck := &task{follower: w, stop: func() {}, done: make(chan struct{})}
-	r.feeds[keyOf(w)], r.last[keyOf(w)] = stuck, stuck.done
-	r.update(t.Context(), nil)
-	r.update(t.Context(), []*pb.Follower{w})
-	next := r.feeds[keyOf(w)]
-	next.stop()
-	select {
-	case <-next.done:
-		t.Error("two tasks of a feed ran at the same time")
-	case <-time.After(10 * time.Millisecond):
-	}
-	close(stuck.done)
-	<-next.done
+	synctest.Test(t, func(t *testing.T) {
+		r := New(Config{Logger: slog.New(slog.DiscardHandler)})
+		w := &pb.Follower{Name: "f", Feed: &pb.Feed{To: "invalid"}}
+		stuck := &task{follower: w, stop: func() {}, done: make(chan struct{})}
+		r.feeds[keyOf(w)], r.last[keyOf(w)] = stuck, stuck.done
+		r.update(t.Context(), nil)
+		r.update(t.Context(), []*pb.Follower{w})
+		next := r.feeds[keyOf(w)]
+		next.stop()
+		select {
+		case <-next.done:
+			t.Error("two tasks of a feed ran at the same time")
+		case <-time.After(10 * time.Millisecond):
+		}
+		close(stuck.done)
+		<-next.done
+	})
 }

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"math/rand/v2"
 	"testing"
+
+	"dragg/internal/seed"
 )
 
 // Filters combine their conditions as those of /graphql do.
@@ -50,7 +52,7 @@ func selected(f arguments) (names string) {
 
 // Random filters select the same names as a model with sets.
 func TestRandomFilters(t *testing.T) {
-	r := rand.New(rand.NewPCG(1, 2))
+	r := seed.Rand(t)
 	for range 20_000 {
 		f := randomFilter(r, 3)
 		want := ""

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/uidset"
 	"dragg/query/task"
@@ -19,7 +20,7 @@ import (
 // several languages, updates, deletions and pending changes.
 func TestSearchAgreesWithTest(t *testing.T) {
 	const nodes = 60
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := seed.Rand(t)
 	w := newTestStore(t, `
 		s: string @index(exact, term, trigram, ngram) @lang .
 		h: string @index(hash, fulltext) @lang .
@@ -222,7 +223,7 @@ func randomFunc(rng *rand.Rand) string {
 
 // The Levenshtein distance from a band of the table must agree with that from the full table.
 func TestDistance(t *testing.T) {
-	rng := rand.New(rand.NewPCG(5, 6))
+	rng := seed.Rand(t)
 	word := func() string {
 		r := make([]rune, rng.IntN(9))
 		for i := range r {

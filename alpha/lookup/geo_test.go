@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting/keys"
 	"dragg/posting/uidset"
 	"dragg/schema/tok"
@@ -111,14 +112,15 @@ func TestGeoSearchAgreesWithTest(t *testing.T) {
 		t.Skip("takes seconds")
 	}
 	const nodes = 400
-	rng := rand.New(rand.NewPCG(7, 8))
+	rng := seed.Rand(t)
 	w := newTestStore(t, geoSchema)
 	for range 6 {
 		w.set(geoQuads(rng, nodes, 200))
 	}
 	ownChanges := w.pending(nil, geoQuads(rng, nodes, 100))
 	all, hits := upTo(nodes), 0
-	for n := range 1_500 {
+	searches := seed.Rounds(400, 5_000)
+	for n := range searches {
 		fn := randomGeoFunc(rng)
 		a := w.ask(ownChanges, fn)
 		matches := a.tested(all)
@@ -135,7 +137,7 @@ func TestGeoSearchAgreesWithTest(t *testing.T) {
 		a.r.view.Close()
 	}
 	t.Logf("%d hits", hits)
-	if hits < 5_000 {
+	if hits < 3*searches {
 		t.Errorf("only %d matches", hits)
 	}
 	var deletions strings.Builder
@@ -234,7 +236,7 @@ func randomGeoFunc(rng *rand.Rand) string {
 
 // near must agree with the haversine formula for points.
 func TestNearAgreesWithHaversine(t *testing.T) {
-	rng := rand.New(rand.NewPCG(9, 10))
+	rng := seed.Rand(t)
 	w := newTestStore(t, geoSchema)
 	type place struct{ lon, lat float64 }
 	var places []place

@@ -3,13 +3,13 @@ package lookup
 import (
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"dragg/graph"
 	"dragg/internal/embeddings"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/query/task"
 )
@@ -55,7 +55,7 @@ func naiveNeighbors(metric string, vectors map[graph.UID][]float32, search task.
 func TestNearest(t *testing.T) {
 	for _, metric := range []string{"euclidean", "cosine", "dotproduct"} {
 		t.Run(metric, func(t *testing.T) {
-			rng := rand.New(rand.NewPCG(1, 2))
+			rng := seed.Rand(t)
 			w := newTestStore(t, vectorSchema)
 			stored := map[graph.UID][]float32{}
 			wanted, missed := 0, 0
@@ -181,7 +181,7 @@ func TestNearestOfTexts(t *testing.T) {
 
 // TestNearestOfRandomNumbers checks searches that need more candidates, because the codes say little about the order of such vectors.
 func TestNearestOfRandomNumbers(t *testing.T) {
-	w, rng := newTestStore(t, vectorSchema), rand.New(rand.NewPCG(1, 2))
+	w, rng := newTestStore(t, vectorSchema), seed.Rand(t)
 	var quads strings.Builder
 	vectors := map[graph.UID][]float32{}
 	random := func() []float32 {
@@ -232,7 +232,7 @@ func TestNearestWithLongVectors(t *testing.T) {
 		long   int // number of long vectors
 		length float64
 	}{{"euclidean", 1, 1e5}, {"dotproduct", 1, 1e5}, {"euclidean", 3300, 1e25}, {"dotproduct", 3300, 1e25}} {
-		w, rng := newTestStore(t, vectorSchema), rand.New(rand.NewPCG(1, 2))
+		w, rng := newTestStore(t, vectorSchema), seed.Rand(t)
 		random := func(length float64) []float32 {
 			v := make([]float32, 20)
 			for i := range v {

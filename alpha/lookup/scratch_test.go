@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 )
@@ -16,7 +17,7 @@ import (
 // a new Scratch.
 func TestResultsShareMemory(t *testing.T) {
 	const nodes = 60
-	rng := rand.New(rand.NewPCG(7, 8))
+	rng := seed.Rand(t)
 	w := newTestStore(t, `
 		s: string @index(exact) @lang .
 		h: string @lang .

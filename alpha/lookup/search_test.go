@@ -11,6 +11,7 @@ import (
 
 	"dragg/dql"
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/query/task"
 	"dragg/schema/tok"
@@ -148,7 +149,7 @@ var searchWords = strings.Fields("pump pumps filter filters filtering low lower 
 // TestSearchEqualsScoringEveryText compares searches with a naive implementation, while texts are added, changed and deleted. The searches use
 // old snapshots, pending changes of a transaction, several languages, and the root or a part of the graph nodes.
 func TestSearchEqualsScoringEveryText(t *testing.T) {
-	rng := rand.New(rand.NewPCG(5, 6))
+	rng := seed.Rand(t)
 	w := newTestStore(t, "text: string @index(search) @lang .")
 	uids := []graph.UID{1, 2, 3, math.MaxUint64 - 1}
 	for range 300 {

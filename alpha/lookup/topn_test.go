@@ -3,13 +3,13 @@ package lookup
 import (
 	"cmp"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/query/task"
 )
 
@@ -17,7 +17,7 @@ import (
 // all nodes with the same value as the last of these N. It may return other matching nodes, but usually fewer than without TopN.
 // The test compares with a naive computation on random numbers.
 func TestTopCandidates(t *testing.T) {
-	rnd := rand.New(rand.NewPCG(1, 2))
+	rnd := seed.Rand(t)
 	w := newTestStore(t, "age: int @index(int) .\nscore: float @index(float) .")
 	values := map[string]map[graph.UID]float64{"age": {}, "score": {}}
 	quads := func(from, to int) string {
@@ -78,7 +78,7 @@ func TestTopCandidates(t *testing.T) {
 // returns the node's value or none. The test covers exact and lossy indexes, cached and uncached key sets, and nodes without a
 // value.
 func TestTopNOfFrontier(t *testing.T) {
-	rnd := rand.New(rand.NewPCG(3, 4))
+	rnd := seed.Rand(t)
 	w := newTestStore(t, "age: int @index(int) .\nscore: float @index(float) .\nserial: int @index(int) .")
 	values := map[string]map[graph.UID]float64{"age": {}, "score": {}, "serial": {}}
 	quads := func(from, to int) string {

@@ -2,19 +2,19 @@ package lookup
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 )
 
 // The union contains every uid once and in ascending order, for dense and sparse sets.
 func TestUnion(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for _, spread := range []uint64{1 << 10, 1 << 20, 1 << 40, 1 << 63} {
 		for range 20 {
 			var u uidUnion
@@ -43,7 +43,7 @@ func TestUnion(t *testing.T) {
 func TestDistinctTargets(t *testing.T) {
 	const nodes = 300
 	w := newTestStore(t, "e: [uid] @reverse .")
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := seed.Rand(t)
 	var quads strings.Builder
 	for range 10 * nodes {
 		fmt.Fprintf(&quads, "%d e %d\n", 1+rng.IntN(nodes), 1+rng.IntN(nodes))

@@ -9,11 +9,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/posting/keys"
 	"dragg/protos/pb"
 	"dragg/query/task"
@@ -91,7 +93,7 @@ func (r *testShard) buildAll(t testing.TB, onStored func()) {
 // start. Commits arrive before, between and after the writes of each build. The test removes and builds the indexes several
 // times, so that later builds find stale entries of earlier ones.
 func TestBuildDuringCommits(t *testing.T) {
-	for seed := range uint64(6) {
+	for _, seed := range seed.Series(t, 6) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		var fn func()
 		engine := writeHook{memkv.New(memkv.Config{}), new(atomic.Bool), &fn}
@@ -295,26 +297,28 @@ func TestTabletChangesDuringABuild(t *testing.T) {
 }
 
 func TestWaitBuilt(t *testing.T) {
-	r := newRig(t, crashable(), "name: string .\nage: int .")
-	r.do("1 name x")
-	r.alter("name: string @index(exact) .", "exact")
-	r.alter("age: int @index(int) .", "int")
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Millisecond)
-	defer cancel()
-	if err := r.s.WaitBuilt(ctx, graph.Pred("name")); fault.ClassOf(err) != fault.Unavailable {
-		t.Errorf("WaitBuilt during a build: error %v, want class Unavailable", err)
-	}
-	done := make(chan error, 2)
-	for _, p := range []string{"name", "age"} {
-		go func() { done <- r.s.WaitBuilt(context.Background(), graph.Pred(p)) }()
-	}
-	r.change(&pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "age", Force: true}}})
-	r.buildAll(t, nil)
-	for range 2 {
-		if err := <-done; err != nil {
-			t.Error(err)
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t, crashable(), "name: string .\nage: int .")
+		r.do("1 name x")
+		r.alter("name: string @index(exact) .", "exact")
+		r.alter("age: int @index(int) .", "int")
+		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Millisecond)
+		defer cancel()
+		if err := r.s.WaitBuilt(ctx, graph.Pred("name")); fault.ClassOf(err) != fault.Unavailable {
+			t.Errorf("WaitBuilt during a build: error %v, want class Unavailable", err)
 		}
-	}
+		done := make(chan error, 2)
+		for _, p := range []string{"name", "age"} {
+			go func() { done <- r.s.WaitBuilt(context.Background(), graph.Pred(p)) }()
+		}
+		r.change(&pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "age", Force: true}}})
+		r.buildAll(t, nil)
+		for range 2 {
+			if err := <-done; err != nil {
+				t.Error(err)
+			}
+		}
+	})
 }
 
 func TestDataChecks(t *testing.T) {

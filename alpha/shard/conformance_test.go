@@ -11,6 +11,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/fsm/fsmtest"
@@ -125,7 +126,7 @@ func TestConformance(t *testing.T) {
 	}
 	for i, loss := range []memkv.Loss{memkv.LoseNothing, memkv.LoseSuffix, memkv.LoseAny, memkv.LoseAll} {
 		t.Run(fmt.Sprintf("loss %d", loss), func(t *testing.T) {
-			r, engines := randomLog(t, uint64(i), 150), map[string]*memkv.Engine{}
+			r, engines := randomLog(t, seed.Series(t, 4)[i], 150), map[string]*memkv.Engine{}
 			fsmtest.Run(t, fsmtest.Subject{
 				Open: func(t *testing.T, dir string) fsm.Machine {
 					e := engines[dir]
@@ -201,7 +202,7 @@ func TestCrashWithinACheckpoint(t *testing.T) {
 	want := dump(t, straight)
 	const steps = 4
 	for step := range steps + 1 {
-		for seed := range uint64(20) {
+		for _, seed := range seed.Series(t, 20) {
 			engine, left := memkv.New(memkv.Config{Crashable: true}), 1<<30
 			s := open(failingEngine{engine, &left})
 			apply(s, 0, len(log)/2)

@@ -7,10 +7,13 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/schema"
@@ -56,7 +59,7 @@ func TestReplicasBuildAtTheirOwnPace(t *testing.T) {
 		t.Skip("takes seconds")
 	}
 	refused, answered, late, restored := 0, 0, 0, 0
-	for seed := range uint64(30) {
+	for _, seed := range seed.Series(t, seed.Rounds(30, 300)) {
 		rng := rand.New(rand.NewPCG(seed, 6))
 		p, other := newPair(t, bareSchema), newRig(t, memkv.New(memkv.Config{}), fullSchema)
 		commits := func(n int) {
@@ -249,56 +252,58 @@ func TestSnapshotCarriesBuilds(t *testing.T) {
 // TestOnlyTheLeaderReportsBuilds checks that a replica reports builds only while it leads the group. Then it also reports builds
 // that completed earlier, and repeats failed reports. Zero must ignore an outdated report.
 func TestOnlyTheLeaderReportsBuilds(t *testing.T) {
-	p := newPair(t, "knows: [uid] .")
-	p.do("1 knows 2")
-	u, err := schema.Parse("knows: [uid] @reverse @count .")
-	if err != nil {
-		t.Fatal(err)
-	}
-	def := u.Predicates[0]
-	def.Building = []string{schema.BuildingReverse, schema.BuildingCount}
-	p.change(&pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "knows", Schema: def.AppendBinary(nil), Force: true}}})
-	ctx, stop := context.WithCancel(t.Context())
-	leads, told, ended := make(chan bool), make(chan *pb.Tablet), make(chan error, 1)
-	leading, calls := false, 0
-	go func() {
-		ended <- p.testShard.s.Maintain(ctx, func() bool {
-			select {
-			case leading = <-leads:
-			default:
-			}
-			return leading
-		}, func(ctx context.Context, x *pb.Tablet, def *schema.Predicate) error {
-			if calls++; calls%2 == 1 {
-				return fault.New(fault.Unavailable, "Zero is unavailable")
-			}
-			if err := p.built(ctx, x, def); err != nil {
-				return err
-			}
-			told <- x
-			return nil
+	synctest.Test(t, func(t *testing.T) {
+		p := newPair(t, "knows: [uid] .")
+		p.do("1 knows 2")
+		u, err := schema.Parse("knows: [uid] @reverse @count .")
+		if err != nil {
+			t.Fatal(err)
+		}
+		def := u.Predicates[0]
+		def.Building = []string{schema.BuildingReverse, schema.BuildingCount}
+		p.change(&pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "knows", Schema: def.AppendBinary(nil), Force: true}}})
+		ctx, stop := context.WithCancel(t.Context())
+		leads, told, ended := make(chan bool), make(chan *pb.Tablet), make(chan error, 1)
+		leading, calls := false, 0
+		go func() {
+			ended <- p.testShard.s.Maintain(ctx, func() bool {
+				select {
+				case leading = <-leads:
+				default:
+				}
+				return leading
+			}, func(ctx context.Context, x *pb.Tablet, def *schema.Predicate) error {
+				if calls++; calls%2 == 1 {
+					return fault.New(fault.Unavailable, "Zero is unavailable")
+				}
+				if err := p.built(ctx, x, def); err != nil {
+					return err
+				}
+				told <- x
+				return nil
+			})
+		}()
+		await.Until(t, "the build", func() bool {
+			v := p.testShard.s.State().tablets[graph.Pred("knows")]
+			return v.built()
 		})
-	}()
-	eventually(t, "the build", func() bool {
-		v := p.testShard.s.State().tablets[graph.Pred("knows")]
-		return v.built()
+		leads <- true
+		first := <-told
+		<-told
+		if err := p.testShard.s.WaitBuilt(t.Context(), graph.Pred("knows")); err != nil {
+			t.Fatal(err)
+		}
+		stop()
+		if err := <-ended; err != nil {
+			t.Fatal(err)
+		}
+		reply := p.entry(&pb.ZeroEntry{Alter: &pb.AlterRequest{Predicates: []*pb.PredicateChange{{
+			Predicate: "knows", Schema: first.Schema, IfEpoch: first.Epoch, IfSchema: first.Schema, KeepEpoch: true,
+		}}}}).(*pb.AlterReply)
+		if !reply.Stale {
+			t.Error("an outdated report changed the published definition")
+		}
 	})
-	leads <- true
-	first := <-told
-	<-told
-	if err := p.testShard.s.WaitBuilt(t.Context(), graph.Pred("knows")); err != nil {
-		t.Fatal(err)
-	}
-	stop()
-	if err := <-ended; err != nil {
-		t.Fatal(err)
-	}
-	reply := p.entry(&pb.ZeroEntry{Alter: &pb.AlterRequest{Predicates: []*pb.PredicateChange{{
-		Predicate: "knows", Schema: first.Schema, IfEpoch: first.Epoch, IfSchema: first.Schema, KeepEpoch: true,
-	}}}}).(*pb.AlterReply)
-	if !reply.Stale {
-		t.Error("an outdated report changed the published definition")
-	}
 }
 
 // TestRecordOfVersion1 checks that builds in progress according to Zero are pending after a record of version 1 is read.

@@ -8,6 +8,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -17,7 +18,7 @@ import (
 // TestDigestAt compares the digests of two replicas at every readable timestamp. One keeps every version; the other rolls up lists
 // and discards old versions. A change on only one of them must change the digest.
 func TestDigestAt(t *testing.T) {
-	for seed := range uint64(3) {
+	for _, seed := range seed.Series(t, 3) {
 		rng := rand.New(rand.NewPCG(seed, 9))
 		r := newRig(t, memkv.New(memkv.Config{}), fullSchema)
 		now := time.Unix(0, 0)

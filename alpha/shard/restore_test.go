@@ -11,7 +11,9 @@ import (
 
 	"dragg/alpha/lookup"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -58,7 +60,7 @@ func TestCrashWithinARestore(t *testing.T) {
 	old, changed, resumed := 0, 0, 0
 	for step, whole := 0, 0; whole < 4; step++ {
 		whole = 0
-		for seed := range uint64(4) {
+		for run, seed := range seed.Series(t, 4) {
 			engine, left := memkv.New(memkv.Config{Crashable: true}), 1<<30
 			next := replica(t, crashingEngine{engine, &left})
 			next.follow(source.log[:40])
@@ -85,7 +87,7 @@ func TestCrashWithinARestore(t *testing.T) {
 			if err == nil && next.s.Durable() != uint64(len(source.log)) {
 				t.Fatalf("step %d: Restore succeeded, but the state is durable only up to entry %d", step, next.s.Durable())
 			}
-			if after := next.s.ResumePoint(desc); after != nil && seed > 0 {
+			if after := next.s.ResumePoint(desc); after != nil && run > 0 {
 				resumed++
 				next.restore(desc, rest(t, source.s, desc, after))
 			}
@@ -184,7 +186,7 @@ func TestRestoreWaitsForReaders(t *testing.T) {
 			return
 		}
 		go func() { restored <- next.s.Restore(t.Context(), desc, bytes.NewReader(stream)) }()
-		eventually(t, "the end of the stream", func() bool {
+		await.Until(t, "the end of the stream", func() bool {
 			next.s.gate.mu.Lock()
 			defer next.s.gate.mu.Unlock()
 			return next.s.gate.closed || len(restored) > 0
@@ -235,7 +237,7 @@ func TestRestoreAtTheEndOfABuild(t *testing.T) {
 		fn = func() {
 			fn = nil
 			go func() { restored <- next.s.Restore(t.Context(), desc, bytes.NewReader(stream)) }()
-			eventually(t, "the end of the stream", func() bool {
+			await.Until(t, "the end of the stream", func() bool {
 				next.s.gate.mu.Lock()
 				defer next.s.gate.mu.Unlock()
 				return next.s.gate.closed || len(restored) > 0

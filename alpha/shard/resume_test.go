@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting/keys"
 	"dragg/storage"
 	"dragg/storage/badgerkv"
@@ -100,7 +101,7 @@ func TestResumeAtEveryFrame(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	for seed := range uint64(3) {
+	for _, seed := range seed.Series(t, seed.Rounds(1, 10)) {
 		r := newRig(t, memkv.New(memkv.Config{}), fullSchema)
 		r.splitSmallLists()
 		rng, now := rand.New(rand.NewPCG(seed, 9)), time.Unix(0, 0)

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -14,7 +15,9 @@ import (
 	"dragg/alpha/lookup"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/protos/pb"
@@ -76,42 +79,44 @@ func TestStreamIsGapFree(t *testing.T) {
 
 // TestReadersWait checks that readers wait for the decisions that they need, or until their context ends.
 func TestReadersWait(t *testing.T) {
-	r := newRig(t, crashable(), "name: string .")
-	startTs := r.begin()
-	if err := r.write(startTs, "1 name x"); err != nil {
-		t.Fatal(err)
-	}
-	commitTs := graph.Timestamp(r.end(startTs, false).CommitTs)
-	read := func(ctx context.Context) (string, error) {
-		res, err := r.s.Reader(commitTs, true, new(lookup.Scratch)).Run(ctx, commitTs+1, []task.Task{{Kind: task.Values, Predicate: graph.Pred("name"), Frontier: []graph.UID{1}}})
-		if err != nil {
-			return "", err
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t, crashable(), "name: string .")
+		startTs := r.begin()
+		if err := r.write(startTs, "1 name x"); err != nil {
+			t.Fatal(err)
 		}
-		return res[0].Values[0].Text(), nil
-	}
-	short, cancel := context.WithTimeout(t.Context(), 5*time.Millisecond)
-	defer cancel()
-	if _, err := read(short); fault.ClassOf(err) != fault.Unavailable || !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("reader without the decision: error %v, want class Unavailable", err)
-	}
-	done := make(chan string, 1)
-	go func() {
-		got, err := read(context.Background())
-		if err != nil {
-			got = err.Error()
+		commitTs := graph.Timestamp(r.end(startTs, false).CommitTs)
+		read := func(ctx context.Context) (string, error) {
+			res, err := r.s.Reader(commitTs, true, new(lookup.Scratch)).Run(ctx, commitTs+1, []task.Task{{Kind: task.Values, Predicate: graph.Pred("name"), Frontier: []graph.UID{1}}})
+			if err != nil {
+				return "", err
+			}
+			return res[0].Values[0].Text(), nil
 		}
-		done <- got
-	}()
-	r.deliver()
-	if got := <-done; got != "x" {
-		t.Errorf("the reader got %q, want \"x\"", got)
-	}
-	if err := r.s.WaitSeq(t.Context(), r.s.State().Seq()); err != nil {
-		t.Error(err)
-	}
-	if err := r.s.WaitSeq(short, r.s.State().Seq()+1); fault.ClassOf(err) != fault.Unavailable {
-		t.Errorf("WaitSeq for a missing event: error %v, want class Unavailable", err)
-	}
+		short, cancel := context.WithTimeout(t.Context(), 5*time.Millisecond)
+		defer cancel()
+		if _, err := read(short); fault.ClassOf(err) != fault.Unavailable || !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("reader without the decision: error %v, want class Unavailable", err)
+		}
+		done := make(chan string, 1)
+		go func() {
+			got, err := read(context.Background())
+			if err != nil {
+				got = err.Error()
+			}
+			done <- got
+		}()
+		r.deliver()
+		if got := <-done; got != "x" {
+			t.Errorf("the reader got %q, want \"x\"", got)
+		}
+		if err := r.s.WaitSeq(t.Context(), r.s.State().Seq()); err != nil {
+			t.Error(err)
+		}
+		if err := r.s.WaitSeq(short, r.s.State().Seq()+1); fault.ClassOf(err) != fault.Unavailable {
+			t.Errorf("WaitSeq for a missing event: error %v, want class Unavailable", err)
+		}
+	})
 }
 
 // stored returns the number of keys that the engine has for a tablet copy.
@@ -151,15 +156,6 @@ func (r *testShard) maintain(t *testing.T, onBuilt OnIndexBuilt) (stop func()) {
 	return stop
 }
 
-func eventually(t *testing.T, goal string, condition func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(10 * time.Second); !condition(); time.Sleep(time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("timeout waiting for %s", goal)
-		}
-	}
-}
-
 // TestDroppedCopiesAreDeleted checks that the data of dropped copies are deleted, even after a crash, and that other copies
 // remain.
 func TestDroppedCopiesAreDeleted(t *testing.T) {
@@ -180,7 +176,7 @@ func TestDroppedCopiesAreDeleted(t *testing.T) {
 		t.Fatal("test too weak: there is no copy to delete")
 	}
 	stop := r.maintain(t, nil)
-	eventually(t, "the deletion", func() bool { return stored(t, r.engine, old["name"]) == 0 && len(r.s.RetiredCopies()) == 0 })
+	await.Until(t, "the deletion", func() bool { return stored(t, r.engine, old["name"]) == 0 && len(r.s.RetiredCopies()) == 0 })
 	stop()
 	if r.value(r.ts, "name", 3) != "z" || r.value(r.ts, "age", 1) != "7" || r.value(r.ts, "name", 1) != "" {
 		t.Errorf("unexpected values after the deletion:\n%s", r.show(r.ts))
@@ -210,63 +206,67 @@ func (e slowWrites) DeletePrefix(ctx context.Context, prefix []byte) error {
 // TestDropInTheBatchOfACommit applies a commit and the drop of its predicate in one batch. The commit must not write after the
 // data of the copy were deleted.
 func TestDropInTheBatchOfACommit(t *testing.T) {
-	r := newRig(t, memkv.New(memkv.Config{}), "name: string .")
-	startTs := r.begin()
-	if err := r.write(startTs, "1 name x"); err != nil {
-		t.Fatal(err)
-	}
-	inc := r.s.State().Copies()[0].Incarnation
-	r.end(startTs, false)
-	r.entry(&pb.ZeroEntry{Alter: &pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "name", Force: true}}}})
-	r.engine = slowWrites{r.engine, make(chan struct{}, 8)}
-	r.open()
-	r.maintain(t, nil)
-	b, _, err := r.zero.EventsAfter(1, r.s.State().Seq())
-	if err != nil {
-		t.Fatal(err)
-	}
-	data, err := proto.Marshal(&pb.GroupEntry{Stream: b})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := r.s.Apply([]fsm.Command{{Index: 100, Data: data}}); err != nil {
-		t.Fatal(err)
-	}
-	eventually(t, "the deletion", func() bool { return len(r.s.RetiredCopies()) == 0 })
-	if n := stored(t, r.engine, inc); n > 0 {
-		t.Errorf("%d keys of the dropped copy remain", n)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t, memkv.New(memkv.Config{}), "name: string .")
+		startTs := r.begin()
+		if err := r.write(startTs, "1 name x"); err != nil {
+			t.Fatal(err)
+		}
+		inc := r.s.State().Copies()[0].Incarnation
+		r.end(startTs, false)
+		r.entry(&pb.ZeroEntry{Alter: &pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "name", Force: true}}}})
+		r.engine = slowWrites{r.engine, make(chan struct{}, 8)}
+		r.open()
+		r.maintain(t, nil)
+		b, _, err := r.zero.EventsAfter(1, r.s.State().Seq())
+		if err != nil {
+			t.Fatal(err)
+		}
+		data, err := proto.Marshal(&pb.GroupEntry{Stream: b})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := r.s.Apply([]fsm.Command{{Index: 100, Data: data}}); err != nil {
+			t.Fatal(err)
+		}
+		await.Until(t, "the deletion", func() bool { return len(r.s.RetiredCopies()) == 0 })
+		if n := stored(t, r.engine, inc); n > 0 {
+			t.Errorf("%d keys of the dropped copy remain", n)
+		}
+	})
 }
 
 // TestFullDisk checks that commits wait while the disk is full, that reads continue, and that nothing is lost.
 func TestFullDisk(t *testing.T) {
-	engine := crashable()
-	r := newRig(t, engine, "name: string .")
-	r.do("1 name x")
-	startTs := r.begin()
-	if err := r.write(startTs, "1 name y"); err != nil {
-		t.Fatal(err)
-	}
-	reply := r.end(startTs, false)
-	engine.SetFull(true)
-	done := make(chan struct{})
-	go func() { r.deliver(); close(done) }()
-	for range 20 {
-		if got := r.value(startTs-1, "name", 1); got != "x" {
-			t.Fatalf("value read while the disk is full is %q, want \"x\"", got)
+	synctest.Test(t, func(t *testing.T) {
+		engine := crashable()
+		r := newRig(t, engine, "name: string .")
+		r.do("1 name x")
+		startTs := r.begin()
+		if err := r.write(startTs, "1 name y"); err != nil {
+			t.Fatal(err)
 		}
-		time.Sleep(time.Millisecond)
-	}
-	select {
-	case <-done:
-		t.Error("the commit did not wait for free space")
-	default:
-	}
-	engine.SetFull(false)
-	<-done
-	if got := r.value(graph.Timestamp(reply.CommitTs), "name", 1); got != "y" {
-		t.Errorf("value after space was freed is %q, want \"y\"", got)
-	}
+		reply := r.end(startTs, false)
+		engine.SetFull(true)
+		done := make(chan struct{})
+		go func() { r.deliver(); close(done) }()
+		for range 20 {
+			if got := r.value(startTs-1, "name", 1); got != "x" {
+				t.Fatalf("value read while the disk is full is %q, want \"x\"", got)
+			}
+			time.Sleep(time.Millisecond)
+		}
+		select {
+		case <-done:
+			t.Error("the commit did not wait for free space")
+		default:
+		}
+		engine.SetFull(false)
+		<-done
+		if got := r.value(graph.Timestamp(reply.CommitTs), "name", 1); got != "y" {
+			t.Errorf("value after space was freed is %q, want \"y\"", got)
+		}
+	})
 }
 
 // TestCheckpointOnAFullDisk checks that a checkpoint on a full disk returns an error of class fault.Exhausted, and later
@@ -366,7 +366,7 @@ func TestHorizon(t *testing.T) {
 
 // A replica that receives many changes of predicates and types in one batch has the same schema as one that receives them one by one.
 func TestSchemaChangesInOneBatch(t *testing.T) {
-	for seed := range uint64(30) {
+	for _, seed := range seed.Series(t, 30) {
 		rng := rand.New(rand.NewPCG(seed, 7))
 		r := newRig(t, memkv.New(memkv.Config{}), "")
 		for range 20 {

@@ -14,6 +14,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/protos/pb"
@@ -121,7 +122,7 @@ func TestSnapshotDuringAllChanges(t *testing.T) {
 		t.Skip("takes seconds")
 	}
 	moved, split := 0, 0
-	for seed := range uint64(4) {
+	for _, seed := range seed.Series(t, seed.Rounds(4, 40)) {
 		rng := rand.New(rand.NewPCG(seed, 4))
 		r := newRig(t, memkv.New(memkv.Config{}), fullSchema)
 		r.splitSmallLists()

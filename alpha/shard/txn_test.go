@@ -2,7 +2,6 @@ package shard
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +10,7 @@ import (
 	"dragg/alpha/lookup"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/storage/memkv"
@@ -321,7 +321,7 @@ func TestEdgesByTablet(t *testing.T) {
 	}
 	r := newRig(t, memkv.New(memkv.Config{}), text.String())
 	state := r.s.State()
-	rng := rand.New(rand.NewPCG(1, 1))
+	rng := seed.Rand(t)
 	for _, used := range []int{1, 3, linearSearchParts, linearSearchParts + 1, predicates} {
 		var edges []graph.Edge
 		want := map[graph.Predicate][]graph.UID{}

@@ -10,6 +10,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -162,7 +163,7 @@ func crdtSites(t *testing.T, n int) (sites []*crdtSite) {
 // counter is lost, and a removal from a set removes only what its site had received.
 func TestCRDTsAgree(t *testing.T) {
 	const subject = graph.UID(1)
-	for seed := range uint64(300) {
+	for _, seed := range seed.Series(t, seed.Rounds(100, 3000)) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		sites := crdtSites(t, 2+random.IntN(3))
 		sum, additions, removed := int64(0), 0, map[string]bool{}
