@@ -3,12 +3,12 @@ package posting_test
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/schema"
@@ -46,7 +46,7 @@ func testBuildIndex(t *testing.T, opts posting.BuildOptions, cfg posting.Config)
 	var oldest graph.Timestamp
 	cfg.OldestReader = func() graph.Timestamp { return oldest }
 	r := &runner{t: t, h: &history{ps: full}, engine: engine, store: posting.NewStore(engine, cfg)}
-	rng := rand.New(rand.NewPCG(3, 1))
+	rng := seed.Rand(t)
 	now := graph.Timestamp(0)
 	graphs := map[graph.Timestamp]model{0: {}}
 	commits := func(n int, ps []*schema.Predicate) {

@@ -6,7 +6,6 @@ package posting_test
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -14,6 +13,7 @@ import (
 	"time"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/storage"
@@ -42,9 +42,6 @@ func hotList(node graph.UID, ts graph.Timestamp) (want []graph.UID) {
 }
 
 func TestConcurrent(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
 	for _, c := range []struct {
 		name    string
 		disk    bool
@@ -60,6 +57,9 @@ func TestConcurrent(t *testing.T) {
 		{"disk", true, "", posting.Config{CacheBytes: 8192, SplitBytes: 60}, 1500},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			if testing.Short() {
+				c.commits /= 4
+			}
 			var engine storage.Engine = memkv.New(memkv.Config{})
 			if c.disk {
 				e, err := badgerkv.Open(t.TempDir(), badgerkv.Config{MemoryBytes: 64 << 20, ReserveBytes: 1})
@@ -133,9 +133,9 @@ func runConcurrent(t *testing.T, w *testStore, engine storage.Engine, cfg postin
 }
 
 func readConcurrently(
-	ctx context.Context, t *testing.T, w *testStore, seed int, window uint64, applied *atomic.Uint64,
+	ctx context.Context, t *testing.T, w *testStore, reader int, window uint64, applied *atomic.Uint64,
 ) {
-	rng := rand.New(rand.NewPCG(uint64(seed), 3))
+	rng := seed.Stream(t, uint64(reader))
 	_, inc := w.pred("friend")
 	for ctx.Err() == nil {
 		now := applied.Load()

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/record"
@@ -460,7 +460,7 @@ func TestEdgesThatDoNotFit(t *testing.T) {
 func TestPredicatesTogether(t *testing.T) {
 	w := newTestStore(t, "a: string @index(exact, term) .\nb: [uid] @reverse .\nc: int @upsert @index(int) .\nd: [string] .")
 	w.mutate("a", "set 1 red; set 2 green fox")
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for range 200 {
 		v := w.store.View(w.nowTs, nil)
 		all := posting.NewDeriver(v, rng.IntN(10))

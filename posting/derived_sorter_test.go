@@ -3,10 +3,10 @@ package posting
 import (
 	"bytes"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/posting/keys"
 )
 
@@ -14,7 +14,7 @@ import (
 // sets. There are more keys than groups, so that a key has several groups, and a repeated uid can be in two of them. One sorter writes
 // runs to files.
 func TestDerivedSorter(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for _, limit := range []int{0, 500 << 10} {
 		s := &derivedSorter{sorter: sorter{dir: t.TempDir(), maxBytes: limit}}
 		want := map[string][]uint64{}

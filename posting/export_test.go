@@ -3,10 +3,10 @@ package posting_test
 import (
 	"bytes"
 	"fmt"
-	"math/rand/v2"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/record"
@@ -71,8 +71,8 @@ func TestCopyInRounds(t *testing.T) {
 	}
 	for _, cfg := range configs() {
 		t.Run(cfg.name, func(t *testing.T) {
-			rng := rand.New(rand.NewPCG(11, uint64(len(cfg.name))))
-			h := makeHistory(t, 3, 160)
+			rng := seed.Rand(t)
+			h := makeHistory(t, seed.Of(t), 160)
 			r := &runner{t: t, h: h, c: cfg}
 			r.c.reopenEvery, r.c.discards = 0, false // the engine must keep the versions that later rounds transfer
 			var all []*transferredCopy

@@ -2,10 +2,10 @@ package posting_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/record"
@@ -119,8 +119,8 @@ func TestChangesRecreateTheData(t *testing.T) {
 			continue
 		}
 		t.Run(c.name, func(t *testing.T) {
-			random := rand.New(rand.NewPCG(3, 9))
-			h := makeHistory(t, 11, 300)
+			random := seed.Rand(t)
+			h := makeHistory(t, seed.Of(t), 300)
 			r := &runner{t: t, h: h, c: c}
 			m, sinceTs, changes, windows := mirror{}, graph.Timestamp(0), 0, 0
 			r.discardLimit = &sinceTs

@@ -11,6 +11,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/storage/memkv"
@@ -84,7 +85,7 @@ func checkKeys(t *testing.T, v *posting.View, prefix []byte, rng *rand.Rand) {
 // TestKeysAgreeWithScan checks that Keys returns at least the keys of a scan, at random timestamps between random commits,
 // and with uncommitted changes.
 func TestKeysAgreeWithScan(t *testing.T) {
-	rng := rand.New(rand.NewPCG(5, 6))
+	rng := seed.Rand(t)
 	for range 20 {
 		w := newTestStore(t, keySetSchema)
 		for range 60 {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/schema"
@@ -143,7 +144,7 @@ func (r *runner) run() {
 		}
 	}()
 	r.open()
-	rng := rand.New(rand.NewPCG(5, 5))
+	rng := seed.Stream(r.t, 1)
 	r.h.graphs = []model{{}}
 	c := r.store.NewCommitter()
 	waiting := 0
@@ -332,7 +333,7 @@ func TestMetamorphic(t *testing.T) {
 	var first []byte
 	for _, c := range configs() {
 		t.Run(c.name, func(t *testing.T) {
-			r := &runner{t: t, h: makeHistory(t, 1, txns), c: c}
+			r := &runner{t: t, h: makeHistory(t, seed.Of(t), txns), c: c}
 			r.run()
 			if first == nil {
 				first = r.derived
@@ -365,7 +366,7 @@ func TestReplay(t *testing.T) {
 		rolls int // index of the transaction up to which the store is rolled up before the replay
 	}{{1 << 20, 199}, {-1, 199}, {1 << 20, 150}, {1 << 20, 0}, {-1, 0}} {
 		cache := c.cache
-		h := makeHistory(t, 11, 200)
+		h := makeHistory(t, seed.Of(t), 200)
 		rec := &recorder{Engine: memkv.New(memkv.Config{})}
 		commit := func(s *posting.Store, x *txn, p *posting.Pending) {
 			t.Helper()

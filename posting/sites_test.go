@@ -3,25 +3,22 @@
 package posting_test
 
 import (
-	"flag"
+	"slices"
 	"strings"
 	"testing"
-)
 
-var (
-	mergeRuns = flag.Int("merge-runs", 300, "number of random runs of TestSitesAgree")
-	mergeSeed = flag.Uint64("merge-seed", 0, "seed of the first run")
+	"dragg/internal/seed"
 )
 
 // Sites that merge the writes of one another in any order end with the same data, and with indexes that match the data. During the test,
 // further sites join, and some are lost. In some runs, sites discard history that others need; they may then refuse merges.
 func TestSitesAgree(t *testing.T) {
-	runs := *mergeRuns
+	runs := seed.Rounds(60, 3000)
 	if testing.Short() {
 		runs = 20
 	}
 	lost, joined, refused := 0, 0, 0
-	for seed := *mergeSeed; seed < *mergeSeed+uint64(runs); seed++ {
+	for _, seed := range seed.Series(t, runs) {
 		w := newSitesTest(t, seed)
 		first := len(w.sites)
 		w.run(120)
@@ -46,14 +43,13 @@ func TestPlantedMergeBugs(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	for bug := noBug + 1; bug < mergeBugs; bug++ {
-		found := false
-		for seed := uint64(0); seed < 1000 && !found; seed++ {
+		found := slices.ContainsFunc(seed.Series(t, 1000), func(seed uint64) bool {
 			w := newSitesTest(t, seed)
 			w.bug = bug
 			w.run(120)
 			w.compare()
-			found = len(w.problems) > 0
-		}
+			return len(w.problems) > 0
+		})
 		if !found {
 			t.Errorf("planted bug %d was not found", bug)
 		}

@@ -4,18 +4,18 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
+	"dragg/internal/seed"
 	"dragg/posting/keys"
 )
 
 // The sorter returns entries in the order of key and id. Of several entries for an element, the one that was added last comes first. Some
 // keys are prefixes of others or contain zero bytes, and there are several kinds. One sorter writes runs to files.
 func TestSorter(t *testing.T) {
-	r := rand.New(rand.NewPCG(1, 2))
+	r := seed.Rand(t)
 	for _, limit := range []int{0, 300 << 10} {
 		s := &sorter{dir: t.TempDir(), maxBytes: limit}
 		var want []indexEntry

@@ -12,6 +12,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/uidset"
@@ -94,7 +95,7 @@ func TestVectorsDuringCommits(t *testing.T) {
 	w.store = posting.NewStore(memkv.New(memkv.Config{}), posting.Config{
 		OldestReader: func() graph.Timestamp { return graph.Timestamp(oldest.Load()) },
 	})
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := seed.Stream(t, 0)
 	for i := range 300 {
 		w.mutate("v", setVector(2*i+1, randomVector(rng)))
 	}
@@ -112,7 +113,7 @@ func TestVectorsDuringCommits(t *testing.T) {
 			flushed.Store(uint64(w.nowTs))
 		}
 	}()
-	used, readers := 0, rand.New(rand.NewPCG(5, 6))
+	used, readers := 0, seed.Stream(t, 1)
 	for running := true; running; {
 		select {
 		case <-done:
@@ -140,7 +141,7 @@ func TestVectorsOfManyNodes(t *testing.T) {
 	w := newTestStore(t, "v: float32vector @index(hnsw) .")
 	_, inc := w.pred("v")
 	w.store = posting.NewStore(memkv.New(memkv.Config{}), posting.Config{OldestReader: func() graph.Timestamp { return w.nowTs }})
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	change := func(statement func(node int) string) {
 		var all []string
 		for _, i := range rng.Perm(2500) {
@@ -170,7 +171,7 @@ func TestVectorsOfManyNodes(t *testing.T) {
 func TestLoadVectorsOfGrownTablet(t *testing.T) {
 	w := newTestStore(t, "v: float32vector @index(hnsw) .")
 	_, inc := w.pred("v")
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	write := func(from, to int) {
 		for i := from; i < to; i += 10 {
 			var all []string
@@ -229,7 +230,7 @@ func TestVectorsAfterDirectWrites(t *testing.T) {
 	_, inc := w.pred("v")
 	e := memkv.New(memkv.Config{})
 	first, second := posting.NewStore(e, posting.Config{}), posting.NewStore(e, posting.Config{})
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for range 3 {
 		w.store = second
 		for range 300 {
@@ -250,7 +251,7 @@ func TestVectorsAfterDirectWrites(t *testing.T) {
 func TestLoadVectorsContinues(t *testing.T) {
 	w := newTestStore(t, "v: float32vector @index(hnsw) .")
 	_, inc := w.pred("v")
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for i := range 400 {
 		w.mutate("v", setVector(i+1, randomVector(rng)))
 	}
@@ -292,7 +293,7 @@ func (c *limitedContext) Err() error {
 
 // TestVectorsBeyondMemory checks that there is no index if it exceeds the limit, from the start or later.
 func TestVectorsBeyondMemory(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for _, limit := range []int64{100, 80 * 1000} {
 		w := newTestStore(t, "v: float32vector @index(hnsw) .")
 		_, inc := w.pred("v")

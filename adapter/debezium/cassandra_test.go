@@ -13,6 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"dragg/adapter"
+	"dragg/internal/seed"
 )
 
 // Three replicas of Cassandra write messages about the same changes in different orders. The rows must be as if each change had arrived
@@ -44,7 +45,7 @@ func TestReplicasOfCassandra(t *testing.T) {
 		}
 		return &adapter.Row{Key: []string{w.row}, Values: map[string]adapter.Value{"id": {Text: w.row}, w.column: {Text: fmt.Sprint(w.at)}}}
 	}
-	for seed := range uint64(2000) {
+	for _, seed := range seed.Series(t, seed.Rounds(2000, 20_000)) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		var messages []write
 		want := map[string]map[string]string{}

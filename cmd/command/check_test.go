@@ -3,14 +3,16 @@ package command
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
-	"time"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // An invalid flag is named in an error before anything is created. No Zero runs at the given address. So if a command accepted
@@ -55,7 +57,7 @@ func TestInvalidFlags(t *testing.T) {
 		if !slices.Contains(fields, "--data") {
 			fields = append(fields, "--data", filepath.Join(dir, "new"))
 		}
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 		cmd := Root()
 		cmd.SetArgs(fields)
 		cmd.SilenceUsage, cmd.SilenceErrors = true, true
@@ -84,7 +86,8 @@ func TestLocalClusterPassesFlagsOn(t *testing.T) {
 
 // If a port is in use, the node reports this before it creates data or calls a Zero. In the test, no Zero is available.
 func TestTakenPort(t *testing.T) {
-	on, err := net.Listen("tcp", "localhost:0")
+	offset := ports.Offset(t, 1)
+	on, err := net.Listen("tcp", fmt.Sprint("localhost:", alphaNodePort+offset))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,18 +96,10 @@ func TestTakenPort(t *testing.T) {
 			t.Error(err)
 		}
 	}()
-	_, port, err := net.SplitHostPort(on.Addr().String())
-	if err != nil {
-		t.Fatal(err)
-	}
-	n, err := strconv.Atoi(port)
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 	defer cancel()
-	f := &serverFlags{log: logFlags{"error", "text"}, data: filepath.Join(t.TempDir(), "new"), security: securityFlags{bind: "localhost", clientCerts: "required"}, offset: n - alphaNodePort}
-	err = runAlpha(ctx, f, &alphaFlags{}, []string{"localhost:1"}, os.Stderr)
+	f := &serverFlags{log: logFlags{"error", "text"}, data: filepath.Join(t.TempDir(), "new"), security: securityFlags{bind: "localhost", clientCerts: "required"}, offset: offset}
+	err = runAlpha(ctx, f, &alphaFlags{}, []string{ports.Address(t)}, os.Stderr)
 	if err == nil || !strings.Contains(err.Error(), "address already in use") || ctx.Err() != nil {
 		t.Error(err)
 	}
@@ -124,10 +119,10 @@ func TestDirectoryLock(t *testing.T) {
 	if _, err := lockDir("--data", dir); err == nil || !strings.Contains(err.Error(), "another process runs on "+dir) {
 		t.Errorf("second lock: error %v", err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
 	defer cancel()
-	f := &serverFlags{log: logFlags{"error", "text"}, data: dir, security: securityFlags{bind: "localhost", clientCerts: "required"}, offset: 20000}
-	if err := runAlpha(ctx, f, &alphaFlags{}, []string{"localhost:1"}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
+	f := &serverFlags{log: logFlags{"error", "text"}, data: dir, security: securityFlags{bind: "localhost", clientCerts: "required"}, offset: ports.Offset(t, 1)}
+	if err := runAlpha(ctx, f, &alphaFlags{}, []string{ports.Address(t)}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
 		t.Errorf("Alpha on a locked directory: error %v", err)
 	}
 	if err := runZero(ctx, f, &zeroFlags{id: 1}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {

@@ -5,14 +5,16 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
 
 	"dragg/cluster/admin"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/await"
 	"dragg/protos/pb"
 	"dragg/schema"
 	"dragg/zero"
@@ -20,6 +22,12 @@ import (
 
 // someZero starts a Zero with an HTTP service. Its state has three Alphas in groups of at most two, and two tablets.
 func someZero(t *testing.T) (address string) {
+	t.Helper()
+	return watchedZero(t, func(*http.Request) {})
+}
+
+// watchedZero is like someZero, and calls served after each request.
+func watchedZero(t *testing.T, served func(*http.Request)) (address string) {
 	t.Helper()
 	z, err := zero.Open(context.Background(), zero.Config{Dir: t.TempDir(), My: "z:5080", Replicas: 2})
 	if err != nil {
@@ -46,7 +54,8 @@ func someZero(t *testing.T) (address string) {
 	if err := z.Report(ctx, report); err != nil {
 		t.Fatal(err)
 	}
-	s := httptest.NewServer(z.Handler())
+	h := z.Handler()
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.ServeHTTP(w, r); served(r) }))
 	t.Cleanup(func() {
 		s.Close()
 		cancel()
@@ -160,7 +169,14 @@ func TestClusterJSON(t *testing.T) {
 
 // The commands can start a move, wait for it, list it and cancel it. A command that waits for a move prints its outcome.
 func TestClusterMoves(t *testing.T) {
-	at := someZero(t)
+	var moves, polls atomic.Int64 // polls counts the requests after the second request for a move
+	at := watchedZero(t, func(r *http.Request) {
+		if r.Method != http.MethodGet {
+			moves.Add(1)
+		} else if moves.Load() >= 2 {
+			polls.Add(1)
+		}
+	})
 	run := func(args ...string) (string, error) {
 		return runDragg(append(append([]string{"cluster"}, args...), "--zero", at)...)
 	}
@@ -177,10 +193,9 @@ func TestClusterMoves(t *testing.T) {
 		_, err := run("move", "name", "2") // the same move is already running, so it is returned
 		waiting <- err
 	}()
-	select {
-	case err := <-waiting:
-		t.Errorf("the command did not wait: %v", err)
-	case <-time.After(3 * watchInterval):
+	await.Until(t, "the command waits for the move", func() bool { return polls.Load() >= 2 || len(waiting) > 0 })
+	if len(waiting) > 0 {
+		t.Fatalf("the command did not wait: %v", <-waiting)
 	}
 	if out, err := run("cancel-move", fmt.Sprint(id), "--reason", "enough is enough"); err != nil || out != fmt.Sprintf("Move %d was cancelled. Predicate name stays in group 1.\n", id) {
 		t.Errorf("%v %s", err, out)

@@ -3,6 +3,7 @@ package command
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"log/slog"
 	"net"
 	"os"
@@ -12,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/spf13/pflag"
+
+	"dragg/internal/ports"
 )
 
 // asDragg is an environment variable. If it is set, the test binary runs as the program dragg. A local cluster starts its own
@@ -28,12 +31,12 @@ func TestMain(m *testing.M) {
 // If the ports of a local cluster are in use, it fails before it starts a node. Otherwise its nodes would join the cluster that
 // uses these ports.
 func TestLocalClusterNeedsItsPorts(t *testing.T) {
-	taken, err := net.Listen("tcp", "localhost:0")
+	port := zeroNodePort + ports.Offset(t, 3)
+	taken, err := net.Listen("tcp", fmt.Sprint("localhost:", port))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	port := taken.Addr().(*net.TCPAddr).Port
 	dir := filepath.Join(t.TempDir(), "data")
 	offset := strconv.Itoa(port - zeroNodePort)
 	_, err = runDragg("up", "--zeros", "3", "--data", dir, "--bind", "localhost", "--port-offset", offset)

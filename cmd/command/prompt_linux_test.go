@@ -10,13 +10,11 @@ import (
 	"sync"
 	"syscall"
 	"testing"
-	"time"
 
 	"golang.org/x/sys/unix"
-)
 
-// promptWait is the maximum time until a prompt displays the expected text.
-const promptWait = 10 * time.Second
+	"dragg/internal/await"
+)
 
 // askAt is an environment variable. If it contains the address of an Alpha, the test binary runs a prompt.
 const askAt = "DRAGG_TEST_PROMPT_AT"
@@ -103,24 +101,16 @@ func openScreen(t *testing.T, cmd *exec.Cmd) *screen {
 // awaitText waits until the terminal displays text, after the text that it has found before.
 func (s *screen) awaitText(t *testing.T, text string) {
 	t.Helper()
-	deadline := time.After(promptWait)
-	for {
+	await.Until(t, fmt.Sprintf("%q is displayed", text), func() error {
 		s.mu.Lock()
-		shown := s.shown.String()
-		i := strings.Index(shown[s.offset:], text)
-		if i >= 0 {
-			s.offset += i + len(text)
+		defer s.mu.Unlock()
+		i := strings.Index(s.shown.String()[s.offset:], text)
+		if i < 0 {
+			return fmt.Errorf("the output is\n%q", s.shown.String())
 		}
-		s.mu.Unlock()
-		if i >= 0 {
-			return
-		}
-		select {
-		case <-deadline:
-			t.Fatalf("%q is not displayed; the output is\n%q", text, shown)
-		case <-time.After(5 * time.Millisecond):
-		}
-	}
+		s.offset += i + len(text)
+		return nil
+	})
 }
 
 func (s *screen) press(t *testing.T, keys string) {

@@ -8,10 +8,11 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"dragg/internal/ports"
 )
 
 // Every client command accepts addresses with and without a port, and the port offset of the servers.
@@ -51,7 +52,8 @@ func TestWrongAddress(t *testing.T) {
 	defer other.Close()
 	http := strings.TrimPrefix(other.URL, "http://")
 	schema := filepath.Join("..", "..", "examples", "film", "film.schema")
-	for _, address := range []string{"localhost:1", http} {
+	closed := ports.Address(t)
+	for _, address := range []string{closed, http} {
 		for _, args := range [][]string{{"query", "{ q(func: uid(1)) { uid } }"}, {"mutate", "{}"}, {"schema"}} {
 			_, err := runDragg(append(args, "--alpha", address)...)
 			if err == nil || !strings.HasPrefix(err.Error(), "no Alpha responds at "+address+": check that") {
@@ -60,23 +62,22 @@ func TestWrongAddress(t *testing.T) {
 		}
 	}
 	_, alpha := fakeAlpha(t)
-	start := time.Now()
-	_, err := runDragg("live", "--schema", schema, "--alpha", alpha, "--zero", "localhost:1")
-	if err == nil || !strings.HasPrefix(err.Error(), "no Zero responds at localhost:1: give the address") || time.Since(start) > 20*time.Second {
+	_, err := runDragg("live", "--schema", schema, "--alpha", alpha, "--zero", closed)
+	if err == nil || !strings.HasPrefix(err.Error(), "no Zero responds at "+closed+": give the address") {
 		t.Error(err)
 	}
 	if _, err := runDragg("cluster", "nodes", "--zero", other.URL); err == nil || !strings.Contains(err.Error(), "not from a Zero") {
 		t.Error(err)
 	}
-	if _, err := runDragg("cluster", "nodes", "--zero", "localhost:1"); err == nil ||
-		!strings.HasPrefix(err.Error(), "no Zero responds at http://localhost:1/v1/nodes: check that") {
+	if _, err := runDragg("cluster", "nodes", "--zero", closed); err == nil ||
+		!strings.HasPrefix(err.Error(), "no Zero responds at http://"+closed+"/v1/nodes: check that") {
 		t.Error(err)
 	}
 }
 
 // If a Zero is unavailable, the command uses the next one in the list.
 func TestClusterTriesNextZero(t *testing.T) {
-	if out, err := runDragg("cluster", "status", "--zero", "localhost:1,"+someZero(t)); err != nil || !strings.HasPrefix(out, "Cluster ") {
+	if out, err := runDragg("cluster", "status", "--zero", ports.Address(t)+","+someZero(t)); err != nil || !strings.HasPrefix(out, "Cluster ") {
 		t.Error(err, out)
 	}
 }

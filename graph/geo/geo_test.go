@@ -3,13 +3,14 @@ package geo
 import (
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/golang/geo/s2"
 	"github.com/twpayne/go-geom"
 	"github.com/twpayne/go-geom/encoding/geojson"
+
+	"dragg/internal/seed"
 )
 
 func parse(t testing.TB, text string) geom.T {
@@ -44,8 +45,8 @@ func TestRelationsMatchNaive(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	const rounds = 6_000
-	w := shapeGenerator{rand.New(rand.NewPCG(11, 12))}
+	rounds := seed.Rounds(2_000, 20_000)
+	w := shapeGenerator{seed.Rand(t)}
 	held := map[string]int{}
 	for n := range rounds {
 		a, b := w.shape(), w.shape()
@@ -284,7 +285,7 @@ func TestCheck(t *testing.T) {
 
 // Covers are small and deterministic, and use only valid levels.
 func TestCover(t *testing.T) {
-	w := shapeGenerator{rand.New(rand.NewPCG(15, 16))}
+	w := shapeGenerator{seed.Rand(t)}
 	most, cells := 0, 0
 	const rounds = 2_000
 	for range rounds {

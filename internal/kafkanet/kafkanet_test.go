@@ -3,7 +3,7 @@ package kafkanet
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
+	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -15,6 +15,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"dragg/internal/await"
+	"dragg/internal/ports"
+	"dragg/internal/seed"
 )
 
 // startBroker starts a broker, and returns the address of a listener there.
@@ -49,21 +53,24 @@ func echo(t *testing.T, address string) *Listener {
 	return l
 }
 
-// dial opens a connection. It tries again until the listener is ready.
-func dial(t *testing.T, address string) net.Conn {
-	t.Helper()
-	for end := time.Now().Add(20 * time.Second); ; {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		c, err := Dial(ctx, address)
-		cancel()
-		if err == nil {
-			t.Cleanup(func() { c.Close() })
-			return c
-		}
-		if time.Now().After(end) {
-			t.Fatal(err)
-		}
+// dialer returns a function that calls Dial. Its timeout grows with each call, so that a slow machine also reaches the broker.
+func dialer(t *testing.T, address string) func() (net.Conn, error) {
+	var timeout time.Duration
+	return func() (net.Conn, error) {
+		timeout += 300 * time.Millisecond
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
+		defer cancel()
+		return Dial(ctx, address)
 	}
+}
+
+// dial opens a connection. It tries again until the listener is ready.
+func dial(t *testing.T, address string) (c net.Conn) {
+	t.Helper()
+	try := dialer(t, address)
+	await.Until(t, "a connection", func() (err error) { c, err = try(); return err })
+	t.Cleanup(func() { _ = c.Close() }) // the test may have closed it
+	return c
 }
 
 // Connections that are open at the same time carry every byte in order.
@@ -71,10 +78,11 @@ func TestConnections(t *testing.T) {
 	_, address := startBroker(t)
 	echo(t, address)
 	var all sync.WaitGroup
+	rng := seed.Rand(t)
 	for range 3 {
 		c, sent := dial(t, address), make([]byte, 2_000_000)
-		if _, err := rand.Read(sent); err != nil {
-			t.Fatal(err)
+		for i := range sent {
+			sent[i] = byte(rng.Uint32())
 		}
 		all.Go(func() {
 			if _, err := c.Write(sent); err != nil {
@@ -108,7 +116,7 @@ func TestConnectionEnds(t *testing.T) {
 	}
 	ended := func(c net.Conn) {
 		t.Helper()
-		_ = c.SetReadDeadline(time.Now().Add(10 * time.Second)) // fails if the connection has already ended
+		_ = c.SetReadDeadline(time.Now().Add(await.Limit)) // fails if the connection has already ended
 		if n, err := c.Read(make([]byte, 1)); err != io.EOF {
 			t.Errorf("read %d bytes, %v; want the end", n, err)
 		}
@@ -158,14 +166,19 @@ func TestTopicsDeleted(t *testing.T) {
 func TestDialFails(t *testing.T) {
 	_, address := startBroker(t)
 	for address, want := range map[string]string{
-		address: "no listener accepts connections", Scheme + "127.0.0.1:1/site": "connecting to Kafka", "kafka://host": "write the brokers and the topic",
+		address: "no listener accepts connections", Scheme + ports.Address(t) + "/site": "connecting to Kafka", "kafka://host": "write the brokers and the topic",
 		"host:7080": "must begin with kafka://",
 	} {
-		ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
-		c, err := Dial(ctx, address)
-		cancel()
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v, %v; want %q", address, c, err, want)
-		}
+		try := dialer(t, address)
+		await.Until(t, fmt.Sprintf("an error with %q", want), func() error {
+			_, err := try()
+			if err == nil {
+				t.Fatalf("%s accepted a connection", address)
+			}
+			if strings.Contains(err.Error(), want) {
+				return nil
+			}
+			return err
+		})
 	}
 }

@@ -2,13 +2,17 @@ package netfault
 
 import (
 	"bufio"
+	"context"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"dragg/internal/await"
 )
 
 // rig has two nodes: a connects through a proxy, and b echoes lines.
@@ -49,13 +53,13 @@ func newRig(t *testing.T) *rig {
 }
 
 // dial opens a connection through the proxy of a.
-func (r *rig) dial(name string) (net.Conn, *bufio.Reader, error) {
+func (r *rig) dial(name string, timeout time.Duration) (net.Conn, *bufio.Reader, error) {
 	c, err := net.Dial("tcp", r.proxy)
 	if err != nil {
 		return nil, nil, err
 	}
 	r.Cleanup(func() { c.Close() })
-	if err := c.SetDeadline(time.Now().Add(time.Second)); err != nil {
+	if err := c.SetDeadline(time.Now().Add(timeout)); err != nil {
 		return nil, nil, err
 	}
 	fmt.Fprintf(c, "CONNECT %s HTTP/1.1\r\nHost: %s\r\n\r\n", name, name)
@@ -72,7 +76,7 @@ func (r *rig) dial(name string) (net.Conn, *bufio.Reader, error) {
 
 func (r *rig) connected() (net.Conn, *bufio.Reader) {
 	r.Helper()
-	c, in, err := r.dial("b.test:1")
+	c, in, err := r.dial("b.test:1", patient)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -94,7 +98,8 @@ func (r *rig) echo(c net.Conn, in *bufio.Reader, line string, timeout time.Durat
 	return err
 }
 
-const patient, impatient = 5 * time.Second, 100 * time.Millisecond
+// patient is the timeout for an event that must occur, and impatient for an event that must not.
+const patient, impatient = await.Limit, 100 * time.Millisecond
 
 // The network delivers data and rejects connections to unknown names.
 func TestForwardsData(t *testing.T) {
@@ -103,7 +108,7 @@ func TestForwardsData(t *testing.T) {
 	if err := r.echo(c, in, strings.Repeat("x", 300_000), patient); err != nil {
 		t.Error(err)
 	}
-	if _, _, err := r.dial("c.test:1"); err == nil {
+	if _, _, err := r.dial("c.test:1", patient); err == nil {
 		t.Error("connected to an unknown name")
 	}
 	if n := r.m.Carried(); n != 1 {
@@ -120,7 +125,7 @@ func TestCut(t *testing.T) {
 		if err := r.echo(c, in, "while cut", impatient); err == nil {
 			t.Errorf("%v: data passed the cut", w)
 		}
-		if _, _, err := r.dial("b.test:1"); err == nil {
+		if _, _, err := r.dial("b.test:1", impatient); err == nil {
 			t.Errorf("%v: connected through the cut", w)
 		}
 		r.m.Heal()
@@ -183,7 +188,7 @@ func TestRefuse(t *testing.T) {
 	if err := r.echo(c, in, "x", patient); err == nil {
 		t.Error("data passed a refused flow")
 	}
-	if _, _, err := r.dial("b.test:1"); err == nil {
+	if _, _, err := r.dial("b.test:1", patient); err == nil {
 		t.Error("connected through a refused flow")
 	}
 	r.m.Heal()
@@ -195,16 +200,23 @@ func TestRefuse(t *testing.T) {
 
 // A flow applies the configured delay and throughput limit.
 func TestSlow(t *testing.T) {
-	r := newRig(t)
-	c, in := r.connected()
-	r.m.Set("a", "b", Condition{Delay: 150 * time.Millisecond})
-	start := time.Now()
-	if err := r.echo(c, in, "x", patient); err != nil || time.Since(start) < 150*time.Millisecond {
-		t.Errorf("delayed: %v after %v", err, time.Since(start))
-	}
-	r.m.Set("a", "b", Condition{BytesPerSecond: 100_000})
-	start = time.Now()
-	if err := r.echo(c, in, strings.Repeat("x", 30_000), patient); err != nil || time.Since(start) < 250*time.Millisecond {
-		t.Errorf("slow: %v after %v", err, time.Since(start))
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c, near := net.Pipe()
+		far, peer := net.Pipe()
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		way := &tunnel{near: near, far: far, forward: newFlow(), backward: newFlow(), cancel: cancel}
+		go way.run(ctx)
+		go func() { _, _ = io.Copy(peer, peer) }() // ends with the tunnel
+		r, in := &rig{T: t}, bufio.NewReader(c)
+		for condition, want := range map[Condition]time.Duration{
+			{}: 0, {Delay: 150 * time.Millisecond}: 150 * time.Millisecond, {BytesPerSecond: 100_000}: 300 * time.Millisecond,
+		} {
+			way.forward.set(condition)
+			start := time.Now()
+			if err := r.echo(c, in, strings.Repeat("x", 29_999), patient); err != nil || time.Since(start) != want {
+				t.Errorf("%+v: error %v after %v, want an echo after %v", condition, err, time.Since(start), want)
+			}
+		}
+	})
 }

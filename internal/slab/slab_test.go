@@ -1,14 +1,15 @@
 package slab
 
 import (
-	"math/rand/v2"
 	"testing"
+
+	"dragg/internal/seed"
 )
 
 // Allocated elements are zero and do not overlap, and appending to a slice does not change the next one.
 func TestAlloc(t *testing.T) {
 	var s Slab[int]
-	rng := rand.New(rand.NewPCG(1, 1))
+	rng := seed.Rand(t)
 	for round := range 200 {
 		var parts [][]int
 		for i := range rng.IntN(20) {

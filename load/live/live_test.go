@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"dragg/graph"
@@ -456,16 +457,18 @@ func TestWorkersOrderStatements(t *testing.T) {
 
 // The progress is printed in lines, followed by the summary.
 func TestProgress(t *testing.T) {
-	dir, d := t.TempDir(), newDatabase()
-	files(t, dir, map[string]string{"d.rdf": manyLines(20)})
-	d.beforeCommit = func(int) error { time.Sleep(5 * time.Millisecond); return nil }
-	var out bytes.Buffer
-	s := run(t, Config{Paths: []string{dir}, Batch: 4, Concurrency: 1, Progress: &out, ProgressInterval: time.Millisecond, XIDDir: t.TempDir()}, d)
-	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
-	if len(lines) < 3 || !strings.Contains(lines[0], "N-Quads") || !strings.Contains(lines[0], "% read") || lines[len(lines)-1] != s.String() {
-		t.Errorf("%q", lines)
-	}
-	if !strings.HasPrefix(s.String(), "loaded 40 N-Quads in ") {
-		t.Error(s)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		dir, d := t.TempDir(), newDatabase()
+		files(t, dir, map[string]string{"d.rdf": manyLines(20)})
+		d.beforeCommit = func(int) error { time.Sleep(5 * time.Millisecond); return nil }
+		var out bytes.Buffer
+		s := run(t, Config{Paths: []string{dir}, Batch: 4, Concurrency: 1, Progress: &out, ProgressInterval: time.Millisecond, XIDDir: t.TempDir()}, d)
+		lines := strings.Split(strings.TrimSpace(out.String()), "\n")
+		if len(lines) < 3 || !strings.Contains(lines[0], "N-Quads") || !strings.Contains(lines[0], "% read") || lines[len(lines)-1] != s.String() {
+			t.Errorf("%q", lines)
+		}
+		if !strings.HasPrefix(s.String(), "loaded 40 N-Quads in ") {
+			t.Error(s)
+		}
+	})
 }

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"dragg/internal/seed"
 )
 
 // After a crash, all flushed ids are found, and an incomplete last block is removed, so that the next run can append. The test
@@ -103,7 +105,7 @@ func FuzzXIDs(f *testing.F) {
 // A file is loaded up to a line only if that line and all previous ones are loaded. Lines begin in order and end in random
 // order; the test compares the tracker with a simple count.
 func TestTrackerAgreesWithANaiveCount(t *testing.T) {
-	for seed := range uint64(100) {
+	for _, seed := range seed.Series(t, 100) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		tr, open, begun := newTracker(), []int{}, 0
 		left := map[int]int{}

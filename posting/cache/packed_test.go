@@ -2,13 +2,15 @@ package cache
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
 	"fmt"
-	"hash/maphash"
 	"math/rand/v2"
 	"slices"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting/mvcc"
 	"dragg/posting/record"
 )
@@ -31,7 +33,7 @@ func randomElements(rng *rand.Rand) []record.Element {
 
 // TestPackedListKeepsContent packs random lists and checks that every accessor returns the same as before.
 func TestPackedListKeepsContent(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for range 3000 {
 		elems := randomElements(rng)
 		st := mvcc.NewState(record.NewContent(elems), graph.Timestamp(rng.Uint64N(1<<40)))
@@ -99,13 +101,17 @@ func sameElement(a, b record.Element) bool { return a.ID == b.ID && bytes.Equal(
 // TestArenaAgreesWithMap compares an arena with a map after random calls. Half of the rounds use hashes with many collisions, and the
 // segment numbers overflow. Lists that were used since the last eviction must survive the next one.
 func TestArenaAgreesWithMap(t *testing.T) {
-	rng := rand.New(rand.NewPCG(3, 4))
-	seed := maphash.MakeSeed()
+	rng := seed.Rand(t)
+	salt := rng.Uint64()
+	mix := func(key []byte) uint64 {
+		sum := sha256.Sum256(key)
+		return binary.BigEndian.Uint64(sum[:]) ^ salt
+	}
 	for round := range 30 {
-		hash := func(key []byte) uint64 { return maphash.Bytes(seed, key) }
+		hash := mix
 		a := arena{firstNumber: ^uint32(0) - 5}
 		if round%2 == 0 {
-			hash = func(key []byte) uint64 { return maphash.Bytes(seed, key) >> 58 << 32 }
+			hash = func(key []byte) uint64 { return mix(key) >> 58 << 32 }
 			a.firstNumber = 1<<segmentBits - 5
 		}
 		twin := map[string]*mvcc.State{}

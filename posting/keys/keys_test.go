@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"encoding/hex"
 	"errors"
-	"math/rand/v2"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/posting/keys"
 )
 
@@ -72,7 +72,7 @@ func TestGolden(t *testing.T) {
 
 // TestOrder checks that keys sort by incarnation and kind, and then like their uids, counts or tokens.
 func TestOrder(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 1))
+	rng := seed.Rand(t)
 	token := func() string {
 		b := make([]byte, rng.IntN(4))
 		for i := range b {

@@ -10,6 +10,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/posting/uidset"
 )
 
@@ -92,7 +93,7 @@ func elements(c *Content) (out []Element) {
 }
 
 func TestContentRoundTrip(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 1))
+	rng := seed.Rand(t)
 	for range 500 {
 		c := randomContent(rng)
 		rec := Append(nil, true, &c, uidset.Set{})

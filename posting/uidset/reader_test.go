@@ -1,16 +1,16 @@
 package uidset
 
 import (
-	"math/rand/v2"
 	"slices"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 )
 
 // A Reader returns all members in order, for sets of each form and for ranges of any size.
 func TestReader(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for _, span := range []uint64{1 << 12, 1 << 17, 1 << 60} {
 		for _, n := range []int{0, 1, 200, 3000} {
 			list := make([]graph.UID, n)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 )
 
 // random returns sorted uids that are few, dense, sparse, or include the end of the range.
@@ -83,7 +84,7 @@ func check(t *testing.T, s Set, want []graph.UID) {
 }
 
 func TestAgainstNaive(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for range 120 {
 		a, b := random(rng), random(rng)
 		if rng.IntN(2) == 0 && len(a) > 0 { // make the sets overlap

@@ -8,11 +8,12 @@ import (
 	"testing"
 
 	"dragg/internal/embeddings"
+	"dragg/internal/seed"
 	"dragg/schema"
 )
 
 func TestRotationKeepsProducts(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for _, n := range []int{groupBits, 2 * groupBits, 5 * groupBits} {
 		r, a, b, buf := newRotation(n), make([]float32, n), make([]float32, n), make([]float32, n)
 		for i := range a {
@@ -30,7 +31,7 @@ func TestRotationKeepsProducts(t *testing.T) {
 // TestEstimates checks, for vectors like those of texts, that the estimates are right on average, that few distances are below MinDistance,
 // and that the nearest vector is among the first by estimate.
 func TestEstimates(t *testing.T) {
-	maker, rng := embeddings.NewMaker(200, 1), rand.New(rand.NewPCG(1, 1))
+	maker, rng := embeddings.NewMaker(200, 1), seed.Rand(t)
 	vectors := make([][]float32, 5000)
 	for i := range vectors {
 		vectors[i] = maker.Vector(rng)

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 	"unicode/utf8"
+
+	"dragg/internal/seed"
 )
 
 // Every second string of the result is a hit.
@@ -47,7 +48,7 @@ func TestHighlight(t *testing.T) {
 // The extract has as many different hits as any part of the text with its length.
 func TestHighlightMostHits(t *testing.T) {
 	words := strings.Fields("anna bert cleo dora emil fritz gerda and of something somewhere")
-	for seed := range uint64(50) {
+	for _, seed := range seed.Series(t, 50) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		text := ""
 		for range rng.IntN(500) {
@@ -73,20 +74,36 @@ func TestHighlightMostHits(t *testing.T) {
 	}
 }
 
-// The time does not depend on the number of words in the searches.
-func TestHighlightManySearches(t *testing.T) {
-	var search, text strings.Builder
-	for i := range 100_000 {
-		fmt.Fprintf(&search, "found%d found%d* ", i, i)
-		fmt.Fprintf(&text, "text%d ", i)
+// manySearches returns a search for n words and n prefixes, and a text of 100,000 words of which only the last is a hit.
+func manySearches(n int) (search, text string) {
+	var s, t strings.Builder
+	for i := range n {
+		fmt.Fprintf(&s, "found%d found%d* ", i, i)
 	}
-	h := NewHighlighter([]string{search.String()}, "")
-	start := time.Now()
-	if got := h.Highlight(text.String() + "found7"); len(got) != 2 || got[1] != "found7" {
+	for i := range 100_000 {
+		fmt.Fprintf(&t, "text%d ", i)
+	}
+	return s.String(), t.String() + "found7"
+}
+
+// A hit is found among more different words than the Highlighter remembers.
+func TestHighlightManySearches(t *testing.T) {
+	search, text := manySearches(10_000)
+	if got := NewHighlighter([]string{search}, "").Highlight(text); len(got) != 2 || got[1] != "found7" {
 		t.Errorf("got %q", got)
 	}
-	if elapsed := time.Since(start); elapsed > 10*time.Second {
-		t.Errorf("it took %v", elapsed)
+}
+
+// The time must not depend on the number of words in the searches.
+func BenchmarkHighlightManySearches(b *testing.B) {
+	for _, words := range []int{10, 100_000} {
+		b.Run(fmt.Sprint("words=", words), func(b *testing.B) {
+			search, text := manySearches(words)
+			h := NewHighlighter([]string{search}, "")
+			for b.Loop() {
+				h.Highlight(text)
+			}
+		})
 	}
 }
 

@@ -1,18 +1,19 @@
 package tok
 
 import (
-	"math/rand/v2"
 	"slices"
 	"testing"
 
 	"github.com/blevesearch/bleve/v2/analysis/lang/en"
 	"github.com/blevesearch/bleve/v2/registry"
 	"github.com/blevesearch/segment"
+
+	"dragg/internal/seed"
 )
 
 // TestPlainWords compares the words and English stems of random texts with those that the libraries find by the Unicode rules.
 func TestPlainWords(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	library := named(registry.NewCache(), en.AnalyzerName)
 	letters := []rune("aAbesinngS019  \t\n.,:;'’_-!\"&/\x00é東")
 	plain := 0

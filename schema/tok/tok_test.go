@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"dragg/graph/types"
+	"dragg/internal/seed"
 )
 
 // tokensOf returns the tokens of v for the tokenizer called name.
@@ -47,7 +48,7 @@ func TestLookup(t *testing.T) {
 
 // Sortable tokens have the order of their values. If the tokenizer is not lossy, different values have different tokens.
 func TestSortableTokensKeepOrder(t *testing.T) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	for _, k := range builtins() {
 		if !k.sortable {
 			continue

@@ -23,8 +23,5 @@ func open(t *testing.T, dir string) *badgerkv.Engine {
 }
 
 func TestConformance(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes seconds")
-	}
 	storagetest.Run(t, func(t *testing.T, dir string) storage.Engine { return open(t, dir) })
 }

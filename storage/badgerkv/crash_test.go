@@ -7,8 +7,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"io"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/storage"
 )
 
@@ -146,7 +145,7 @@ func damage(t *testing.T, dir string, at int) {
 
 // TestKilled opens a copy of a running engine's files, as after a kill, with a partially stored batch.
 func TestKilled(t *testing.T) {
-	dir, copied := t.TempDir(), t.TempDir()
+	dir := t.TempDir()
 	e := openIn(t, dir, smallConfig())
 	if err := e.Write(t.Context(), &storage.Batch{Ops: manyTimestamps(20)}); err != nil {
 		t.Fatal(err)
@@ -159,7 +158,7 @@ func TestKilled(t *testing.T) {
 	if !errors.Is(err, killed) {
 		t.Fatal(err)
 	}
-	copyFiles(t, dir, copied)
+	copied := copyTree(t, dir)
 	next := openIn(t, copied, smallConfig())
 	for _, key := range []string{"x", "y", "k2", "k19"} {
 		if !has(t, next, key, 9) {
@@ -171,7 +170,7 @@ func TestKilled(t *testing.T) {
 // TestLessMemoryAfterAKill opens the files of a killed process with less memory than it had. The existing memtables are larger
 // than the configured size.
 func TestLessMemoryAfterAKill(t *testing.T) {
-	dir, copied := t.TempDir(), t.TempDir()
+	dir := t.TempDir()
 	large, small := Config{MemoryBytes: 1 << 30, ReserveBytes: 1}, smallConfig()
 	e := openIn(t, dir, large)
 	const keys = 50_000 // about 150 bytes each: more than a small memtable, less than a large one
@@ -184,7 +183,7 @@ func TestLessMemoryAfterAKill(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	copyFiles(t, dir, copied)
+	copied := copyTree(t, dir)
 	next, err := Open(copied, small)
 	if err != nil {
 		t.Fatal(err)
@@ -197,43 +196,6 @@ func TestLessMemoryAfterAKill(t *testing.T) {
 	}
 	if size, err := memtableBytes(copied, small.memtable()); err != nil || size != small.memtable() {
 		t.Errorf("memtables have %d bytes after a clean stop, want the configured %d; error %v", size, small.memtable(), err)
-	}
-}
-
-// copyFiles copies the files of a directory and preserves holes.
-func copyFiles(t *testing.T, from, to string) {
-	t.Helper()
-	names, err := filepath.Glob(filepath.Join(from, "*"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	block := make([]byte, 1<<16)
-	zero := make([]byte, len(block))
-	for _, name := range names {
-		in, err := os.Open(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		out, err := os.Create(filepath.Join(to, filepath.Base(name)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		info, err := in.Stat()
-		if err == nil {
-			err = out.Truncate(info.Size())
-		}
-		for at := int64(0); err == nil && at < info.Size(); at += int64(len(block)) {
-			n, e := in.ReadAt(block, at)
-			if e != nil && !errors.Is(e, io.EOF) {
-				err = e
-			}
-			if err == nil && !bytes.Equal(block[:n], zero[:n]) {
-				_, err = out.WriteAt(block[:n], at)
-			}
-		}
-		if err := errors.Join(err, in.Close(), out.Close()); err != nil {
-			t.Fatal(err)
-		}
 	}
 }
 
@@ -282,7 +244,7 @@ func TestFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	value := make([]byte, 64<<10)
-	rng := rand.New(rand.NewPCG(1, 1))
+	rng := seed.Rand(t)
 	stored := 0
 	for ; stored < 4000; stored++ {
 		b := storage.Batch{}
@@ -313,7 +275,7 @@ func TestFullDisk(t *testing.T) {
 
 // OpenBytes returns zero for a new store, and at least the size of the remaining memtables after a kill.
 func TestOpenBytes(t *testing.T) {
-	dir, copied := t.TempDir(), t.TempDir()
+	dir := t.TempDir()
 	if n, err := OpenBytes(dir); n != 0 || err != nil {
 		t.Errorf("OpenBytes of an empty directory: %d, error %v", n, err)
 	}
@@ -328,7 +290,7 @@ func TestOpenBytes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	copyFiles(t, dir, copied)
+	copied := copyTree(t, dir)
 	if n, err := OpenBytes(copied); n < 2_000_000 || n > 8<<20 || err != nil {
 		t.Errorf("OpenBytes after a kill: %d, error %v", n, err)
 	}

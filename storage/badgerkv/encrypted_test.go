@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"math/rand/v2"
 	"os"
@@ -38,11 +39,18 @@ func filesWith(t *testing.T, dir, word string) (names []string) {
 		if err != nil || e.IsDir() {
 			return err
 		}
-		b, err := os.ReadFile(path)
-		if bytes.Contains(b, []byte(word)) {
-			names = append(names, path)
+		f, err := os.Open(path)
+		if err != nil {
+			return err
 		}
-		return err
+		err = eachExtent(f, func(_ int64, data io.Reader) error {
+			b, err := io.ReadAll(data)
+			if bytes.Contains(b, []byte(word)) {
+				names = append(names, path)
+			}
+			return err
+		})
+		return errors.Join(err, f.Close())
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -56,21 +56,32 @@ func copySparse(from, to string) error {
 	if err == nil {
 		err = out.Truncate(size)
 	}
-	for at := int64(0); err == nil && at < size; {
-		var end int64
-		if at, err = unix.Seek(int(in.Fd()), at, unix.SEEK_DATA); errors.Is(err, unix.ENXIO) {
-			err = nil // no more data
-			break
-		}
-		if err == nil {
-			end, err = unix.Seek(int(in.Fd()), at, unix.SEEK_HOLE)
-		}
-		if err == nil {
-			_, err = io.Copy(io.NewOffsetWriter(out, at), io.NewSectionReader(in, at, end-at))
-			at = end
-		}
+	if err == nil {
+		err = eachExtent(in, func(at int64, data io.Reader) error {
+			_, err := io.Copy(io.NewOffsetWriter(out, at), data)
+			return err
+		})
 	}
 	return errors.Join(err, in.Close(), out.Close())
+}
+
+// eachExtent calls visit for the parts of a file that are not holes. Badger's files are mostly holes, of hundreds of megabytes.
+func eachExtent(f *os.File, visit func(at int64, data io.Reader) error) error {
+	for end := int64(0); ; {
+		at, err := unix.Seek(int(f.Fd()), end, unix.SEEK_DATA)
+		if errors.Is(err, unix.ENXIO) {
+			return nil // no more data
+		}
+		if err == nil {
+			end, err = unix.Seek(int(f.Fd()), at, unix.SEEK_HOLE)
+		}
+		if err == nil {
+			err = visit(at, io.NewSectionReader(f, at, end-at))
+		}
+		if err != nil {
+			return err
+		}
+	}
 }
 
 func folders(t *testing.T, dir string) []string {

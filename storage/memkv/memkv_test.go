@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/storage"
 	"dragg/storage/memkv"
 	"dragg/storage/storagetest"
@@ -44,7 +45,7 @@ func TestCrash(t *testing.T) {
 	}{{"nothing", memkv.LoseNothing, true}, {"suffix", memkv.LoseSuffix, true}, {"any", memkv.LoseAny, false}, {"all", memkv.LoseAll, true}} {
 		t.Run(c.name, func(t *testing.T) {
 			holes, lost := 0, 0
-			for seed := range uint64(50) {
+			for _, seed := range seed.Series(t, 50) {
 				e := memkv.New(memkv.Config{Crashable: true})
 				for i := range 10 {
 					b := storage.Batch{}

@@ -3,13 +3,13 @@ package storagetest
 import (
 	"cmp"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"sort"
 	"strings"
 	"testing"
 
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/storage"
 )
 
@@ -146,7 +146,7 @@ func testRandom(t *testing.T, open Opener) {
 	dir := t.TempDir()
 	e := open(t, dir)
 	m := make(model)
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := seed.Rand(t)
 	var discard, now graph.Timestamp = 0, 100
 	key := func() string { return fmt.Sprintf("%c%d", 'a'+rng.IntN(3), rng.IntN(12)) }
 	for step := range 400 {
