@@ -88,6 +88,7 @@ func serveTCP(t *testing.T, d *embedded.Database) string {
 
 // The standard client logs in with a connection string, and renews its login when the access token has expired.
 func TestClientRenewsItsLogin(t *testing.T) {
+	t.Parallel()
 	d := startDatabase(t, alpha.Config{AccessTokenLifetime: time.Second})
 	address := serveTCP(t, d)
 	if _, err := dgo.Open("dgraph://groot:wrong-password@" + address + "?sslmode=disable"); err == nil || !strings.Contains(err.Error(), "invalid username") {

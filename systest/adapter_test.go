@@ -274,6 +274,7 @@ func TestAdapterMariaDB(t *testing.T) {
 // The plugin in examples/plugin-ts passes the tests of dragg adapter check, and its notes become graph nodes.
 func TestPluginInTypeScript(t *testing.T) {
 	longOnly(t, "installs packages with npm")
+	t.Parallel()
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join("..", "examples", "plugin-ts"))); err != nil {
 		t.Fatal(err)

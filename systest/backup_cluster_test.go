@@ -61,6 +61,7 @@ func totalOf(ctx context.Context, t *testing.T, client *dgo.Dgraph) (total, move
 // Backups are consistent while predicates move between two groups and clients transfer money. A restore to the time of a random
 // transfer equals the original data at that time, and the accounts have the initial total. The restored cluster has one group.
 func TestBackupOfCluster(t *testing.T) {
+	t.Parallel()
 	c, _ := startCluster(t, 1, 2, 1, keepHistory)
 	ctx := guarded(t)
 	address := c.Alphas[0].GRPC()

@@ -33,6 +33,7 @@ var bombs = map[string]string{
 // Queries that need too much memory fail, while the server continues to serve other clients and stays within its memory limit.
 // Four clients run each query at the same time on a graph with 400,000 edges and a limit of 512 MiB.
 func TestBombs(t *testing.T) {
+	t.Parallel()
 	const limit = 512 << 20
 	bin, err := Binary(1)
 	if err != nil {

@@ -46,6 +46,7 @@ func followThroughFailures(
 // The change stream of a cluster, applied up to any commit, equals the data at this commit, although predicates move between the
 // groups and Alphas are killed.
 func TestChangeStreamOfCluster(t *testing.T) {
+	t.Parallel()
 	c, _ := startCluster(t, 1, 2, 1, keepHistory)
 	ctx := guarded(t)
 	var alphas []grpc.ClientConnInterface

@@ -58,6 +58,7 @@ type chaos struct {
 // them on leaders. Afterwards every client must succeed again. The test then checks the data on every Alpha, all
 // histories and all data directories.
 func TestChaos(t *testing.T) {
+	t.Parallel()
 	c, clients := startMeshCluster(t, Size{Zeros: 3, Alphas: 2 * *chaosReplicas, Replicas: *chaosReplicas})
 	runChaos(t, c, clients, (*chaos).injectFaults)
 }

@@ -13,6 +13,7 @@ import (
 // needs Node.js, and installs the clients with npm.
 func TestJavaScriptClients(t *testing.T) {
 	longOnly(t, "installs packages with npm")
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

@@ -52,7 +52,7 @@ func TestConsole(t *testing.T) {
 		t.Helper()
 		runIn(t, filepath.Join(root, "console"), env, name, args...)
 	}
-	run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund")
+	runIn(t, root, env, "make", "console/node_modules/.package-lock.json")
 	sources, err := filepath.Glob(filepath.Join(root, "console", "test", "browser", "*.spec.ts"))
 	if err != nil || len(sources) == 0 {
 		t.Fatal("no tests found", err)
@@ -61,7 +61,7 @@ func TestConsole(t *testing.T) {
 		"tool", "-modfile=../tools/go.mod", "esbuild", "--bundle", "--platform=node", "--format=esm", "--packages=external",
 		"--outdir=node_modules/.tests", "--entry-names=[name]", "--out-extension:.js=.mjs", "--log-level=warning", "test/pure.test.ts",
 	}
-	tests := []string{"--test", "--test-concurrency=2", "--test-reporter=dot", "node_modules/.tests/pure.test.mjs"}
+	tests := []string{"--test", "--test-concurrency=2", "--test-reporter=spec", "node_modules/.tests/pure.test.mjs"}
 	for _, s := range sources {
 		name := filepath.Base(s)
 		bundle = append(bundle, "test/browser/"+name)
@@ -85,6 +85,8 @@ func runIn(t *testing.T, dir string, env []string, name string, args ...string) 
 	cmd.Dir, cmd.Env = dir, env
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v\n%s", name, err, out)
+	} else if os.Getenv("BENCH") != "" {
+		t.Logf("%s", out)
 	}
 }
 

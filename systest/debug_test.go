@@ -21,6 +21,7 @@ import (
 // dragg debug prints the same for a running node and for its directory after the node has stopped. It refuses the directory of a
 // running node.
 func TestDebug(t *testing.T) {
+	t.Parallel()
 	d := start(t)
 	fill(t, d)
 	run := func(args ...string) (string, error) {

@@ -223,6 +223,7 @@ func startOn(t *testing.T, disk string) *Dragg {
 // space again without a restart. The server can also restart on a full disk. The disk is filled first by the server itself, then by
 // another file.
 func TestFullDisk(t *testing.T) {
+	t.Parallel()
 	dir := smallDisk(t, 640<<20)
 	d := startOn(t, dir)
 	ctx := context.Background()
@@ -280,6 +281,7 @@ func TestFullDisk(t *testing.T) {
 
 // A server can be stopped while its disk is full, and restarted when there is free space.
 func TestStopOnFullDisk(t *testing.T) {
+	t.Parallel()
 	dir := smallDisk(t, 512<<20)
 	d := startOn(t, dir)
 	ctx := context.Background()

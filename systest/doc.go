@@ -2,5 +2,5 @@
 // exact responses. They kill processes, fill disks and send malicious input. They also check the histories of many workloads
 // while nodes and networks fail.
 //
-// Most tests have the build tag systest and need the executables in bin. Use `make systest` to run them.
+// Most tests have the build tag systest and need the executables in bin. Use `make test-system` to run them.
 package systest

@@ -19,6 +19,7 @@ import (
 // The example docs-search prints passages of documentation that answer its questions, with their topics. With dragg mcp, a language
 // model finds passages by words, and by the vector of another passage.
 func TestDocsSearch(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

@@ -118,6 +118,7 @@ func contains(path, word string) (found bool, err error) {
 // No file of a server with an encryption key, except the audit log, contains a word of the data, neither after it was killed, nor
 // after it has stopped. The same search finds the word in the files of a server without a key. After a restart, all data is there.
 func TestEncryptionAtRest(t *testing.T) {
+	t.Parallel()
 	t.Run("encrypted", func(t *testing.T) {
 		t.Parallel()
 		killed, stopped := searchFiles(t, start(t, "--memory-limit", "384MiB", "--encryption-key", newKeyFile(t), "--audit", t.TempDir()))
@@ -206,6 +207,7 @@ func checkRefusesStart(t *testing.T, d *Dragg, want string) {
 // The key can be changed while a server runs. A server does not start without the key of encrypted data, or with a key if its data
 // is plain. dragg fsck and dragg debug need the key, too.
 func TestWrongEncryptionKey(t *testing.T) {
+	t.Parallel()
 	key := newKeyFile(t)
 	plain, encrypted := start(t), start(t, "--encryption-key", key)
 	for _, d := range []*Dragg{plain, encrypted} {

@@ -61,20 +61,7 @@ func TestEveryFactIsNamed(t *testing.T) {
 func hasTest(t *testing.T, test string) bool {
 	t.Helper()
 	pkg, name, _ := strings.Cut(test, " ")
-	files, err := filepath.Glob(filepath.Join("..", pkg, "*_test.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if name != "" && strings.Contains(string(text), "func "+name+"(t *testing.T)") {
-			return true
-		}
-	}
-	return false
+	return bodyOf(t, pkg, name) != ""
 }
 
 func readElsewhere(t *testing.T) map[string]string {

@@ -74,6 +74,7 @@ func TestGoldenOnGroups(t *testing.T) {
 
 // The server returns the recorded responses for the film data after dragg live has loaded it.
 func TestGoldenFilm(t *testing.T) {
+	t.Parallel()
 	data, schema := dataset.Require(t, "film.rdf.gz"), dataset.Require(t, "film.schema")
 	d := start(t)
 	load(t, d, "--files", data, "--schema", schema)

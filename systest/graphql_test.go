@@ -18,6 +18,7 @@ import (
 
 // The recorded GraphQL requests have the expected responses. Each file begins with an empty database.
 func TestGraphQL(t *testing.T) {
+	t.Parallel()
 	d := embedded.ForTest(t)
 	_, url, stop, err := d.Serve()
 	if err != nil {

@@ -40,6 +40,7 @@ func (z zeros) Read(p []byte) (int, error) {
 
 // The server rejects requests above the size limit without storing them in memory.
 func TestHostileSizes(t *testing.T) {
+	t.Parallel()
 	v := newAttackedServer(t)
 	const huge = 1<<30 + 1<<20
 	for _, path := range []string{"/query", "/mutate", "/alter", "/commit?startTs=1"} {
@@ -191,6 +192,7 @@ func TestHostileMessages(t *testing.T) {
 
 // Invalid protocol data and idle connections do not affect other clients.
 func TestHostileConnections(t *testing.T) {
+	t.Parallel()
 	v := newAttackedServer(t)
 	rng := seed.Rand(t)
 	http1 := strings.TrimPrefix(v.HTTP(), "http://")

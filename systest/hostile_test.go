@@ -87,6 +87,7 @@ func doublingFragments(n int) string {
 }
 
 func TestHostileQueries(t *testing.T) {
+	t.Parallel()
 	v := newAttackedServer(t)
 	for _, a := range hostileQueries() {
 		ctx, cancel := context.WithTimeout(context.Background(), await.Limit)
@@ -165,6 +166,7 @@ func hostileJSON() []attack {
 }
 
 func TestHostileMutations(t *testing.T) {
+	t.Parallel()
 	v := newAttackedServer(t)
 	mutate := func(m *api.Mutation) error {
 		ctx, cancel := context.WithTimeout(context.Background(), await.Limit)

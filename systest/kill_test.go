@@ -37,6 +37,7 @@ func restart(t testing.TB, d *Dragg) time.Duration {
 // the server at random times, sometimes during a start. After every restart it compares all batches with their indexes, reverse edges
 // and counts. Sometimes it also runs fsck on the stopped server. TestKillLoader does the same with a large load.
 func TestKill(t *testing.T) {
+	t.Parallel()
 	d := start(t)
 	logOnFailure(t, d)
 	ctx := context.Background()
@@ -165,6 +166,7 @@ func lastLine(s string) string {
 // A loader that was killed continues without creating duplicates. The test repeatedly kills dragg live with --xidmap and
 // restarts it until it completes. The database must then contain exactly the data of the file.
 func TestKillLoader(t *testing.T) {
+	t.Parallel()
 	d := start(t)
 	logOnFailure(t, d)
 	film, schema := filmFiles(t)

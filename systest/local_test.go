@@ -20,6 +20,7 @@ import (
 // dragg up with several groups starts a cluster that is easy to operate. alpha2 has the node id 2, and the command that dragg
 // prints restarts it after a crash. A second cluster on the same ports fails instead of joining the first.
 func TestLocalCluster(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

@@ -31,6 +31,7 @@ import (
 // The adapter for MongoDB passes the conformance tests for adapters.
 func TestMongoDBConformance(t *testing.T) {
 	longOnly(t, "needs a MongoDB server")
+	t.Parallel()
 	server := servers.StartMongoDB(t)
 	id := bson.NewObjectID()
 	if _, err := server.DB.Collection("note").InsertMany(t.Context(), []any{
@@ -139,6 +140,7 @@ func (m *mongoTest) wantDocument(collection, name, want string) {
 // Documents become graph nodes, and each side receives the changes of the other one.
 func TestMongoDB(t *testing.T) {
 	longOnly(t, "needs a MongoDB server")
+	t.Parallel()
 	ann, bob := bson.NewObjectID(), bson.NewObjectID()
 	m := newMongoTest(t, map[string][]any{
 		"customers": {
@@ -285,6 +287,7 @@ func (m *mongoTest) rows() (database, graph []string, err error) {
 // No change is lost while clients change both sides, and the adapter and the database are killed. At the end, both sides are equal.
 func TestMongoDBChaos(t *testing.T) {
 	longOnly(t, "needs a MongoDB server")
+	t.Parallel()
 	first := bson.NewObjectID()
 	m := newMongoTest(t, map[string][]any{"customers": {bson.M{"_id": first, "name": "Ann", "address": bson.M{"city": "Ulm"}, "customer_id": first}}})
 	m.want(`{ q(func: type(customers)) { customers.name } }`, `{"q":[{"customers.name":"Ann"}]}`)

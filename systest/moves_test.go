@@ -107,6 +107,7 @@ func (m *mover) String() string {
 // Moves of tablets lose no data and preserve snapshot isolation, and writes continue. The bank workload runs on two groups while
 // its tablets move continuously. BenchmarkMove measures how long writes wait.
 func TestMoves(t *testing.T) {
+	t.Parallel()
 	c, clients := startCluster(t, 1, 2, 1)
 	ctx := guarded(t)
 	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })
@@ -167,6 +168,7 @@ func groupsOfBank(ctx context.Context, t *testing.T, z *cluster.Client) map[stri
 // Operators can move predicates with requests to a Zero and to an Alpha, drain a node and let it serve again. Invalid arguments are
 // rejected. An export of both groups succeeds. The bank workload runs at the same time and loses no data.
 func TestOperatorMoves(t *testing.T) {
+	t.Parallel()
 	c, clients := startCluster(t, 1, 2, 1)
 	ctx := guarded(t)
 	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })

@@ -70,6 +70,7 @@ func statusCode(t *testing.T, url string) int {
 // the leader, and then another Zero the leader of the Zeros. It sends these requests to different nodes. Then it kills two of three
 // Alphas.
 func TestOperator(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

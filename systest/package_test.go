@@ -51,6 +51,7 @@ func startUnit(t *testing.T, offset int) *Dragg {
 // The Debian package can be installed, started, upgraded and removed. The data and the settings survive an upgrade, and the data survives
 // the removal.
 func TestPackage(t *testing.T) {
+	t.Parallel()
 	if os.Getenv("CI") == "" {
 		t.Skip("this test installs a package: run it as root with CI=1, on a machine that you can discard")
 	}

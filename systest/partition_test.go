@@ -155,6 +155,7 @@ func TestShapes(t *testing.T) {
 // An Alpha that cannot reach the leader of another group, but can reach other members, can still write to that group. The test cuts
 // the link between each Alpha and the leader of the other group, and writes to both groups in one transaction.
 func TestWritesWithoutTheOtherLeader(t *testing.T) {
+	t.Parallel()
 	c, clients := startMeshCluster(t, Size{Zeros: 1, Alphas: 6, Replicas: 3})
 	ctx := guarded(t)
 	for i := range 4 { // both groups get some of the predicates

@@ -29,6 +29,7 @@ const powerEnv = "SYSTEST_POWER"
 // ext4 file system that loses its unsynced data at random times. In every second round a part of that data survives. With a disk
 // that ignores syncs, the test must detect lost data.
 func TestPowerLoss(t *testing.T) {
+	t.Parallel()
 	if os.Getenv(powerEnv) == "" {
 		inMountNamespace(t)
 		return

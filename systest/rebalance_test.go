@@ -90,6 +90,7 @@ func operationsNow(t *testing.T, c *Cluster) []operationInfo {
 // Rebalancing distributes predicates evenly while they are in use, and then stops. All predicates start in group 1 with the
 // same load. A policy with a short interval must move half of them to group 2. No further move may follow.
 func TestRebalance(t *testing.T) {
+	t.Parallel()
 	c, clients := startCluster(t, 1, 2, 1)
 	ctx := guarded(t)
 	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 100) })

@@ -130,6 +130,7 @@ func sameShown(want, got any) bool {
 // Every example in the language reference returns the documented response. The examples run in order with the documented
 // commands on the film example. The commands of the README run first, as for a new user, and must not change the responses.
 func TestReference(t *testing.T) {
+	t.Parallel()
 	text, err := os.ReadFile(reference)
 	if err != nil {
 		t.Fatal(err)
@@ -146,6 +147,7 @@ func TestReference(t *testing.T) {
 
 // The tour of the film example returns the documented responses.
 func TestFilmTour(t *testing.T) {
+	t.Parallel()
 	page := filepath.Join("..", "examples", "film", "README.md")
 	text, err := os.ReadFile(page)
 	if err != nil {

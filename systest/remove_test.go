@@ -14,6 +14,7 @@ import (
 // A removed node stops and cannot rejoin, even if it was the leader. A new node replaces it and receives all data. The test
 // removes the leader of three replicas and checks the data on all remaining replicas.
 func TestRemoveNode(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

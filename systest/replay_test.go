@@ -47,6 +47,7 @@ func deviations(t *testing.T) map[string]string {
 // A server that stores its data in memory also returns the recorded responses. Other tests use servers with storage on disk, and a
 // cluster of three groups.
 func TestGoldenInMemory(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}

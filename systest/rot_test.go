@@ -23,6 +23,7 @@ var rotRounds = flag.Int("rot", seed.Rounds(2, 40), "number of bits to flip, one
 // A flipped bit on disk never leads to wrong data or lost transactions. The test flips one bit in a copy of the data of a
 // killed server. The server must then refuse to start, or have all data.
 func TestBitRot(t *testing.T) {
+	t.Parallel()
 	t.Run("plain", func(t *testing.T) { testBitRot(t) })
 	t.Run("encrypted", func(t *testing.T) { testBitRot(t, "--encryption-key", newKeyFile(t)) })
 }

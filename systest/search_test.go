@@ -69,6 +69,7 @@ type handbookAnswer struct{ Near, Found, Passages, Things, More []passage }
 // TestSearchInHandbook asks questions about real documentation, and checks how the parts of each response are related. The response must
 // be the same after a restart, which reads all indexes from disk.
 func TestSearchInHandbook(t *testing.T) {
+	t.Parallel()
 	d := start(t)
 	loadHandbook(t, d)
 	var first []string

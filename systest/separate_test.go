@@ -32,6 +32,7 @@ func run(t *testing.T, n *Node) {
 // Zero and Alpha work as separate processes. Either can start first, and both survive a crash of the other. An Alpha that waits for
 // Zero logs this only once. An open transaction survives a restart of Zero.
 func TestSeparateProcesses(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

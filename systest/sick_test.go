@@ -142,6 +142,7 @@ func TestStalledDisk(t *testing.T) {
 // After a restart the process has all acknowledged data. While clients write, the test makes the syncs of a follower fail, then
 // those of the group's leader, and then those of the leader of the Zeros.
 func TestFailingSync(t *testing.T) {
+	t.Parallel()
 	ctx := guarded(t)
 	c, clients, disks := startOnDisks(ctx, t)
 	writing, stop := context.WithCancel(ctx)

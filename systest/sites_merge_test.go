@@ -261,6 +261,7 @@ func (s *testSite) set(ctx context.Context, quads string) error {
 // If most sites do not reach the home of a predicate, another site becomes its home. The old home learns of this when it is
 // connected again.
 func TestSiteHome(t *testing.T) {
+	t.Parallel()
 	w := newSiteTest(t)
 	w.options = "homes: {email: site1}\n"
 	a, b, c := w.add(), w.add(), w.add()
@@ -315,6 +316,7 @@ func TestSiteHome(t *testing.T) {
 // A site that was away for longer than the others keep their history must not bring back data that they have deleted. The others continue.
 // After an operator has removed the site, it refuses writes.
 func TestSiteAwayForTooLong(t *testing.T) {
+	t.Parallel()
 	w := newSiteTest(t)
 	short := []string{"--txn-abort-after", "2s", "--max-history", "4s"}
 	a, b, c := w.add(short...), w.add(short...), w.add(short...)
@@ -358,6 +360,7 @@ func TestSiteAwayForTooLong(t *testing.T) {
 // The backup of a site can be restored into a new cluster. New sites can join this cluster, although they have the ids of the old
 // sites.
 func TestRestoreSite(t *testing.T) {
+	t.Parallel()
 	w, _ := twoSites(t, "name: string @index(exact) .", `_:n <name> "Ann" .`, "")
 	dir := filepath.Join(t.TempDir(), "backup")
 	if out, err := runDragg(t, "backup", "--to", dir, "--alpha", w.sites[0].GRPC()); err != nil {
@@ -412,6 +415,7 @@ func TestSiteResolver(t *testing.T) {
 // The resolver in examples/resolver-js joins both values.
 func TestSiteResolverInJavaScript(t *testing.T) {
 	longOnly(t, "installs packages with npm")
+	t.Parallel()
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join("..", "examples", "resolver-js"))); err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 // A group with a slow disk applies the commits of other groups without accumulating a delay. The syncs of one of two groups
 // take 50 ms longer, while clients commit 2,000 writes in the other. A strong read on the slow group must then need few syncs.
 func TestSlowGroupKeepsUp(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

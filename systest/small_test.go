@@ -14,6 +14,7 @@ import (
 
 // A server with --small needs less than 100 MiB of memory while a device stores and reads its measurements.
 func TestSmallDevice(t *testing.T) {
+	t.Parallel()
 	ctx := guarded(t)
 	bin, err := Binary(1)
 	if err != nil {

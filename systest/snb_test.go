@@ -192,6 +192,7 @@ var networkQueries = map[string]string{
 // The queries of the LDBC Social Network Benchmark return the expected rows. The rows for the small data set were computed by
 // another database.
 func TestSocialNetwork(t *testing.T) {
+	t.Parallel()
 	dir := dataset.Require(t, "snb")
 	data, maxUID := convertNetwork(t, dir)
 	d := embedded.ForTest(t)

@@ -60,6 +60,7 @@ func (a *acknowledged) missing(count int, start time.Time) time.Duration {
 // names the flag, and it succeeds again after the network recovers. A strong read on an isolated replica always fails. The test
 // isolates the leader and then another replica, and compares every read with the times at which writes were acknowledged.
 func TestBoundedStaleness(t *testing.T) {
+	t.Parallel()
 	const bound = 3 * time.Second
 	bin, err := Binary(1)
 	if err != nil {
@@ -184,6 +185,7 @@ func readiness(c *Cluster, i int) []byte {
 // A best-effort read of several groups uses a single snapshot, even if one group lags behind. The test blocks Zero's messages
 // to the second group, writes pairs of values to both groups in one transaction, and reads them on the first.
 func TestBestEffortOverGroups(t *testing.T) {
+	t.Parallel()
 	c, clients := startMeshCluster(t, Size{Zeros: 1, Alphas: 2, Replicas: 1})
 	ctx := guarded(t)
 	for _, line := range []string{"left: string .", "right: string ."} { // one in each group

@@ -47,6 +47,7 @@ func end(t testing.TB, d *Dragg, s syscall.Signal) (time.Duration, error) {
 // A busy server stops after SIGINT, SIGTERM or the request of an operator with status 0, and has all data after the next start. When the signal or request arrives,
 // there are writers, readers of large responses, an index build and idle connections.
 func TestStop(t *testing.T) {
+	t.Parallel()
 	d := start(t)
 	logOnFailure(t, d)
 	ctx := context.Background()
@@ -142,6 +143,7 @@ const logQuads = 1_000_000
 
 // The Raft logs stay small during a long load, and the server restarts quickly after a kill. No data is lost.
 func TestLogsStayShort(t *testing.T) {
+	t.Parallel()
 	d := start(t)
 	logOnFailure(t, d)
 	file := filepath.Join(t.TempDir(), "million.rdf")

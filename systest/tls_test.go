@@ -33,6 +33,7 @@ func draggCommand(ctx context.Context, t *testing.T, bin string, args ...string)
 // A cluster with certificates encrypts all connections, and serves only clients with a certificate of its authority. Certificates are
 // replaced while clients work, without a failed request.
 func TestCertificates(t *testing.T) {
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

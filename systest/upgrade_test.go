@@ -15,6 +15,10 @@ var oldProgram = flag.String("old", "", "path of the old dragg executable to upg
 // A cluster can be upgraded while it is in use. Nodes of two versions work together, and no data is lost. All workloads run on
 // two groups of the old version, while each node is restarted with the new version in random order.
 func TestUpgrade(t *testing.T) {
+	if *oldProgram == "" {
+		longOnly(t, "TestRollingUpgrade is the short form")
+	}
+	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)

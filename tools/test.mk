@@ -1,0 +1,74 @@
+# The tests. CONTRIBUTING.md explains which target to use when.
+.PHONY: test test-short test-unit test-race test-system test-long test-long-go test-fuzz test-chaos test-stress
+.PHONY: test-fast unit rest timed race race-rest calmly systest damage chaos fuzz
+
+# The tests read these variables from the environment: see internal/seed and docs/test-data.md.
+export SEED TEST_DATA
+ifneq ($(TEST_DATA),)
+override TEST_DATA := $(abspath $(TEST_DATA))
+endif
+
+# random-seed is a command that sets SEED to a random number, unless the caller has chosen one.
+random-seed = export SEED=$(or $(filter-out 0,$(SEED)),$$((RANDOM * 32768 + RANDOM + 1))); echo "SEED=$$SEED"
+
+# make lint runs vet.
+TEST := $(GO) test -vet=off
+
+# The packages with the most concurrency.
+RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault alpha alpha/shard alpha/txn \
+  posting posting/cache query storage/... systest/workload)
+
+# The stages run one after the other, so that none takes the processors from another.
+test: ## everything that CI runs, with a fixed seed: lint, unit tests, race detector, system tests, documentation
+	@for stage in lint test-unit test-race test-system docs; do \
+	  began=$$SECONDS; $(MAKE) --no-print-directory -j1 $$stage || exit; echo "== $$stage took $$((SECONDS - began)) s"; done
+
+test-short: ## the unit tests without the slow ones
+	$(TEST) -short ./...
+
+test-unit: ## the tests that start no program of Dragg
+	$(TEST) -timeout $(TIMEOUT) $$($(GO) list ./... | grep -vxE 'dragg/(systest|internal/lint)')
+
+SHORT ?= -short
+test-race: ## the short tests of the packages with the most concurrency, with the race detector
+	$(TEST) -timeout $(TIMEOUT) -race $(SHORT) $(RACE_PACKAGES)
+
+# Most of these tests wait for elections and timeouts, so that four of them keep two processors busy.
+test-system: build released-programs ## the tests with real processes
+	$(TEST) -timeout $(TIMEOUT) -tags systest -count 1 -parallel 4 ./systest $(if $(CHAOS),-args -chaos $(CHAOS))
+
+TIMEOUT ?= 20m
+
+test-long: ## everything at length, with a random seed: also all other servers, planted bugs and fuzz targets
+	@$(random-seed); $(MAKE) --no-print-directory -j1 -k test-long-go test-fuzz FUZZTIME=$(or $(FUZZTIME),10s)
+
+test-long-go:
+	TEST_LONG=1 $(MAKE) --no-print-directory -j1 -k test-unit test-system TIMEOUT=2h
+	$(TEST) -timeout 2h -race -short ./...
+
+test-fuzz: ## every fuzz target for FUZZTIME each, by default 10m
+	@set -e; git grep -oE '^func Fuzz\w+' -- '*_test.go' | while IFS=': ' read -r file _ name; do \
+	  echo "== $$file $$name"; $(TEST) -run '^$$' -fuzz "^$$name$$" -fuzztime $(or $(FUZZTIME),10m) ./$$(dirname $$file); done
+
+DURATION ?= 10m
+FAULTS ?= kill,pause,partition,replace,move
+test-chaos: build released-programs ## all workloads (or WORKLOAD=a,b) for DURATION under FAULTS; KEEP=dir keeps the histories; OLD=dragg upgrades from it
+	@$(random-seed); $(TEST) -tags systest -count 1 -timeout 0 -v -run '^Test(Chaos$(if $(OLD),|Upgrade))$$' ./systest -args \
+	  -chaos-time $(DURATION) -chaos-workload "$(WORKLOAD)" -chaos-faults "$(FAULTS)" -chaos-keep "$(abspath $(KEEP))" -old "$(abspath $(OLD))"
+
+COUNT ?= 50
+test-stress: build released-programs ## repeat the tests RUN of the package PKG, COUNT times with different seeds, four at a time
+	@test -n "$(PKG)" || { echo "name a package, as in: make test-stress PKG=./raftgroup RUN=TestFailover"; exit 1; }
+	$(TEST) -tags systest -c -o bin/stress.test $(PKG)
+	@cd $(PKG) && seq $(COUNT) | xargs -P 4 -I {} sh -c \
+	  'out=$$(SEED={} $(abspath bin/stress.test) -test.run="$(RUN)" 2>&1) || { echo "$$out"; exit 255; }' && echo "$(COUNT) runs passed"
+
+# Earlier names.
+test-fast: test-short
+unit rest timed: test-unit
+race race-rest: test-race
+calmly: static test-unit test-race
+systest: test-system
+damage: test-long
+chaos: test-chaos
+fuzz: test-fuzz
