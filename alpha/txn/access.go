@@ -182,6 +182,9 @@ func (e *Executor) alter(ctx context.Context, identity access.Identity, op *api.
 	if err != nil {
 		return err
 	}
+	if err := catchUp(ctx, e.timestamps, e.shard); err != nil {
+		return err
+	}
 	target := alter.Target{}
 	if user != nil {
 		target.Namespace = user.Namespace
@@ -246,6 +249,9 @@ func PreviewAlter(ctx context.Context, e *Executor, identity access.Identity, te
 		if mayRevealValues(user, text) {
 			return fault.New(fault.Denied,
 				"the preview may contain values that you are not allowed to read; ask a guardian to request it")
+		}
+		if err := catchUp(ctx, e.timestamps, e.shard); err != nil {
+			return err
 		}
 		p, err = e.alterer.Preview(ctx, ns, text)
 		return fault.Wrap(fault.Invalid, err)

@@ -280,8 +280,16 @@ func (r *request) build(ctx context.Context, b *mutation.Builder, steps []mutati
 		return nil
 	}
 	for range maxBuildAttempts {
-		b.Schema = r.user.View(r.exec.shard.State().Schema(), access.Write)
+		known := r.exec.shard.State()
+		b.Schema = r.user.View(known.Schema(), access.Write)
 		result, err := b.Build(ctx, steps)
+		if err != nil && known.Watermark() < r.newest.MaxCommitTs {
+			// Mutations do not wait for the newest commits. One of them may have changed the schema so that this mutation is valid.
+			if err := r.exec.shard.WaitTimestamp(ctx, r.newest.MaxCommitTs); err != nil {
+				return nil, err
+			}
+			continue
+		}
 		if err != nil || len(result.NewPredicates) == 0 {
 			return result, err
 		}

@@ -25,6 +25,9 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 		return err
 	}
 	defer e.ReleaseSlot()
+	if err := catchUp(ctx, e.timestamps, e.shard); err != nil {
+		return err
+	}
 	if part.Begin != nil {
 		if err := CheckRestore(e, part.Begin); err != nil {
 			return err
