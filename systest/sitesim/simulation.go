@@ -9,13 +9,17 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/alpha"
 	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/protos/pb"
@@ -32,9 +36,11 @@ type simulation struct {
 	net              *network
 	load             *siteload.Load
 	sites            []*site
-	newestID         graph.SiteID // id of the newest site
-	lost             graph.SiteID // the site that was lost for good, or 0
-	hasAccessControl bool         // new clusters have access control
+	newestID         graph.SiteID        // id of the newest site
+	lost             graph.SiteID        // the site that was lost for good, or 0
+	hasAccessControl bool                // new clusters have access control
+	hasExactClocks   bool                // the clocks of new clusters do not deviate
+	configure        func(*alpha.Config) // changes the settings of their Alphas, unless it is nil
 	workers          sync.WaitGroup
 }
 
@@ -81,7 +87,10 @@ func (w *simulation) add() *site {
 	w.newestID++
 	s := &site{
 		T: w.T, net: w.net, id: w.newestID, dir: w.dir, skew: time.Duration(w.rng.IntN(2000)-1000) * time.Millisecond,
-		hasAccessControl: w.hasAccessControl,
+		hasAccessControl: w.hasAccessControl, configure: w.configure,
+	}
+	if w.hasExactClocks {
+		s.skew = 0
 	}
 	s.start()
 	w.sites = append(w.sites, s)
@@ -118,9 +127,16 @@ func (w *simulation) changeTopology(at *site, change func(*topology.Document) er
 		if err != nil {
 			return nil, err
 		}
-		r := httptest.NewRequestWithContext(w.Context(), http.MethodPut, "/v1/topology", bytes.NewReader(text))
+		r := httptest.NewRequestWithContext(w.Context(), http.MethodPut, "/v1/topology?site="+at.name(), bytes.NewReader(text))
 		r.RemoteAddr = "127.0.0.1:1"
 		r.Header.Set("Content-Type", "application/json")
+		if at.hasAccessControl {
+			token, err := os.ReadFile(filepath.Join(at.dir, at.name(), "zero", "operator-token"))
+			if err != nil {
+				return nil, err
+			}
+			r.Header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
+		}
 		out := httptest.NewRecorder()
 		at.zero.Handler().ServeHTTP(out, r)
 		if out.Code != http.StatusOK {
@@ -214,8 +230,7 @@ func (w *simulation) lose(s *site) {
 
 // knows reports whether the topology of s has the site with the given id.
 func (s *site) knows(id graph.SiteID) bool {
-	st := retry(s.T, "the state of "+s.name(), func() (*pb.ZeroState, error) { return s.zero.State(s.Context()) })
-	return topology.Find(st.Site.GetTopology(), id) != nil
+	return topology.Find(s.state().Site.GetTopology(), id) != nil
 }
 
 // drop begins to drop a predicate at all sites.

@@ -7,12 +7,14 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/keepalive"
 
 	"dragg/alpha"
@@ -23,6 +25,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/protos/pb"
 	"dragg/storage/memkv"
 	"dragg/zero"
 )
@@ -33,16 +36,18 @@ type site struct {
 	net              *network
 	id               graph.SiteID
 	dir              string
-	skew             time.Duration // deviation of its clock
-	hasAccessControl bool          // the cluster has access control
+	skew             time.Duration       // deviation of its clock
+	hasAccessControl bool                // the cluster has access control
+	configure        func(*alpha.Config) // changes the settings of its Alphas, unless it is nil
 
 	mu       sync.Mutex
 	requests int // number of requests of clients; guarded by mu
 	zero     *zero.Server
 	alphas   [groups]*alphaNode // nil while the node is down; guarded by mu
 
-	engines [groups]*memkv.Engine
-	stops   [1 + groups]func() // stop the Zero and the Alphas
+	engines  [groups]*memkv.Engine
+	replaced [groups]int        // number of times that the node of each group was replaced
+	stops    [1 + groups]func() // stop the Zero and the Alphas
 }
 
 const groups = 2
@@ -51,11 +56,18 @@ const groups = 2
 type alphaNode struct {
 	*alpha.Node
 	clients api.DgraphServer
+	conn    *grpc.ClientConn // connection of clients
+	ended   chan struct{}    // closed when the node has ended
 }
 
 func (s *site) name() string { return fmt.Sprintf("s%d", s.id) }
 
-// address returns the address of an Alpha for other nodes.
+// nodeAddress returns the address of the present Alpha of a group within its site.
+func (s *site) nodeAddress(group int) string {
+	return fmt.Sprintf("node%d.%s", s.replaced[group], s.address(group))
+}
+
+// address returns the address of an Alpha for other sites.
 func (s *site) address(group int) string {
 	return fmt.Sprintf("alpha%d.%s.test:7080", group+1, s.name())
 }
@@ -71,7 +83,7 @@ func (s *site) startZero() {
 	s.Helper()
 	z, err := zero.Open(s.Context(), zero.Config{
 		Dir: filepath.Join(s.dir, s.name(), "zero"), Clock: func() time.Time { return time.Now().Add(s.skew) }, RebalanceInterval: -1,
-		Logger: s.logger("zero"),
+		Replicas: 3, Logger: s.logger("zero"),
 	})
 	if err != nil {
 		s.Fatal(err)
@@ -80,44 +92,83 @@ func (s *site) startZero() {
 	done := make(chan error, 1)
 	go func() { done <- z.Run(ctx) }()
 	s.zero = z
-	s.stops[0] = func() {
+	s.stops[0] = sync.OnceFunc(func() {
 		cancel()
 		if err := <-done; err != nil {
 			s.Errorf("Zero of %s: %v", s.name(), err)
 		}
-	}
+	})
 	<-z.Ready()
 }
 
 func (s *site) startAlpha(group int) {
 	s.Helper()
 	pool := rpc.NewPool(rpc.Config{Dial: s.net.dial(s.id)})
-	n, err := alpha.Open(s.Context(), alpha.Config{
-		Dir: filepath.Join(s.dir, s.address(group)), Engine: s.engines[group], Address: s.address(group), Group: uint32(group + 1),
+	cfg := alpha.Config{
+		Dir: filepath.Join(s.dir, s.nodeAddress(group)), Engine: s.engines[group], Address: s.nodeAddress(group), Group: uint32(group + 1),
 		Pool: pool, SitePool: pool, CompareInterval: -1, Logger: s.logger(fmt.Sprint("alpha", group+1)), TxnAbortAfter: 5 * time.Second,
 		MaxHistoryDisk: 100, Access: s.hasAccessControl,
-	}, s.zero)
+	}
+	if s.configure != nil {
+		s.configure(&cfg)
+	}
+	n, err := alpha.Open(s.Context(), cfg, s.zero)
 	if err != nil {
 		s.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(s.Context())
-	done := make(chan error, 2)
-	go func() { done <- n.Run(ctx) }()
-	g := grpc.NewServer(grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: time.Second, PermitWithoutStream: true}))
-	n.RegisterPeer(g)
-	l := s.net.listen(s.id, s.address(group))
-	go func() { done <- g.Serve(l) }()
-	s.setAlpha(group, &alphaNode{n, server.NewService(n.Server())})
-	s.stops[1+group] = func() {
-		s.setAlpha(group, nil)
+	a := &alphaNode{Node: n, clients: server.NewService(n.Server()), ended: make(chan struct{})}
+	var running sync.WaitGroup
+	running.Go(func() {
+		_ = n.Run(ctx) // after a crash or its removal, the node fails
+		close(a.ended)
+	})
+	peers := grpc.NewServer(grpc.MaxRecvMsgSize(messageBytes),
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: time.Second, PermitWithoutStream: true}))
+	n.RegisterPeer(peers)
+	clients := grpc.NewServer(n.Server().ServerOptions()...)
+	n.Server().Register(clients)
+	clientAddress := "clients." + cfg.Address
+	for address, g := range map[string]*grpc.Server{cfg.Address: peers, s.address(group): peers, clientAddress: clients} {
+		l := s.net.listen(s.id, address)
+		running.Go(func() { _ = g.Serve(l) }) // fails if the server has stopped already
+	}
+	a.conn, err = grpc.NewClient("passthrough:///"+clientAddress, grpc.WithContextDialer(s.net.dial(s.id)),
+		grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(messageBytes)))
+	if err != nil {
+		s.Fatal(err)
+	}
+	s.setAlpha(group, a)
+	s.stops[1+group] = sync.OnceFunc(func() {
+		s.mu.Lock()
+		if s.alphas[group] == a {
+			s.alphas[group] = nil
+		}
+		s.mu.Unlock()
 		cancel()
-		g.Stop()
-		<-done // after a crash, the node fails
-		<-done
-		if err := pool.Close(); err != nil {
+		peers.Stop()
+		clients.Stop()
+		running.Wait()
+		if err := errors.Join(pool.Close(), a.conn.Close()); err != nil {
 			s.Error(err)
 		}
-	}
+	})
+}
+
+// messageBytes is the maximum size of a message that a client or a node receives, as in the programs.
+const messageBytes = 256 << 20
+
+// client returns a connection to the next Alpha, which must be running.
+func (s *site) client() *grpc.ClientConn {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.requests++
+	return s.alphas[s.requests%groups].conn
+}
+
+// state returns the state of the Zero.
+func (s *site) state() *pb.ZeroState {
+	return retry(s.T, "the state of "+s.name(), func() (*pb.ZeroState, error) { return s.zero.State(s.Context()) })
 }
 
 func (s *site) setAlpha(group int, n *alphaNode) {
@@ -158,6 +209,43 @@ func (s *site) crash(rng *rand.Rand) {
 	s.engines[g] = next
 	time.Sleep(time.Duration(rng.IntN(1000)) * time.Millisecond)
 	s.startAlpha(g)
+}
+
+// restart stops all nodes, whose Alphas lose unsynced data, and starts them again.
+func (s *site) restart() {
+	s.Helper()
+	for g := range groups {
+		s.engines[g] = s.engines[g].Crash(memkv.LoseAll, 0)
+	}
+	s.stop()
+	s.startZero()
+	for g := range groups {
+		s.startAlpha(g)
+	}
+	s.awaitReady()
+}
+
+// replace adds a node to a group, and removes the old one as soon as Zero permits it.
+func (s *site) replace(group int) {
+	s.Helper()
+	old, stop, members := s.alphas[group], s.stops[1+group], s.state().Members
+	defer stop()
+	id := members[slices.IndexFunc(members, func(m *pb.Member) bool { return m.Address == s.nodeAddress(group) })].Id
+	s.replaced[group]++
+	s.engines[group] = memkv.New(memkv.Config{Crashable: true})
+	s.startAlpha(group)
+	retry(s.T, "removing a node", func() (*pb.RemoveReply, error) {
+		return s.zero.RemoveMember(s.Context(), &pb.RemoveNodeRequest{Id: id, Group: uint32(group + 1)})
+	})
+	await.Until(s.T, "the end of the removed node", func() bool {
+		select {
+		case <-old.ended:
+			return true
+		default:
+			return false
+		}
+	})
+	s.awaitReady()
 }
 
 var errDown = errors.New("the node is down")
