@@ -1,5 +1,5 @@
 # The checks that run no test of the product.
-.PHONY: lint static generated format-check house-rules vet staticcheck deadcode golangci-lint eslint console-types
+.PHONY: lint lint-short static generated format-check house-rules other-systems vet staticcheck deadcode golangci-lint eslint console-types
 
 # golangci-lint and ESLint report only the lines that are newer than this commit.
 LINT_BASE := a988e687
@@ -8,13 +8,21 @@ lint: generated static ## all static checks: linters, format, house rules, Go AP
 
 generated: proto-check console-check
 
-static: format-check house-rules console-types eslint api-check vet staticcheck golangci-lint deadcode
+# deadcode and other-systems each check the types of all dependencies again, because Go does not cache their work.
+SHORT_CHECKS := format-check house-rules console-types eslint api-check vet staticcheck golangci-lint
+
+lint-short: generated $(SHORT_CHECKS) ## the same without the search for unused functions and the check for macOS and Windows
+
+static: $(SHORT_CHECKS) deadcode other-systems
 
 format-check:
 	@out=$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.pb\.go$$')) && test -z "$$out" || { echo "gofumpt would change:"; echo "$$out"; exit 1; }
 
 house-rules:
-	$(GO) test ./internal/lint
+	$(GO) test -skip BuildsOnOtherSystems ./internal/lint
+
+other-systems:
+	$(GO) test -run BuildsOnOtherSystems ./internal/lint
 
 vet:
 	$(GO) vet -tags systest ./...

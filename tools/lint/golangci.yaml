@@ -18,6 +18,10 @@ linters:
       - linters: [errcheck]
         path: _test\.go$
         text: "\\.Close` is not checked"
+      # A receive may only wait for the end of something, and staticcheck refuses "_ = <-done".
+      - linters: [errcheck]
+        text: "^Error return value is not checked"
+        source: "<-"
 
 issues:
   max-issues-per-linter: 0
