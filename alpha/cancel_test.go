@@ -194,6 +194,9 @@ var minChecks = map[string]int64{
 // Expensive queries check often whether they are canceled, and end at any of these checks. The test counts the checks, and then
 // cancels at a random one. BenchmarkCancelDelay measures the time that this takes.
 func TestExpensiveQueriesCheckForCancellation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds, with one request at a time")
+	}
 	n := startWithDeepGraph(t, 2_000)
 	for _, name := range slices.Sorted(maps.Keys(expensive)) {
 		t.Run(name, func(t *testing.T) {

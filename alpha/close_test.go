@@ -12,6 +12,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/shard"
 	"dragg/alpha/txn"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/storage"
 	"dragg/storage/memkv"
@@ -30,14 +31,14 @@ func TestCloseWaitsForRequests(t *testing.T) {
 	}
 	closed := make(chan struct{})
 	go func() { n.storeMu.Lock(); close(closed) }()
-	for { // until the other goroutine waits for the lock
-		if err := n.txns.AcquireSlot(); err != nil {
-			if fault.ClassOf(err) != fault.Unavailable {
-				t.Errorf("unexpected error %v", err)
-			}
-			break
+	await.Until(t, "the other goroutine to wait for the lock", func() bool {
+		if err = n.txns.AcquireSlot(); err == nil {
+			n.txns.ReleaseSlot()
 		}
-		n.txns.ReleaseSlot()
+		return err != nil
+	})
+	if fault.ClassOf(err) != fault.Unavailable {
+		t.Errorf("unexpected error %v", err)
 	}
 	select {
 	case <-closed:

@@ -477,6 +477,9 @@ func TestHTTPLargeBodies(t *testing.T) {
 
 // An idle server accepts a body of exactly the default limit.
 func TestHTTPBodyOfTheDefaultLimit(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds, with one request at a time")
+	}
 	const limit = 64 << 20
 	w := newHTTPClient(t, Config{MemoryBytes: 1 << 30})
 	mutation := `{ set { <0x1> <bio> "b" . } } #`

@@ -201,6 +201,9 @@ func TestCancelRunningQuery(t *testing.T) {
 // The limit for the length of a query permits a polygon with 28,000 positions, and a list of 100,000 uids. Both are longer than
 // 1 MiB.
 func TestLongQueries(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds, with one request at a time")
+	}
 	n := testConfig{}.start(t)
 	n.alter(t, "place: geo @index(geo) .")
 	n.set(t, `<0x1> <place> "{'type':'Point','coordinates':[7.45,46.948]}"^^<geo:geojson> .`)

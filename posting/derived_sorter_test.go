@@ -14,6 +14,9 @@ import (
 // sets. There are more keys than groups, so that a key has several groups, and a repeated uid can be in two of them. One sorter writes
 // runs to files.
 func TestDerivedSorter(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	rng := seed.Rand(t)
 	for _, limit := range []int{0, 500 << 10} {
 		s := &derivedSorter{sorter: sorter{dir: t.TempDir(), maxBytes: limit}}

@@ -114,10 +114,10 @@ func decode(t *testing.T, p *schema.Predicate, id uint64, payload string) any {
 // A mirror that receives only the changes of random intervals is always equal to the data, in spite of rollups, splits, restarts
 // and discarded versions. Each change also contains the previous value.
 func TestChangesRecreateTheData(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	for _, c := range configs() {
-		if c.disk && testing.Short() {
-			continue
-		}
 		t.Run(c.name, func(t *testing.T) {
 			random := seed.Rand(t)
 			h := makeHistory(t, seed.Of(t), 300)

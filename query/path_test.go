@@ -51,6 +51,9 @@ func (b incompleteReverse) Run(ctx context.Context, ts graph.Timestamp, batch []
 // TestSearchesAgree compares the algorithms on random graphs with many equally short paths. It searches from one
 // end, from both ends, with incomplete reverse edges, and with the search for several paths.
 func TestSearchesAgree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	rng := seed.Rand(t)
 	found := 0
 	for i := range 500 {

@@ -84,9 +84,9 @@ func TestTopNOfFrontier(t *testing.T) {
 	quads := func(from, to int) string {
 		var b strings.Builder
 		for u := from; u <= to; u++ {
-			for pred, n := range map[string]int{"age": 40, "score": 400, "serial": 1 << 30} {
+			for i, pred := range []string{"age", "score", "serial"} {
 				if rnd.IntN(20) > 0 {
-					v := rnd.IntN(n) - 5
+					v := rnd.IntN([]int{40, 400, 1 << 30}[i]) - 5
 					values[pred][graph.UID(u)] = float64(v)
 					fmt.Fprintf(&b, "%d %s \"%d\"\n", u, pred, v)
 				}

@@ -12,6 +12,9 @@ import (
 
 // TestDuplicatesAreFound searches 1,000 values for a duplicate, with memory for all hashes and with memory for ten.
 func TestDuplicatesAreFound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	r := newRig(t, crashable(), "name: string .\nnote: string @lang .")
 	var edits []string
 	for i := range 1000 {

@@ -101,6 +101,9 @@ func sameElement(a, b record.Element) bool { return a.ID == b.ID && bytes.Equal(
 // TestArenaAgreesWithMap compares an arena with a map after random calls. Half of the rounds use hashes with many collisions, and the
 // segment numbers overflow. Lists that were used since the last eviction must survive the next one.
 func TestArenaAgreesWithMap(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	rng := seed.Rand(t)
 	salt := rng.Uint64()
 	mix := func(key []byte) uint64 {

@@ -41,7 +41,7 @@ func TestEstimates(t *testing.T) {
 		schema.Cosine:     func(p float64) float64 { return 1 - p },
 		schema.DotProduct: func(p float64) float64 { return -p },
 	} {
-		c := NewCoder(metric, vectors[:500])
+		c, rng := NewCoder(metric, vectors[:500]), seed.Stream(t, 1) // the same queries, whatever the order of the metrics
 		var codes []uint64
 		for _, v := range vectors {
 			codes = c.AppendCode(codes, v)
