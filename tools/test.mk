@@ -20,7 +20,7 @@ RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/.
 
 # The stages run one after the other, so that none takes the processors from another.
 test: ## everything that CI runs, with a fixed seed: lint, unit tests, race detector, system tests, documentation
-	@for stage in lint test-unit test-race test-system docs; do \
+	@for stage in lint-short test-unit test-race test-system docs; do \
 	  began=$$SECONDS; $(MAKE) --no-print-directory -j1 $$stage || exit; echo "== $$stage took $$((SECONDS - began)) s"; done
 
 test-short: ## the unit tests without the slow ones
@@ -31,7 +31,7 @@ test-unit: ## the tests that start no program of Dragg
 
 SHORT ?= -short
 test-race: ## the short tests of the packages with the most concurrency, with the race detector
-	$(TEST) -timeout $(TIMEOUT) -race $(SHORT) $(RACE_PACKAGES)
+	GORACE=atexit_sleep_ms=0 $(TEST) -timeout $(TIMEOUT) -race $(SHORT) $(RACE_PACKAGES)
 
 # Most of these tests wait for elections and timeouts, so that four of them keep two processors busy.
 test-system: build released-programs ## the tests with real processes
@@ -40,11 +40,11 @@ test-system: build released-programs ## the tests with real processes
 TIMEOUT ?= 20m
 
 test-long: ## everything at length, with a random seed: also all other servers, planted bugs and fuzz targets
-	@$(random-seed); $(MAKE) --no-print-directory -j1 -k test-long-go test-fuzz FUZZTIME=$(or $(FUZZTIME),10s)
+	@$(random-seed); $(MAKE) --no-print-directory -j1 -k lint test-long-go test-fuzz FUZZTIME=$(or $(FUZZTIME),10s)
 
 test-long-go:
 	TEST_LONG=1 $(MAKE) --no-print-directory -j1 -k test-unit test-system TIMEOUT=2h
-	$(TEST) -timeout 2h -race -short ./...
+	GORACE=atexit_sleep_ms=0 $(TEST) -timeout 2h -race -short ./...
 
 test-fuzz: ## every fuzz target for FUZZTIME each, by default 10m
 	@set -e; git grep -oE '^func Fuzz\w+' -- '*_test.go' | while IFS=': ' read -r file _ name; do \

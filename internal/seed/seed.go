@@ -12,13 +12,23 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
 )
 
-var seedFlag = flag.String("seed", "", "seed of the random choices of tests (default $SEED, or 1)")
+var seedFlag = defineFlag()
+
+// defineFlag defines -seed, except in other modules. Their tests import this package through the conformance tests, and may have a
+// flag of this name.
+func defineFlag() *string {
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path != "dragg" {
+		return new(string)
+	}
+	return flag.String("seed", "", "seed of the random choices of tests (default $SEED, or 1)")
+}
 
 // seeded contains the running tests that have requested the seed.
 var seeded = new(sync.Map)
