@@ -1,6 +1,7 @@
 package mutation
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -100,7 +101,7 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	case q.ValueOf != "":
 		return e.valueOf(q.ValueOf, subjects, edge, def)
 	case q.HasValue():
-		if edge.Value, err = convert(q.Value, def, deletes); err != nil {
+		if edge.Value, err = convert(literal(q, def), def, deletes); err != nil {
 			return err
 		}
 		from := len(e.edges)
@@ -182,6 +183,14 @@ func checkKind(q *nquad.Quad, def *schema.Predicate, deletes bool) error {
 // maxTokenBytes is the maximum length of an index token plus the length of its predicate name (docs/dql-facts.md, fact 113). A key
 // has at most 65,000 bytes, and its other parts need the rest.
 const maxTokenBytes = 64900
+
+// literal returns the value of a statement. For a bigfloat, it returns the decimal digits of a float, which 64 bits would round.
+func literal(q *nquad.Quad, def *schema.Predicate) types.Value {
+	if def.Type != types.BigFloat || q.Value.Type() != types.Float {
+		return q.Value
+	}
+	return types.OfString(cmp.Or(q.Digits, q.Value.Text()))
+}
 
 // convert converts a value to the type of the schema. It does not hash passwords; secrets.hash does that at the end.
 func convert(v types.Value, def *schema.Predicate, deletes bool) (types.Value, error) {

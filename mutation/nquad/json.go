@@ -203,7 +203,7 @@ func (r *jsonReader) field(subject Node, o *jsonObject, key string) error {
 			return nil // clients write an empty object for an unset value, such as a location without coordinates
 		}
 	}
-	if _, nested := v.(*jsonObject); !nested {
+	if !isNode(v) { // the facets of an edge are in the nested object
 		facets, err := facetsOf(o, key)
 		if err != nil {
 			return err
@@ -211,6 +211,16 @@ func (r *jsonReader) field(subject Node, o *jsonObject, key string) error {
 		q.Facets = facets
 	}
 	return r.value(q, key, v)
+}
+
+// isNode reports whether v is a nested graph node.
+func isNode(v any) bool {
+	o, ok := v.(*jsonObject)
+	if !ok {
+		return false
+	}
+	_, isShape := geoText(o)
+	return !isShape
 }
 
 // list converts the elements of an array, each with the facets at its index.
@@ -223,6 +233,9 @@ func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
 	for i, v := range list {
 		if _, nested := v.([]any); nested {
 			return fmt.Errorf("got unsupported type for list: %s", key)
+		}
+		if v == nil && r.deletes {
+			return fmt.Errorf("null is no element of the list %s: remove it, or write null instead of the array to delete all values", key)
 		}
 		q.Facets = facets[i]
 		if err := r.value(q, key, v); err != nil {
@@ -246,7 +259,7 @@ func (r *jsonReader) value(q Quad, key string, v any) error {
 		}
 		return r.edge(q, key, o)
 	}
-	if r.deletes && isEmpty(v) {
+	if r.deletes && q.Origin != FromArray && isEmpty(v) {
 		q.Object = Node{Kind: Star}
 		q.Facets = nil
 		r.quads = append(r.quads, q)
@@ -296,6 +309,9 @@ func isEmpty(v any) bool {
 	return false
 }
 
+// maxShortNumber is the length up to which a float keeps all digits of a number.
+const maxShortNumber = 15
+
 func isFloat(number string) bool { return strings.ContainsAny(number, ".eE") }
 
 // scalar sets the value of a statement (docs/dql-facts.md, fact 103). Strings remain strings; the schema determines their
@@ -319,7 +335,9 @@ func scalar(q *Quad, v any) error {
 		if !ok {
 			return fmt.Errorf("%s is out of the range of 64-bit numbers; larger ones can be given as text", v)
 		}
-		q.Value = n
+		if q.Value = n; n.Type() == types.Float && len(v) > maxShortNumber {
+			q.Digits = v.String()
+		}
 	default:
 		return fmt.Errorf("%s is not a value", kindOf(v))
 	}
@@ -426,11 +444,12 @@ func listFacets(o *jsonObject, key string, n int) ([][]graph.Facet, error) {
 	return out, nil
 }
 
-// facetValue converts a JSON facet. A string that can be parsed as a datetime becomes one (docs/dql-facts.md, fact 106).
+// facetValue converts a JSON facet. A string that can be parsed as a datetime becomes one, unless it is only a year, which
+// may as well be a postal code (docs/dql-facts.md, fact 106).
 func facetValue(v any) (types.Value, bool) {
 	switch v := v.(type) {
 	case string:
-		if t, err := types.Parse(v, types.DateTime); err == nil {
+		if t, err := types.Parse(v, types.DateTime); err == nil && !isInteger(v) {
 			return t, true
 		}
 		return types.OfString(v), true

@@ -1,6 +1,7 @@
 package nquad
 
 import (
+	"cmp"
 	"encoding/base64"
 
 	"dragg/graph/types"
@@ -55,7 +56,7 @@ func (q *Quad) appendValue(dst []byte) []byte {
 	} else if id.Textual() {
 		dst = appendLiteral(dst, q.Value.Str())
 	} else {
-		dst = appendLiteral(dst, q.Value.Text())
+		dst = appendLiteral(dst, cmp.Or(q.Digits, q.Value.Text()))
 	}
 	if q.Lang != "" {
 		return append(append(dst, '@'), q.Lang...)

@@ -43,6 +43,8 @@ type Quad struct {
 	Object Node
 	// Value is the literal with its explicit type, or of type Default. It is unused if Object or ValueOf is set.
 	Value types.Value
+	// Digits is the text of a number if Value, a float, may have fewer digits. Otherwise it is "".
+	Digits string
 	// ValueOf is the variable in val(v), or "".
 	ValueOf string
 	// Lang is the language tag, or "".

@@ -367,7 +367,9 @@ func (s *scanner) typed(q *Quad, text string) {
 	if err != nil {
 		s.fail("%s", err)
 	}
-	q.Value = v
+	if q.Value = v; id == types.Float && len(text) > maxShortNumber {
+		q.Digits = text
+	}
 }
 
 // lang parses a language tag: a letter, then letters, digits and dashes.
