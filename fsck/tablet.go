@@ -242,7 +242,7 @@ func (p *pass) values(key keys.Key, l posting.List) error {
 }
 
 // tokens appends the index tokens of a value. A value that was written before a schema change may not be convertible to the
-// type of the tokenizer. It has no tokens.
+// type of the tokenizer, and a value of another site may be too long for the index. It has no tokens.
 func tokens(dst []string, t tok.Tokenizer, p record.Posting) []string {
 	v := p.Value
 	if have, want := v.Type(), t.Type(); have != want && (want != types.String || have != types.Default) {
@@ -253,7 +253,7 @@ func tokens(dst []string, t tok.Tokenizer, p record.Posting) []string {
 		v = converted
 	}
 	out, err := t.AppendTokens(dst, v, p.Lang)
-	if err != nil {
+	if err != nil || slices.ContainsFunc(out[len(dst):], func(token string) bool { return !posting.FitsIndex(p.Lang, token) }) {
 		return dst
 	}
 	return out

@@ -24,6 +24,8 @@ type Edge struct {
 	Subject   UID
 	Predicate Predicate
 	Op        EdgeOp
+	// Accepted is set if a cluster has committed the value before, as in a backup. It is stored even if an index cannot contain it.
+	Accepted bool
 	// Object is the target of a uid edge, 0 otherwise.
 	Object UID
 	// Value is the value of a scalar edge, converted to the predicate's type. It is unused if Object is set, and for DeleteAll.
@@ -32,6 +34,6 @@ type Edge struct {
 	Lang   string
 	Facets []Facet
 	// Stamp is set if the edge is a write of another site, which is merged. The write is skipped if the stored value or edge has a
-	// larger stamp. If such a write deletes a value, Object contains the value id; see record.Posting.
+	// larger stamp. If such a write deletes a value, Object contains the value id; see posting.ElementChange.Edges.
 	Stamp Stamp
 }

@@ -237,9 +237,6 @@ func (b *builder) derive(sorted *derivedSorter, key []byte, l List) error {
 			}
 			for _, token := range b.tokens {
 				b.key = keys.AppendIndex(b.key[:0], b.inc, t.ID(), p.Lang, token)
-				if len(b.key) > maxDerivedKey {
-					return fmt.Errorf("predicate %s of %s: %w", b.p.Name, subject, tok.ErrTooLarge)
-				}
 				b.added++
 				if err := sorted.addUID(b.key, uint64(subject)); err != nil {
 					return err

@@ -28,6 +28,9 @@ type Derived struct {
 // are longer.
 const maxDerivedKey = 64_900
 
+// MaxTokenBytes is the length up to which a token fits into an index key, whatever its language tag is.
+const MaxTokenBytes = maxDerivedKey - 11 - 255
+
 // errEdge reports an edge that does not fit its predicate. It indicates a bug, because the mutation layer has validated the
 // edges.
 var errEdge = errors.New("edge does not fit the predicate")
@@ -55,6 +58,8 @@ type Deriver struct {
 	SeenTs graph.Timestamp
 	// Base is the timestamp from which the store has all versions of the next added predicate, unless it has discarded them.
 	Base graph.Timestamp
+	// DefinedTs is a timestamp from which the next added predicate has its definition. If it is 0, writes to long lists are slower.
+	DefinedTs graph.Timestamp
 
 	// The current predicate.
 	p            *schema.Predicate
@@ -77,8 +82,8 @@ func NewDeriver(v *View, edges int) *Deriver {
 // in ascending order of inc.
 //
 // All deletions precede all sets, whatever the order of the edges. If a scalar is set several times, the last value wins
-// (docs/dql-facts.md, fact 99). Adding to a list, or setting a scalar without an index, does not read the store. Counts are
-// derived at commit.
+// (docs/dql-facts.md, fact 99). Adding an edge to a list, or setting a scalar without an index, does not read the store. Counts
+// are derived at commit.
 //
 // An error must be reported to the client if it wraps tok.ErrTooLarge or rejects a shape for a geo index. Other errors come from the
 // store, from an edge that was not validated, or from a write of another site. After an error, the Deriver must not be used.
@@ -188,7 +193,8 @@ func (d *Deriver) encodeValue(e *graph.Edge) []byte {
 	return d.out.keep(record.AppendValue(d.out.alloc(64), e.Lang, e.Value, facets))
 }
 
-// tokensOf returns the tokens of a value for one tokenizer. They are valid until the next call with the same buffer.
+// tokensOf returns the tokens of a value for one tokenizer. They are valid until the next call with the same buffer. After an error, the
+// index does not contain the value.
 func tokensOf(dst []string, t tok.Tokenizer, v types.Value, lang string) ([]string, error) {
 	if have, want := v.Type(), t.Type(); have != want && !(want == types.String && have == types.Default) {
 		converted, err := types.Convert(v, want)
@@ -197,7 +203,24 @@ func tokensOf(dst []string, t tok.Tokenizer, v types.Value, lang string) ([]stri
 		}
 		v = converted
 	}
-	return t.AppendTokens(dst, v, lang)
+	tokens, err := t.AppendTokens(dst, v, lang)
+	if err == nil && slices.ContainsFunc(tokens[len(dst):], func(token string) bool { return !FitsIndex(lang, token) }) {
+		return dst, tok.ErrTooLarge
+	}
+	return tokens, err
+}
+
+// newTokens is like tokensOf, for the value that e sets. A value of another site or of a backup cannot be refused. If the index cannot
+// contain it, newTokens reports it as a LostWrite, and returns no tokens.
+func (d *Deriver) newTokens(dst []string, t tok.Tokenizer, e *graph.Edge) ([]string, error) {
+	tokens, err := tokensOf(dst, t, e.Value, e.Lang)
+	if err == nil || !e.Accepted && e.Stamp == (graph.Stamp{}) {
+		return tokens, err
+	}
+	report := LostWrite{Edge: *e, Unindexed: t.Name()}
+	report.Edge.Value, report.Edge.Facets = types.OfString(fmt.Sprintf("%.100s", e.Value.Text())), nil
+	d.lost = append(d.lost, report)
+	return dst, nil
 }
 
 // longValueBytes is the length from which on a value may have a token that is too long for an index key. The normalization of a text
@@ -210,31 +233,23 @@ func CheckIndexed(p *schema.Predicate, value record.Posting) error {
 		return nil
 	}
 	for _, t := range p.Index {
-		tokens, err := tokensOf(nil, t, value.Value, value.Lang)
-		if errors.Is(err, tok.ErrTooLarge) {
+		if _, err := tokensOf(nil, t, value.Value, value.Lang); errors.Is(err, tok.ErrTooLarge) {
 			return err
-		}
-		for _, token := range tokens {
-			if indexKeyLen(value.Lang, token) > maxDerivedKey {
-				return tok.ErrTooLarge
-			}
 		}
 	}
 	return nil
 }
 
+// FitsIndex reports whether the index key of a token is short enough. An index contains a value only if this is true for all its tokens.
+func FitsIndex(lang, token string) bool { return indexKeyLen(lang, token) <= maxDerivedKey }
+
 // indexKeyLen returns the length of the index key of a token.
 func indexKeyLen(lang, token string) int { return 11 + len(lang) + len(token) }
 
 // changeIndex adds or removes uid in the list of a token, depending on kind.
-func (d *Deriver) changeIndex(t tok.Tokenizer, lang, token string, kind changeKind, uid graph.UID) error {
-	n := indexKeyLen(lang, token)
-	if n > maxDerivedKey {
-		return tok.ErrTooLarge
-	}
-	key := d.out.keep(keys.AppendIndex(d.out.alloc(n), d.inc, t.ID(), lang, token))
+func (d *Deriver) changeIndex(t tok.Tokenizer, lang, token string, kind changeKind, uid graph.UID) {
+	key := d.out.keep(keys.AppendIndex(d.out.alloc(indexKeyLen(lang, token)), d.inc, t.ID(), lang, token))
 	d.out.add(key, kind, uint64(uid), nil)
-	return nil
 }
 
 // addTokenConflicts adds the conflict keys of a token that a value of uid has or had.

@@ -104,7 +104,7 @@ func (d *Deriver) scalarEdits(es *edits, edges []graph.Edge, old []record.Postin
 			es.edit(valueID).set = nil
 		case e.Op == graph.Delete:
 			for j := range old {
-				if old[j].ValueID == valueID && matchesValue(old[j].Value, e.Value) {
+				if old[j].ValueID == valueID && types.Equal(inTypeOf(d.p, old[j].Value), inTypeOf(d.p, e.Value)) {
 					es.edit(valueID).old = &old[j]
 				}
 			}
@@ -119,18 +119,6 @@ func (d *Deriver) scalarEdits(es *edits, edges []graph.Edge, old []record.Postin
 		}
 	}
 	return replacesAll || isOnlyValue && len(*es) > 0
-}
-
-// matchesValue reports whether a deletion of the value b matches the stored value a. It compares both in the type of a.
-func matchesValue(a, b types.Value) bool {
-	if types.Equal(a, b) {
-		return true
-	}
-	if a.Type() == b.Type() {
-		return false
-	}
-	c, err := types.Convert(b, a.Type())
-	return err == nil && types.Equal(a, c)
 }
 
 // scalarIndex moves a graph node from the index lists of the old value's tokens to those of the new value's tokens. Index keys
@@ -148,165 +136,137 @@ func (d *Deriver) scalarIndex(subject graph.UID, e edit) error {
 		if e.set != nil {
 			lang = e.set.Lang
 			var err error
-			if newTokens, err = tokensOf(nil, t, e.set.Value, lang); err != nil {
+			if newTokens, err = d.newTokens(nil, t, e.set); err != nil {
 				return err
 			}
 		}
 		for _, token := range oldTokens {
 			d.addTokenConflicts(t, lang, token, subject)
-			if slices.Contains(newTokens, token) {
-				continue
-			}
-			if err := d.changeIndex(t, lang, token, delElement, subject); err != nil {
-				return err
+			if !slices.Contains(newTokens, token) {
+				d.changeIndex(t, lang, token, delElement, subject)
 			}
 		}
 		for _, token := range newTokens {
 			d.addTokenConflicts(t, lang, token, subject)
-			if slices.Contains(oldTokens, token) {
-				continue
-			}
-			if err := d.changeIndex(t, lang, token, setElement, subject); err != nil {
-				return err
+			if !slices.Contains(oldTokens, token) {
+				d.changeIndex(t, lang, token, setElement, subject)
 			}
 		}
 	}
 	return nil
 }
 
-// deriveValueList derives the changes of a graph node's values in a list predicate. Adding a value does not read the store. Removing
-// one does, because other values may have the same token, and the value may have another id; see currentID.
+// deriveValueList derives the changes of a graph node's values in a list predicate.
 func (d *Deriver) deriveValueList(edges []graph.Edge) error {
 	subject := edges[0].Subject
 	key := d.dataKey(subject)
-	lossy := slices.ContainsFunc(d.p.Index, tok.Tokenizer.Lossy)
-	deletes, deletesAll := false, false
-	for i := range edges {
-		deletes = deletes || edges[i].Op != graph.Set
-		deletesAll = deletesAll || edges[i].Op == graph.DeleteAll && edges[i].Lang == ""
-	}
-	var old []record.Posting
-	if deletes {
-		l, err := d.v.List(key)
-		if err != nil {
-			return err
-		}
-		if deletesAll || lossy {
-			old, err = l.AppendValues(nil)
-		} else {
-			old, err = olderValues(d.p, l)
-		}
-		if err != nil {
+	values := valueList{p: d.p}
+	// The definitions of built-in predicates never change, so adding a type to a graph node need not read the store.
+	if !schema.IsReserved(d.p.Name.Name) || slices.ContainsFunc(edges, func(e graph.Edge) bool { return e.Op != graph.Set }) {
+		var err error
+		if values, err = d.readValueList(key); err != nil {
 			return err
 		}
 	}
-	es := d.listEdits(edges, old, deletesAll)
+	writes, err := d.effects(edges, values.list)
+	if err != nil {
+		return err
+	}
+	es := d.edits[:0]
+	for _, w := range writes {
+		d.addConflict(onElement, subject, w.identity, nil)
+		if es, err = values.appendEdits(es, w.identity, w.set); err != nil {
+			return err
+		}
+		if last := &es[len(es)-1]; last.old == nil && w.deleted != nil {
+			last.old = &record.Posting{Value: w.deleted.Value} // a concurrent transaction may add the value and its tokens
+		}
+	}
+	d.edits = es
 	for i := range es {
-		e := &es[i]
-		d.addConflict(onElement, subject, e.valueID, nil)
-		if e.set != nil {
+		if e := &es[i]; e.set != nil {
 			d.out.add(key, setElement, e.valueID, d.encodeValue(e.set))
 		} else {
 			d.out.add(key, delElement, e.valueID, nil)
 		}
 	}
-	return d.listIndex(subject, es, old)
+	return d.listIndex(subject, es, values.list)
 }
 
-// listEdits returns the edits that edges make to the values of a list. Deleting all values deletes the values of the snapshot one
-// by one, so that concurrently added values and their index entries stay.
-func (d *Deriver) listEdits(edges []graph.Edge, old []record.Posting, deletesAll bool) edits {
-	index := make(map[uint64]int, len(edges)+len(old))
-	var es edits
-	editOf := func(valueID uint64) *edit {
-		i, ok := index[valueID]
+// valueEffect is the effect of a mutation on one value of a list. If set is nil, the value is deleted.
+type valueEffect struct {
+	identity     uint64
+	set, deleted *graph.Edge
+}
+
+// effects returns the effect of edges on each value of a list. Deleting all values deletes the values of the snapshot one by one, so
+// that concurrently added values and their index entries stay.
+func (d *Deriver) effects(edges []graph.Edge, old List) ([]valueEffect, error) {
+	index := make(map[uint64]int, len(edges))
+	var writes []valueEffect
+	writeOf := func(v types.Value) *valueEffect {
+		identity := Identity(d.p, v)
+		i, ok := index[identity]
 		if !ok {
-			i = len(es)
-			index[valueID] = i
-			es = append(es, edit{valueID: valueID})
+			i, writes = len(writes), append(writes, valueEffect{identity: identity})
+			index[identity] = i
 		}
-		return &es[i]
+		return &writes[i]
 	}
-	if deletesAll {
-		for i := range old {
-			editOf(old[i].ValueID).old = &old[i]
-		}
-	}
-	deleted := make(map[uint64]bool)
-	for i := range edges {
-		if e := &edges[i]; e.Op == graph.Delete {
-			editOf(types.Fingerprint(e.Value)).old = &record.Posting{Value: e.Value}
-			deleted[currentID(d.p, e.Value)] = true
-		}
-	}
-	for i := range old {
-		if len(deleted) > 0 && deleted[currentID(d.p, old[i].Value)] {
-			editOf(old[i].ValueID).old = &old[i]
+	if slices.ContainsFunc(edges, func(e graph.Edge) bool { return e.Op == graph.DeleteAll && e.Lang == "" }) {
+		for v, err := range old.Postings() {
+			if err != nil {
+				return nil, err
+			}
+			writeOf(v.Value)
 		}
 	}
 	for i := range edges {
-		if e := &edges[i]; e.Op == graph.Set {
-			editOf(types.Fingerprint(e.Value)).set = e
+		switch e := &edges[i]; e.Op {
+		case graph.Set:
+			writeOf(e.Value).set = e
+		case graph.Delete:
+			writeOf(e.Value).deleted = e
+		case graph.DeleteAll:
 		}
 	}
-	return es
+	return writes, nil
 }
 
-// olderValues returns the values of a list whose ids may differ from their currentID. It decodes no others, so that deleting a value from
-// a long list is fast.
-func olderValues(p *schema.Predicate, l List) (old []record.Posting, err error) {
-	l.each(func(e record.Element) bool {
-		if e.ID != record.Untagged && len(e.Payload) > 0 && e.Payload[0] == byte(p.Type) {
-			return true
+// listIndex adds the tokens of new values, and removes the tokens of removed values unless a remaining value has them too. stored is the
+// list before the edits.
+func (d *Deriver) listIndex(subject graph.UID, es edits, stored List) (err error) {
+	var old []record.Posting
+	removes := slices.ContainsFunc(es, func(e edit) bool { return e.set == nil && e.old != nil })
+	if removes && slices.ContainsFunc(d.p.Index, tok.Tokenizer.Lossy) {
+		if old, err = stored.AppendValues(nil); err != nil {
+			return err
 		}
-		var v record.Posting
-		v, err = record.DecodePosting(e.ID, e.Payload)
-		old = append(old, v)
-		return err == nil
-	})
-	return old, err
-}
-
-// currentID returns the id that a list predicate gives to a new value that equals v. A stored value has another id if it was written
-// when the predicate had a single value or another type.
-func currentID(p *schema.Predicate, v types.Value) uint64 {
-	if converted, err := types.Convert(v, p.Type); err == nil {
-		v = converted
 	}
-	return types.Fingerprint(v)
-}
-
-// listIndex adds the tokens of new values, and removes the tokens of removed values unless a remaining value has them too.
-func (d *Deriver) listIndex(subject graph.UID, es edits, old []record.Posting) error {
 	for _, t := range d.p.Index {
 		var needed map[string]bool
-		removed := func(e *edit) bool { return e.set == nil && e.old != nil }
-		if t.Lossy() && slices.ContainsFunc(es, func(e edit) bool { return removed(&e) }) {
+		if removes && t.Lossy() {
 			needed = d.neededTokens(t, es, old)
 		}
 		for i := range es {
-			e := &es[i]
-			kind, v := setElement, types.Value{}
-			if removed(e) {
-				kind, v = delElement, e.old.Value
-			} else {
-				v = e.set.Value
-			}
-			tokens, err := tokensOf(d.tokens[:0], t, v, "")
-			d.tokens = tokens
-			if err != nil {
-				if kind == delElement { // the value was not indexed
-					continue
-				}
-				return err
-			}
-			for _, token := range tokens {
-				d.addTokenConflicts(t, "", token, subject)
-				if kind == delElement && needed[token] {
-					continue
-				}
-				if err := d.changeIndex(t, "", token, kind, subject); err != nil {
+			kind := setElement
+			switch e := &es[i]; {
+			case e.set != nil:
+				if d.tokens, err = d.newTokens(d.tokens[:0], t, e.set); err != nil {
 					return err
+				}
+			case e.old != nil:
+				kind = delElement
+				if d.tokens, err = tokensOf(d.tokens[:0], t, e.old.Value, ""); err != nil {
+					continue // the value was not indexed
+				}
+			default:
+				continue
+			}
+			for _, token := range d.tokens {
+				d.addTokenConflicts(t, "", token, subject)
+				if kind == setElement || !needed[token] {
+					d.changeIndex(t, "", token, kind, subject)
 				}
 			}
 		}

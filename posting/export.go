@@ -21,12 +21,36 @@ type ExportOptions struct {
 	// DerivedFloor is the lowest timestamp at which the exported derived keys can be read. It must not be below Floor. Export omits the
 	// lists that index builds wrote above it, so every complete build must be at or below it.
 	DerivedFloor graph.Timestamp
-	MaxTs        graph.Timestamp
+	// EarlierFloors lowers DerivedFloor, at most to Floor, for the derived keys of earlier index builds.
+	EarlierFloors []PrefixFloor
+	MaxTs         graph.Timestamp
 	// Since, unless it is 0, restricts the export to changes after it. It must not be below either floor.
 	Since graph.Timestamp
 	From  []byte // first key to visit; nil: from the start
 	// Nodes, unless it is nil, restricts the export to a range of graph nodes: their own lists, and their entries in derived lists.
 	Nodes *NodeRange
+}
+
+// PrefixFloor is the timestamp from which the derived keys with a prefix are complete.
+type PrefixFloor struct {
+	Prefix []byte
+	Floor  graph.Timestamp
+}
+
+// floorOf returns the timestamp from which Export visits the versions of a key.
+func (o *ExportOptions) floorOf(key []byte) graph.Timestamp {
+	switch {
+	case o.Since != 0:
+		return o.Since
+	case keys.KindOf(key) == keys.KindData:
+		return o.Floor
+	}
+	for _, f := range o.EarlierFloors {
+		if bytes.HasPrefix(key, f.Prefix) {
+			return min(max(f.Floor, o.Floor), o.DerivedFloor)
+		}
+	}
+	return o.DerivedFloor
 }
 
 // NodeRange is the range of graph nodes from First to Last, inclusive.
@@ -103,13 +127,7 @@ func (s *Store) exportSome(opts ExportOptions, from []byte, visit func(storage.O
 		if r := opts.Nodes; r != nil && keys.KindOf(key) == keys.KindData && (keys.UID(key) < r.First || keys.UID(key) > r.Last) {
 			continue
 		}
-		floor := opts.DerivedFloor
-		switch {
-		case opts.Since != 0:
-			floor = opts.Since
-		case keys.KindOf(key) == keys.KindData:
-			floor = opts.Floor
-		}
+		floor := opts.floorOf(key)
 		base, err := exportChanges(it, key, floor, opts.restricted(visit))
 		if err == nil {
 			err = s.exportBase(key, floor, base, opts.Nodes, visit)

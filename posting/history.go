@@ -25,6 +25,8 @@ type ElementChange struct {
 	Existed, Exists bool
 	// Stamp identifies the write if another site made it. Otherwise it is zero.
 	Stamp graph.Stamp
+
+	after *committedList // the list after the commit
 }
 
 // Changes visits the changes that the commits above sinceTs and up to *maxTs made to the data of a tablet copy. visit may lower *maxTs to
@@ -39,6 +41,7 @@ func (s *Store) Changes(
 		if w.Existed == w.Exists && (!w.Exists || bytes.Equal(w.Before, w.After)) {
 			return nil
 		}
+		w.after = nil
 		return visit(w)
 	})
 }
@@ -91,13 +94,22 @@ func (s *Store) visitWrites(
 		if err != nil {
 			return err
 		}
-		for i := len(commits) - 1; i >= 0; i-- {
-			v := &commits[i]
-			if err := eachElement(st, ElementChange{UID: k.UID, CommitTs: v.Ts}, v, visit); err != nil {
-				return err
-			}
-			st = st.Push(&v.Record, v.Ts, v.Ts)
+		if err := replay(st, k.UID, commits, visit); err != nil {
+			return err
 		}
+	}
+	return nil
+}
+
+// replay visits the writes of commits to the list of a graph node, oldest first. st is the list before them; commits are newest first.
+func replay(st *mvcc.State, uid graph.UID, commits []commit, visit func(ElementChange) error) error {
+	for i := len(commits) - 1; i >= 0; i-- {
+		c := &commits[i]
+		after := &committedList{state: st.Push(&c.Record, c.Ts, c.Ts), ts: c.Ts}
+		if err := eachElement(st, ElementChange{UID: uid, CommitTs: c.Ts, after: after}, c, visit); err != nil {
+			return err
+		}
+		st = after.state
 	}
 	return nil
 }

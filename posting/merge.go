@@ -12,7 +12,6 @@ import (
 	"dragg/posting/keys"
 	"dragg/posting/record"
 	"dragg/schema"
-	"dragg/schema/tok"
 	"dragg/storage"
 )
 
@@ -24,6 +23,9 @@ type LostWrite struct {
 	// If DuplicateOf is set, no write was lost. Instead, Edge sets a value of a @unique predicate that the graph node DuplicateOf already
 	// has.
 	DuplicateOf graph.UID
+	// If Unindexed is set, no write was lost. It names an index of this site that cannot contain the value. Edge has the beginning of its
+	// text.
+	Unindexed string
 }
 
 // merge derives the changes by which the writes of other sites to one graph node take effect. Each write has a stamp. It wins if the last
@@ -39,15 +41,22 @@ func (d *Deriver) merge(history *stampReader, edges []graph.Edge) error {
 	if edges, err = d.newestOfEach(edges); err != nil {
 		return err
 	}
-	won := edges[:0]
+	if d.p.List {
+		return d.mergeList(history, key, recent, edges)
+	}
+	var won []graph.Edge
+	var overruled *graph.Edge // deletion of a value or edge that has lost, with the stamp of the winner
 	for i := range edges {
 		e := &edges[i]
 		id := elementOf(d.p, e)
-		local, own := recent.last(id, d.p.IsUID() && !d.p.List, d.Site)
+		local, own := recent.last(id, d.p.IsUID(), d.Site)
 		switch {
 		case !local.Before(e.Stamp):
 			if own != nil {
 				d.lost = append(d.lost, LostWrite{Edge: *e, Won: local})
+			}
+			if local != e.Stamp && e.Op == graph.Set && e.Lang == "" && !schema.IsReserved(d.p.Name.Name) {
+				overruled = &graph.Edge{Subject: subject, Op: graph.Delete, Object: e.Object, Value: e.Value, Stamp: local}
 			}
 			continue
 		case own != nil && local.Ts > d.SeenTs:
@@ -59,20 +68,54 @@ func (d *Deriver) merge(history *stampReader, edges []graph.Edge) error {
 		}
 		won = append(won, *e)
 	}
-	if len(won) == 0 {
+	if len(won) == 0 && overruled == nil {
 		return nil
 	}
 	old, err := d.v.List(key)
 	if err != nil {
 		return err
 	}
+	// A write that has lost is recorded as a deletion from a list. This has no effect on a single value or edge. But if the predicate
+	// becomes a list before the other site has the winner, the winner no longer replaces the write there.
 	switch {
-	case d.p.IsUID() && d.p.List:
-		return d.mergeEdges(key, won)
+	case d.p.IsUID() && overruled != nil:
+		d.overruleEdge(key, overruled, old)
+		return nil
 	case d.p.IsUID():
 		return d.mergeSingleEdge(key, &won[0], old)
+	case overruled != nil:
+		if won, err = d.overruleValue(won, overruled, old); err != nil || len(won) == 0 {
+			return err
+		}
 	}
 	return d.mergeValues(key, won, old)
+}
+
+// overruleEdge records the deletion e of an edge that the graph node does not have. The record repeats its only edge, if it has one.
+func (d *Deriver) overruleEdge(key []byte, e *graph.Edge, old List) {
+	if old.Contains(e.Object) {
+		return
+	}
+	d.addConflict(onSubject, e.Subject, 0, nil)
+	m := mergedRecord{clear: e.Stamp, dels: []stampedElement{{record.Element{ID: uint64(e.Object)}, e.Stamp}}}
+	old.each(func(only record.Element) bool {
+		m.sets = append(m.sets, stampedElement{only, e.Stamp})
+		return true
+	})
+	d.write(key, m, true)
+}
+
+// overruleValue appends the deletion e of a value to won, unless the graph node has this value.
+func (d *Deriver) overruleValue(won []graph.Edge, e *graph.Edge, old List) ([]graph.Edge, error) {
+	v, ok, err := old.Value("")
+	if err != nil || ok && Identity(d.p, v) == Identity(d.p, e.Value) {
+		return won, err
+	}
+	e.Object = graph.UID(types.Fingerprint(e.Value))
+	if old.Contains(e.Object) || slices.ContainsFunc(won, func(o graph.Edge) bool { return elementOf(d.p, &o) == uint64(e.Object) }) {
+		return won, nil // old has a translation whose language tag has this id
+	}
+	return append(won, *e), nil
 }
 
 // newestOfEach checks the edges, and returns a copy with only the newest write of each element.
@@ -88,7 +131,7 @@ func (d *Deriver) newestOfEach(edges []graph.Edge) ([]graph.Edge, error) {
 		}
 	}
 	slices.SortFunc(edges, func(a, b graph.Edge) int {
-		return cmp.Or(cmp.Compare(MergedElement(d.p, &a), MergedElement(d.p, &b)), compareStamps(b.Stamp, a.Stamp))
+		return cmp.Or(cmp.Compare(MergedElement(d.p, &a), MergedElement(d.p, &b)), compareStamps(b.Stamp, a.Stamp), cmp.Compare(a.Op, b.Op))
 	})
 	return slices.CompactFunc(edges, func(a, b graph.Edge) bool { return MergedElement(d.p, &a) == MergedElement(d.p, &b) }), nil
 }
@@ -128,7 +171,7 @@ func elementOf(p *schema.Predicate, e *graph.Edge) uint64 {
 	case p.IsUID() || e.Op == graph.Delete:
 		return uint64(e.Object)
 	case p.List:
-		return types.Fingerprint(e.Value)
+		return Identity(p, e.Value)
 	}
 	return record.LangValueID(e.Lang)
 }
@@ -213,20 +256,16 @@ func compareStamps(a, b graph.Stamp) int {
 	return cmp.Or(cmp.Compare(a.Ts, b.Ts), cmp.Compare(a.Site, b.Site))
 }
 
-// mergeValues merges writes of the values of one graph node.
+// mergeValues merges writes of the values of one graph node, at most one per language. Each value keeps the type in which it was written,
+// so that it is the same at all sites after any change of the definition.
 func (d *Deriver) mergeValues(key []byte, edges []graph.Edge, old List) error {
 	subject := edges[0].Subject
-	if !d.p.List {
-		d.addConflict(onSubject, subject, 0, nil)
-	}
+	d.addConflict(onSubject, subject, 0, nil)
 	var m mergedRecord
 	var es edits
 	for i := range edges {
 		e := &edges[i]
 		id := elementOf(d.p, e)
-		if d.p.List {
-			d.addConflict(onElement, subject, id, nil)
-		}
 		change := edit{valueID: id}
 		if posting, ok, err := old.Get(id); err != nil {
 			return err
@@ -234,9 +273,6 @@ func (d *Deriver) mergeValues(key []byte, edges []graph.Edge, old List) error {
 			change.old = &posting
 		}
 		if e.Op == graph.Set {
-			if err := convertTo(d.p, e); err != nil {
-				return err
-			}
 			change.set = e
 			m.sets = append(m.sets, stampedElement{record.Element{ID: id, Payload: d.encodeValue(e)}, e.Stamp})
 		} else {
@@ -247,18 +283,22 @@ func (d *Deriver) mergeValues(key []byte, edges []graph.Edge, old List) error {
 		}
 	}
 	// Without languages, the record of a scalar is complete, like that of a local write, and needs no rollup.
-	complete := !d.p.List && !d.p.Lang && len(edges) == 1 && elementOf(d.p, &edges[0]) == record.Untagged && !hasLangs(old)
+	complete := !d.p.Lang && len(edges) == 1 && elementOf(d.p, &edges[0]) == record.Untagged && !hasLangs(old)
 	if complete {
 		m.clear, m.dels = edges[0].Stamp, nil
 	}
 	d.write(key, m, complete)
-	if d.p.List {
-		return d.mergeListIndex(subject, es, old)
-	}
 	for _, change := range es {
 		if err := d.scalarIndex(subject, change); err != nil {
 			return err
 		}
+	}
+	return d.reportDuplicates(es)
+}
+
+// reportDuplicates adds a LostWrite for each value of a @unique predicate that a merge sets, and that another graph node already has.
+func (d *Deriver) reportDuplicates(es edits) error {
+	for _, change := range es {
 		if d.p.Unique && change.set != nil {
 			if err := d.reportDuplicate(change.set); err != nil {
 				return err
@@ -268,15 +308,11 @@ func (d *Deriver) mergeValues(key []byte, edges []graph.Edge, old List) error {
 	return nil
 }
 
-// reportDuplicate adds a LostWrite if a merge sets a value of a @unique predicate that another graph node already has.
 func (d *Deriver) reportDuplicate(e *graph.Edge) error {
 	for _, t := range d.p.Index {
-		if t.Lossy() {
-			continue
-		}
 		tokens, err := tokensOf(nil, t, e.Value, e.Lang)
-		if err != nil {
-			return err
+		if t.Lossy() || err != nil { // newTokens reports a value that is not indexed
+			continue
 		}
 		for _, token := range tokens {
 			same, err := d.v.List(keys.AppendIndex(nil, d.inc, t.ID(), e.Lang, token))
@@ -294,36 +330,12 @@ func (d *Deriver) reportDuplicate(e *graph.Edge) error {
 	return nil
 }
 
-func (d *Deriver) mergeListIndex(subject graph.UID, es edits, old List) error {
-	var values []record.Posting
-	if slices.ContainsFunc(d.p.Index, tok.Tokenizer.Lossy) {
-		var err error
-		if values, err = old.AppendValues(nil); err != nil {
-			return err
-		}
-	}
-	return d.listIndex(subject, es, values)
-}
-
 // hasLangs reports whether a list has values with a language tag.
 func hasLangs(l List) bool {
 	if _, untagged := l.find(record.Untagged); untagged {
 		return l.Len() > 1
 	}
 	return !l.IsEmpty()
-}
-
-// convertTo converts the value of an edge to the type that the predicate has at this site.
-func convertTo(p *schema.Predicate, e *graph.Edge) error {
-	if p.Type == types.Default || e.Value.Type() == p.Type {
-		return nil
-	}
-	v, err := types.Convert(e.Value, p.Type)
-	if err != nil {
-		return fmt.Errorf("the value of another site does not fit the type %s (%w): give the predicate the same type at all sites", p.Type, err)
-	}
-	e.Value = v
-	return nil
 }
 
 // stampReader reads the newest writes of values and edges of one tablet copy.
@@ -413,7 +425,10 @@ func (w recentWrites) last(id uint64, isOnlyEdge bool, site graph.SiteID) (s gra
 		if c.stamps == nil {
 			return graph.Stamp{Ts: c.Ts, Site: site}, c
 		}
-		return c.stamps[max(n, 0)], nil
+		if s = c.stamps[max(n, 0)]; s.Site == site { // see overruleEdge
+			return s, c
+		}
+		return s, nil
 	}
 	return graph.Stamp{}, nil
 }

@@ -62,6 +62,8 @@ type Store struct {
 	keySets *keySets
 	vectors *vectorIndexes
 
+	plainLists plainLists
+
 	discardTs atomic.Uint64 // timestamp of SetDiscardTs
 
 	mu struct { // guards the fields below; held during a rollup

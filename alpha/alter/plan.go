@@ -93,13 +93,14 @@ type inspector interface {
 
 // planAlter checks an update against the schema and the data, and returns the required change.
 func (a *Alterer) planAlter(ctx context.Context, update schema.Update, data inspector) (*alterPlan, error) {
-	tablets := a.tablets(update.Predicates) // read before the schema, so that their epochs show a change in between
+	defs := withMergePredicates(a.shard.State().Schema(), update.Predicates)
+	tablets := a.tablets(defs) // read before the schema, so that their epochs show a change in between
 	current := a.shard.State().Schema()
 	if err := current.Check(update, func(p graph.Predicate) (bool, error) { return data.HasData(ctx, p) }); err != nil {
 		return nil, err
 	}
 	plan := &alterPlan{change: &pb.AlterRequest{}}
-	for _, def := range update.Predicates {
+	for _, def := range defs {
 		old, _ := current.Predicate(def.Name)
 		if old != nil && old.SameDefinition(def) {
 			if len(old.Building) > 0 {
@@ -114,7 +115,7 @@ func (a *Alterer) planAlter(ctx context.Context, update schema.Update, data insp
 			return nil, fmt.Errorf("predicate %s is split and cannot become @unique, because two parts may have the same value", def.Name)
 		}
 		rebuild := schema.Diff(old, def)
-		if rebuild.Retype || len(rebuild.AddIndex) > 0 || becomesUnique(old, def) || addsVectorIndex(old, def) || changesCRDT(old, def) {
+		if dependsOnValues(old, def, rebuild) {
 			if err := data.CheckValues(ctx, def); err != nil {
 				return nil, err
 			}
@@ -149,6 +150,25 @@ func (a *Alterer) planAlter(ctx context.Context, update schema.Update, data insp
 		})
 	}
 	return plan, nil
+}
+
+// withMergePredicates adds the existing merge predicates of defs, whose definitions follow from theirs.
+func withMergePredicates(current schema.Snapshot, defs []*schema.Predicate) []*schema.Predicate {
+	out := slices.Clip(defs)
+	for _, def := range defs {
+		if m := def.MergePredicate(); m != nil && current.Has(m.Name) {
+			out = append(out, m)
+		}
+	}
+	return out
+}
+
+// dependsOnValues reports whether a stored value, also one that is written during the change, may contradict the definition def.
+func dependsOnValues(old, def *schema.Predicate, r schema.Rebuild) bool {
+	// Earlier versions of the program removed @lang without a check, so a value that becomes a list may still have translations.
+	hidesTranslations := old != nil && (old.Lang && !def.Lang || r.ToList && old.Type.IsString())
+	return r.Retype || len(r.AddIndex) > 0 || hidesTranslations || becomesUnique(old, def) || addsVectorIndex(old, def) ||
+		changesCRDT(old, def)
 }
 
 // tablets returns the existing tablets of the predicates.

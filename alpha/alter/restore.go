@@ -2,6 +2,7 @@ package alter
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"dragg/graph"
@@ -31,11 +32,16 @@ func (a *Alterer) RestoreDefinition(ctx context.Context, c *pb.SchemaChange) err
 	}
 	for _, p := range update.Predicates {
 		old, exists := a.shard.State().Schema().Predicate(p.Name)
+		_, isMerge := schema.MergedPredicate(p.Name.Name)
 		switch {
 		case !exists:
 			r.Predicates = append(r.Predicates, definitionChange(p, 0))
-		case !old.SameDefinition(p): // the predicate may have data, from which indexes must be built
-			return a.applyUpdate(ctx, update, false)
+		case old.SameDefinition(p):
+		case isMerge:
+			t, _ := a.shard.State().TabletInZero(p.Name)
+			r.Predicates = append(r.Predicates, definitionChange(p, t.GetEpoch()))
+		default: // the predicate may have data, from which indexes must be built
+			return a.restoreUpdate(ctx, update)
 		}
 	}
 	if len(r.Predicates)+len(r.Types) == 0 {
@@ -43,6 +49,40 @@ func (a *Alterer) RestoreDefinition(ctx context.Context, c *pb.SchemaChange) err
 	}
 	return a.requestChange(ctx, r)
 }
+
+// restoreUpdate repeats a change of the schema without checking the values. The cluster of the backup has accepted the change for the same
+// values, possibly with an earlier version of the program, which checked less.
+func (a *Alterer) restoreUpdate(ctx context.Context, update schema.Update) (err error) {
+	if err := a.shard.CheckFreeSpace(0); err != nil {
+		return err
+	}
+	for range maxAttempts {
+		start, startErr := a.timestamps.Next(ctx)
+		if startErr != nil {
+			return fmt.Errorf("allocating a timestamp: %w", startErr)
+		}
+		var plan *alterPlan
+		if plan, err = a.planAlter(ctx, a.withParts(update), uncheckedValues{a.peers.NewInspector(start.MaxCommitTs, 0)}); err != nil {
+			return err
+		}
+		if len(plan.change.Predicates)+len(plan.change.Types) > 0 {
+			err = a.requestChange(ctx, plan.change)
+		}
+		if err == nil {
+			return a.waitBuilt(ctx, plan.building)
+		}
+		if !errors.Is(err, ErrStale) {
+			break
+		}
+	}
+	return err
+}
+
+// uncheckedValues is an inspector that accepts every value.
+type uncheckedValues struct{ inspector }
+
+// CheckValues implements inspector.
+func (uncheckedValues) CheckValues(context.Context, *schema.Predicate) error { return nil }
 
 // ReserveUIDs ensures that no Alpha allocates a uid below end from now on, because restored data uses these uids.
 func (a *Alterer) ReserveUIDs(ctx context.Context, end graph.UID) error {

@@ -7,6 +7,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -19,6 +21,23 @@ func (a *Alterer) ChangeSite(ctx context.Context, s *pb.OwnSite) error {
 		return fault.New(fault.Aborted, "the topology was changed at the same time, or is older than the current one: try again")
 	}
 	return err
+}
+
+// AddLang adds @lang to a predicate with a single text, because another site has sent a translation.
+func (a *Alterer) AddLang(ctx context.Context, name graph.Predicate) error {
+	t, exists := a.shard.State().TabletInZero(name)
+	if !exists {
+		return ErrStale
+	}
+	def, err := schema.DecodePredicate(t.Schema)
+	if err != nil {
+		return err
+	}
+	if !def.Type.IsString() || def.List {
+		return ErrStale
+	}
+	def.Type, def.Lang, def.Building = types.String, true, nil
+	return a.applyUpdate(ctx, schema.Update{Predicates: []*schema.Predicate{def}}, true)
 }
 
 // DropAtSite drops the predicates that own.Topology names. All sites must have stopped using them. It fails if Zero has a newer topology.

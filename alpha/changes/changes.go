@@ -265,7 +265,7 @@ func (s *Source) Writes(ctx context.Context, sinceTs, maxTs graph.Timestamp) ([]
 		subject   uint64
 		id        uint64
 	}
-	seen := map[element]bool{}
+	newest := map[element]graph.Stamp{}
 	var out []*pb.Edge
 	for i := len(all) - 1; i >= 0; i-- {
 		list := all[i].Changes
@@ -279,8 +279,10 @@ func (s *Source) Writes(ctx context.Context, sinceTs, maxTs graph.Timestamp) ([]
 			if !ok {
 				continue // the predicate was dropped
 			}
-			if id := (element{e.Predicate, c.Uid, posting.MergedElement(p, &e)}); !seen[id] {
-				seen[id] = true
+			// A later commit has a smaller stamp only if the two writes had different values under an earlier type.
+			id := element{e.Predicate, c.Uid, posting.MergedElement(p, &e)}
+			if newest[id].Before(e.Stamp) {
+				newest[id] = e.Stamp
 				c.Edge.Subject, c.Edge.Namespace, c.Edge.Predicate = c.Uid, c.Namespace, c.Predicate
 				out = append(out, c.Edge)
 			}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"dragg/graph/types"
+	"dragg/posting"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema/tok"
@@ -63,8 +65,8 @@ func (b *builder) compileEq() (condition, error) {
 	for _, v := range want {
 		toks, err := k.AppendTokens(nil, v, "")
 		switch {
-		case errors.Is(err, tok.ErrTooLarge):
-			continue // no stored value is that large
+		case errors.Is(err, tok.ErrTooLarge) || slices.ContainsFunc(toks, mayBeUnindexed):
+			toks, c.scan = nil, true // only another site can have written such a value, which is not in the index
 		case err != nil:
 			return condition{}, err
 		case len(toks) == 0:
@@ -94,7 +96,7 @@ func (r *runner) searchSingleValue(t *task.Task, p Tablet) (set uidset.Set, ok b
 		return uidset.Set{}, false, nil
 	}
 	tokens, err := k.AppendTokens(make([]string, 0, 1), v, "")
-	if err != nil || len(tokens) != 1 {
+	if err != nil || len(tokens) != 1 || mayBeUnindexed(tokens[0]) {
 		return uidset.Set{}, false, nil
 	}
 	l, err := r.indexList(p, k, "", tokens[0])
@@ -103,6 +105,9 @@ func (r *runner) searchSingleValue(t *task.Task, p Tablet) (set uidset.Set, ok b
 	}
 	return page(l.UIDs(), t.Page), true, nil
 }
+
+// mayBeUnindexed reports whether a token is too long for an index key in some language.
+func mayBeUnindexed(token string) bool { return len(token) > posting.MaxTokenBytes }
 
 // lossless reports whether different values have different tokens in an index.
 func lossless(k tok.Tokenizer) bool { return !k.Lossy() }

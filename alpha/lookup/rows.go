@@ -174,6 +174,9 @@ func (w *valueRows) addRow(l posting.List) error {
 		if w.scratch, err = l.AppendValues(w.scratch[:0]); err != nil {
 			return err
 		}
+		if w.p.List {
+			posting.SortValues(w.p.Predicate, w.scratch)
+		}
 		for _, v := range w.scratch {
 			if err := w.add(v); err != nil {
 				return err

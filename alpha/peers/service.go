@@ -52,6 +52,7 @@ func (s *peerService) Prewrite(ctx context.Context, r *pb.WriteRequest) (*pb.Wri
 		l := &w.Lost[i]
 		reply.Lost = append(reply.Lost, &pb.LostWrite{
 			Edge: wire.EncodeEdge(&l.Edge), WonTs: uint64(l.Won.Ts), WonSite: uint32(l.Won.Site), DuplicateOf: uint64(l.DuplicateOf),
+			Unindexed: l.Unindexed,
 		})
 	}
 	return reply, nil

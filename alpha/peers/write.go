@@ -170,7 +170,7 @@ func decodeWriteSet(r *pb.WriteReply) shard.WriteSet {
 		if e, err := wire.DecodeEdge(l.GetEdge()); err == nil { // a write that cannot be decoded is not reported
 			w.Lost = append(w.Lost, posting.LostWrite{
 				Edge: e, Won: graph.Stamp{Ts: graph.Timestamp(l.WonTs), Site: graph.SiteID(l.WonSite)},
-				DuplicateOf: graph.UID(l.DuplicateOf),
+				DuplicateOf: graph.UID(l.DuplicateOf), Unindexed: l.Unindexed,
 			})
 		}
 	}

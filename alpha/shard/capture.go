@@ -105,10 +105,12 @@ func (c *capture) holds(inc graph.Incarnation) bool {
 }
 
 // addCopy adds a tablet copy to the capture. Its data is complete from timestamp base on. Its derived keys (indexes, reverse edges
-// and counts) are complete from sinceTs on. The snapshot omits the keys of later index builds, which are still pending.
-func (c *capture) addCopy(inc graph.Incarnation, base, sinceTs graph.Timestamp) {
+// and counts) are complete from sinceTs on, some of them earlier. The snapshot omits the keys of later index builds, which are pending.
+func (c *capture) addCopy(inc graph.Incarnation, base, sinceTs graph.Timestamp, earlier ...posting.PrefixFloor) {
 	minTs := max(c.horizon, base)
-	c.copies = append(c.copies, posting.ExportOptions{Incarnation: inc, Floor: minTs, DerivedFloor: max(minTs, sinceTs), MaxTs: c.watermark})
+	c.copies = append(c.copies, posting.ExportOptions{
+		Incarnation: inc, Floor: minTs, DerivedFloor: max(minTs, sinceTs), EarlierFloors: earlier, MaxTs: c.watermark,
+	})
 }
 
 // sort orders the elements that come from maps, so that the record is deterministic.

@@ -20,7 +20,7 @@ import (
 // dataChecker checks the data of a predicate before a schema change.
 type dataChecker struct{ shard *Shard }
 
-// eachValue calls visit for every stored value of a tablet, until visit returns an error.
+// eachValue calls visit for every stored value of a tablet, until visit returns an error. The values of a graph node follow one another.
 func (c *dataChecker) eachValue(ctx context.Context, t *tablet, visit func(graph.UID, record.Posting) error) error {
 	return c.eachList(t, func(key []byte, list posting.List) error { return visitList(ctx, key, list, visit) })
 }
@@ -93,8 +93,8 @@ func (s *Shard) HasData(p graph.Predicate) (bool, error) {
 	return found, it.Close()
 }
 
-// CheckValues checks the stored values of a predicate against its new definition. Each value must convert to the type and fit every
-// index, and a geo index needs a valid geometry. Otherwise an index build would omit the value, and functions would not find it.
+// CheckValues checks the stored values of a predicate against its new definition. The change must not alter or hide a value; see
+// lossCheck. Each value must fit every index, and a geo index needs a valid geometry. Otherwise functions would not find it.
 // For a new vector index, all vectors must have the same length. For a unique predicate, CheckValues also looks for duplicates. The
 // error names a graph node with an unsuitable value.
 //
@@ -120,8 +120,12 @@ func (s *Shard) CheckValues(ctx context.Context, def *schema.Predicate, sinceTs 
 				return err
 			}
 		}
+		loss := lossCheck{old: t.def, def: def}
 		err = visit(ctx, t, func(node graph.UID, p record.Posting) error {
 			checked = true
+			if err := loss.add(node, p); err != nil {
+				return err
+			}
 			if err := checkValue(def, node, p); err != nil || length == 0 {
 				return err
 			}
@@ -182,8 +186,8 @@ func (e *unsuitableError) Unwrap() error { return e.err }
 func checkValue(def *schema.Predicate, node graph.UID, p record.Posting) error {
 	converted, err := types.Convert(p.Value, def.Type)
 	if err != nil {
-		return fault.New(fault.Invalid, "predicate %s cannot become %s: the value of node %s does not convert: %w",
-			def.Name, def.Type, node, err)
+		return fault.New(fault.Invalid, "predicate %s cannot become %s: the value of node %s does not convert: %w. "+
+			"Change or delete this value first", def.Name, def.Type, node, err)
 	}
 	if err := posting.CheckIndexed(def, p); err != nil {
 		return fault.New(fault.Invalid, "predicate %s cannot have this index, because of the value of node %s: %w", def.Name, node, err)

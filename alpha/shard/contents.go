@@ -165,15 +165,29 @@ func edgeOf(p *schema.Predicate, e posting.ElementChange) (*pb.Change, error) {
 	return changeWithEdge(p, e.UID, e.CommitTs, edge), err
 }
 
-// writeOf returns a function that converts a write to an edge, which other sites can merge. site is the id of this site.
-func writeOf(site graph.SiteID) func(*schema.Predicate, posting.ElementChange) (*pb.Change, error) {
-	return func(p *schema.Predicate, e posting.ElementChange) (*pb.Change, error) {
-		if e.Stamp == (graph.Stamp{}) {
-			e.Stamp = graph.Stamp{Ts: e.CommitTs, Site: site}
-		}
-		edge, err := e.Edge(p)
-		return changeWithEdge(p, e.UID, e.CommitTs, edge), err
+// writesOf converts a write to edges, which other sites can merge. site is the id of this site.
+func writesOf(site graph.SiteID, p *schema.Predicate, w posting.ElementChange) ([]*pb.Change, error) {
+	if w.Stamp == (graph.Stamp{}) {
+		w.Stamp = graph.Stamp{Ts: w.CommitTs, Site: site}
 	}
+	edges, err := w.Edges(p)
+	if err != nil {
+		return nil, err
+	}
+	var out []*pb.Change
+	needsStoredID := !w.Exists
+	for _, e := range edges {
+		out = append(out, changeWithEdge(p, w.UID, w.CommitTs, e))
+		needsStoredID = needsStoredID && e.Op != graph.Set && uint64(e.Object) != w.Element
+	}
+	if needsStoredID {
+		c := changeWithEdge(p, w.UID, w.CommitTs, graph.Edge{
+			Subject: w.UID, Predicate: p.Name, Op: graph.Delete, Object: graph.UID(w.Element), Stamp: w.Stamp,
+		})
+		c.Edge.ByStoredId = true
+		out = append(out, c)
+	}
+	return out, nil
 }
 
 func changeWithEdge(p *schema.Predicate, subject graph.UID, ts graph.Timestamp, e graph.Edge) *pb.Change {

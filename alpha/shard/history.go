@@ -67,7 +67,7 @@ func ReadChanges(ctx context.Context, s *Shard, sinceTs, maxTs graph.Timestamp, 
 	case o.Edges:
 		w.convert = edgeOf
 	case o.Writes:
-		w.convert, read = writeOf(graph.SiteID(s.State().Site().GetId())), (*posting.Store).Writes
+		read = (*posting.Store).Writes
 	}
 	err := s.withEngine(ctx, func(ctx context.Context) error {
 		if err := s.WaitTimestamp(ctx, maxTs); err != nil {
@@ -77,10 +77,15 @@ func ReadChanges(ctx context.Context, s *Shard, sinceTs, maxTs graph.Timestamp, 
 			return historyLost(sinceTs)
 		}
 		defer s.horizon.leave(sinceTs)
-		for _, t := range s.State().copiesIn(sinceTs, maxTs, !o.Writes) {
+		st := s.State()
+		for _, t := range st.copiesIn(sinceTs, maxTs, !o.Writes) {
 			maxTs := min(t.maxTs, w.maxTs)
-			err := read(s.store, ctx, t.incarnation(), t.sinceTs, &maxTs, func(e posting.ElementChange) error {
-				err := w.add(t.def, e)
+			err := read(s.store, ctx, t.incarnation(), t.sinceTs, &maxTs, func(e posting.ElementChange) (err error) {
+				if o.Writes { // a moved copy may have an earlier definition
+					err = w.addWrite(graph.SiteID(st.Site().GetId()), st.tablet(t.def.Name).def, e)
+				} else {
+					err = w.add(t.def, e)
+				}
 				maxTs = min(maxTs, w.maxTs)
 				return err
 			})
@@ -134,11 +139,26 @@ func (w *changeCollector) add(p *schema.Predicate, e posting.ElementChange) erro
 	if err != nil {
 		return err
 	}
+	w.collect(c)
+	return nil
+}
+
+// addWrite is like add, for a write that another site merges.
+func (w *changeCollector) addWrite(site graph.SiteID, p *schema.Predicate, e posting.ElementChange) error {
+	changes, err := writesOf(site, p, e)
+	for _, c := range changes {
+		if e.CommitTs <= w.maxTs {
+			w.collect(c)
+		}
+	}
+	return err
+}
+
+func (w *changeCollector) collect(c *pb.Change) {
 	w.changes = append(w.changes, c)
 	if w.bytes += sizeOf(c); w.bytes > w.maxBytes {
 		w.dropNewerHalf()
 	}
-	return nil
 }
 
 // dropNewerHalf drops the newer half of the changes, but keeps at least the oldest commit.

@@ -2,10 +2,12 @@ package shard
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"dragg/graph"
 	"dragg/posting"
+	"dragg/posting/keys"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -41,6 +43,60 @@ func (t *tablet) inheritBuilds(old *tablet) {
 		t.pendingBuilds = append(t.pendingBuilds, pendingBuild{slices.Clone(t.def.Building), graph.Timestamp(t.source.Ts)})
 	}
 	t.refreshLocal()
+	if old != nil && old.incarnation() == t.incarnation() {
+		t.inheritEarlier(old)
+	}
+}
+
+// inheritEarlier keeps the timestamps from which the complete derived keys of old can be used, because a new build raises derivedFrom.
+func (t *tablet) inheritEarlier(old *tablet) {
+	for _, name := range derivedNames(t.def) {
+		since, isKnown := old.earlier[name]
+		if !t.derives(name) || !old.derives(name) || !t.localDef.IndexReady(name) || !isKnown && len(t.def.Building) == 0 {
+			continue
+		}
+		if !isKnown {
+			since = t.derivedFrom()
+		}
+		if t.earlier == nil {
+			t.earlier = map[string]graph.Timestamp{}
+		}
+		t.earlier[name] = since
+	}
+}
+
+// derivedNames returns the names of the indexes of def, and those of reverse edges and counts.
+func derivedNames(def *schema.Predicate) []string {
+	return append(def.TokenizerNames(), schema.BuildingReverse, schema.BuildingCount)
+}
+
+// defAt returns the definition for readers at ts. Its field Building names the derived keys that they cannot use.
+func (t *tablet) defAt(ts graph.Timestamp) *schema.Predicate {
+	if ts >= t.derivedFrom() {
+		return t.localDef
+	}
+	d := *t.def
+	d.Building = slices.DeleteFunc(derivedNames(&d), func(name string) bool {
+		since, ok := t.earlier[name]
+		return ok && ts >= since
+	})
+	return &d
+}
+
+// earlierFloors returns the key ranges of the derived keys in t.earlier, each with the timestamp from which it is complete.
+func (t *tablet) earlierFloors() (out []posting.PrefixFloor) {
+	add := func(name string, prefix []byte) {
+		if since, ok := t.earlier[name]; ok {
+			out = append(out, posting.PrefixFloor{Prefix: prefix, Floor: since})
+		}
+	}
+	for _, k := range t.def.Index {
+		add(k.Name(), keys.IndexPrefix(t.incarnation(), k.ID()))
+	}
+	add(schema.BuildingReverse, keys.ReversePrefix(t.incarnation()))
+	add(schema.BuildingCount, keys.CountPrefix(t.incarnation(), false))
+	add(schema.BuildingCount, keys.CountPrefix(t.incarnation(), true))
+	return out
 }
 
 // derives reports whether the tablet's definition requires the derived keys with this name. Names are as in
@@ -89,7 +145,7 @@ func (t *tablet) built() bool {
 	return !t.hasPendingBuild(stage)
 }
 
-// derivedFrom returns the timestamp from which readers of this replica can use the tablet's derived keys: indexes, reverse edges
+// derivedFrom returns the timestamp from which readers of this replica can use all derived keys of the tablet: indexes, reverse edges
 // and counts.
 func (t *tablet) derivedFrom() graph.Timestamp {
 	return max(graph.Timestamp(t.source.DerivedSince), t.builtTs)
@@ -119,7 +175,7 @@ func (t *tablet) withBuild(o pendingBuild, names []string, watermark graph.Times
 	if len(t.pendingBuilds) == 0 || t.pendingBuilds[0].ts != o.ts || !slices.Equal(t.pendingBuilds[0].names, o.names) {
 		return nil
 	}
-	next := &tablet{source: t.source, def: t.def, builtTs: max(t.builtTs, o.ts), usage: t.usage}
+	next := &tablet{source: t.source, def: t.def, builtTs: max(t.builtTs, o.ts), earlier: t.earlier, usage: t.usage}
 	rest := slices.DeleteFunc(slices.Clone(o.names), func(name string) bool {
 		return len(names) == 0 || slices.Contains(names, name)
 	})
@@ -147,6 +203,9 @@ func (t *tablet) saveLocal() *pb.LocalBuild {
 	for _, o := range t.pendingBuilds {
 		b.Pending = append(b.Pending, &pb.PendingBuild{Names: o.names, Ts: uint64(o.ts)})
 	}
+	for _, name := range slices.Sorted(maps.Keys(t.earlier)) {
+		b.Earlier = append(b.Earlier, &pb.PendingBuild{Names: []string{name}, Ts: uint64(t.earlier[name])})
+	}
 	return b
 }
 
@@ -155,6 +214,12 @@ func (t *tablet) loadLocal(b *pb.LocalBuild) {
 	t.builtTs, t.pendingBuilds = graph.Timestamp(b.GetSince()), nil
 	for _, o := range b.GetPending() {
 		t.pendingBuilds = append(t.pendingBuilds, pendingBuild{o.Names, graph.Timestamp(o.Ts)})
+	}
+	t.earlier = map[string]graph.Timestamp{}
+	for _, o := range b.GetEarlier() {
+		for _, name := range o.Names {
+			t.earlier[name] = graph.Timestamp(o.Ts)
+		}
 	}
 	t.refreshLocal()
 }

@@ -277,7 +277,7 @@ func (w *prewriter) deriveStep(
 		if err := checkVectorLengths(view, part.t, part.edges); err != nil {
 			return nil, err
 		}
-		d.Base = graph.Timestamp(part.t.source.Tablet.Base)
+		d.Base, d.DefinedTs = graph.Timestamp(part.t.source.Tablet.Base), graph.Timestamp(part.t.source.Ts)
 		err := d.Add(part.t.def, part.t.incarnation(), part.edges)
 		if errors.Is(err, posting.ErrDiscarded) {
 			return nil, fault.New(fault.Invalid, "%w: the site that has sent the changes was away for longer than the history is kept. "+

@@ -166,23 +166,13 @@ func (st *State) schemaAt(ts graph.Timestamp) schema.Snapshot {
 	var late []*schema.Predicate
 	for _, f := range st.movedAway { // a moved copy keeps the definition that it had at its cutover
 		if ts < f.cutoverTs && st.copyAt(f.def.Name, ts) == f.tablet {
-			late = append(late, f.localDef)
-			if ts < f.derivedFrom() {
-				late[len(late)-1] = underConstruction(f.def)
-			}
+			late = append(late, f.defAt(ts))
 		}
 	}
 	for _, t := range st.tablets {
-		if ts < t.derivedFrom() {
-			late = append(late, underConstruction(t.def))
+		if ts < t.derivedFrom() && ts >= t.servedSince() { // earlier readers use a moved copy
+			late = append(late, t.defAt(ts))
 		}
 	}
 	return st.localSchema.With(schema.Update{Predicates: late})
-}
-
-// underConstruction returns def with all derived keys in Building.
-func underConstruction(def *schema.Predicate) *schema.Predicate {
-	d := *def
-	d.Building = append(d.TokenizerNames(), schema.BuildingReverse, schema.BuildingCount)
-	return &d
 }

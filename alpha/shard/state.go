@@ -247,6 +247,8 @@ type tablet struct {
 	builtTs       graph.Timestamp   // commit timestamp of the last schema change whose index build is complete here
 	localDef      *schema.Predicate // def, with the pending builds added to Building
 	usage         *usage            // usage of the copy; shared by all versions of the tablet
+	// earlier contains the derived keys that were complete when a later build began, each with the timestamp from which it can be used.
+	earlier map[string]graph.Timestamp
 }
 
 // usage counts the reads and writes of a tablet copy since the replica started.

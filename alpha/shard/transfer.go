@@ -66,7 +66,7 @@ func (sn *snapshotTransfers) collect() *capture {
 		if b := t.saveLocal(); b != nil {
 			c.meta.Builds = append(c.meta.Builds, b)
 		}
-		c.addCopy(t.incarnation(), graph.Timestamp(t.source.Tablet.Base), t.builtTs)
+		c.addCopy(t.incarnation(), graph.Timestamp(t.source.Tablet.Base), t.builtTs, t.earlierFloors()...)
 	}
 	for _, in := range v.incoming {
 		c.meta.Incoming = append(c.meta.Incoming, &pb.IncomingTablet{
@@ -82,7 +82,7 @@ func (sn *snapshotTransfers) collect() *capture {
 		if b := f.saveLocal(); b != nil {
 			c.meta.Builds = append(c.meta.Builds, b)
 		}
-		c.addCopy(f.incarnation(), graph.Timestamp(f.source.Tablet.Base), f.builtTs)
+		c.addCopy(f.incarnation(), graph.Timestamp(f.source.Tablet.Base), f.builtTs, f.earlierFloors()...)
 	}
 	for _, t := range v.remote {
 		c.meta.Tablets = append(c.meta.Tablets, t.source)

@@ -20,7 +20,7 @@ import (
 
 // checkVectorLengths returns an error if edges add a vector to an indexed predicate whose vectors have another length. It misses
 // one case: two concurrent transactions can add the first vectors with different lengths, because writers of different graph nodes
-// do not conflict. Vectors that another site has accepted are not checked.
+// do not conflict. Vectors of another site or of a backup are not checked.
 func checkVectorLengths(view *posting.View, t *tablet, edges []graph.Edge) error {
 	if t.def.Vector == nil {
 		return nil
@@ -28,7 +28,7 @@ func checkVectorLengths(view *posting.View, t *tablet, edges []graph.Edge) error
 	length := 0
 	for i := range edges {
 		e := &edges[i]
-		if e.Op != graph.Set || e.Value.Type() != types.Vector || e.Stamp != (graph.Stamp{}) {
+		if e.Op != graph.Set || e.Value.Type() != types.Vector || e.Stamp != (graph.Stamp{}) || e.Accepted {
 			continue
 		}
 		n := len(e.Value.Vector())

@@ -31,6 +31,8 @@ type Conflict struct {
 	WonTime   time.Time       `json:"won_time,omitzero"` // time of the write that won
 	// DuplicateOf is the uid of a graph node with the same value of a @unique predicate. Both stay, and no write was lost.
 	DuplicateOf string `json:"duplicate_of,omitempty"`
+	// Unindexed names an index of the reporting site that cannot contain the value. The value is stored, and no write was lost.
+	Unindexed string `json:"unindexed,omitempty"`
 }
 
 // maxConflicts is the maximum number of conflicts that a site publishes.
@@ -64,6 +66,9 @@ func (c *conflictLog) add(lg *slog.Logger, t *pb.Topology, lost []posting.LostWr
 		if other := lost[i].DuplicateOf; other != 0 {
 			conflict.DuplicateOf, conflict.WonTime = other.String(), time.Time{}
 			lg.Warn("two sites gave graph nodes the same value of a @unique predicate", append(attributes, "duplicate_of", other)...)
+		} else if index := lost[i].Unindexed; index != "" {
+			conflict.Unindexed, conflict.WonTime = index, time.Time{}
+			lg.Warn("a value of another site is stored, but an index cannot contain it", append(attributes, "index", index)...)
 		} else {
 			lg.Info("a write lost against a later one of another site", append(attributes, "won_time", conflict.WonTime)...)
 		}

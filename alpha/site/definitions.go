@@ -2,49 +2,118 @@ package site
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
+	"dragg/alpha/alter"
+	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/posting/record"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
 
-// define creates the predicates and types that this site lacks. It returns an error if the predicate of an edge has another kind of data
-// here.
+// define adapts the schema of this site to a window of another one. It creates missing predicates and types, adds missing fields to types,
+// and adds @lang for translations. It returns an error if the predicate of an edge has another kind of data here.
 func (x *Exchange) define(ctx context.Context, definitions []*pb.SchemaChange, edges []*pb.Edge) error {
+	theirs, err := parseDefinitions(definitions)
+	if err != nil {
+		return err
+	}
 	now := x.cfg.Shard.State().Schema()
 	var missing []*schema.Predicate
+	for _, p := range theirs.Predicates() {
+		if m := p.MergePredicate(); m != nil && !now.Has(m.Name) {
+			missing = append(missing, m)
+		}
+		if !now.Has(p.Name) {
+			missing = append(missing, p)
+		}
+	}
+	if len(missing) > 0 {
+		if err := x.cfg.Alterer.CreatePredicates(ctx, missing); err != nil {
+			return err
+		}
+	}
+	if err := x.extendTypes(ctx, theirs.Types()); err != nil {
+		return err
+	}
+	if err := checkKinds(x.cfg.Shard.State().Schema(), theirs, edges); err != nil {
+		return err
+	}
+	for _, e := range edges {
+		if lacksLang(x.cfg.Shard.State().Schema(), e) {
+			if err := x.cfg.Alterer.AddLang(ctx, predicateOf(e)); err != nil {
+				return fmt.Errorf("adding @lang to predicate %s, because another site has translations: %w", predicateOf(e), err)
+			}
+		}
+	}
+	return nil
+}
+
+// parseDefinitions returns the schema that another site has sent. Of several definitions with one name, the last one counts.
+func parseDefinitions(definitions []*pb.SchemaChange) (schema.Snapshot, error) {
+	var all schema.Update
 	for _, d := range definitions {
-		update, err := schema.Parse(d.Definition)
+		update, err := schema.ParseStored(d.Definition)
 		if err != nil {
-			return fault.New(fault.Invalid, "definition of %s%s at another site: %w", d.Predicate, d.Type, err)
+			return schema.Snapshot{}, fault.New(fault.Invalid, "definition of %s%s at another site: %w", d.Predicate, d.Type, err)
 		}
 		update.SetNamespace(graph.Namespace(d.Namespace))
-		for _, p := range update.Predicates {
-			if m := p.MergePredicate(); m != nil && !now.Has(m.Name) {
-				missing = append(missing, m)
-			}
-			old, exists := now.Predicate(p.Name)
-			if !exists {
-				missing = append(missing, p)
-			} else if (old.IsUID() != p.IsUID() || old.List != p.List || old.CRDT != p.CRDT) &&
-				slices.ContainsFunc(edges, func(e *pb.Edge) bool { return isOf(p, e) }) {
-				return fault.New(fault.Invalid, "predicate %s differs between the sites: it is %q here and %q there. Change the schema of "+
-					"one site, so that both have edges or values, both a list or a single one, and the same @crdt",
-					p.Name, old.AppendText(nil), d.Definition)
-			}
-		}
-		if d.Type != "" && !hasType(now, d) {
-			if err := x.cfg.Alterer.RestoreDefinition(ctx, d); err != nil {
-				return err
-			}
-		}
+		all.Predicates, all.Types = append(all.Predicates, update.Predicates...), append(all.Types, update.Types...)
 	}
-	if len(missing) == 0 {
+	return schema.Snapshot{}.With(all), nil
+}
+
+// extendTypes creates the types of another site, or adds their missing fields. It removes none, because the other site may not have
+// received a field yet.
+func (x *Exchange) extendTypes(ctx context.Context, theirs []*schema.Type) error {
+	if len(theirs) == 0 {
 		return nil
 	}
-	return x.cfg.Alterer.CreatePredicates(ctx, missing)
+	if err := x.merging.Acquire(ctx, 1); err != nil { // another link may extend the same type
+		return err
+	}
+	defer x.merging.Release(1)
+	for _, t := range theirs {
+		own, exists := x.cfg.Shard.State().Schema().In(&schema.View{Namespace: t.Namespace}).Type(t.Name)
+		next := schema.Type{Name: t.Name, Namespace: t.Namespace, Fields: slices.Clone(t.Fields)}
+		if exists {
+			for _, f := range own.Fields {
+				if !slices.Contains(next.Fields, f) {
+					next.Fields = append(next.Fields, f)
+				}
+			}
+			if len(next.Fields) == len(own.Fields) {
+				continue
+			}
+		}
+		change := &pb.SchemaChange{Namespace: uint64(t.Namespace), Type: t.Name, Definition: string(next.AppendText(nil))}
+		if err := x.cfg.Alterer.RestoreDefinition(ctx, change); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkKinds returns an error if the predicate of an edge has another kind of data at the site that has sent it.
+func checkKinds(own, theirs schema.Snapshot, edges []*pb.Edge) error {
+	for _, p := range theirs.Predicates() {
+		old, exists := own.Predicate(p.Name)
+		if exists && !isSameKind(old, p) && slices.ContainsFunc(edges, func(e *pb.Edge) bool { return isOf(p, e) }) {
+			return fault.New(fault.Invalid, "predicate %s differs between the sites: it is %q here and %q there. Change the schema of "+
+				"one site, so that both have the same type, both a list or a single one, and the same @crdt",
+				p.Name, old.AppendText(nil), p.AppendText(nil))
+		}
+	}
+	return nil
+}
+
+// isSameKind reports whether the same writes result in the same values under both definitions.
+func isSameKind(a, b *schema.Predicate) bool {
+	return (a.Type == b.Type || a.Type.IsString() && b.Type.IsString()) && a.List == b.List && a.CRDT == b.CRDT
 }
 
 // isOf reports whether an edge has the given predicate, or its merge predicate.
@@ -56,15 +125,60 @@ func isOf(p *schema.Predicate, e *pb.Edge) bool {
 	return name == p.Name
 }
 
-func hasType(s schema.Snapshot, d *pb.SchemaChange) bool {
-	return slices.ContainsFunc(s.Types(), func(t *schema.Type) bool { return t.Name == d.Type && uint64(t.Namespace) == d.Namespace })
+// lacksLang reports whether e sets a translation of a single text that has no @lang in s.
+func lacksLang(s schema.Snapshot, e *pb.Edge) bool {
+	if e.Lang == "" {
+		return false
+	}
+	p, ok := s.Predicate(predicateOf(e))
+	return ok && !p.Lang && !p.List && p.Type.IsString()
 }
 
-// isRedefined reports whether a predicate was created or dropped, or changed between edges and values.
+// checkDefined returns an error if the schema has changed since define has accepted a window. now is the schema of the merge.
+func checkDefined(now schema.Snapshot, w *pb.Window) error {
+	theirs, err := parseDefinitions(w.Definitions)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(w.Edges, func(e *pb.Edge) bool { return lacksLang(now, e) }) {
+		return alter.ErrStale
+	}
+	return checkKinds(now, theirs, w.Edges)
+}
+
+// decodeWrite returns a write of a window that define has accepted. ok is false if the write must not be merged.
+//
+// The write may be older than its definition. If its value does not fit, the sender has replaced or deleted the value before it changed the
+// definition, and a later window contains that write. Until then, the value counts as deleted.
+func decodeWrite(now schema.Snapshot, m *pb.Edge) (e graph.Edge, ok bool, err error) {
+	e, err = wire.DecodeEdge(m)
+	p, exists := now.Predicate(e.Predicate)
+	switch {
+	case err != nil || !exists || p.IsUID():
+		return e, err == nil, err
+	case e.Op != graph.Set:
+		return e, !m.ByStoredId || !p.List, nil
+	case fits(p, &e):
+		return e, true, nil
+	}
+	id := record.LangValueID(e.Lang)
+	if p.List && e.Lang == "" {
+		id = types.Fingerprint(e.Value)
+	}
+	return graph.Edge{Subject: e.Subject, Predicate: e.Predicate, Op: graph.Delete, Object: graph.UID(id), Stamp: e.Stamp}, true, nil
+}
+
+// fits reports whether queries of p can return the value that e sets.
+func fits(p *schema.Predicate, e *graph.Edge) bool {
+	_, err := types.Convert(e.Value, p.Type)
+	return err == nil && (e.Lang == "" || !p.List)
+}
+
+// isRedefined reports whether a predicate was created or dropped, or has another kind of data.
 func isRedefined(before, now schema.Snapshot, name graph.Predicate) bool {
 	old, existed := before.Predicate(name)
 	p, exists := now.Predicate(name)
-	return existed != exists || exists && old.IsUID() != p.IsUID()
+	return existed != exists || exists && !isSameKind(old, p)
 }
 
 func definitionOf(p *schema.Predicate) *pb.SchemaChange {
@@ -72,8 +186,7 @@ func definitionOf(p *schema.Predicate) *pb.SchemaChange {
 }
 
 // definitionsOf returns the definitions of the predicates of edges.
-func (s *service) definitionsOf(edges []*pb.Edge) (out []*pb.SchemaChange) {
-	now := s.cfg.Shard.State().Schema()
+func definitionsOf(now schema.Snapshot, edges []*pb.Edge) (out []*pb.SchemaChange) {
 	seen := map[graph.Predicate]bool{}
 	for _, e := range edges {
 		name := predicateOf(e)
@@ -102,8 +215,8 @@ func (s *service) definitions(t *pb.Topology, after, upto graph.Timestamp) (out 
 		switch {
 		case c.Namespace != 0: // see isShared
 		case c.Type != "":
-			if c.Definition != "" && !schema.IsReserved(c.Type) {
-				out = append(out, c)
+			if current, ok := now.Type(c.Type); ok && !schema.IsReserved(c.Type) {
+				out = append(out, &pb.SchemaChange{Type: c.Type, Definition: string(current.AppendText(nil))})
 			}
 		case exists && !schema.IsReserved(c.Predicate) && !slices.Contains(t.Stay, c.Predicate) && !slices.Contains(t.Dropping, c.Predicate):
 			out = append(out, definitionOf(p))

@@ -9,7 +9,6 @@ import (
 
 	"dragg/alpha/txn"
 	"dragg/cluster/topology"
-	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
@@ -199,16 +198,16 @@ func (l *link) copy(ctx context.Context, client pb.SiteExchangeClient) (n int, e
 		if err != nil {
 			return n, fault.FromPeer(err)
 		}
-		if err := l.define(ctx, part.Definitions, nil); err != nil {
+		if err := l.define(ctx, part.Definitions, part.Edges); err != nil {
 			return n, err
 		}
 		edges := make([]graph.Edge, 0, len(part.Edges)+1)
 		for _, m := range part.Edges {
-			e, err := wire.DecodeEdge(m)
+			e, ok, err := decodeWrite(l.cfg.Shard.State().Schema(), m)
 			if err != nil {
 				return n, err
 			}
-			if e.Subject != l.id.FirstUID() { // only this site writes what it publishes about itself
+			if ok && e.Subject != l.id.FirstUID() { // only this site writes what it publishes about itself
 				edges = append(edges, e)
 			}
 		}

@@ -18,7 +18,6 @@ import (
 
 	"dragg/alpha/txn"
 	"dragg/cluster/topology"
-	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
@@ -219,13 +218,16 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 	edges := make([]graph.Edge, 0, len(w.Edges)+1)
 	newest := graph.Timestamp(0)
 	now := l.cfg.Shard.State().Schema()
+	if err := checkDefined(now, w); err != nil {
+		return err
+	}
 	for _, m := range w.Edges {
-		e, err := wire.DecodeEdge(m)
+		e, ok, err := decodeWrite(now, m)
 		if err != nil {
 			return err
 		}
 		// Only this site writes what it publishes about itself.
-		if isShared(l.own.Topology, now, e.Predicate) && e.Stamp.Site != l.id && e.Subject != l.id.FirstUID() {
+		if ok && isShared(l.own.Topology, now, e.Predicate) && e.Stamp.Site != l.id && e.Subject != l.id.FirstUID() {
 			edges, newest = append(edges, e), max(newest, e.Stamp.Ts)
 		}
 	}
@@ -236,6 +238,9 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 	for attempt := 0; ; attempt++ {
 		merged := 0
 		build := func(ctx context.Context, ts graph.Timestamp, snapshot task.Runner) ([]graph.Edge, error) {
+			if err := checkDefined(l.cfg.Shard.State().Schema(), w); err != nil {
+				return nil, err
+			}
 			out, err := l.build(ctx, ts, snapshot, edges, w, after)
 			merged = max(len(out)-1, 0)
 			return out, err

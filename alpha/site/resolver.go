@@ -26,7 +26,7 @@ const (
 // requestResolution passes the lost writes of predicates with a resolver to resolveConflicts.
 func (x *Exchange) requestResolution(t *pb.Topology, lost []posting.LostWrite) {
 	for i := range lost {
-		if t.Resolvers[lost[i].Edge.Predicate.Name] == "" || lost[i].DuplicateOf != 0 {
+		if t.Resolvers[lost[i].Edge.Predicate.Name] == "" || lost[i].DuplicateOf != 0 || lost[i].Unindexed != "" {
 			continue
 		}
 		select {

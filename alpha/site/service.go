@@ -180,7 +180,8 @@ func (s *service) window(ctx context.Context, own *pb.OwnSite, r *pb.PullRequest
 	states := map[uint64]*pb.Edge{} // changes of the sites' states that were read and not sent
 	var definitions []*pb.SchemaChange
 	for {
-		head := s.cfg.Shard.Watermark()
+		st := s.cfg.Shard.State()
+		head, before := st.Watermark(), st.Schema()
 		if head <= read && !r.Once && time.Since(began) < quiet {
 			if err := sleep.For(ctx, pollInterval); err != nil {
 				return nil, err
@@ -190,7 +191,6 @@ func (s *service) window(ctx context.Context, own *pb.OwnSite, r *pb.PullRequest
 		w := &pb.Window{Upto: uint64(max(head, read)), Topology: own.Topology.Version}
 		if head > read {
 			scan := time.Now()
-			before := s.cfg.Shard.State().Schema()
 			edges, upto, err := s.cfg.Changes.Writes(ctx, read, head)
 			if fault.ClassOf(err) == fault.Aborted {
 				return nil, fault.New(fault.Aborted, "site %d was away for longer than site %d keeps the history: remove it with "+
@@ -231,7 +231,7 @@ func (s *service) window(ctx context.Context, own *pb.OwnSite, r *pb.PullRequest
 		for _, e := range states {
 			w.Edges = append(w.Edges, e)
 		}
-		w.Definitions = append(definitions, s.definitionsOf(w.Edges)...)
+		w.Definitions = append(definitions, definitionsOf(before, w.Edges)...)
 		var err error
 		w.Has, err = s.hasAt(ctx, graph.SiteID(own.Id), graph.Timestamp(w.Upto))
 		return w, err

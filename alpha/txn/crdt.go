@@ -160,6 +160,12 @@ func readCRDTs(
 // step returns the edges of a step, followed by those that it causes in merge predicates.
 func (w *crdtWriter) step(edges []graph.Edge) ([]graph.Edge, error) {
 	out := slices.Clone(edges)
+	deleted := map[graph.UID]bool{} // graph nodes that lose all their types, as by S * *
+	for i := range edges {
+		if e := &edges[i]; e.Op == graph.DeleteAll && e.Predicate.Name == schema.TypePredicate {
+			deleted[e.Subject] = true
+		}
+	}
 	for _, deletions := range []bool{true, false} { // within a step, deletions come first
 		for i := range edges {
 			e := &edges[i]
@@ -172,10 +178,12 @@ func (w *crdtWriter) step(edges []graph.Edge) ([]graph.Edge, error) {
 				out = s.writeSet(out, p, e)
 				continue
 			}
-			var err error
-			if out, err = s.writeCounter(out, p, e, w.site); err != nil {
-				return nil, err
+			if e.Op == graph.Set || !deleted[e.Subject] {
+				if err := s.checkGrows(p, e); err != nil {
+					return nil, err
+				}
 			}
+			out = s.writeCounter(out, p, e, w.site)
 			if e.Op == graph.Set {
 				out[i].Value, _ = s.total(p) // a sum of floats may differ from the value that the client has set
 			}
@@ -184,13 +192,24 @@ func (w *crdtWriter) step(edges []graph.Edge) ([]graph.Edge, error) {
 	return out, nil
 }
 
+// checkGrows returns an error if e decreases or deletes a growing counter.
+func (s *crdtState) checkGrows(p *schema.Predicate, e *graph.Edge) error {
+	now, exists := s.total(p)
+	switch {
+	case p.CRDT != schema.GrowingCounter || !exists:
+	case e.Op != graph.Set:
+		return fault.New(fault.Invalid, "%s is @crdt(gcounter), which only grows: its value is %s. It can only be deleted with its graph node, "+
+			"by <%s> * * or together with <%[3]s> <%s> *", p.Name, now.Text(), e.Subject, schema.TypePredicate)
+	case number(e.Value) < number(now):
+		return fault.New(fault.Invalid, "%s is @crdt(gcounter), which only grows: its value is %s", p.Name, now.Text())
+	}
+	return nil
+}
+
 // writeCounter appends the edges that change this site's share of a counter. The edge e is the client's change of the counter. A
 // deletion deletes the shares of all sites.
-func (s *crdtState) writeCounter(out []graph.Edge, p *schema.Predicate, e *graph.Edge, site graph.SiteID) ([]graph.Edge, error) {
+func (s *crdtState) writeCounter(out []graph.Edge, p *schema.Predicate, e *graph.Edge, site graph.SiteID) []graph.Edge {
 	now, exists := s.total(p)
-	if p.CRDT == schema.GrowingCounter && exists && (e.Op != graph.Set || number(e.Value) < number(now)) {
-		return nil, fault.New(fault.Invalid, "%s is @crdt(gcounter), which only grows: its value is %s", p.Name, now.Text())
-	}
 	m := p.MergePredicate().Name
 	if e.Op != graph.Set {
 		if e.Op == graph.DeleteAll || exists && types.Equal(now, e.Value) {
@@ -199,11 +218,11 @@ func (s *crdtState) writeCounter(out []graph.Edge, p *schema.Predicate, e *graph
 			}
 			clear(s.shares)
 		}
-		return out, nil
+		return out
 	}
 	own := fmt.Sprintf("s%d", site)
 	s.shares[own] = add(p, s.shares[own], e.Value, now)
-	return append(out, graph.Edge{Subject: e.Subject, Predicate: m, Value: s.shares[own], Lang: own}), nil
+	return append(out, graph.Edge{Subject: e.Subject, Predicate: m, Value: s.shares[own], Lang: own})
 }
 
 // total returns the value of a counter, and reports whether it exists.
@@ -291,14 +310,14 @@ func elementText(p *schema.Predicate, e *graph.Edge) string {
 
 // elements returns the elements of a set as edges of a graph node, by their text. An element that was added several times has the
 // facets of the addition with the largest id, so that they are the same at every site.
-func (s *crdtState) elements(p *schema.Predicate, subject graph.UID) (map[string]graph.Edge, error) {
+func (s *crdtState) elements(p *schema.Predicate, subject graph.UID) map[string]graph.Edge {
 	out := map[string]graph.Edge{}
 	for text, list := range s.additions {
 		last := slices.MaxFunc(list, func(a, b addition) int { return cmp.Compare(a.text, b.text) })
-		e := graph.Edge{Subject: subject, Predicate: p.Name, Facets: last.facets}
+		e := graph.Edge{Subject: subject, Predicate: p.Name, Facets: last.facets, Accepted: true}
 		v, err := types.Convert(types.OfString(text), p.Type)
 		if err != nil {
-			return nil, err
+			continue // it was added under another type, and removed before the type changed; the removal has not arrived yet
 		}
 		if p.IsUID() {
 			e.Object = graph.UID(v.UID())
@@ -307,7 +326,7 @@ func (s *crdtState) elements(p *schema.Predicate, subject graph.UID) (map[string
 		}
 		out[text] = e
 	}
-	return out, nil
+	return out
 }
 
 // deriveCRDTs returns the edges that update the predicates with a CRDT after a merge. merged contains the merged edges of their
@@ -343,10 +362,7 @@ func deriveCRDTs(ctx context.Context, now schema.Snapshot, r task.Runner, ts gra
 			return nil, err
 		}
 		for i, uid := range uids {
-			wanted, err := states[uid].edges(p, uid)
-			if err != nil {
-				return nil, err
-			}
+			wanted := states[uid].edges(p, uid)
 			for text, e := range wanted {
 				// An added element is written even if it is stored, so that this merge conflicts with a transaction that deletes the element.
 				if old, ok := stored[i][text]; !ok || !sameFacets(old.Facets, e.Facets) || added[element{crdtNode{p.Name, uid}, text}] {
@@ -380,15 +396,15 @@ func mergedPredicate(now schema.Snapshot, name graph.Predicate) *schema.Predicat
 }
 
 // edges returns the value of a counter or the elements of a set as edges, by their text.
-func (s *crdtState) edges(p *schema.Predicate, subject graph.UID) (map[string]graph.Edge, error) {
+func (s *crdtState) edges(p *schema.Predicate, subject graph.UID) map[string]graph.Edge {
 	if p.CRDT == schema.ObservedSet {
 		return s.elements(p, subject)
 	}
 	v, ok := s.total(p)
 	if !ok {
-		return nil, nil
+		return nil
 	}
-	return map[string]graph.Edge{v.Text(): {Subject: subject, Predicate: p.Name, Value: v}}, nil
+	return map[string]graph.Edge{v.Text(): {Subject: subject, Predicate: p.Name, Value: v, Accepted: true}}
 }
 
 // storedElements returns the values or edges of a predicate with a CRDT, by their text.

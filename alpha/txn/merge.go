@@ -53,6 +53,9 @@ func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) (
 	if err != nil {
 		return nil, err
 	}
+	if err := e.shard.WaitTimestamp(ctx, start.MaxCommitTs); err != nil { // build may depend on the schema of the snapshot
+		return nil, err
+	}
 	reader := e.peers.NewReader(start.MaxCommitTs, false, new(lookup.Scratch))
 	edges, err := build(ctx, start.Ts, &reader)
 	if err != nil || len(edges) == 0 {
@@ -87,6 +90,7 @@ func commitCRDTs(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]p
 		w.Steps = [][]graph.Edge{derived}
 		more, err = e.peers.Write(ctx, w)
 		written.Add(more)
+		written.Lost = append(written.Lost, more.Lost...)
 	}
 	return decide(ctx, e, w.StartTs, written, err)
 }

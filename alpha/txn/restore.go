@@ -142,7 +142,7 @@ type element struct {
 // same step. A later deletion begins a new step, because it can only delete a value that an earlier step has set.
 func (b *restoreBatch) add(c *pb.Change) {
 	edge := c.Edge
-	edge.Subject, edge.Namespace, edge.Predicate = c.Uid, c.Namespace, c.Predicate
+	edge.Subject, edge.Namespace, edge.Predicate, edge.Accepted = c.Uid, c.Namespace, c.Predicate, true
 	id := element{
 		predicate: graph.Predicate{Namespace: graph.Namespace(c.Namespace), Name: c.Predicate},
 		subject:   c.Uid, object: edge.Object, lang: edge.Lang,

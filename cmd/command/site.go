@@ -286,6 +286,9 @@ func conflictLine(c *site.Conflict) string {
 		lost = "the deletion"
 	}
 	head := fmt.Sprintf("%s  %s of %s: %s of site %s", c.Time.Format(time.RFC3339Nano), c.Predicate, c.UID, lost, c.Site)
+	if c.Unindexed != "" {
+		return head + " is stored, but the " + c.Unindexed + " index of another site cannot contain it"
+	}
 	if c.DuplicateOf != "" {
 		return head + " is also the value of " + c.DuplicateOf + ", but must be unique"
 	}

@@ -47,6 +47,9 @@ func ParseID(name string) (ID, bool) {
 	return 0, false
 }
 
+// IsString reports whether id is String or Default, which have the same values.
+func (id ID) IsString() bool { return id == String || id == Default }
+
 // Textual reports whether values of this type are stored as text: default, string, password and binary.
 func (id ID) Textual() bool {
 	switch id {

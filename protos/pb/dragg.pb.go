@@ -10,11 +10,12 @@
 package pb
 
 import (
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
+
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 )
 
 const (
@@ -5170,6 +5171,7 @@ type LocalBuild struct {
 	Incarnation   uint64                 `protobuf:"varint,1,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
 	Since         uint64                 `protobuf:"varint,2,opt,name=since,proto3" json:"since,omitempty"`    // timestamp of the newest complete build; 0 if no build is complete
 	Pending       []*PendingBuild        `protobuf:"bytes,3,rep,name=pending,proto3" json:"pending,omitempty"` // oldest first
+	Earlier       []*PendingBuild        `protobuf:"bytes,4,rep,name=earlier,proto3" json:"earlier,omitempty"` // derived keys that were complete before the newest build, each with the timestamp from which it is
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5221,6 +5223,13 @@ func (x *LocalBuild) GetSince() uint64 {
 func (x *LocalBuild) GetPending() []*PendingBuild {
 	if x != nil {
 		return x.Pending
+	}
+	return nil
+}
+
+func (x *LocalBuild) GetEarlier() []*PendingBuild {
+	if x != nil {
+		return x.Earlier
 	}
 	return nil
 }
@@ -8993,8 +9002,12 @@ type Edge struct {
 	Lang      string                 `protobuf:"bytes,7,opt,name=lang,proto3" json:"lang,omitempty"`
 	Facets    []*Facet               `protobuf:"bytes,8,rep,name=facets,proto3" json:"facets,omitempty"`
 	// Of a write of another site: its commit timestamp and the id of that site. To delete a value, object contains its value id.
-	StampTs       uint64 `protobuf:"varint,9,opt,name=stamp_ts,json=stampTs,proto3" json:"stamp_ts,omitempty"`
-	StampSite     uint32 `protobuf:"varint,10,opt,name=stamp_site,json=stampSite,proto3" json:"stamp_site,omitempty"`
+	StampTs   uint64 `protobuf:"varint,9,opt,name=stamp_ts,json=stampTs,proto3" json:"stamp_ts,omitempty"`
+	StampSite uint32 `protobuf:"varint,10,opt,name=stamp_site,json=stampSite,proto3" json:"stamp_site,omitempty"`
+	// The deletion names a value of a list by the id under which the sender has stored it. It is meant for sites that run version 0.1.0;
+	// others receive a second deletion, with the identity of the value.
+	ByStoredId    bool `protobuf:"varint,11,opt,name=by_stored_id,json=byStoredId,proto3" json:"by_stored_id,omitempty"`
+	Accepted      bool `protobuf:"varint,12,opt,name=accepted,proto3" json:"accepted,omitempty"` // see graph.Edge
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9097,6 +9110,20 @@ func (x *Edge) GetStampSite() uint32 {
 		return x.StampSite
 	}
 	return 0
+}
+
+func (x *Edge) GetByStoredId() bool {
+	if x != nil {
+		return x.ByStoredId
+	}
+	return false
+}
+
+func (x *Edge) GetAccepted() bool {
+	if x != nil {
+		return x.Accepted
+	}
+	return false
 }
 
 // Value is the encoding of types.Value: the number of its type and its binary form.
@@ -9286,6 +9313,7 @@ type LostWrite struct {
 	WonTs         uint64                 `protobuf:"varint,2,opt,name=won_ts,json=wonTs,proto3" json:"won_ts,omitempty"`                   // commit timestamp of the other write
 	WonSite       uint32                 `protobuf:"varint,3,opt,name=won_site,json=wonSite,proto3" json:"won_site,omitempty"`             // the site that made the other write
 	DuplicateOf   uint64                 `protobuf:"varint,4,opt,name=duplicate_of,json=duplicateOf,proto3" json:"duplicate_of,omitempty"` // if no write was lost: graph node with the same value of a @unique predicate
+	Unindexed     string                 `protobuf:"bytes,5,opt,name=unindexed,proto3" json:"unindexed,omitempty"`                         // if no write was lost: name of an index that cannot contain the value
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9346,6 +9374,13 @@ func (x *LostWrite) GetDuplicateOf() uint64 {
 		return x.DuplicateOf
 	}
 	return 0
+}
+
+func (x *LostWrite) GetUnindexed() string {
+	if x != nil {
+		return x.Unindexed
+	}
+	return ""
 }
 
 type CloseTxnRequest struct {
@@ -10197,12 +10232,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\vcomplete_ts\x18\x03 \x01(\x04R\n" +
 	"completeTs\x12\x19\n" +
 	"\bround_ts\x18\x04 \x01(\x04R\aroundTs\x12\x12\n" +
-	"\x04next\x18\x05 \x01(\fR\x04next\"s\n" +
+	"\x04next\x18\x05 \x01(\fR\x04next\"\xa2\x01\n" +
 	"\n" +
 	"LocalBuild\x12 \n" +
 	"\vincarnation\x18\x01 \x01(\x04R\vincarnation\x12\x14\n" +
 	"\x05since\x18\x02 \x01(\x04R\x05since\x12-\n" +
-	"\apending\x18\x03 \x03(\v2\x13.dragg.PendingBuildR\apending\"4\n" +
+	"\apending\x18\x03 \x03(\v2\x13.dragg.PendingBuildR\apending\x12-\n" +
+	"\aearlier\x18\x04 \x03(\v2\x13.dragg.PendingBuildR\aearlier\"4\n" +
 	"\fPendingBuild\x12\x14\n" +
 	"\x05names\x18\x01 \x03(\tR\x05names\x12\x0e\n" +
 	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\xac\x02\n" +
@@ -10493,7 +10529,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x01(\x04R\x06seenTs\x12\x14\n" +
 	"\x05claim\x18\t \x01(\bR\x05claim\".\n" +
 	"\tWriteStep\x12!\n" +
-	"\x05edges\x18\x01 \x03(\v2\v.dragg.EdgeR\x05edges\"\x9c\x02\n" +
+	"\x05edges\x18\x01 \x03(\v2\v.dragg.EdgeR\x05edges\"\xda\x02\n" +
 	"\x04Edge\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\x04R\asubject\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -10506,7 +10542,10 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\bstamp_ts\x18\t \x01(\x04R\astampTs\x12\x1d\n" +
 	"\n" +
 	"stamp_site\x18\n" +
-	" \x01(\rR\tstampSite\"/\n" +
+	" \x01(\rR\tstampSite\x12 \n" +
+	"\fby_stored_id\x18\v \x01(\bR\n" +
+	"byStoredId\x12\x1a\n" +
+	"\baccepted\x18\f \x01(\bR\baccepted\"/\n" +
 	"\x05Value\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\rR\x04type\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\"=\n" +
@@ -10519,12 +10558,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06epochs\x18\x02 \x03(\x04R\x06epochs\x12\x12\n" +
 	"\x04keys\x18\x03 \x03(\x06R\x04keys\x12\x16\n" +
 	"\x06groups\x18\x04 \x03(\rR\x06groups\x12$\n" +
-	"\x04lost\x18\x05 \x03(\v2\x10.dragg.LostWriteR\x04lost\"\x81\x01\n" +
+	"\x04lost\x18\x05 \x03(\v2\x10.dragg.LostWriteR\x04lost\"\x9f\x01\n" +
 	"\tLostWrite\x12\x1f\n" +
 	"\x04edge\x18\x01 \x01(\v2\v.dragg.EdgeR\x04edge\x12\x15\n" +
 	"\x06won_ts\x18\x02 \x01(\x04R\x05wonTs\x12\x19\n" +
 	"\bwon_site\x18\x03 \x01(\rR\awonSite\x12!\n" +
-	"\fduplicate_of\x18\x04 \x01(\x04R\vduplicateOf\"w\n" +
+	"\fduplicate_of\x18\x04 \x01(\x04R\vduplicateOf\x12\x1c\n" +
+	"\tunindexed\x18\x05 \x01(\tR\tunindexed\"w\n" +
 	"\x0fCloseTxnRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x19\n" +
 	"\bstart_ts\x18\x02 \x01(\x04R\astartTs\x12\x1c\n" +
@@ -10643,148 +10683,151 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 	return file_protos_pb_dragg_proto_rawDescData
 }
 
-var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 135)
-var file_protos_pb_dragg_proto_goTypes = []any{
-	(AbortReason)(0),              // 0: dragg.AbortReason
-	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
-	(MoveKind)(0),                 // 2: dragg.MoveKind
-	(*ZeroEntry)(nil),             // 3: dragg.ZeroEntry
-	(*Follower)(nil),              // 4: dragg.Follower
-	(*SiteProgress)(nil),          // 5: dragg.SiteProgress
-	(*BackupSchedule)(nil),        // 6: dragg.BackupSchedule
-	(*Feed)(nil),                  // 7: dragg.Feed
-	(*FollowerChange)(nil),        // 8: dragg.FollowerChange
-	(*Bootstrap)(nil),             // 9: dragg.Bootstrap
-	(*Term)(nil),                  // 10: dragg.Term
-	(*Lease)(nil),                 // 11: dragg.Lease
-	(*CommitBatch)(nil),           // 12: dragg.CommitBatch
-	(*StreamAck)(nil),             // 13: dragg.StreamAck
-	(*CommitRequest)(nil),         // 14: dragg.CommitRequest
-	(*CommitReply)(nil),           // 15: dragg.CommitReply
-	(*AlterRequest)(nil),          // 16: dragg.AlterRequest
-	(*OwnSite)(nil),               // 17: dragg.OwnSite
-	(*Topology)(nil),              // 18: dragg.Topology
-	(*Site)(nil),                  // 19: dragg.Site
-	(*SiteLink)(nil),              // 20: dragg.SiteLink
-	(*Access)(nil),                // 21: dragg.Access
-	(*NodeRule)(nil),              // 22: dragg.NodeRule
-	(*GroupLimits)(nil),           // 23: dragg.GroupLimits
-	(*ProgramToken)(nil),          // 24: dragg.ProgramToken
-	(*SigningKey)(nil),            // 25: dragg.SigningKey
-	(*AccessNamespace)(nil),       // 26: dragg.AccessNamespace
-	(*Revocation)(nil),            // 27: dragg.Revocation
-	(*AccessChange)(nil),          // 28: dragg.AccessChange
-	(*CompletedAlter)(nil),        // 29: dragg.CompletedAlter
-	(*PredicateChange)(nil),       // 30: dragg.PredicateChange
-	(*TypeChange)(nil),            // 31: dragg.TypeChange
-	(*AlterReply)(nil),            // 32: dragg.AlterReply
-	(*Tablet)(nil),                // 33: dragg.Tablet
-	(*Move)(nil),                  // 34: dragg.Move
-	(*EndedMove)(nil),             // 35: dragg.EndedMove
-	(*PreviousCopy)(nil),          // 36: dragg.PreviousCopy
-	(*MoveStep)(nil),              // 37: dragg.MoveStep
-	(*MoveReply)(nil),             // 38: dragg.MoveReply
-	(*Digest)(nil),                // 39: dragg.Digest
-	(*Event)(nil),                 // 40: dragg.Event
-	(*Decision)(nil),              // 41: dragg.Decision
-	(*TabletSet)(nil),             // 42: dragg.TabletSet
-	(*TabletDrop)(nil),            // 43: dragg.TabletDrop
-	(*StreamBatch)(nil),           // 44: dragg.StreamBatch
-	(*JoinRequest)(nil),           // 45: dragg.JoinRequest
-	(*JoinReply)(nil),             // 46: dragg.JoinReply
-	(*Member)(nil),                // 47: dragg.Member
-	(*DrainRequest)(nil),          // 48: dragg.DrainRequest
-	(*RebalancePolicy)(nil),       // 49: dragg.RebalancePolicy
-	(*RemoveNodeRequest)(nil),     // 50: dragg.RemoveNodeRequest
-	(*RemoveReply)(nil),           // 51: dragg.RemoveReply
-	(*ZeroState)(nil),             // 52: dragg.ZeroState
-	(*GroupStream)(nil),           // 53: dragg.GroupStream
-	(*OracleState)(nil),           // 54: dragg.OracleState
-	(*GroupEntry)(nil),            // 55: dragg.GroupEntry
-	(*TabletChunk)(nil),           // 56: dragg.TabletChunk
-	(*Prewrite)(nil),              // 57: dragg.Prewrite
-	(*ShardMeta)(nil),             // 58: dragg.ShardMeta
-	(*IncomingTablet)(nil),        // 59: dragg.IncomingTablet
-	(*LocalBuild)(nil),            // 60: dragg.LocalBuild
-	(*PendingBuild)(nil),          // 61: dragg.PendingBuild
-	(*GroupReport)(nil),           // 62: dragg.GroupReport
-	(*TabletLoad)(nil),            // 63: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 64: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 65: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 66: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 67: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 68: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 69: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 70: dragg.TimestampsReply
-	(*OutcomeRequest)(nil),        // 71: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 72: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 73: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 74: dragg.LeaseReply
-	(*StateRequest)(nil),          // 75: dragg.StateRequest
-	(*StreamRequest)(nil),         // 76: dragg.StreamRequest
-	(*AckReply)(nil),              // 77: dragg.AckReply
-	(*RaftBatch)(nil),             // 78: dragg.RaftBatch
-	(*RaftAck)(nil),               // 79: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 80: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 81: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 82: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 83: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 84: dragg.FollowRequest
-	(*Transaction)(nil),           // 85: dragg.Transaction
-	(*Change)(nil),                // 86: dragg.Change
-	(*Object)(nil),                // 87: dragg.Object
-	(*ObjectFacet)(nil),           // 88: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 89: dragg.BackupRequest
-	(*BackupPart)(nil),            // 90: dragg.BackupPart
-	(*BackupBegin)(nil),           // 91: dragg.BackupBegin
-	(*BackupFile)(nil),            // 92: dragg.BackupFile
-	(*RestoreReply)(nil),          // 93: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 94: dragg.SchemaChange
-	(*JobRequest)(nil),            // 95: dragg.JobRequest
-	(*JobReply)(nil),              // 96: dragg.JobReply
-	(*ContentsRequest)(nil),       // 97: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 98: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 99: dragg.ChangeList
-	(*CopyRequest)(nil),           // 100: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 101: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 102: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 103: dragg.InspectRequest
-	(*InspectReply)(nil),          // 104: dragg.InspectReply
-	(*Survey)(nil),                // 105: dragg.Survey
-	(*TaskRequest)(nil),           // 106: dragg.TaskRequest
-	(*TaskReply)(nil),             // 107: dragg.TaskReply
-	(*Task)(nil),                  // 108: dragg.Task
-	(*VectorSearch)(nil),          // 109: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 110: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 111: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 112: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 113: dragg.FacetSelection
-	(*FacetTree)(nil),             // 114: dragg.FacetTree
-	(*TaskResult)(nil),            // 115: dragg.TaskResult
-	(*FacetRow)(nil),              // 116: dragg.FacetRow
-	(*WriteRequest)(nil),          // 117: dragg.WriteRequest
-	(*WriteStep)(nil),             // 118: dragg.WriteStep
-	(*Edge)(nil),                  // 119: dragg.Edge
-	(*Value)(nil),                 // 120: dragg.Value
-	(*Facet)(nil),                 // 121: dragg.Facet
-	(*WriteReply)(nil),            // 122: dragg.WriteReply
-	(*LostWrite)(nil),             // 123: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 124: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 125: dragg.Greeting
-	(*PullRequest)(nil),           // 126: dragg.PullRequest
-	(*Window)(nil),                // 127: dragg.Window
-	(*SiteCopyRequest)(nil),       // 128: dragg.SiteCopyRequest
-	nil,                           // 129: dragg.Topology.HomesEntry
-	nil,                           // 130: dragg.Topology.ResolversEntry
-	nil,                           // 131: dragg.AlterReply.SeqsEntry
-	nil,                           // 132: dragg.MoveReply.SeqsEntry
-	nil,                           // 133: dragg.RemoveReply.SeqsEntry
-	nil,                           // 134: dragg.ZeroState.LeadersEntry
-	nil,                           // 135: dragg.ZeroState.LastDropsEntry
-	nil,                           // 136: dragg.PullRequest.HasEntry
-	nil,                           // 137: dragg.Window.HasEntry
-}
+var (
+	file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+	file_protos_pb_dragg_proto_msgTypes  = make([]protoimpl.MessageInfo, 135)
+	file_protos_pb_dragg_proto_goTypes   = []any{
+		AbortReason(0),                // 0: dragg.AbortReason
+		MoveOutcome(0),                // 1: dragg.MoveOutcome
+		MoveKind(0),                   // 2: dragg.MoveKind
+		(*ZeroEntry)(nil),             // 3: dragg.ZeroEntry
+		(*Follower)(nil),              // 4: dragg.Follower
+		(*SiteProgress)(nil),          // 5: dragg.SiteProgress
+		(*BackupSchedule)(nil),        // 6: dragg.BackupSchedule
+		(*Feed)(nil),                  // 7: dragg.Feed
+		(*FollowerChange)(nil),        // 8: dragg.FollowerChange
+		(*Bootstrap)(nil),             // 9: dragg.Bootstrap
+		(*Term)(nil),                  // 10: dragg.Term
+		(*Lease)(nil),                 // 11: dragg.Lease
+		(*CommitBatch)(nil),           // 12: dragg.CommitBatch
+		(*StreamAck)(nil),             // 13: dragg.StreamAck
+		(*CommitRequest)(nil),         // 14: dragg.CommitRequest
+		(*CommitReply)(nil),           // 15: dragg.CommitReply
+		(*AlterRequest)(nil),          // 16: dragg.AlterRequest
+		(*OwnSite)(nil),               // 17: dragg.OwnSite
+		(*Topology)(nil),              // 18: dragg.Topology
+		(*Site)(nil),                  // 19: dragg.Site
+		(*SiteLink)(nil),              // 20: dragg.SiteLink
+		(*Access)(nil),                // 21: dragg.Access
+		(*NodeRule)(nil),              // 22: dragg.NodeRule
+		(*GroupLimits)(nil),           // 23: dragg.GroupLimits
+		(*ProgramToken)(nil),          // 24: dragg.ProgramToken
+		(*SigningKey)(nil),            // 25: dragg.SigningKey
+		(*AccessNamespace)(nil),       // 26: dragg.AccessNamespace
+		(*Revocation)(nil),            // 27: dragg.Revocation
+		(*AccessChange)(nil),          // 28: dragg.AccessChange
+		(*CompletedAlter)(nil),        // 29: dragg.CompletedAlter
+		(*PredicateChange)(nil),       // 30: dragg.PredicateChange
+		(*TypeChange)(nil),            // 31: dragg.TypeChange
+		(*AlterReply)(nil),            // 32: dragg.AlterReply
+		(*Tablet)(nil),                // 33: dragg.Tablet
+		(*Move)(nil),                  // 34: dragg.Move
+		(*EndedMove)(nil),             // 35: dragg.EndedMove
+		(*PreviousCopy)(nil),          // 36: dragg.PreviousCopy
+		(*MoveStep)(nil),              // 37: dragg.MoveStep
+		(*MoveReply)(nil),             // 38: dragg.MoveReply
+		(*Digest)(nil),                // 39: dragg.Digest
+		(*Event)(nil),                 // 40: dragg.Event
+		(*Decision)(nil),              // 41: dragg.Decision
+		(*TabletSet)(nil),             // 42: dragg.TabletSet
+		(*TabletDrop)(nil),            // 43: dragg.TabletDrop
+		(*StreamBatch)(nil),           // 44: dragg.StreamBatch
+		(*JoinRequest)(nil),           // 45: dragg.JoinRequest
+		(*JoinReply)(nil),             // 46: dragg.JoinReply
+		(*Member)(nil),                // 47: dragg.Member
+		(*DrainRequest)(nil),          // 48: dragg.DrainRequest
+		(*RebalancePolicy)(nil),       // 49: dragg.RebalancePolicy
+		(*RemoveNodeRequest)(nil),     // 50: dragg.RemoveNodeRequest
+		(*RemoveReply)(nil),           // 51: dragg.RemoveReply
+		(*ZeroState)(nil),             // 52: dragg.ZeroState
+		(*GroupStream)(nil),           // 53: dragg.GroupStream
+		(*OracleState)(nil),           // 54: dragg.OracleState
+		(*GroupEntry)(nil),            // 55: dragg.GroupEntry
+		(*TabletChunk)(nil),           // 56: dragg.TabletChunk
+		(*Prewrite)(nil),              // 57: dragg.Prewrite
+		(*ShardMeta)(nil),             // 58: dragg.ShardMeta
+		(*IncomingTablet)(nil),        // 59: dragg.IncomingTablet
+		(*LocalBuild)(nil),            // 60: dragg.LocalBuild
+		(*PendingBuild)(nil),          // 61: dragg.PendingBuild
+		(*GroupReport)(nil),           // 62: dragg.GroupReport
+		(*TabletLoad)(nil),            // 63: dragg.TabletLoad
+		(*MoveProgress)(nil),          // 64: dragg.MoveProgress
+		(*TransferLeaderRequest)(nil), // 65: dragg.TransferLeaderRequest
+		(*TransferLeaderReply)(nil),   // 66: dragg.TransferLeaderReply
+		(*IdentifyRequest)(nil),       // 67: dragg.IdentifyRequest
+		(*IdentifyReply)(nil),         // 68: dragg.IdentifyReply
+		(*TimestampsRequest)(nil),     // 69: dragg.TimestampsRequest
+		(*TimestampsReply)(nil),       // 70: dragg.TimestampsReply
+		(*OutcomeRequest)(nil),        // 71: dragg.OutcomeRequest
+		(*OutcomeReply)(nil),          // 72: dragg.OutcomeReply
+		(*LeaseRequest)(nil),          // 73: dragg.LeaseRequest
+		(*LeaseReply)(nil),            // 74: dragg.LeaseReply
+		(*StateRequest)(nil),          // 75: dragg.StateRequest
+		(*StreamRequest)(nil),         // 76: dragg.StreamRequest
+		(*AckReply)(nil),              // 77: dragg.AckReply
+		(*RaftBatch)(nil),             // 78: dragg.RaftBatch
+		(*RaftAck)(nil),               // 79: dragg.RaftAck
+		(*SnapshotRequest)(nil),       // 80: dragg.SnapshotRequest
+		(*SnapshotChunk)(nil),         // 81: dragg.SnapshotChunk
+		(*ConfirmRequest)(nil),        // 82: dragg.ConfirmRequest
+		(*ConfirmReply)(nil),          // 83: dragg.ConfirmReply
+		(*FollowRequest)(nil),         // 84: dragg.FollowRequest
+		(*Transaction)(nil),           // 85: dragg.Transaction
+		(*Change)(nil),                // 86: dragg.Change
+		(*Object)(nil),                // 87: dragg.Object
+		(*ObjectFacet)(nil),           // 88: dragg.ObjectFacet
+		(*BackupRequest)(nil),         // 89: dragg.BackupRequest
+		(*BackupPart)(nil),            // 90: dragg.BackupPart
+		(*BackupBegin)(nil),           // 91: dragg.BackupBegin
+		(*BackupFile)(nil),            // 92: dragg.BackupFile
+		(*RestoreReply)(nil),          // 93: dragg.RestoreReply
+		(*SchemaChange)(nil),          // 94: dragg.SchemaChange
+		(*JobRequest)(nil),            // 95: dragg.JobRequest
+		(*JobReply)(nil),              // 96: dragg.JobReply
+		(*ContentsRequest)(nil),       // 97: dragg.ContentsRequest
+		(*GroupChangesRequest)(nil),   // 98: dragg.GroupChangesRequest
+		(*ChangeList)(nil),            // 99: dragg.ChangeList
+		(*CopyRequest)(nil),           // 100: dragg.CopyRequest
+		(*CopyChunk)(nil),             // 101: dragg.CopyChunk
+		(*CopyDigest)(nil),            // 102: dragg.CopyDigest
+		(*InspectRequest)(nil),        // 103: dragg.InspectRequest
+		(*InspectReply)(nil),          // 104: dragg.InspectReply
+		(*Survey)(nil),                // 105: dragg.Survey
+		(*TaskRequest)(nil),           // 106: dragg.TaskRequest
+		(*TaskReply)(nil),             // 107: dragg.TaskReply
+		(*Task)(nil),                  // 108: dragg.Task
+		(*VectorSearch)(nil),          // 109: dragg.VectorSearch
+		(*TaskTopN)(nil),              // 110: dragg.TaskTopN
+		(*TaskQuota)(nil),             // 111: dragg.TaskQuota
+		(*TaskFunc)(nil),              // 112: dragg.TaskFunc
+		(*FacetSelection)(nil),        // 113: dragg.FacetSelection
+		(*FacetTree)(nil),             // 114: dragg.FacetTree
+		(*TaskResult)(nil),            // 115: dragg.TaskResult
+		(*FacetRow)(nil),              // 116: dragg.FacetRow
+		(*WriteRequest)(nil),          // 117: dragg.WriteRequest
+		(*WriteStep)(nil),             // 118: dragg.WriteStep
+		(*Edge)(nil),                  // 119: dragg.Edge
+		(*Value)(nil),                 // 120: dragg.Value
+		(*Facet)(nil),                 // 121: dragg.Facet
+		(*WriteReply)(nil),            // 122: dragg.WriteReply
+		(*LostWrite)(nil),             // 123: dragg.LostWrite
+		(*CloseTxnRequest)(nil),       // 124: dragg.CloseTxnRequest
+		(*Greeting)(nil),              // 125: dragg.Greeting
+		(*PullRequest)(nil),           // 126: dragg.PullRequest
+		(*Window)(nil),                // 127: dragg.Window
+		(*SiteCopyRequest)(nil),       // 128: dragg.SiteCopyRequest
+		nil,                           // 129: dragg.Topology.HomesEntry
+		nil,                           // 130: dragg.Topology.ResolversEntry
+		nil,                           // 131: dragg.AlterReply.SeqsEntry
+		nil,                           // 132: dragg.MoveReply.SeqsEntry
+		nil,                           // 133: dragg.RemoveReply.SeqsEntry
+		nil,                           // 134: dragg.ZeroState.LeadersEntry
+		nil,                           // 135: dragg.ZeroState.LastDropsEntry
+		nil,                           // 136: dragg.PullRequest.HasEntry
+		nil,                           // 137: dragg.Window.HasEntry
+	}
+)
+
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
 	10,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
@@ -10885,128 +10928,129 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	94,  // 96: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
 	17,  // 97: dragg.ShardMeta.site:type_name -> dragg.OwnSite
 	61,  // 98: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	63,  // 99: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	64,  // 100: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	47,  // 101: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	86,  // 102: dragg.Transaction.changes:type_name -> dragg.Change
-	94,  // 103: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	87,  // 104: dragg.Change.before:type_name -> dragg.Object
-	87,  // 105: dragg.Change.after:type_name -> dragg.Object
-	119, // 106: dragg.Change.edge:type_name -> dragg.Edge
-	88,  // 107: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	85,  // 108: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	91,  // 109: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 110: dragg.BackupPart.access:type_name -> dragg.Access
-	90,  // 111: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	86,  // 112: dragg.ChangeList.changes:type_name -> dragg.Change
-	94,  // 113: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 114: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	105, // 115: dragg.InspectReply.survey:type_name -> dragg.Survey
-	108, // 116: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	115, // 117: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	112, // 118: dragg.Task.func:type_name -> dragg.TaskFunc
-	113, // 119: dragg.Task.facets:type_name -> dragg.FacetSelection
-	111, // 120: dragg.Task.edges:type_name -> dragg.TaskQuota
-	111, // 121: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	110, // 122: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	109, // 123: dragg.Task.search:type_name -> dragg.VectorSearch
-	114, // 124: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	114, // 125: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	116, // 126: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	121, // 127: dragg.FacetRow.facets:type_name -> dragg.Facet
-	118, // 128: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	119, // 129: dragg.WriteStep.edges:type_name -> dragg.Edge
-	120, // 130: dragg.Edge.value:type_name -> dragg.Value
-	121, // 131: dragg.Edge.facets:type_name -> dragg.Facet
-	120, // 132: dragg.Facet.value:type_name -> dragg.Value
-	123, // 133: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	119, // 134: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 135: dragg.Greeting.topology:type_name -> dragg.Topology
-	136, // 136: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	94,  // 137: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	119, // 138: dragg.Window.edges:type_name -> dragg.Edge
-	137, // 139: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	45,  // 140: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	69,  // 141: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 142: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	71,  // 143: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	73,  // 144: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 145: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	75,  // 146: dragg.Zero.State:input_type -> dragg.StateRequest
-	76,  // 147: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 148: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 149: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 150: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 151: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 152: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 153: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 154: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 155: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	65,  // 156: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	67,  // 157: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	78,  // 158: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	80,  // 159: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	84,  // 160: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	82,  // 161: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	89,  // 162: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	90,  // 163: dragg.Backup.Write:input_type -> dragg.BackupPart
-	117, // 164: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	124, // 165: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	106, // 166: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	103, // 167: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	100, // 168: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	100, // 169: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	65,  // 170: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	98,  // 171: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	97,  // 172: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	98,  // 173: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	95,  // 174: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	125, // 175: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	126, // 176: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	128, // 177: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	46,  // 178: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	70,  // 179: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 180: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	72,  // 181: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	74,  // 182: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 183: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 184: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 185: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	77,  // 186: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 187: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 188: dragg.Zero.Move:output_type -> dragg.MoveReply
-	77,  // 189: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 190: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 191: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	77,  // 192: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 193: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	66,  // 194: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	68,  // 195: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 196: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	81,  // 197: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	85,  // 198: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	83,  // 199: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	90,  // 200: dragg.Backup.Read:output_type -> dragg.BackupPart
-	93,  // 201: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	122, // 202: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	122, // 203: dragg.Peer.Close:output_type -> dragg.WriteReply
-	107, // 204: dragg.Peer.Run:output_type -> dragg.TaskReply
-	104, // 205: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	101, // 206: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	102, // 207: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	66,  // 208: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	99,  // 209: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	99,  // 210: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	99,  // 211: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	96,  // 212: dragg.Jobs.Find:output_type -> dragg.JobReply
-	125, // 213: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	127, // 214: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	127, // 215: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	178, // [178:216] is the sub-list for method output_type
-	140, // [140:178] is the sub-list for method input_type
-	140, // [140:140] is the sub-list for extension type_name
-	140, // [140:140] is the sub-list for extension extendee
-	0,   // [0:140] is the sub-list for field type_name
+	61,  // 99: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	63,  // 100: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	64,  // 101: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	47,  // 102: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	86,  // 103: dragg.Transaction.changes:type_name -> dragg.Change
+	94,  // 104: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	87,  // 105: dragg.Change.before:type_name -> dragg.Object
+	87,  // 106: dragg.Change.after:type_name -> dragg.Object
+	119, // 107: dragg.Change.edge:type_name -> dragg.Edge
+	88,  // 108: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	85,  // 109: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	91,  // 110: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	21,  // 111: dragg.BackupPart.access:type_name -> dragg.Access
+	90,  // 112: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	86,  // 113: dragg.ChangeList.changes:type_name -> dragg.Change
+	94,  // 114: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 115: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	105, // 116: dragg.InspectReply.survey:type_name -> dragg.Survey
+	108, // 117: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	115, // 118: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	112, // 119: dragg.Task.func:type_name -> dragg.TaskFunc
+	113, // 120: dragg.Task.facets:type_name -> dragg.FacetSelection
+	111, // 121: dragg.Task.edges:type_name -> dragg.TaskQuota
+	111, // 122: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	110, // 123: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	109, // 124: dragg.Task.search:type_name -> dragg.VectorSearch
+	114, // 125: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	114, // 126: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	116, // 127: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	121, // 128: dragg.FacetRow.facets:type_name -> dragg.Facet
+	118, // 129: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	119, // 130: dragg.WriteStep.edges:type_name -> dragg.Edge
+	120, // 131: dragg.Edge.value:type_name -> dragg.Value
+	121, // 132: dragg.Edge.facets:type_name -> dragg.Facet
+	120, // 133: dragg.Facet.value:type_name -> dragg.Value
+	123, // 134: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	119, // 135: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 136: dragg.Greeting.topology:type_name -> dragg.Topology
+	136, // 137: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	94,  // 138: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	119, // 139: dragg.Window.edges:type_name -> dragg.Edge
+	137, // 140: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	45,  // 141: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	69,  // 142: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 143: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	71,  // 144: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	73,  // 145: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 146: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	75,  // 147: dragg.Zero.State:input_type -> dragg.StateRequest
+	76,  // 148: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 149: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 150: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 151: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 152: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 153: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 154: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 155: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 156: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	65,  // 157: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	67,  // 158: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	78,  // 159: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	80,  // 160: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	84,  // 161: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	82,  // 162: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	89,  // 163: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	90,  // 164: dragg.Backup.Write:input_type -> dragg.BackupPart
+	117, // 165: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	124, // 166: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	106, // 167: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	103, // 168: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	100, // 169: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	100, // 170: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	65,  // 171: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	98,  // 172: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	97,  // 173: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	98,  // 174: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	95,  // 175: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	125, // 176: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	126, // 177: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	128, // 178: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	46,  // 179: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	70,  // 180: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 181: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	72,  // 182: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	74,  // 183: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 184: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 185: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 186: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	77,  // 187: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 188: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 189: dragg.Zero.Move:output_type -> dragg.MoveReply
+	77,  // 190: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 191: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 192: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	77,  // 193: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 194: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	66,  // 195: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	68,  // 196: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 197: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	81,  // 198: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	85,  // 199: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	83,  // 200: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	90,  // 201: dragg.Backup.Read:output_type -> dragg.BackupPart
+	93,  // 202: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	122, // 203: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	122, // 204: dragg.Peer.Close:output_type -> dragg.WriteReply
+	107, // 205: dragg.Peer.Run:output_type -> dragg.TaskReply
+	104, // 206: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	101, // 207: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	102, // 208: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	66,  // 209: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	99,  // 210: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	99,  // 211: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	99,  // 212: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	96,  // 213: dragg.Jobs.Find:output_type -> dragg.JobReply
+	125, // 214: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	127, // 215: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	127, // 216: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	179, // [179:217] is the sub-list for method output_type
+	141, // [141:179] is the sub-list for method input_type
+	141, // [141:141] is the sub-list for extension type_name
+	141, // [141:141] is the sub-list for extension extendee
+	0,   // [0:141] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
