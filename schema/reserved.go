@@ -18,6 +18,15 @@ const (
 	SiteUnreachable = graph.Reserved + "site.unreachable" // the sites that the site does not reach
 )
 
+// IsOfSites reports whether a predicate belongs to the graph nodes that stand for sites.
+func IsOfSites(name string) bool { return strings.HasPrefix(name, graph.Reserved+"site.") }
+
+// IsInternal reports whether a predicate only serves the exchange between sites: it has their states, or that of a CRDT.
+func IsInternal(name string) bool {
+	_, isMerge := MergedPredicate(name)
+	return isMerge || IsOfSites(name)
+}
+
 // IsReserved reports whether name is reserved for the system, regardless of its letter case (docs/dql-facts.md, fact 123).
 func IsReserved(name string) bool {
 	return len(name) >= len(graph.Reserved) && strings.EqualFold(name[:len(graph.Reserved)], graph.Reserved)

@@ -27,7 +27,7 @@ import (
 	"dragg/schema"
 )
 
-// Filter selects the changes of a stream. Changes of users, user groups, permissions and system predicates are never selected.
+// Filter selects the changes of a stream. Changes of users, user groups, permissions and internal predicates are never selected.
 type Filter struct {
 	Namespace  graph.Namespace
 	Predicates []string // empty for all
@@ -35,7 +35,7 @@ type Filter struct {
 }
 
 func (f *Filter) matches(namespace uint64, predicate string) bool {
-	return !schema.IsAccessControl(predicate) && graph.Namespace(namespace) == f.Namespace &&
+	return !schema.IsAccessControl(predicate) && !schema.IsInternal(predicate) && graph.Namespace(namespace) == f.Namespace &&
 		(len(f.Predicates) == 0 || slices.Contains(f.Predicates, predicate))
 }
 

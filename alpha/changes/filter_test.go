@@ -1,0 +1,22 @@
+package changes
+
+import (
+	"testing"
+
+	"dragg/protos/pb"
+	"dragg/schema"
+)
+
+// The stream omits the states of sites and of CRDTs, even if the filter names them.
+func TestInternalPredicatesAreOmitted(t *testing.T) {
+	names := []string{schema.SiteState, schema.SiteConflicts, schema.SiteUnreachable, "dgraph.crdt.likes", schema.TypePredicate, "likes"}
+	for _, f := range []Filter{{}, {Predicates: names}} {
+		txn := &pb.Transaction{}
+		for _, name := range names {
+			txn.Changes = append(txn.Changes, &pb.Change{Predicate: name})
+		}
+		if got := f.apply(txn).Changes; len(got) != 2 || got[0].Predicate != schema.TypePredicate || got[1].Predicate != "likes" {
+			t.Errorf("filter %v: got %v", f, got)
+		}
+	}
+}
