@@ -27,7 +27,7 @@ func (s *changingSite) write(clock *graph.Timestamp, seenTs graph.Timestamp, edg
 	v := s.store.View(*clock, nil)
 	defer v.Close()
 	d := posting.NewDeriver(v, len(edges))
-	d.Site, d.SeenTs = s.id, seenTs
+	d.Site, d.SeenTs, d.DefinedTs = s.id, seenTs, 1
 	if err := d.Add(s.ps[0], 1, edges); err != nil {
 		s.t.Fatal(err)
 	}
@@ -161,5 +161,25 @@ func runDefinitions(t *testing.T, rng *rand.Rand, definitions []*schema.Predicat
 	sites[1].sendTo(sites[0], &clock)
 	if a, b := sites[0].content(), sites[1].content(); !slices.Equal(a, b) {
 		t.Fatalf("the sites have %v and %v after %q", a, b, script)
+	}
+}
+
+// A long list that had no values of an earlier definition has some after the next change.
+func TestLongListChangesType(t *testing.T) {
+	s, clock := &changingSite{testStore: newTestStore(t, "p: [string] .")}, graph.Timestamp(1)
+	const n = 300
+	var all []graph.Edge
+	for i := range n {
+		all = append(all, s.edges(s.ps[0], fmt.Sprint("set 1 ", i))...)
+	}
+	s.write(&clock, 0, all)
+	for _, text := range []string{"p: [string] .", "p: [int] .", "p: [float] ."} {
+		s.ps[0] = newTestStore(t, text).ps[0]
+		for _, mutation := range []string{"set 1 7", "del 1 8", "set 1 8", "set 1 9"} {
+			s.write(&clock, 0, s.edges(s.ps[0], mutation))
+		}
+		if got := s.content(); len(got) != n || len(slices.Compact(got)) != n {
+			t.Fatalf("%s: the list has %v", text, got)
+		}
 	}
 }

@@ -253,9 +253,29 @@ func (w *prewriter) derive(r *PrewriteRequest, ready func() error) (*posting.Pen
 			return nil, WriteSet{}, err
 		}
 	}
+	if state.site != nil && r.format() != fsm.SiteFormat {
+		if err := checkMergeable(ownChanges, maxListChangeBytes-maxListChangeBytes/8); err != nil {
+			return nil, WriteSet{}, err
+		}
+	}
 	slices.Sort(writeSet.Keys)
 	writeSet.Keys = slices.Compact(writeSet.Keys)
 	return changes, writeSet, nil
+}
+
+// checkMergeable returns an error if a transaction changes one posting list by more than maxBytes. Other sites merge all its mutations in
+// one prewrite, which adds stamps and must not exceed maxListChangeBytes.
+func checkMergeable(txn *posting.Pending, maxBytes int) error {
+	if txn.Bytes() <= maxBytes {
+		return nil
+	}
+	for _, rec := range txn.All() {
+		if len(rec) > maxBytes {
+			return fault.New(fault.Invalid, "the values of one node and predicate have %d bytes in this transaction, and other sites can "+
+				"receive %d: write them in several transactions", len(rec), maxBytes)
+		}
+	}
+	return nil
 }
 
 // deriveStep derives the changes of one step, and adds its epochs and conflict keys to writeSet.

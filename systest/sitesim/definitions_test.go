@@ -8,6 +8,10 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/alpha/txn"
+	"dragg/cluster/wire"
+	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/await"
 	"dragg/internal/simtime"
 	"dragg/protos/pb"
@@ -63,6 +67,31 @@ func TestDefinitionsDiffer(t *testing.T) {
 	})
 }
 
+// A backup of an earlier version may contain a change with loss, and that of a site a value that its index lacks. Both are restored.
+func TestRestoreDoesNotCheckValues(t *testing.T) {
+	dir := t.TempDir()
+	simtime.Test(t, func(t *testing.T) {
+		l := newLife(t, dir, false)
+		w := twoSites{life: l, a: l.sites[0]}
+		step := func(name, definition string, values ...types.Value) *pb.Transaction {
+			out := &pb.Transaction{Schema: []*pb.SchemaChange{{Predicate: name, Definition: name + ": " + definition + " ."}}}
+			for _, v := range values {
+				out.Changes = append(out.Changes, &pb.Change{Uid: 1, Predicate: name, Edge: wire.EncodeEdge(&graph.Edge{Value: v})})
+			}
+			return out
+		}
+		part := &pb.BackupPart{Transactions: []*pb.Transaction{
+			step("weight", "float", types.OfFloat(4.75)), step("weight", "int"),
+			step("body", "string @index(exact)", types.OfString(strings.Repeat("x", 70_000))),
+		}}
+		if err := txn.Restore(t.Context(), w.a.alphas[0].Executor(), part); err != nil {
+			t.Fatal(err)
+		}
+		w.define(w.a, "weight: float .")
+		w.awaitResult(`{ q(func: has(body)) { weight } }`, "4.75", w.a)
+	})
+}
+
 func (w twoSites) checkTypes() {
 	w.net.setCut(w.a.id, w.b.id, true)
 	w.define(w.a, "price: int .")
@@ -71,7 +100,8 @@ func (w twoSites) checkTypes() {
 	w.write(w.b, `<0x2> <price> "9.99" .`, "")
 	w.net.heal()
 	await.Until(w.T, "a report of the difference", func() bool {
-		return slices.ContainsFunc(w.a.state().Followers, func(f *pb.Follower) bool { return strings.Contains(f.Error, "predicate price differs") })
+		reports := func(f *pb.Follower) bool { return strings.Contains(f.Error, "predicate price differs") }
+		return slices.ContainsFunc(w.a.state().Followers, reports)
 	})
 	w.define(w.a, "price: float .")
 	w.awaitResult(`{ q(func: has(price)) { price } }`, `[{"price":5},{"price":9.99}]`, w.a, w.b)
