@@ -16,6 +16,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
@@ -274,12 +275,12 @@ func (b *Bridge) follow(ctx context.Context, after graph.Timestamp, once bool, v
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	in, err := b.cfg.Changes.Follow(ctx, &pb.FollowRequest{After: uint64(after), Once: once, Predicates: predicates})
+	in, err := b.cfg.Changes.Follow(ctx, &pb.FollowRequest{After: uint64(after), Once: once, Predicates: predicates, Pieces: true})
 	if err != nil {
 		return fault.FromGRPC(err)
 	}
 	for {
-		t, err := in.Recv()
+		t, err := wire.ReceiveTransaction(in.Recv)
 		if errors.Is(err, io.EOF) {
 			return nil
 		}

@@ -66,6 +66,8 @@ func addDefinitions(a *pb.AlterRequest, u schema.Update) {
 // formatOf returns the log format that a schema change needs. It is 0 if every version of the program can apply the change.
 func formatOf(a *pb.AlterRequest) uint32 {
 	switch ch := a.Access; {
+	case len(a.UidBounds) > 0:
+		return fsm.UIDRangeFormat
 	case a.Site != nil:
 		return fsm.SiteFormat
 	case a.MinUid != 0 || ch.GetRestore() != nil:

@@ -446,6 +446,9 @@ func (s *Server) ChangeSchema(ctx context.Context, a *pb.AlterRequest) (*pb.Alte
 	if err := completeAccess(s.machine.Access(), a); err != nil {
 		return nil, err
 	}
+	if err := completeUIDs(s, a); err != nil {
+		return nil, err
+	}
 	s.choosePlacement(a)
 	res, err := s.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry {
 		a.Ts, a.AtMs = ts, time.Now().UnixMilli()

@@ -84,10 +84,55 @@ type uncheckedValues struct{ inspector }
 // CheckValues implements inspector.
 func (uncheckedValues) CheckValues(context.Context, *schema.Predicate) error { return nil }
 
-// ReserveUIDs ensures that no Alpha allocates a uid below end from now on, because restored data uses these uids.
+// ReserveUIDs is like ReserveUIDRanges, for the uids below end in its range.
 func (a *Alterer) ReserveUIDs(ctx context.Context, end graph.UID) error {
 	if end > graph.MaxUID {
 		return fault.New(fault.Invalid, "uid %s is above the highest one, %s", end, graph.MaxUID)
 	}
-	return a.requestChange(ctx, &pb.AlterRequest{MinUid: uint64(end)})
+	return a.ReserveUIDRanges(ctx, graph.UIDBounds{uint64(end)})
+}
+
+// ErrUIDRanges is returned if the Zeros cannot store the uids of other ranges than their own.
+var ErrUIDRanges = fault.New(fault.Invalid, "the data has graph nodes of sites, and a Zero runs a version that cannot reserve their uids: "+
+	"upgrade all Zeros")
+
+// ReserveUIDRanges ensures that no Alpha allocates one of the given uids from now on, even if the cluster becomes a site. The cluster stays
+// in its own range.
+func (a *Alterer) ReserveUIDRanges(ctx context.Context, ends graph.UIDBounds) error {
+	if len(ends) == 0 {
+		return nil
+	}
+	r, err := a.missingUIDs(ctx, ends)
+	if err != nil || r.MinUid == 0 && len(r.UidBounds) == 0 {
+		return err
+	}
+	if err := a.requestChange(ctx, r); err != nil || len(r.UidBounds) == 0 {
+		return err
+	}
+	if r, err = a.missingUIDs(ctx, ends); err == nil && len(r.UidBounds) > 0 {
+		return ErrUIDRanges
+	}
+	return err
+}
+
+// missingUIDs returns the request that reserves those of the uids that are not reserved yet.
+func (a *Alterer) missingUIDs(ctx context.Context, ends graph.UIDBounds) (*pb.AlterRequest, error) {
+	st, err := a.zero.State(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var used graph.UIDBounds
+	used.AddEnds(ends...)
+	r := &pb.AlterRequest{}
+	for _, end := range used {
+		switch last := graph.UID(end - 1); {
+		case last.Site() == graph.UID(st.UidBound).Site():
+			if end > st.MinUid {
+				r.MinUid = end
+			}
+		case !graph.UIDBounds(st.UidBounds).Contains(last):
+			r.UidBounds = append(r.UidBounds, end)
+		}
+	}
+	return r, nil
 }

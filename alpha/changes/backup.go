@@ -10,6 +10,7 @@ import (
 
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -71,28 +72,19 @@ func (s *Source) Backup(ctx context.Context, r BackupRange, send func(*pb.Backup
 	return nil
 }
 
-// partChanges is the maximum number of changes in a part.
-const partChanges = 1000
-
 // sendTransactions sends transactions in parts of limited size. The last part has the resume point resume.
 func sendTransactions(txns []*pb.Transaction, resume []byte, send func(*pb.BackupPart) error) error {
-	part, n := &pb.BackupPart{}, 0
-	for _, t := range txns {
-		for first := true; first || len(t.Changes) > 0; first = false {
-			changes := t.Changes[:min(len(t.Changes), partChanges-n)]
-			part.Transactions = append(part.Transactions, &pb.Transaction{CommitTs: t.CommitTs, Changes: changes, Schema: t.Schema})
-			t.Changes, t.Schema = t.Changes[len(changes):], nil
-			if n += len(changes) + 1; n < partChanges {
-				continue
-			}
-			if err := send(part); err != nil {
-				return err
-			}
-			part, n = &pb.BackupPart{}, 0
+	pieces := wire.TransactionPieces(txns)
+	for i, piece := range pieces {
+		part := &pb.BackupPart{Transactions: piece}
+		if i == len(pieces)-1 {
+			part.Resume = resume
+		}
+		if err := send(part); err != nil {
+			return err
 		}
 	}
-	part.Resume = resume
-	return send(part)
+	return nil
 }
 
 // backupContents sends all data as of the end of the range, one group after another. A resume point consists of the number of a

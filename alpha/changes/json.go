@@ -9,10 +9,11 @@ import (
 
 // jsonTransaction is the JSON form of a pb.Transaction.
 type jsonTransaction struct {
-	CommitTs uint64       `json:"commit_ts"`
-	Time     string       `json:"time"`
-	Changes  []jsonChange `json:"changes,omitempty"`
-	Schema   []jsonSchema `json:"schema,omitempty"`
+	CommitTs  uint64       `json:"commit_ts"`
+	Time      string       `json:"time"`
+	Changes   []jsonChange `json:"changes,omitempty"`
+	Schema    []jsonSchema `json:"schema,omitempty"`
+	Continued bool         `json:"continued,omitempty"`
 }
 
 type jsonChange struct {
@@ -39,6 +40,7 @@ type jsonSchema struct {
 // JSON returns a transaction as a line of JSON without a line feed.
 func JSON(t *pb.Transaction) ([]byte, error) {
 	out := jsonTransaction{CommitTs: t.CommitTs, Time: graph.Timestamp(t.CommitTs).Time().Format("2006-01-02T15:04:05.000000Z")}
+	out.Continued = t.Continued
 	for _, c := range t.Changes {
 		out.Changes = append(out.Changes, jsonChange{
 			UID: graph.UID(c.Uid).String(), Predicate: c.Predicate, Lang: c.Lang, Before: objectJSON(c.Before), After: objectJSON(c.After),

@@ -164,7 +164,7 @@ func (k *kafka) produce(ctx context.Context, all []*pb.Transaction) error {
 	var sent kgo.FirstErrPromise
 	unsentBytes := 0
 	for _, t := range all {
-		messages, err := k.d.format(&k.d.encoder, t)
+		messages, err := k.d.messagesWithin(t, maxMessageBytes-mergedBytes)
 		if err != nil {
 			return errors.Join(err, sent.Err())
 		}

@@ -3,8 +3,10 @@ package feed
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/kafkaclient"
 	"dragg/protos/pb"
@@ -51,6 +53,21 @@ func parse(f *pb.Feed) (d *destination, err error) {
 		return nil, fmt.Errorf("destination %s: must begin with kafka:// or file://", f.To)
 	}
 	return d, nil
+}
+
+// messagesWithin converts a transaction to messages. If one of them would exceed maxBytes, it converts the transaction in pieces.
+func (d *destination) messagesWithin(t *pb.Transaction, maxBytes int) ([]message, error) {
+	all, err := d.format(&d.encoder, t)
+	if err != nil || !slices.ContainsFunc(all, func(m message) bool { return len(m.key)+len(m.value) > maxBytes }) {
+		return all, err
+	}
+	all = nil
+	err = wire.SendTransaction(t, func(piece *pb.Transaction) error {
+		some, err := d.format(&d.encoder, piece)
+		all = append(all, some...)
+		return err
+	})
+	return all, err
 }
 
 // Check returns an error if the description of a feed's destination or format is invalid.

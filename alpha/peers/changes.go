@@ -6,13 +6,11 @@ import (
 	"slices"
 
 	"dragg/alpha/shard"
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 )
-
-// changesPerList is the number of changes in one part of a response.
-const changesPerList = 1000
 
 // GroupChanges is the response of one group to Changes.
 type GroupChanges struct {
@@ -61,7 +59,7 @@ func (s *peerService) Changes(r *pb.GroupChangesRequest, out pb.Peer_ChangesServ
 	if err != nil {
 		return fault.ToPeer(err)
 	}
-	for part := range slices.Chunk(all, changesPerList) {
+	for part := range wire.Pieces(all) {
 		if err := out.Send(&pb.ChangeList{Changes: part}); err != nil {
 			return err
 		}
@@ -103,7 +101,7 @@ func (s *peerService) SchemaChanges(r *pb.GroupChangesRequest, out pb.Peer_Schem
 	if err != nil {
 		return fault.ToPeer(err)
 	}
-	for part := range slices.Chunk(all, changesPerList) {
+	for part := range wire.Pieces(all) {
 		if err := out.Send(&pb.ChangeList{Schema: part}); err != nil {
 			return err
 		}

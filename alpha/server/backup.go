@@ -143,10 +143,15 @@ func (s *Server) beginBackup(ctx context.Context, r *pb.BackupRequest, event aud
 		}
 		first = s.cfg.Changes.BeginBackup(s.id.Cluster, graph.Timestamp(r.After))
 		r.Upto = first.Begin.Upto
+		st, err := s.cfg.Zero.State(ctx)
+		if err != nil {
+			return nil, err
+		}
+		first.Begin.UidBounds = st.UidBounds
 		if r.Follower == "" {
 			return nil, nil
 		}
-		_, err := s.cfg.Zero.SetFollower(ctx, &pb.FollowerChange{
+		_, err = s.cfg.Zero.SetFollower(ctx, &pb.FollowerChange{
 			Follower: &pb.Follower{Name: r.Follower, Position: cmp.Or(r.After, r.Upto)},
 		})
 		return nil, err

@@ -11,6 +11,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/changes"
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -24,7 +25,11 @@ type changeService struct {
 
 // Follow implements pb.ChangeStreamServer.
 func (c *changeService) Follow(r *pb.FollowRequest, out pb.ChangeStream_FollowServer) error {
-	return fault.ToGRPC(c.server.follow(out.Context(), senderOf(out.Context()), r, out.Send))
+	send := out.Send
+	if r.Pieces {
+		send = func(t *pb.Transaction) error { return wire.SendTransaction(t, out.Send) }
+	}
+	return fault.ToGRPC(c.server.follow(out.Context(), senderOf(out.Context()), r, send))
 }
 
 // recheckInterval is the interval at which a long stream checks again whether its user may still receive it.

@@ -11,6 +11,7 @@ import (
 	"dragg/cluster"
 	"dragg/cluster/admin"
 	"dragg/examples/film"
+	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/load/live"
 )
@@ -38,6 +39,11 @@ func (l Loader) Alter(ctx context.Context, op *api.Operation) error {
 func (l Loader) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
 	first, err := l.zero.LeaseUIDs(ctx, n)
 	return uint64(first), err
+}
+
+// ReserveUIDs implements live.UIDReserver.
+func (l Loader) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
+	return txn.ReserveUIDs(ctx, l.txns, 0, used)
 }
 
 // exampleLoader loads the film example at the request of an operator.

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"strconv"
 	"strings"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -15,6 +16,7 @@ import (
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/load/live"
 	"dragg/protos/pb"
 )
 
@@ -139,11 +141,34 @@ func (s *service) RunDQL(ctx context.Context, r *api.RunDQLRequest) (*api.Respon
 
 // AllocateIDs implements api.DgraphServer.
 func (s *service) AllocateIDs(ctx context.Context, r *api.AllocateIDsRequest) (*api.AllocateIDsResponse, error) {
+	if err := reserveUIDs(ctx, s.server, metadata.ValueFromIncomingContext(ctx, live.UsedUIDsKey)); err != nil {
+		return nil, fault.ToGRPC(err)
+	}
 	first, err := s.server.allocate(ctx, senderOf(ctx), r.LeaseType, r.HowMany)
 	if err != nil {
 		return nil, fault.ToGRPC(err)
 	}
 	return &api.AllocateIDsResponse{Start: first, End: first + r.HowMany - 1}, nil
+}
+
+// reserveUIDs reserves the uids below the given ends for a load into the namespace of the sender.
+func reserveUIDs(ctx context.Context, s *Server, ends []string) error {
+	if len(ends) == 0 {
+		return nil
+	}
+	user, err := s.require(ctx, senderOf(ctx), guardians)
+	if err != nil {
+		return err
+	}
+	var used graph.UIDBounds
+	for _, text := range ends {
+		end, err := strconv.ParseUint(text, 0, 64)
+		if err != nil || !live.IsReservable(graph.UID(end-1)) {
+			return fault.New(fault.Invalid, "%s: %q is not the end of uids that a database can have allocated", live.UsedUIDsKey, text)
+		}
+		used.AddEnds(end)
+	}
+	return txn.ReserveUIDs(ctx, s.txns, namespaceOf(user), used)
 }
 
 // allocate allocates n ids for a user, and returns the first.

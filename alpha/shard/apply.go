@@ -196,6 +196,9 @@ func (b *applyBatch) applyEvent(e *pb.Event) error {
 	case e.RemovedMember != nil:
 		b.next.members = b.next.withMember(e.RemovedMember, true)
 	case e.Access != nil:
+		if c := ruleChange(e.Ts, b.next.access, e.Access); c != nil {
+			b.recordSchemaChange(c)
+		}
 		b.next.access = e.Access
 	case e.Site != nil:
 		b.next.site = e.Site

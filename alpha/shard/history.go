@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting"
@@ -188,7 +190,9 @@ func (w *changeCollector) sort() {
 
 // sizeOf returns the approximate memory of a change.
 func sizeOf(c *pb.Change) int {
-	return 400 + len(c.Before.GetText()) + len(c.After.GetText()) + len(c.Edge.GetValue().GetData())
+	const facetBytes = 100
+	facets := len(c.Before.GetFacets()) + len(c.After.GetFacets()) + len(c.Edge.GetFacets())
+	return 350 + facets*facetBytes + proto.Size(c)
 }
 
 func changeOf(p *schema.Predicate, e posting.ElementChange) (*pb.Change, error) {

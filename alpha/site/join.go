@@ -135,6 +135,9 @@ func (l *link) join(ctx context.Context) error {
 	if err := l.createPredicates(ctx); err != nil {
 		return err
 	}
+	if err := l.moveUsers(ctx); err != nil {
+		return err
+	}
 	began := time.Now()
 	n, err := l.copy(ctx, client)
 	if err != nil {
@@ -190,6 +193,7 @@ func (l *link) copy(ctx context.Context, client pb.SiteExchangeClient) (n int, e
 	if err != nil {
 		return 0, fault.FromPeer(err)
 	}
+	var used graph.UIDBounds // a cluster that an earlier version has restored does not know these bounds
 	for {
 		part, err := in.Recv()
 		if errors.Is(err, io.EOF) {
@@ -207,6 +211,9 @@ func (l *link) copy(ctx context.Context, client pb.SiteExchangeClient) (n int, e
 			if err != nil {
 				return n, err
 			}
+			if used.Add(e.Subject); m.Value == nil {
+				used.Add(e.Object)
+			}
 			if ok && e.Subject != l.id.FirstUID() { // only this site writes what it publishes about itself
 				edges = append(edges, e)
 			}
@@ -219,8 +226,11 @@ func (l *link) copy(ctx context.Context, client pb.SiteExchangeClient) (n int, e
 			first := &State{Cluster: l.cfg.Cluster, Topology: l.own.Topology.Version, Has: Vector{}}
 			return l.withState(edges, first, vectorOf(part.Has), ts)
 		})
-		if err != nil || part.Upto != 0 {
+		if err != nil {
 			return n, err
+		}
+		if part.Upto != 0 {
+			return n, l.reserveUIDs(ctx, graph.UIDBounds{used.End(l.id)})
 		}
 	}
 }

@@ -131,7 +131,7 @@ func (l *link) greet(ctx context.Context, client pb.SiteExchangeClient) (*pb.Gre
 			return nil, err
 		}
 	}
-	return reply, nil
+	return reply, l.reserveUIDs(ctx, reply.UidBounds)
 }
 
 // checkAge removes this site from the topology if the neighbor knows a later state of it than this cluster. In this case, this

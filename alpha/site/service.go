@@ -13,6 +13,7 @@ import (
 	"dragg/alpha/lookup"
 	"dragg/alpha/peers"
 	"dragg/cluster/topology"
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
@@ -50,6 +51,11 @@ func (s *service) Greet(ctx context.Context, g *pb.Greeting) (*pb.Greeting, erro
 		if err != nil {
 			return nil, fault.ToPeer(err)
 		}
+		zero, err := s.cfg.Zero.State(ctx)
+		if err != nil {
+			return nil, fault.ToPeer(err)
+		}
+		reply.UidBounds = zero.UidBounds
 		sender := states[graph.SiteID(g.Site)]
 		if sender == nil && g.ReceiverCluster == "" && g.Joined && own.JoinedTs != 0 && len(states) <= 1 {
 			return nil, fault.ToPeer(fault.New(fault.Invalid, "sites %d and %d were each started as the first site, so neither has copied the data "+
@@ -125,7 +131,6 @@ const (
 	// states. Each merge changes a state, so if Pull returned these changes immediately, the sites would exchange them without end.
 	quietInterval = 10 * time.Second
 	pollInterval  = 10 * time.Millisecond // interval at which Pull checks for changes
-	edgesPerPart  = 1000                  // maximum number of edges in a message
 )
 
 // checkPeer returns the own site, or an error if this site does not exchange changes with the given one.
@@ -155,17 +160,23 @@ func (s *service) Pull(r *pb.PullRequest, out pb.SiteExchange_PullServer) error 
 
 // sendWindow sends a window in parts of limited size.
 func sendWindow(w *pb.Window, send func(*pb.Window) error) error {
-	for first := true; len(w.Edges) > edgesPerPart; first = false {
-		part := &pb.Window{Edges: w.Edges[:edgesPerPart]}
-		if first {
-			part.Definitions, w.Definitions = w.Definitions, nil
+	var parts []*pb.Window
+	for definitions := range wire.Pieces(w.Definitions) {
+		parts = append(parts, &pb.Window{Definitions: definitions})
+	}
+	w.Definitions = nil
+	edges := slices.Collect(wire.Pieces(w.Edges))
+	for i, piece := range edges {
+		if w.Edges = piece; i < len(edges)-1 {
+			parts = append(parts, &pb.Window{Edges: piece})
 		}
+	}
+	for _, part := range append(parts, w) {
 		if err := send(part); err != nil {
 			return err
 		}
-		w.Edges = w.Edges[edgesPerPart:]
 	}
-	return send(w)
+	return nil
 }
 
 // window waits for changes and returns them.
@@ -323,7 +334,7 @@ func (s *service) copyTo(ctx context.Context, own *pb.OwnSite, joining graph.Sit
 			})
 		}
 	}
-	if err := send(first); err != nil {
+	if err := sendWindow(first, send); err != nil {
 		return err
 	}
 	err = s.cfg.Changes.Backup(ctx, changes.BackupRange{Upto: upto}, func(part *pb.BackupPart) error {

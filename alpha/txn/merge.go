@@ -77,7 +77,7 @@ func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) (
 
 // commitCRDTs commits edges of merge predicates, together with the changes that follow for the predicates with a CRDT.
 func commitCRDTs(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
-	written, err := e.peers.Write(ctx, w)
+	written, err := writeInPieces(ctx, e.peers, w)
 	var derived []graph.Edge
 	if err == nil {
 		if err = e.peers.WaitReadIndex(ctx); err == nil { // the leader may have the changes earlier than this replica
@@ -88,7 +88,7 @@ func commitCRDTs(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]p
 	if err == nil && len(derived) > 0 {
 		var more peers.WriteSet
 		w.Steps = [][]graph.Edge{derived}
-		more, err = e.peers.Write(ctx, w)
+		more, err = writeInPieces(ctx, e.peers, w)
 		written.Add(more)
 		written.Lost = append(written.Lost, more.Lost...)
 	}
@@ -98,7 +98,7 @@ func commitCRDTs(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]p
 // commitEdges commits edges as they are, without the checks and conversions of a mutation.
 func commitEdges(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
 	w.Final = true
-	written, err := e.peers.Write(ctx, w)
+	written, err := writeInPieces(ctx, e.peers, w)
 	return decide(ctx, e, w.StartTs, written, err)
 }
 

@@ -32,7 +32,7 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 		if err := CheckRestore(e, part.Begin); err != nil {
 			return err
 		}
-		if err := e.alterer.ReserveUIDs(ctx, graph.UID(part.Begin.UidBound)); err != nil {
+		if err := reserveRestored(ctx, e, part.Begin); err != nil {
 			return err
 		}
 	}
@@ -61,11 +61,26 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 	})
 }
 
+// reserveRestored reserves the uids of a backup.
+func reserveRestored(ctx context.Context, e *Executor, b *pb.BackupBegin) error {
+	var used graph.UIDBounds
+	used.AddEnds(b.UidBound)
+	used.AddEnds(b.UidBounds...)
+	st, err := e.zero.State(ctx)
+	if err != nil {
+		return err
+	}
+	if b.Cluster == st.ClusterId || b.After != 0 { // the uids of this cluster's users mean the same in the backup
+		return e.alterer.ReserveUIDRanges(ctx, used)
+	}
+	return ReserveUIDs(ctx, e, graph.Namespace(b.Namespace), used)
+}
+
 // isPlainData reports whether a part has only data and definitions of clients.
 func isPlainData(part *pb.BackupPart) bool {
 	isPlain := func(name string) bool {
 		_, isMerge := schema.MergedPredicate(name)
-		return isMerge || !schema.IsReserved(name)
+		return isMerge || !schema.IsReserved(name) || schema.ShowsGraphQL(name) // the type that holds the GraphQL schema has such a name, too
 	}
 	if part.Access != nil || part.Begin != nil && !part.Begin.Partial {
 		return false
@@ -91,6 +106,9 @@ func CheckRestore(e *Executor, b *pb.BackupBegin) error {
 	if st.Access() != nil && !b.Partial {
 		return errHasUsers
 	}
+	if err := checkRestoreAtSite(st, b); err != nil {
+		return err
+	}
 	if _, exists := access.RootPassword(st.Access(), graph.Namespace(b.Namespace)); !exists && b.Namespace != 0 {
 		return fault.New(fault.NotFound, "namespace %d does not exist: create one, and restore into it", b.Namespace)
 	}
@@ -102,6 +120,28 @@ func CheckRestore(e *Executor, b *pb.BackupBegin) error {
 		default:
 			return fault.New(fault.Invalid, "the cluster is not empty, it has the predicate %s: restore into a new cluster, or drop all data",
 				p.Name)
+		}
+	}
+	return nil
+}
+
+// checkRestoreAtSite returns an error if a restore would make this site differ from the others.
+func checkRestoreAtSite(st *shard.State, b *pb.BackupBegin) error {
+	own := st.Site()
+	isOther := func(s *pb.Site) bool { return s.Id != own.Id && !s.Removed }
+	switch {
+	case own == nil:
+	case isJoining(st):
+		return errJoining
+	case !b.Partial && slices.ContainsFunc(own.Topology.Sites, isOther):
+		return fault.New(fault.Invalid, "the cluster exchanges changes with other sites: restore into a new cluster and connect the sites "+
+			"afterwards, or restore only data with --namespace or --predicates")
+	case b.Namespace == 0:
+		for _, name := range own.Topology.Dropping {
+			if replaces(b, graph.Pred(name)) {
+				return fault.New(fault.Unavailable, "predicate %s is being dropped at all sites: try again when dragg site topology no "+
+					"longer lists it", name)
+			}
 		}
 	}
 	return nil

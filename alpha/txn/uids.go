@@ -19,7 +19,8 @@ const leaseUIDs = 10_000
 // uidPool allocates uids from leases.
 type uidPool struct {
 	allocator cluster.Allocator
-	minUID    func() graph.UID // returns the uid below which no uid may be allocated
+	minUID    func() graph.UID                // returns the uid below which no uid may be allocated
+	reserved  atomic.Pointer[graph.UIDBounds] // uids of other ranges that Zero is known to have reserved; nil before the first request
 
 	mu   sync.Mutex
 	next graph.UID // guarded by mu
@@ -48,11 +49,16 @@ func (e *Executor) checkUID(ctx context.Context, u graph.UID) error {
 	if u < state.FirstUnleasedUID() || isUIDOfOtherSite(state.Site(), u) {
 		return nil
 	}
+	if known := e.uids.reserved.Load(); known != nil && known.Contains(u) {
+		return nil
+	}
 	st, err := e.zero.State(ctx)
 	if err != nil {
 		return err
 	}
-	if uint64(u) >= st.UidBound {
+	reserved := graph.UIDBounds(st.UidBounds)
+	e.uids.reserved.Store(&reserved)
+	if uint64(u) >= st.UidBound && !reserved.Contains(u) {
 		return fmt.Errorf("Uid: [%d] cannot be greater than lease: [%d]; lease more with /assign?what=uids",
 			uint64(u), st.UidBound-1)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"dragg/alpha/changes"
 	"dragg/cluster/admin"
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -93,13 +94,14 @@ func followChanges(ctx context.Context, dst *target, req *pb.FollowRequest, visi
 // followOnce receives a change stream until it ends. It updates the position in the request, with which the caller can continue
 // the stream.
 func followOnce(ctx context.Context, c *client, req *pb.FollowRequest, visit func(*pb.Transaction) error) error {
+	req.Pieces = true
 	stream, err := pb.NewChangeStreamClient(c.conn).Follow(ctx, req)
 	if err != nil {
 		return err
 	}
 	confirmed := time.Now()
 	for {
-		t, err := stream.Recv()
+		t, err := wire.ReceiveTransaction(stream.Recv)
 		if errors.Is(err, io.EOF) {
 			return confirm(ctx, c, req)
 		}

@@ -25,8 +25,10 @@ import (
 	"dragg/alpha/server"
 	"dragg/alpha/txn"
 	"dragg/cluster"
+	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/load/convert"
+	"dragg/load/live"
 )
 
 // clientMessageBytes is the maximum size of a request or response.
@@ -100,6 +102,15 @@ func (c *client) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
 	}
 	r, err := c.dgraph.AllocateIDs(ctx, &api.AllocateIDsRequest{HowMany: n, LeaseType: api.LeaseType_UID})
 	return r.GetStart(), fault.FromGRPC(err)
+}
+
+// ReserveUIDs implements live.UIDReserver. A user who leases from Zero need not have the permission to allocate uids at an Alpha.
+func (c *client) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
+	err := live.ReserveUIDs(ctx, c.dgraph, used)
+	if c.leases != nil && fault.ClassOf(err) == fault.Denied {
+		return nil
+	}
+	return err
 }
 
 // clusterID returns the id of the cluster, or "" if the server does not report it, such as a server of Dgraph.

@@ -1,7 +1,6 @@
 package backup
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,15 +8,19 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
 
+	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
 
 var errNoBackup = errors.New("there is no complete backup")
 
-// Check reads all backups of a store and returns them. An error names the file that is damaged or missing.
+// Check reads all backups of a store and returns them. An error names the file that is damaged or missing, or
+// the content that a restore would refuse.
 func Check(ctx context.Context, s Store, keyFile string) ([]*Manifest, error) {
 	c, err := openCodec(ctx, s, keyFile, false)
 	if err != nil {
@@ -35,7 +38,8 @@ func Check(ctx context.Context, s Store, keyFile string) ([]*Manifest, error) {
 			return nil, fmt.Errorf("%s: an earlier backup that it needs is missing", m.dir)
 		}
 	}
-	return all, checkFiles(ctx, s, c, all, func(*pb.BackupFile) {})
+	_, err = surveyOf(ctx, s, c, all, graph.MaxTimestamp)
+	return all, err
 }
 
 // checkFiles reads all files of backups and passes them to inspect.
@@ -122,10 +126,13 @@ func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timesta
 	if ts == 0 && len(all) > 0 {
 		ts = all[len(all)-1].Upto
 	}
-	r := &restorer{cfg: cfg, at: ts, namespaces: map[uint64]bool{}, typesSince: map[uint64]uint64{}}
+	r := &restorer{cfg: cfg}
 	chain, err := chainTo(all, ts)
 	if err == nil {
-		err = checkFiles(ctx, cfg.Store, c, chain, r.inspect)
+		r.survey, err = surveyOf(ctx, cfg.Store, c, chain, ts)
+	}
+	if err == nil && cfg.Only != nil {
+		err = r.survey.check(cfg.Only)
 	}
 	if err != nil {
 		return 0, err
@@ -142,7 +149,10 @@ func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timesta
 			cfg.Logger.Info("restore in progress", "file", m.Files[i].Name, "values", r.changes)
 		}
 	}
-	if a := r.access(); a != nil && cfg.Only == nil {
+	if cfg.Only != nil {
+		return ts, nil
+	}
+	if a := restoredAccess(r.survey, cfg.Logger); a != nil {
 		err = r.write(ctx, &pb.BackupPart{Access: a})
 	}
 	return ts, err
@@ -150,72 +160,9 @@ func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timesta
 
 // restorer writes backups to a cluster.
 type restorer struct {
-	cfg      Config
-	at       graph.Timestamp
-	accesses []*pb.Access // states of access control at the end of each backup
-	// namespaces contains for each namespace whether it exists at the restored moment. If it does, it has the predicate dgraph.type.
-	namespaces map[uint64]bool
-	// typesSince contains for each namespace the timestamp of the last drop of dgraph.type. Earlier types belong to deleted graph nodes.
-	typesSince map[uint64]uint64
-	changes    int
-}
-
-// inspect collects what the restorer must know before it writes.
-func (r *restorer) inspect(f *pb.BackupFile) {
-	for _, part := range f.Parts {
-		if part.Access != nil {
-			r.accesses = append(r.accesses, part.Access)
-		}
-		for _, t := range part.Transactions {
-			for _, c := range t.Schema {
-				if graph.Timestamp(t.CommitTs) > r.at || c.Predicate != schema.TypePredicate {
-					continue
-				}
-				r.namespaces[c.Namespace] = c.Definition != ""
-				if c.Definition == "" {
-					r.typesSince[c.Namespace] = t.CommitTs
-				}
-			}
-		}
-	}
-}
-
-// access returns the state of access control at the end of the last backup, or nil if there is none. It also contains the namespaces that
-// were deleted between the restored moment and that end, as in the last backup that has them.
-func (r *restorer) access() *pb.Access {
-	if len(r.accesses) == 0 {
-		return nil
-	}
-	out := r.accesses[len(r.accesses)-1]
-	for ns, exists := range r.namespaces {
-		has := func(a *pb.Access) bool {
-			return slices.ContainsFunc(a.Namespaces, func(n *pb.AccessNamespace) bool { return n.Id == ns })
-		}
-		if !exists || has(out) {
-			continue
-		}
-		old := &pb.Access{Namespaces: []*pb.AccessNamespace{{Id: ns}}} // if it was created and deleted between two backups
-		for _, a := range r.accesses {
-			if has(a) {
-				old = a
-			}
-		}
-		out.Namespaces = appendIf(out.Namespaces, old.Namespaces, func(n *pb.AccessNamespace) bool { return n.Id == ns })
-		out.NodeRules = appendIf(out.NodeRules, old.NodeRules, func(o *pb.NodeRule) bool { return o.Namespace == ns })
-		out.GroupLimits = appendIf(out.GroupLimits, old.GroupLimits, func(l *pb.GroupLimits) bool { return l.Namespace == ns })
-	}
-	slices.SortFunc(out.Namespaces, func(a, b *pb.AccessNamespace) int { return cmp.Compare(a.Id, b.Id) })
-	return out
-}
-
-// appendIf appends the elements of list that match a condition.
-func appendIf[T any](dst, list []T, matches func(T) bool) []T {
-	for _, e := range list {
-		if matches(e) {
-			dst = append(dst, e)
-		}
-	}
-	return dst
+	cfg     Config
+	survey  *survey
+	changes int
 }
 
 // writeAll writes the parts of a file in their order. In a full backup, each value occurs only once, so the parts after the first one are
@@ -243,32 +190,47 @@ func (r *restorer) writeAll(ctx context.Context, parts []*pb.BackupPart, isFull 
 	return eg.Wait()
 }
 
-// sift removes from a part what must not be restored.
+// sift removes from a part what must not be restored. The states of sites describe the old cluster.
 func (r *restorer) sift(part *pb.BackupPart) {
-	part.Transactions = slices.DeleteFunc(part.Transactions, func(t *pb.Transaction) bool { return graph.Timestamp(t.CommitTs) > r.at })
-	only := r.cfg.Only
-	if only == nil {
-		return
-	}
-	for _, t := range part.Transactions {
-		t.Changes = slices.DeleteFunc(t.Changes, func(c *pb.Change) bool {
-			// Omit the types of users and groups, too.
-			omit := !only.has(c.Namespace, c.Predicate) ||
-				c.Predicate == schema.TypePredicate && (t.CommitTs < r.typesSince[c.Namespace] || schema.IsReserved(string(c.Edge.Value.GetData())))
-			c.Namespace = uint64(only.Into)
-			return omit
-		})
-		t.Schema = slices.DeleteFunc(t.Schema, func(c *pb.SchemaChange) bool {
-			omit := !only.has(c.Namespace, c.Predicate+c.Type) || c.Predicate == schema.TypePredicate
-			c.Namespace = uint64(only.Into)
-			return omit
-		})
-	}
-	part.Transactions = slices.DeleteFunc(part.Transactions, func(t *pb.Transaction) bool { return len(t.Changes)+len(t.Schema) == 0 })
-	if part.Begin != nil {
-		part.Begin.Partial, part.Begin.Namespace, part.Begin.Predicates = true, uint64(only.Into), only.Predicates
+	part.Transactions = slices.DeleteFunc(part.Transactions, func(t *pb.Transaction) bool {
+		t.Changes = slices.DeleteFunc(t.Changes, func(c *pb.Change) bool { return schema.IsOfSites(c.Predicate) })
+		t.Schema = slices.DeleteFunc(t.Schema, func(c *pb.SchemaChange) bool { return schema.IsOfSites(c.Predicate) || isRuleChange(c) })
+		if r.cfg.Only != nil {
+			r.selectFrom(t)
+		}
+		return graph.Timestamp(t.CommitTs) > r.survey.at || len(t.Changes)+len(t.Schema) == 0
+	})
+	if b := part.Begin; b != nil {
+		b.UidBounds = r.survey.uids
+		if only := r.cfg.Only; only != nil {
+			b.Partial, b.Namespace, b.Predicates = true, uint64(only.Into), only.Predicates
+		}
 	}
 }
+
+// selectFrom removes from a transaction what a partial restore does not write. This includes drops and everything before them, because
+// clients and other sites would receive the dropped data, but other sites not the drop.
+func (r *restorer) selectFrom(t *pb.Transaction) {
+	only := r.cfg.Only
+	t.Changes = slices.DeleteFunc(t.Changes, func(c *pb.Change) bool {
+		omit := !only.has(c.Namespace, c.Predicate) || r.survey.isDropped(definedName{namespace: c.Namespace, predicate: c.Predicate}, t.CommitTs)
+		if c.Predicate == schema.TypePredicate { // omit the types of users and groups, too
+			typ := string(c.Edge.Value.GetData())
+			omit = omit || schema.IsReserved(typ) && (typ != graphQLNodeType || len(only.Predicates) > 0)
+		}
+		c.Namespace = uint64(only.Into)
+		return omit
+	})
+	t.Schema = slices.DeleteFunc(t.Schema, func(c *pb.SchemaChange) bool {
+		omit := !only.has(c.Namespace, c.Predicate+c.Type) || c.Predicate == schema.TypePredicate || schema.ShowsGraphQL(c.Predicate) ||
+			c.Definition == "" || r.survey.isDropped(definedName{c.Namespace, c.Predicate, c.Type}, t.CommitTs)
+		c.Namespace = uint64(only.Into)
+		return omit
+	})
+}
+
+// graphQLNodeType is the type of the graph node that shows the GraphQL schema.
+const graphQLNodeType = graph.Reserved + "graphql"
 
 // has reports whether a predicate or type is selected.
 func (s *Selection) has(namespace uint64, name string) bool {
@@ -281,9 +243,23 @@ func (s *Selection) has(namespace uint64, name string) bool {
 	case len(s.Predicates) > 0:
 		return slices.Contains(s.Predicates, name)
 	}
-	return name == schema.TypePredicate || !schema.IsReserved(name)
+	return name == schema.TypePredicate || !schema.IsReserved(name) || schema.ShowsGraphQL(name) // also names the type with the GraphQL schema
 }
 
+// write writes a part in pieces that the cluster accepts. Earlier versions wrote parts of any size.
 func (r *restorer) write(ctx context.Context, part *pb.BackupPart) error {
-	return r.cfg.Target.Write(ctx, part)
+	for i, transactions := range wire.TransactionPieces(part.Transactions) {
+		piece := &pb.BackupPart{Transactions: transactions}
+		if i == 0 {
+			piece.Begin, piece.Access = part.Begin, part.Access
+		}
+		err := r.cfg.Target.Write(ctx, piece)
+		if size := proto.Size(piece); fault.ClassOf(err) == fault.Exhausted && size > 1<<20 {
+			return fmt.Errorf("writing a value of %d bytes, for which the Alphas may need a higher --limit-request-size: %w", size, err)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -161,6 +161,11 @@ func (c *client) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
 	return uint64(first), err
 }
 
+// ReserveUIDs implements live.UIDReserver.
+func (c *client) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
+	return txn.ReserveUIDs(ctx, c.node.Executor(), 0, used)
+}
+
 // WriteQuads implements live.QuadWriter.
 func (c *client) WriteQuads(ctx context.Context, quads []nquad.Quad) error {
 	for {

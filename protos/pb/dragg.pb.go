@@ -10,12 +10,11 @@
 package pb
 
 import (
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
-
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 )
 
 const (
@@ -1195,9 +1194,10 @@ type AlterRequest struct {
 	AtMs          int64                  `protobuf:"varint,6,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`                 // time of the change, by the clock of the leading Zero
 	RequestId     uint64                 `protobuf:"fixed64,7,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"` // random; Zero executes each id only once, so that a caller may repeat the request. 0: the caller must not repeat the request
 	Access        *AccessChange          `protobuf:"bytes,8,opt,name=access,proto3" json:"access,omitempty"`
-	Namespace     uint64                 `protobuf:"varint,9,opt,name=namespace,proto3" json:"namespace,omitempty"`          // namespace whose data drop_data deletes
-	MinUid        uint64                 `protobuf:"varint,10,opt,name=min_uid,json=minUid,proto3" json:"min_uid,omitempty"` // Alphas allocate no uid below min_uid, because restored data uses these uids
-	Site          *OwnSite               `protobuf:"bytes,11,opt,name=site,proto3" json:"site,omitempty"`                    // replaces the whole message
+	Namespace     uint64                 `protobuf:"varint,9,opt,name=namespace,proto3" json:"namespace,omitempty"`                          // namespace whose data drop_data deletes
+	MinUid        uint64                 `protobuf:"varint,10,opt,name=min_uid,json=minUid,proto3" json:"min_uid,omitempty"`                 // Alphas allocate no uid below min_uid, because restored data uses these uids
+	Site          *OwnSite               `protobuf:"bytes,11,opt,name=site,proto3" json:"site,omitempty"`                                    // replaces the whole message
+	UidBounds     []uint64               `protobuf:"varint,16,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // ends of uids that data uses, in any range; see graph.UIDBounds
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1305,6 +1305,13 @@ func (x *AlterRequest) GetMinUid() uint64 {
 func (x *AlterRequest) GetSite() *OwnSite {
 	if x != nil {
 		return x.Site
+	}
+	return nil
+}
+
+func (x *AlterRequest) GetUidBounds() []uint64 {
+	if x != nil {
+		return x.UidBounds
 	}
 	return nil
 }
@@ -4193,6 +4200,7 @@ type ZeroState struct {
 	Site            *OwnSite               `protobuf:"bytes,30,opt,name=site,proto3" json:"site,omitempty"`
 	LogFormat       uint32                 `protobuf:"varint,31,opt,name=log_format,json=logFormat,proto3" json:"log_format,omitempty"`                                                                            // newest format of log entries that all nodes can apply; see fsm.LogFormat; not replicated
 	LastDrops       map[uint32]uint64      `protobuf:"bytes,32,rep,name=last_drops,json=lastDrops,proto3" json:"last_drops,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // by group: the newest commit that may have changed data that was dropped since
+	UidBounds       []uint64               `protobuf:"varint,36,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"`                                                                     // uids of restored or loaded data, and of the cluster before it became a site; see graph.UIDBounds
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -4447,6 +4455,13 @@ func (x *ZeroState) GetLogFormat() uint32 {
 func (x *ZeroState) GetLastDrops() map[uint32]uint64 {
 	if x != nil {
 		return x.LastDrops
+	}
+	return nil
+}
+
+func (x *ZeroState) GetUidBounds() []uint64 {
+	if x != nil {
+		return x.UidBounds
 	}
 	return nil
 }
@@ -6458,8 +6473,9 @@ type FollowRequest struct {
 	// Name of a follower, for which the history is kept. A new follower is added. If after is 0, the stream continues at its
 	// position. Otherwise, after becomes its position.
 	Follower      string   `protobuf:"bytes,4,opt,name=follower,proto3" json:"follower,omitempty"`
-	Types         []string `protobuf:"bytes,5,rep,name=types,proto3" json:"types,omitempty"` // only graph nodes of these types; empty for all
-	Upto          uint64   `protobuf:"varint,6,opt,name=upto,proto3" json:"upto,omitempty"`  // only with once: end the stream after this commit timestamp
+	Types         []string `protobuf:"bytes,5,rep,name=types,proto3" json:"types,omitempty"`    // only graph nodes of these types; empty for all
+	Upto          uint64   `protobuf:"varint,6,opt,name=upto,proto3" json:"upto,omitempty"`     // only with once: end the stream after this commit timestamp
+	Pieces        bool     `protobuf:"varint,7,opt,name=pieces,proto3" json:"pieces,omitempty"` // send a large transaction as several messages; see Transaction.continued
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6536,6 +6552,13 @@ func (x *FollowRequest) GetUpto() uint64 {
 	return 0
 }
 
+func (x *FollowRequest) GetPieces() bool {
+	if x != nil {
+		return x.Pieces
+	}
+	return false
+}
+
 // Transaction is a committed transaction or a schema change. From time to time, a Transaction without changes is sent: it
 // means that there were no other transactions up to its timestamp.
 type Transaction struct {
@@ -6543,6 +6566,7 @@ type Transaction struct {
 	CommitTs      uint64                 `protobuf:"varint,1,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"` // in microseconds since 1970; position of a follower that has processed this message
 	Changes       []*Change              `protobuf:"bytes,2,rep,name=changes,proto3" json:"changes,omitempty"`
 	Schema        []*SchemaChange        `protobuf:"bytes,3,rep,name=schema,proto3" json:"schema,omitempty"`
+	Continued     bool                   `protobuf:"varint,4,opt,name=continued,proto3" json:"continued,omitempty"` // the next message has more of this transaction, so commit_ts is not yet a position
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6596,6 +6620,13 @@ func (x *Transaction) GetSchema() []*SchemaChange {
 		return x.Schema
 	}
 	return nil
+}
+
+func (x *Transaction) GetContinued() bool {
+	if x != nil {
+		return x.Continued
+	}
+	return false
 }
 
 // Change is the change of one value or edge.
@@ -6967,13 +6998,14 @@ func (x *BackupPart) GetAccess() *Access {
 
 type BackupBegin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`                    // id of the cluster
-	After         uint64                 `protobuf:"varint,2,opt,name=after,proto3" json:"after,omitempty"`                       // end of the previous backup; 0 if this backup contains all data
-	Upto          uint64                 `protobuf:"varint,3,opt,name=upto,proto3" json:"upto,omitempty"`                         // end of the backup, which contains all commits up to this timestamp
-	UidBound      uint64                 `protobuf:"varint,4,opt,name=uid_bound,json=uidBound,proto3" json:"uid_bound,omitempty"` // all uids in the backup are below uid_bound
-	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                   // only for Write: the parts contain only some predicates of a namespace, which must not exist yet
-	Namespace     uint64                 `protobuf:"varint,6,opt,name=namespace,proto3" json:"namespace,omitempty"`               // only if partial
-	Predicates    []string               `protobuf:"bytes,7,rep,name=predicates,proto3" json:"predicates,omitempty"`              // only if partial; empty for all predicates of clients
+	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`                              // id of the cluster
+	After         uint64                 `protobuf:"varint,2,opt,name=after,proto3" json:"after,omitempty"`                                 // end of the previous backup; 0 if this backup contains all data
+	Upto          uint64                 `protobuf:"varint,3,opt,name=upto,proto3" json:"upto,omitempty"`                                   // end of the backup, which contains all commits up to this timestamp
+	UidBound      uint64                 `protobuf:"varint,4,opt,name=uid_bound,json=uidBound,proto3" json:"uid_bound,omitempty"`           // end of the uids that the cluster has leased, exclusive
+	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                             // only for Write: the parts contain only some predicates of a namespace, which must not exist yet
+	Namespace     uint64                 `protobuf:"varint,6,opt,name=namespace,proto3" json:"namespace,omitempty"`                         // only if partial
+	Predicates    []string               `protobuf:"bytes,7,rep,name=predicates,proto3" json:"predicates,omitempty"`                        // only if partial; empty for all predicates of clients
+	UidBounds     []uint64               `protobuf:"varint,8,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // further uids in use, as in ZeroState; for Write also those of the data
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7053,6 +7085,13 @@ func (x *BackupBegin) GetNamespace() uint64 {
 func (x *BackupBegin) GetPredicates() []string {
 	if x != nil {
 		return x.Predicates
+	}
+	return nil
+}
+
+func (x *BackupBegin) GetUidBounds() []uint64 {
+	if x != nil {
+		return x.UidBounds
 	}
 	return nil
 }
@@ -7141,12 +7180,15 @@ func (*RestoreReply) Descriptor() ([]byte, []int) {
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
 // each value. If only its data was dropped, a second SchemaChange with its definition follows.
 type SchemaChange struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Ts            uint64                 `protobuf:"varint,1,opt,name=ts,proto3" json:"ts,omitempty"`
-	Namespace     uint64                 `protobuf:"varint,2,opt,name=namespace,proto3" json:"namespace,omitempty"`
-	Predicate     string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
-	Type          string                 `protobuf:"bytes,4,opt,name=type,proto3" json:"type,omitempty"`
-	Definition    string                 `protobuf:"bytes,5,opt,name=definition,proto3" json:"definition,omitempty"` // in the language of the schema; empty if the predicate or type was dropped
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Ts         uint64                 `protobuf:"varint,1,opt,name=ts,proto3" json:"ts,omitempty"`
+	Namespace  uint64                 `protobuf:"varint,2,opt,name=namespace,proto3" json:"namespace,omitempty"`
+	Predicate  string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
+	Type       string                 `protobuf:"bytes,4,opt,name=type,proto3" json:"type,omitempty"`
+	Definition string                 `protobuf:"bytes,5,opt,name=definition,proto3" json:"definition,omitempty"` // in the language of the schema; empty if the predicate or type was dropped
+	// Only in the history and in backups: the rules for graph nodes and the limits of user groups that a change has removed and added.
+	RemovedRules  *Access `protobuf:"bytes,10,opt,name=removed_rules,json=removedRules,proto3" json:"removed_rules,omitempty"`
+	AddedRules    *Access `protobuf:"bytes,11,opt,name=added_rules,json=addedRules,proto3" json:"added_rules,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7214,6 +7256,20 @@ func (x *SchemaChange) GetDefinition() string {
 		return x.Definition
 	}
 	return ""
+}
+
+func (x *SchemaChange) GetRemovedRules() *Access {
+	if x != nil {
+		return x.RemovedRules
+	}
+	return nil
+}
+
+func (x *SchemaChange) GetAddedRules() *Access {
+	if x != nil {
+		return x.AddedRules
+	}
+	return nil
 }
 
 type JobRequest struct {
@@ -9458,8 +9514,9 @@ type Greeting struct {
 	Receiver        uint32                 `protobuf:"varint,3,opt,name=receiver,proto3" json:"receiver,omitempty"`                                     // id of the site that the receiver is, or becomes; 0 if the sender only asks for its cluster
 	ReceiverCluster string                 `protobuf:"bytes,4,opt,name=receiver_cluster,json=receiverCluster,proto3" json:"receiver_cluster,omitempty"` // id of the cluster that this site was when it joined; empty if it has not joined yet
 	Topology        *Topology              `protobuf:"bytes,5,opt,name=topology,proto3" json:"topology,omitempty"`
-	Joined          bool                   `protobuf:"varint,6,opt,name=joined,proto3" json:"joined,omitempty"` // the sender has a copy of the data
-	Known           uint64                 `protobuf:"varint,7,opt,name=known,proto3" json:"known,omitempty"`   // timestamp of the receiver's last state that has reached the sender
+	Joined          bool                   `protobuf:"varint,6,opt,name=joined,proto3" json:"joined,omitempty"`                                // the sender has a copy of the data
+	Known           uint64                 `protobuf:"varint,7,opt,name=known,proto3" json:"known,omitempty"`                                  // timestamp of the receiver's last state that has reached the sender
+	UidBounds       []uint64               `protobuf:"varint,12,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // only in a reply: as in ZeroState
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -9541,6 +9598,13 @@ func (x *Greeting) GetKnown() uint64 {
 		return x.Known
 	}
 	return 0
+}
+
+func (x *Greeting) GetUidBounds() []uint64 {
+	if x != nil {
+		return x.UidBounds
+	}
+	return nil
 }
 
 type PullRequest struct {
@@ -9826,7 +9890,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\vCommitReply\x12\x1b\n" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12*\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x12.dragg.AbortReasonR\x06reason\x12\x1a\n" +
-	"\brepeated\x18\x03 \x01(\bR\brepeated\"\xf3\x02\n" +
+	"\brepeated\x18\x03 \x01(\bR\brepeated\"\x92\x03\n" +
 	"\fAlterRequest\x126\n" +
 	"\n" +
 	"predicates\x18\x01 \x03(\v2\x16.dragg.PredicateChangeR\n" +
@@ -9842,7 +9906,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tnamespace\x18\t \x01(\x04R\tnamespace\x12\x17\n" +
 	"\amin_uid\x18\n" +
 	" \x01(\x04R\x06minUid\x12\"\n" +
-	"\x04site\x18\v \x01(\v2\x0e.dragg.OwnSiteR\x04site\"\x7f\n" +
+	"\x04site\x18\v \x01(\v2\x0e.dragg.OwnSiteR\x04site\x12\x1d\n" +
+	"\n" +
+	"uid_bounds\x18\x10 \x03(\x04R\tuidBounds\"\x7f\n" +
 	"\aOwnSite\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12+\n" +
 	"\btopology\x18\x02 \x01(\v2\x0f.dragg.TopologyR\btopology\x12\x1b\n" +
@@ -10119,8 +10185,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04seqs\x18\x01 \x03(\v2\x1c.dragg.RemoveReply.SeqsEntryR\x04seqs\x1a7\n" +
 	"\tSeqsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xf9\n" +
-	"\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x98\v\n" +
 	"\tZeroState\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\aapplied\x18\x02 \x01(\x04R\aapplied\x12\x1d\n" +
@@ -10159,7 +10224,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"log_format\x18\x1f \x01(\rR\tlogFormat\x12>\n" +
 	"\n" +
-	"last_drops\x18  \x03(\v2\x1f.dragg.ZeroState.LastDropsEntryR\tlastDrops\x1a:\n" +
+	"last_drops\x18  \x03(\v2\x1f.dragg.ZeroState.LastDropsEntryR\tlastDrops\x12\x1d\n" +
+	"\n" +
+	"uid_bounds\x18$ \x03(\x04R\tuidBounds\x1a:\n" +
 	"\fLeadersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\x1a<\n" +
@@ -10317,7 +10384,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x0eConfirmRequest\x12\x1a\n" +
 	"\bfollower\x18\x01 \x01(\tR\bfollower\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\x04R\bposition\"\x0e\n" +
-	"\fConfirmReply\"\x9f\x01\n" +
+	"\fConfirmReply\"\xb7\x01\n" +
 	"\rFollowRequest\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x1e\n" +
 	"\n" +
@@ -10326,11 +10393,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04once\x18\x03 \x01(\bR\x04once\x12\x1a\n" +
 	"\bfollower\x18\x04 \x01(\tR\bfollower\x12\x14\n" +
 	"\x05types\x18\x05 \x03(\tR\x05types\x12\x12\n" +
-	"\x04upto\x18\x06 \x01(\x04R\x04upto\"\x80\x01\n" +
+	"\x04upto\x18\x06 \x01(\x04R\x04upto\x12\x16\n" +
+	"\x06pieces\x18\a \x01(\bR\x06pieces\"\x9e\x01\n" +
 	"\vTransaction\x12\x1b\n" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12'\n" +
 	"\achanges\x18\x02 \x03(\v2\r.dragg.ChangeR\achanges\x12+\n" +
-	"\x06schema\x18\x03 \x03(\v2\x13.dragg.SchemaChangeR\x06schema\"\xf4\x01\n" +
+	"\x06schema\x18\x03 \x03(\v2\x13.dragg.SchemaChangeR\x06schema\x12\x1c\n" +
+	"\tcontinued\x18\x04 \x01(\bR\tcontinued\"\xf4\x01\n" +
 	"\x06Change\x12\x1b\n" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -10359,7 +10428,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\ftransactions\x18\x01 \x03(\v2\x12.dragg.TransactionR\ftransactions\x12\x16\n" +
 	"\x06resume\x18\x02 \x01(\fR\x06resume\x12(\n" +
 	"\x05begin\x18\x03 \x01(\v2\x12.dragg.BackupBeginR\x05begin\x12%\n" +
-	"\x06access\x18\x04 \x01(\v2\r.dragg.AccessR\x06access\"\xc6\x01\n" +
+	"\x06access\x18\x04 \x01(\v2\r.dragg.AccessR\x06access\"\xe5\x01\n" +
 	"\vBackupBegin\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12\x12\n" +
@@ -10369,11 +10438,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tnamespace\x18\x06 \x01(\x04R\tnamespace\x12\x1e\n" +
 	"\n" +
 	"predicates\x18\a \x03(\tR\n" +
-	"predicates\"5\n" +
+	"predicates\x12\x1d\n" +
+	"\n" +
+	"uid_bounds\x18\b \x03(\x04R\tuidBounds\"5\n" +
 	"\n" +
 	"BackupFile\x12'\n" +
 	"\x05parts\x18\x01 \x03(\v2\x11.dragg.BackupPartR\x05parts\"\x0e\n" +
-	"\fRestoreReply\"\x8e\x01\n" +
+	"\fRestoreReply\"\xf2\x01\n" +
 	"\fSchemaChange\x12\x0e\n" +
 	"\x02ts\x18\x01 \x01(\x04R\x02ts\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -10381,7 +10452,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04type\x18\x04 \x01(\tR\x04type\x12\x1e\n" +
 	"\n" +
 	"definition\x18\x05 \x01(\tR\n" +
-	"definition\"\x1c\n" +
+	"definition\x122\n" +
+	"\rremoved_rules\x18\n" +
+	" \x01(\v2\r.dragg.AccessR\fremovedRules\x12.\n" +
+	"\vadded_rules\x18\v \x01(\v2\r.dragg.AccessR\n" +
+	"addedRules\"\x1c\n" +
 	"\n" +
 	"JobRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\"k\n" +
@@ -10569,7 +10644,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x19\n" +
 	"\bstart_ts\x18\x02 \x01(\x04R\astartTs\x12\x1c\n" +
 	"\tforwarded\x18\x03 \x01(\bR\tforwarded\x12\x15\n" +
-	"\x06min_ts\x18\x04 \x01(\x04R\x05minTs\"\xda\x01\n" +
+	"\x06min_ts\x18\x04 \x01(\x04R\x05minTs\"\xf9\x01\n" +
 	"\bGreeting\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04site\x18\x02 \x01(\rR\x04site\x12\x1a\n" +
@@ -10577,7 +10652,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x10receiver_cluster\x18\x04 \x01(\tR\x0freceiverCluster\x12+\n" +
 	"\btopology\x18\x05 \x01(\v2\x0f.dragg.TopologyR\btopology\x12\x16\n" +
 	"\x06joined\x18\x06 \x01(\bR\x06joined\x12\x14\n" +
-	"\x05known\x18\a \x01(\x04R\x05known\"\xb2\x01\n" +
+	"\x05known\x18\a \x01(\x04R\x05known\x12\x1d\n" +
+	"\n" +
+	"uid_bounds\x18\f \x03(\x04R\tuidBounds\"\xb2\x01\n" +
 	"\vPullRequest\x12\x12\n" +
 	"\x04site\x18\x01 \x01(\rR\x04site\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12-\n" +
@@ -10683,151 +10760,148 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 	return file_protos_pb_dragg_proto_rawDescData
 }
 
-var (
-	file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-	file_protos_pb_dragg_proto_msgTypes  = make([]protoimpl.MessageInfo, 135)
-	file_protos_pb_dragg_proto_goTypes   = []any{
-		AbortReason(0),                // 0: dragg.AbortReason
-		MoveOutcome(0),                // 1: dragg.MoveOutcome
-		MoveKind(0),                   // 2: dragg.MoveKind
-		(*ZeroEntry)(nil),             // 3: dragg.ZeroEntry
-		(*Follower)(nil),              // 4: dragg.Follower
-		(*SiteProgress)(nil),          // 5: dragg.SiteProgress
-		(*BackupSchedule)(nil),        // 6: dragg.BackupSchedule
-		(*Feed)(nil),                  // 7: dragg.Feed
-		(*FollowerChange)(nil),        // 8: dragg.FollowerChange
-		(*Bootstrap)(nil),             // 9: dragg.Bootstrap
-		(*Term)(nil),                  // 10: dragg.Term
-		(*Lease)(nil),                 // 11: dragg.Lease
-		(*CommitBatch)(nil),           // 12: dragg.CommitBatch
-		(*StreamAck)(nil),             // 13: dragg.StreamAck
-		(*CommitRequest)(nil),         // 14: dragg.CommitRequest
-		(*CommitReply)(nil),           // 15: dragg.CommitReply
-		(*AlterRequest)(nil),          // 16: dragg.AlterRequest
-		(*OwnSite)(nil),               // 17: dragg.OwnSite
-		(*Topology)(nil),              // 18: dragg.Topology
-		(*Site)(nil),                  // 19: dragg.Site
-		(*SiteLink)(nil),              // 20: dragg.SiteLink
-		(*Access)(nil),                // 21: dragg.Access
-		(*NodeRule)(nil),              // 22: dragg.NodeRule
-		(*GroupLimits)(nil),           // 23: dragg.GroupLimits
-		(*ProgramToken)(nil),          // 24: dragg.ProgramToken
-		(*SigningKey)(nil),            // 25: dragg.SigningKey
-		(*AccessNamespace)(nil),       // 26: dragg.AccessNamespace
-		(*Revocation)(nil),            // 27: dragg.Revocation
-		(*AccessChange)(nil),          // 28: dragg.AccessChange
-		(*CompletedAlter)(nil),        // 29: dragg.CompletedAlter
-		(*PredicateChange)(nil),       // 30: dragg.PredicateChange
-		(*TypeChange)(nil),            // 31: dragg.TypeChange
-		(*AlterReply)(nil),            // 32: dragg.AlterReply
-		(*Tablet)(nil),                // 33: dragg.Tablet
-		(*Move)(nil),                  // 34: dragg.Move
-		(*EndedMove)(nil),             // 35: dragg.EndedMove
-		(*PreviousCopy)(nil),          // 36: dragg.PreviousCopy
-		(*MoveStep)(nil),              // 37: dragg.MoveStep
-		(*MoveReply)(nil),             // 38: dragg.MoveReply
-		(*Digest)(nil),                // 39: dragg.Digest
-		(*Event)(nil),                 // 40: dragg.Event
-		(*Decision)(nil),              // 41: dragg.Decision
-		(*TabletSet)(nil),             // 42: dragg.TabletSet
-		(*TabletDrop)(nil),            // 43: dragg.TabletDrop
-		(*StreamBatch)(nil),           // 44: dragg.StreamBatch
-		(*JoinRequest)(nil),           // 45: dragg.JoinRequest
-		(*JoinReply)(nil),             // 46: dragg.JoinReply
-		(*Member)(nil),                // 47: dragg.Member
-		(*DrainRequest)(nil),          // 48: dragg.DrainRequest
-		(*RebalancePolicy)(nil),       // 49: dragg.RebalancePolicy
-		(*RemoveNodeRequest)(nil),     // 50: dragg.RemoveNodeRequest
-		(*RemoveReply)(nil),           // 51: dragg.RemoveReply
-		(*ZeroState)(nil),             // 52: dragg.ZeroState
-		(*GroupStream)(nil),           // 53: dragg.GroupStream
-		(*OracleState)(nil),           // 54: dragg.OracleState
-		(*GroupEntry)(nil),            // 55: dragg.GroupEntry
-		(*TabletChunk)(nil),           // 56: dragg.TabletChunk
-		(*Prewrite)(nil),              // 57: dragg.Prewrite
-		(*ShardMeta)(nil),             // 58: dragg.ShardMeta
-		(*IncomingTablet)(nil),        // 59: dragg.IncomingTablet
-		(*LocalBuild)(nil),            // 60: dragg.LocalBuild
-		(*PendingBuild)(nil),          // 61: dragg.PendingBuild
-		(*GroupReport)(nil),           // 62: dragg.GroupReport
-		(*TabletLoad)(nil),            // 63: dragg.TabletLoad
-		(*MoveProgress)(nil),          // 64: dragg.MoveProgress
-		(*TransferLeaderRequest)(nil), // 65: dragg.TransferLeaderRequest
-		(*TransferLeaderReply)(nil),   // 66: dragg.TransferLeaderReply
-		(*IdentifyRequest)(nil),       // 67: dragg.IdentifyRequest
-		(*IdentifyReply)(nil),         // 68: dragg.IdentifyReply
-		(*TimestampsRequest)(nil),     // 69: dragg.TimestampsRequest
-		(*TimestampsReply)(nil),       // 70: dragg.TimestampsReply
-		(*OutcomeRequest)(nil),        // 71: dragg.OutcomeRequest
-		(*OutcomeReply)(nil),          // 72: dragg.OutcomeReply
-		(*LeaseRequest)(nil),          // 73: dragg.LeaseRequest
-		(*LeaseReply)(nil),            // 74: dragg.LeaseReply
-		(*StateRequest)(nil),          // 75: dragg.StateRequest
-		(*StreamRequest)(nil),         // 76: dragg.StreamRequest
-		(*AckReply)(nil),              // 77: dragg.AckReply
-		(*RaftBatch)(nil),             // 78: dragg.RaftBatch
-		(*RaftAck)(nil),               // 79: dragg.RaftAck
-		(*SnapshotRequest)(nil),       // 80: dragg.SnapshotRequest
-		(*SnapshotChunk)(nil),         // 81: dragg.SnapshotChunk
-		(*ConfirmRequest)(nil),        // 82: dragg.ConfirmRequest
-		(*ConfirmReply)(nil),          // 83: dragg.ConfirmReply
-		(*FollowRequest)(nil),         // 84: dragg.FollowRequest
-		(*Transaction)(nil),           // 85: dragg.Transaction
-		(*Change)(nil),                // 86: dragg.Change
-		(*Object)(nil),                // 87: dragg.Object
-		(*ObjectFacet)(nil),           // 88: dragg.ObjectFacet
-		(*BackupRequest)(nil),         // 89: dragg.BackupRequest
-		(*BackupPart)(nil),            // 90: dragg.BackupPart
-		(*BackupBegin)(nil),           // 91: dragg.BackupBegin
-		(*BackupFile)(nil),            // 92: dragg.BackupFile
-		(*RestoreReply)(nil),          // 93: dragg.RestoreReply
-		(*SchemaChange)(nil),          // 94: dragg.SchemaChange
-		(*JobRequest)(nil),            // 95: dragg.JobRequest
-		(*JobReply)(nil),              // 96: dragg.JobReply
-		(*ContentsRequest)(nil),       // 97: dragg.ContentsRequest
-		(*GroupChangesRequest)(nil),   // 98: dragg.GroupChangesRequest
-		(*ChangeList)(nil),            // 99: dragg.ChangeList
-		(*CopyRequest)(nil),           // 100: dragg.CopyRequest
-		(*CopyChunk)(nil),             // 101: dragg.CopyChunk
-		(*CopyDigest)(nil),            // 102: dragg.CopyDigest
-		(*InspectRequest)(nil),        // 103: dragg.InspectRequest
-		(*InspectReply)(nil),          // 104: dragg.InspectReply
-		(*Survey)(nil),                // 105: dragg.Survey
-		(*TaskRequest)(nil),           // 106: dragg.TaskRequest
-		(*TaskReply)(nil),             // 107: dragg.TaskReply
-		(*Task)(nil),                  // 108: dragg.Task
-		(*VectorSearch)(nil),          // 109: dragg.VectorSearch
-		(*TaskTopN)(nil),              // 110: dragg.TaskTopN
-		(*TaskQuota)(nil),             // 111: dragg.TaskQuota
-		(*TaskFunc)(nil),              // 112: dragg.TaskFunc
-		(*FacetSelection)(nil),        // 113: dragg.FacetSelection
-		(*FacetTree)(nil),             // 114: dragg.FacetTree
-		(*TaskResult)(nil),            // 115: dragg.TaskResult
-		(*FacetRow)(nil),              // 116: dragg.FacetRow
-		(*WriteRequest)(nil),          // 117: dragg.WriteRequest
-		(*WriteStep)(nil),             // 118: dragg.WriteStep
-		(*Edge)(nil),                  // 119: dragg.Edge
-		(*Value)(nil),                 // 120: dragg.Value
-		(*Facet)(nil),                 // 121: dragg.Facet
-		(*WriteReply)(nil),            // 122: dragg.WriteReply
-		(*LostWrite)(nil),             // 123: dragg.LostWrite
-		(*CloseTxnRequest)(nil),       // 124: dragg.CloseTxnRequest
-		(*Greeting)(nil),              // 125: dragg.Greeting
-		(*PullRequest)(nil),           // 126: dragg.PullRequest
-		(*Window)(nil),                // 127: dragg.Window
-		(*SiteCopyRequest)(nil),       // 128: dragg.SiteCopyRequest
-		nil,                           // 129: dragg.Topology.HomesEntry
-		nil,                           // 130: dragg.Topology.ResolversEntry
-		nil,                           // 131: dragg.AlterReply.SeqsEntry
-		nil,                           // 132: dragg.MoveReply.SeqsEntry
-		nil,                           // 133: dragg.RemoveReply.SeqsEntry
-		nil,                           // 134: dragg.ZeroState.LeadersEntry
-		nil,                           // 135: dragg.ZeroState.LastDropsEntry
-		nil,                           // 136: dragg.PullRequest.HasEntry
-		nil,                           // 137: dragg.Window.HasEntry
-	}
-)
-
+var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 135)
+var file_protos_pb_dragg_proto_goTypes = []any{
+	(AbortReason)(0),              // 0: dragg.AbortReason
+	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
+	(MoveKind)(0),                 // 2: dragg.MoveKind
+	(*ZeroEntry)(nil),             // 3: dragg.ZeroEntry
+	(*Follower)(nil),              // 4: dragg.Follower
+	(*SiteProgress)(nil),          // 5: dragg.SiteProgress
+	(*BackupSchedule)(nil),        // 6: dragg.BackupSchedule
+	(*Feed)(nil),                  // 7: dragg.Feed
+	(*FollowerChange)(nil),        // 8: dragg.FollowerChange
+	(*Bootstrap)(nil),             // 9: dragg.Bootstrap
+	(*Term)(nil),                  // 10: dragg.Term
+	(*Lease)(nil),                 // 11: dragg.Lease
+	(*CommitBatch)(nil),           // 12: dragg.CommitBatch
+	(*StreamAck)(nil),             // 13: dragg.StreamAck
+	(*CommitRequest)(nil),         // 14: dragg.CommitRequest
+	(*CommitReply)(nil),           // 15: dragg.CommitReply
+	(*AlterRequest)(nil),          // 16: dragg.AlterRequest
+	(*OwnSite)(nil),               // 17: dragg.OwnSite
+	(*Topology)(nil),              // 18: dragg.Topology
+	(*Site)(nil),                  // 19: dragg.Site
+	(*SiteLink)(nil),              // 20: dragg.SiteLink
+	(*Access)(nil),                // 21: dragg.Access
+	(*NodeRule)(nil),              // 22: dragg.NodeRule
+	(*GroupLimits)(nil),           // 23: dragg.GroupLimits
+	(*ProgramToken)(nil),          // 24: dragg.ProgramToken
+	(*SigningKey)(nil),            // 25: dragg.SigningKey
+	(*AccessNamespace)(nil),       // 26: dragg.AccessNamespace
+	(*Revocation)(nil),            // 27: dragg.Revocation
+	(*AccessChange)(nil),          // 28: dragg.AccessChange
+	(*CompletedAlter)(nil),        // 29: dragg.CompletedAlter
+	(*PredicateChange)(nil),       // 30: dragg.PredicateChange
+	(*TypeChange)(nil),            // 31: dragg.TypeChange
+	(*AlterReply)(nil),            // 32: dragg.AlterReply
+	(*Tablet)(nil),                // 33: dragg.Tablet
+	(*Move)(nil),                  // 34: dragg.Move
+	(*EndedMove)(nil),             // 35: dragg.EndedMove
+	(*PreviousCopy)(nil),          // 36: dragg.PreviousCopy
+	(*MoveStep)(nil),              // 37: dragg.MoveStep
+	(*MoveReply)(nil),             // 38: dragg.MoveReply
+	(*Digest)(nil),                // 39: dragg.Digest
+	(*Event)(nil),                 // 40: dragg.Event
+	(*Decision)(nil),              // 41: dragg.Decision
+	(*TabletSet)(nil),             // 42: dragg.TabletSet
+	(*TabletDrop)(nil),            // 43: dragg.TabletDrop
+	(*StreamBatch)(nil),           // 44: dragg.StreamBatch
+	(*JoinRequest)(nil),           // 45: dragg.JoinRequest
+	(*JoinReply)(nil),             // 46: dragg.JoinReply
+	(*Member)(nil),                // 47: dragg.Member
+	(*DrainRequest)(nil),          // 48: dragg.DrainRequest
+	(*RebalancePolicy)(nil),       // 49: dragg.RebalancePolicy
+	(*RemoveNodeRequest)(nil),     // 50: dragg.RemoveNodeRequest
+	(*RemoveReply)(nil),           // 51: dragg.RemoveReply
+	(*ZeroState)(nil),             // 52: dragg.ZeroState
+	(*GroupStream)(nil),           // 53: dragg.GroupStream
+	(*OracleState)(nil),           // 54: dragg.OracleState
+	(*GroupEntry)(nil),            // 55: dragg.GroupEntry
+	(*TabletChunk)(nil),           // 56: dragg.TabletChunk
+	(*Prewrite)(nil),              // 57: dragg.Prewrite
+	(*ShardMeta)(nil),             // 58: dragg.ShardMeta
+	(*IncomingTablet)(nil),        // 59: dragg.IncomingTablet
+	(*LocalBuild)(nil),            // 60: dragg.LocalBuild
+	(*PendingBuild)(nil),          // 61: dragg.PendingBuild
+	(*GroupReport)(nil),           // 62: dragg.GroupReport
+	(*TabletLoad)(nil),            // 63: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 64: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 65: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 66: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 67: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 68: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 69: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 70: dragg.TimestampsReply
+	(*OutcomeRequest)(nil),        // 71: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 72: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 73: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 74: dragg.LeaseReply
+	(*StateRequest)(nil),          // 75: dragg.StateRequest
+	(*StreamRequest)(nil),         // 76: dragg.StreamRequest
+	(*AckReply)(nil),              // 77: dragg.AckReply
+	(*RaftBatch)(nil),             // 78: dragg.RaftBatch
+	(*RaftAck)(nil),               // 79: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 80: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 81: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 82: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 83: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 84: dragg.FollowRequest
+	(*Transaction)(nil),           // 85: dragg.Transaction
+	(*Change)(nil),                // 86: dragg.Change
+	(*Object)(nil),                // 87: dragg.Object
+	(*ObjectFacet)(nil),           // 88: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 89: dragg.BackupRequest
+	(*BackupPart)(nil),            // 90: dragg.BackupPart
+	(*BackupBegin)(nil),           // 91: dragg.BackupBegin
+	(*BackupFile)(nil),            // 92: dragg.BackupFile
+	(*RestoreReply)(nil),          // 93: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 94: dragg.SchemaChange
+	(*JobRequest)(nil),            // 95: dragg.JobRequest
+	(*JobReply)(nil),              // 96: dragg.JobReply
+	(*ContentsRequest)(nil),       // 97: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 98: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 99: dragg.ChangeList
+	(*CopyRequest)(nil),           // 100: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 101: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 102: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 103: dragg.InspectRequest
+	(*InspectReply)(nil),          // 104: dragg.InspectReply
+	(*Survey)(nil),                // 105: dragg.Survey
+	(*TaskRequest)(nil),           // 106: dragg.TaskRequest
+	(*TaskReply)(nil),             // 107: dragg.TaskReply
+	(*Task)(nil),                  // 108: dragg.Task
+	(*VectorSearch)(nil),          // 109: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 110: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 111: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 112: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 113: dragg.FacetSelection
+	(*FacetTree)(nil),             // 114: dragg.FacetTree
+	(*TaskResult)(nil),            // 115: dragg.TaskResult
+	(*FacetRow)(nil),              // 116: dragg.FacetRow
+	(*WriteRequest)(nil),          // 117: dragg.WriteRequest
+	(*WriteStep)(nil),             // 118: dragg.WriteStep
+	(*Edge)(nil),                  // 119: dragg.Edge
+	(*Value)(nil),                 // 120: dragg.Value
+	(*Facet)(nil),                 // 121: dragg.Facet
+	(*WriteReply)(nil),            // 122: dragg.WriteReply
+	(*LostWrite)(nil),             // 123: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 124: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 125: dragg.Greeting
+	(*PullRequest)(nil),           // 126: dragg.PullRequest
+	(*Window)(nil),                // 127: dragg.Window
+	(*SiteCopyRequest)(nil),       // 128: dragg.SiteCopyRequest
+	nil,                           // 129: dragg.Topology.HomesEntry
+	nil,                           // 130: dragg.Topology.ResolversEntry
+	nil,                           // 131: dragg.AlterReply.SeqsEntry
+	nil,                           // 132: dragg.MoveReply.SeqsEntry
+	nil,                           // 133: dragg.RemoveReply.SeqsEntry
+	nil,                           // 134: dragg.ZeroState.LeadersEntry
+	nil,                           // 135: dragg.ZeroState.LastDropsEntry
+	nil,                           // 136: dragg.PullRequest.HasEntry
+	nil,                           // 137: dragg.Window.HasEntry
+}
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
 	10,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
@@ -10942,115 +11016,117 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	91,  // 110: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
 	21,  // 111: dragg.BackupPart.access:type_name -> dragg.Access
 	90,  // 112: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	86,  // 113: dragg.ChangeList.changes:type_name -> dragg.Change
-	94,  // 114: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 115: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	105, // 116: dragg.InspectReply.survey:type_name -> dragg.Survey
-	108, // 117: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	115, // 118: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	112, // 119: dragg.Task.func:type_name -> dragg.TaskFunc
-	113, // 120: dragg.Task.facets:type_name -> dragg.FacetSelection
-	111, // 121: dragg.Task.edges:type_name -> dragg.TaskQuota
-	111, // 122: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	110, // 123: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	109, // 124: dragg.Task.search:type_name -> dragg.VectorSearch
-	114, // 125: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	114, // 126: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	116, // 127: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	121, // 128: dragg.FacetRow.facets:type_name -> dragg.Facet
-	118, // 129: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	119, // 130: dragg.WriteStep.edges:type_name -> dragg.Edge
-	120, // 131: dragg.Edge.value:type_name -> dragg.Value
-	121, // 132: dragg.Edge.facets:type_name -> dragg.Facet
-	120, // 133: dragg.Facet.value:type_name -> dragg.Value
-	123, // 134: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	119, // 135: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 136: dragg.Greeting.topology:type_name -> dragg.Topology
-	136, // 137: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	94,  // 138: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	119, // 139: dragg.Window.edges:type_name -> dragg.Edge
-	137, // 140: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	45,  // 141: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	69,  // 142: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 143: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	71,  // 144: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	73,  // 145: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 146: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	75,  // 147: dragg.Zero.State:input_type -> dragg.StateRequest
-	76,  // 148: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 149: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 150: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 151: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 152: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 153: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 154: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 155: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 156: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	65,  // 157: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	67,  // 158: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	78,  // 159: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	80,  // 160: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	84,  // 161: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	82,  // 162: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	89,  // 163: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	90,  // 164: dragg.Backup.Write:input_type -> dragg.BackupPart
-	117, // 165: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	124, // 166: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	106, // 167: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	103, // 168: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	100, // 169: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	100, // 170: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	65,  // 171: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	98,  // 172: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	97,  // 173: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	98,  // 174: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	95,  // 175: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	125, // 176: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	126, // 177: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	128, // 178: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	46,  // 179: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	70,  // 180: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 181: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	72,  // 182: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	74,  // 183: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 184: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 185: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 186: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	77,  // 187: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 188: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 189: dragg.Zero.Move:output_type -> dragg.MoveReply
-	77,  // 190: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 191: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 192: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	77,  // 193: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 194: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	66,  // 195: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	68,  // 196: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 197: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	81,  // 198: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	85,  // 199: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	83,  // 200: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	90,  // 201: dragg.Backup.Read:output_type -> dragg.BackupPart
-	93,  // 202: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	122, // 203: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	122, // 204: dragg.Peer.Close:output_type -> dragg.WriteReply
-	107, // 205: dragg.Peer.Run:output_type -> dragg.TaskReply
-	104, // 206: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	101, // 207: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	102, // 208: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	66,  // 209: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	99,  // 210: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	99,  // 211: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	99,  // 212: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	96,  // 213: dragg.Jobs.Find:output_type -> dragg.JobReply
-	125, // 214: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	127, // 215: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	127, // 216: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	179, // [179:217] is the sub-list for method output_type
-	141, // [141:179] is the sub-list for method input_type
-	141, // [141:141] is the sub-list for extension type_name
-	141, // [141:141] is the sub-list for extension extendee
-	0,   // [0:141] is the sub-list for field type_name
+	21,  // 113: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	21,  // 114: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	86,  // 115: dragg.ChangeList.changes:type_name -> dragg.Change
+	94,  // 116: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 117: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	105, // 118: dragg.InspectReply.survey:type_name -> dragg.Survey
+	108, // 119: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	115, // 120: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	112, // 121: dragg.Task.func:type_name -> dragg.TaskFunc
+	113, // 122: dragg.Task.facets:type_name -> dragg.FacetSelection
+	111, // 123: dragg.Task.edges:type_name -> dragg.TaskQuota
+	111, // 124: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	110, // 125: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	109, // 126: dragg.Task.search:type_name -> dragg.VectorSearch
+	114, // 127: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	114, // 128: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	116, // 129: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	121, // 130: dragg.FacetRow.facets:type_name -> dragg.Facet
+	118, // 131: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	119, // 132: dragg.WriteStep.edges:type_name -> dragg.Edge
+	120, // 133: dragg.Edge.value:type_name -> dragg.Value
+	121, // 134: dragg.Edge.facets:type_name -> dragg.Facet
+	120, // 135: dragg.Facet.value:type_name -> dragg.Value
+	123, // 136: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	119, // 137: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 138: dragg.Greeting.topology:type_name -> dragg.Topology
+	136, // 139: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	94,  // 140: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	119, // 141: dragg.Window.edges:type_name -> dragg.Edge
+	137, // 142: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	45,  // 143: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	69,  // 144: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 145: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	71,  // 146: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	73,  // 147: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 148: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	75,  // 149: dragg.Zero.State:input_type -> dragg.StateRequest
+	76,  // 150: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 151: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 152: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 153: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 154: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 155: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 156: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 157: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 158: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	65,  // 159: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	67,  // 160: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	78,  // 161: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	80,  // 162: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	84,  // 163: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	82,  // 164: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	89,  // 165: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	90,  // 166: dragg.Backup.Write:input_type -> dragg.BackupPart
+	117, // 167: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	124, // 168: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	106, // 169: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	103, // 170: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	100, // 171: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	100, // 172: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	65,  // 173: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	98,  // 174: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	97,  // 175: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	98,  // 176: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	95,  // 177: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	125, // 178: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	126, // 179: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	128, // 180: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	46,  // 181: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	70,  // 182: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 183: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	72,  // 184: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	74,  // 185: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 186: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 187: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 188: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	77,  // 189: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 190: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 191: dragg.Zero.Move:output_type -> dragg.MoveReply
+	77,  // 192: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 193: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 194: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	77,  // 195: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 196: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	66,  // 197: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	68,  // 198: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 199: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	81,  // 200: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	85,  // 201: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	83,  // 202: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	90,  // 203: dragg.Backup.Read:output_type -> dragg.BackupPart
+	93,  // 204: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	122, // 205: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	122, // 206: dragg.Peer.Close:output_type -> dragg.WriteReply
+	107, // 207: dragg.Peer.Run:output_type -> dragg.TaskReply
+	104, // 208: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	101, // 209: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	102, // 210: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	66,  // 211: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	99,  // 212: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	99,  // 213: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	99,  // 214: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	96,  // 215: dragg.Jobs.Find:output_type -> dragg.JobReply
+	125, // 216: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	127, // 217: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	127, // 218: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	181, // [181:219] is the sub-list for method output_type
+	143, // [143:181] is the sub-list for method input_type
+	143, // [143:143] is the sub-list for extension type_name
+	143, // [143:143] is the sub-list for extension extendee
+	0,   // [0:143] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }

@@ -14,7 +14,7 @@ import (
 //
 // An entry of an older format can nevertheless contain new fields, because a leader that runs an older program passes on fields
 // that it does not know. Apply must ignore them, because the members with an older program do.
-const LogFormat = 7
+const LogFormat = 8
 
 // UnreportedFormat is the newest log format of the programs that do not report their format to the other members.
 const UnreportedFormat = SiteFormat
@@ -40,6 +40,10 @@ const SiteFormat = 6
 // SplitFormat is the format of entries about split predicates. Such entries are written only after a predicate was split, and Zero
 // splits none before every node supports it.
 const SplitFormat = 7
+
+// UIDRangeFormat is the format of Zero's entries that reserve uids in the ranges of other sites. Such entries are written only by restores,
+// loads and sites, and only if every Zero supports them.
+const UIDRangeFormat = 8
 
 // IsSplit reports whether a tablet is a part of a split predicate, or is being split.
 func IsSplit(t *pb.Tablet) bool { return t.GetSince() != 0 || t.GetMove().GetSplitAt() != 0 }

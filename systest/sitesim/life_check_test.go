@@ -15,6 +15,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/metadata"
 
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/await"
 	"dragg/protos/pb"
@@ -260,10 +261,10 @@ func (l *life) compareStream(s *site) error {
 	var got facts
 	err := l.call(func() error {
 		got = facts{}
-		in, err := pb.NewChangeStreamClient(s.client()).Follow(l.as(s, root), &pb.FollowRequest{After: 1, Once: true})
+		in, err := pb.NewChangeStreamClient(s.client()).Follow(l.as(s, root), &pb.FollowRequest{After: 1, Once: true, Pieces: true})
 		for err == nil {
 			var t *pb.Transaction
-			if t, err = in.Recv(); err == nil {
+			if t, err = wire.ReceiveTransaction(in.Recv); err == nil {
 				err = got.apply(t)
 			}
 		}

@@ -189,3 +189,7 @@ func (c loadClient) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
 	r, err := c.dgraph.AllocateIDs(ctx, &api.AllocateIDsRequest{HowMany: n, LeaseType: api.LeaseType_UID})
 	return r.GetStart(), fault.FromGRPC(err)
 }
+
+func (c loadClient) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
+	return live.ReserveUIDs(ctx, c.dgraph, used)
+}

@@ -27,11 +27,16 @@ func (c *clusterState) alter(a *pb.AlterRequest) *pb.AlterReply {
 	if stale := c.stalePredicate(a); stale != "" {
 		return &pb.AlterReply{Stale: true, StalePredicate: stale, Seqs: c.seqs()}
 	}
+	leased := c.uidBound
 	if !changeSite(c, a.Site) || !c.changeAccess(a) {
 		return &pb.AlterReply{Stale: true, Seqs: c.seqs()}
 	}
 	c.minUID = max(c.minUID, min(a.MinUid, uint64(graph.MaxUID)))
 	c.uidBound = max(c.uidBound, c.minUID)
+	if a.Site != nil && len(a.UidBounds) > 0 { // the cluster has left its range, and may have leased more since the request was made
+		reserveUIDs(c, leased)
+	}
+	reserveUIDs(c, a.UidBounds...)
 	if a.DropAll {
 		c.dropAll(a.AtMs)
 	}

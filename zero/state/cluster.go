@@ -16,10 +16,11 @@ import (
 type clusterState struct {
 	applied   uint64
 	clusterID string
-	tsBound   uint64 // end of the timestamp lease, exclusive
-	uidBound  uint64 // next uid to lease
-	decided   uint64 // every commit timestamp up to it is decided
-	nextID    uint64 // next incarnation, epoch or move id; they share a counter, so that no number is used twice
+	tsBound   uint64          // end of the timestamp lease, exclusive
+	uidBound  uint64          // next uid to lease
+	usedUIDs  graph.UIDBounds // uids that data uses, although they are not from the current leases
+	decided   uint64          // every commit timestamp up to it is decided
+	nextID    uint64          // next incarnation, epoch or move id; they share a counter, so that no number is used twice
 	nextNode  uint64
 	replicas  uint32              // desired number of voters in a group
 	policy    *pb.RebalancePolicy // nil for the default policy
@@ -59,7 +60,7 @@ func newCluster(p *pb.ZeroState, limits oracle.Limits) *clusterState {
 		tablets: newTabletMap(), epochs: map[uint64]*pb.Tablet{}, types: map[graph.Predicate]*pb.TypeChange{},
 		streams: map[graph.GroupID]*stream{}, ended: newMoveHistory(p), alters: p.GetCompletedAlters(), oldestSnapshot: p.GetOldestSnapshot(),
 		txnSecret: p.GetTxnSecret(), access: p.GetAccess(), followers: p.GetFollowers(), minUID: p.GetMinUid(), site: p.GetSite(),
-		lastDrops: map[uint32]uint64{},
+		lastDrops: map[uint32]uint64{}, usedUIDs: p.GetUidBounds(),
 	}
 	maps.Copy(c.lastDrops, p.GetLastDrops())
 	for _, t := range p.GetTablets() {
@@ -96,6 +97,9 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 	case e.Commits != nil:
 		return c.applyCommits(e.Commits)
 	case e.Alter != nil:
+		if e.Format < fsm.UIDRangeFormat {
+			e.Alter.UidBounds = nil // an older leader does not know this field; see fsm.LogFormat
+		}
 		return c.applyAlter(e.Alter)
 	case e.Join != nil:
 		return c.applyJoin(e.Join)

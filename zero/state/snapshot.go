@@ -31,9 +31,13 @@ const (
 	nodeRuleSnapshotVersion = 3
 	siteSnapshotVersion     = 4
 	splitSnapshotVersion    = 5
+	uidRangeSnapshotVersion = 6
 )
 
 func versionOf(s *pb.ZeroState) uint16 {
+	if len(s.UidBounds) > 0 {
+		return uidRangeSnapshotVersion
+	}
 	if slices.ContainsFunc(s.Tablets, fsm.IsSplit) {
 		return splitSnapshotVersion
 	}
@@ -86,8 +90,8 @@ func decodeSnapshot(b []byte) (*pb.ZeroState, error) {
 	if len(b) < headerBytes || string(b[:len(snapshotMagic)]) != snapshotMagic {
 		return nil, errors.New("not a snapshot of Zero")
 	}
-	if v := binary.BigEndian.Uint16(b[len(snapshotMagic):]); v < snapshotVersion || v > splitSnapshotVersion {
-		return nil, fmt.Errorf("unsupported snapshot version %d; this program reads versions up to %d", v, splitSnapshotVersion)
+	if v := binary.BigEndian.Uint16(b[len(snapshotMagic):]); v < snapshotVersion || v > uidRangeSnapshotVersion {
+		return nil, fmt.Errorf("unsupported snapshot version %d; this program reads versions up to %d", v, uidRangeSnapshotVersion)
 	}
 	body := b[headerBytes:]
 	if crc32.Checksum(body, crc32.MakeTable(crc32.Castagnoli)) != binary.BigEndian.Uint32(b[headerBytes-4:]) {
@@ -150,7 +154,7 @@ func (c *clusterState) save() *pb.ZeroState {
 func (c *clusterState) describe() *pb.ZeroState {
 	p := &pb.ZeroState{
 		Version: snapshotVersion, Applied: c.applied, ClusterId: c.clusterID,
-		TsBound: c.tsBound, UidBound: c.uidBound, Decided: c.decided, NextIncarnation: c.nextID, NextNode: c.nextNode,
+		TsBound: c.tsBound, UidBound: c.uidBound, Decided: c.decided, NextIncarnation: c.nextID, NextNode: c.nextNode, UidBounds: c.usedUIDs,
 	}
 	p.Policy, p.OldestSnapshot, p.Access = c.policy, c.oldestSnapshot, withoutSecrets(c.access)
 	p.Followers, p.MinUid, p.Site, p.LastDrops = c.followers, c.minUID, c.site, maps.Clone(c.lastDrops)

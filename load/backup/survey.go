@@ -1,0 +1,134 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"dragg/cluster/wire"
+	"dragg/graph"
+	"dragg/protos/pb"
+	"dragg/schema"
+)
+
+// survey is what a restore must know about its backups before it writes.
+type survey struct {
+	at       graph.Timestamp // the restored moment
+	uids     graph.UIDBounds
+	defined  map[definedName]lifetime
+	accesses []*pb.Access // states of access control at the end of each backup
+	// laterRules contains the changes of rules after the restored moment, in order.
+	laterRules []*pb.SchemaChange
+	// hasRuleChanges is set if the last backup has any change of rules. Earlier versions recorded none.
+	hasRuleChanges bool
+}
+
+// definedName names a predicate or a type.
+type definedName struct {
+	namespace      uint64
+	predicate, typ string
+}
+
+// lifetime describes a predicate or type at the restored moment.
+type lifetime struct {
+	exists bool
+	dropTs uint64 // timestamp of the last drop of its data, or 0
+}
+
+// surveyOf reads backups, and returns an error if a restore cannot write their content.
+func surveyOf(ctx context.Context, store Store, c *codec, all []*Manifest, at graph.Timestamp) (*survey, error) {
+	s := &survey{at: at, defined: map[definedName]lifetime{}}
+	for _, m := range all {
+		var invalid error
+		err := checkFiles(ctx, store, c, []*Manifest{m}, func(f *pb.BackupFile) {
+			for _, part := range f.Parts {
+				invalid = cmp.Or(invalid, s.add(part))
+			}
+		})
+		if err != nil {
+			return nil, err
+		}
+		if invalid != nil {
+			return nil, fmt.Errorf("%s: the backup cannot be restored: %w", m.dir, invalid)
+		}
+	}
+	return s, nil
+}
+
+func (s *survey) add(part *pb.BackupPart) error {
+	if b := part.Begin; b != nil {
+		s.uids.AddEnds(b.UidBound)
+		s.uids.AddEnds(b.UidBounds...)
+		s.hasRuleChanges = false
+	}
+	if part.Access != nil {
+		s.accesses = append(s.accesses, part.Access)
+	}
+	for _, t := range part.Transactions {
+		for _, c := range t.Schema {
+			if err := s.addDefinition(t.CommitTs, c); err != nil {
+				return fmt.Errorf("definition of %s%s: %w", c.Predicate, c.Type, err)
+			}
+		}
+		for _, c := range t.Changes {
+			if err := s.addChange(c); err != nil {
+				return fmt.Errorf("predicate %s of node %s: %w", c.Predicate, graph.UID(c.Uid), err)
+			}
+		}
+	}
+	return nil
+}
+
+func (s *survey) addDefinition(ts uint64, c *pb.SchemaChange) error {
+	name, isLater := definedName{c.Namespace, c.Predicate, c.Type}, graph.Timestamp(ts) > s.at
+	switch {
+	case isRuleChange(c):
+		if s.hasRuleChanges = true; isLater {
+			s.laterRules = append(s.laterRules, c)
+		}
+	case isLater:
+	case c.Definition == "":
+		s.defined[name] = lifetime{dropTs: ts}
+	default:
+		s.defined[name] = lifetime{exists: true, dropTs: s.defined[name].dropTs}
+		_, err := schema.ParseStored(c.Definition)
+		return err
+	}
+	return nil
+}
+
+// addChange notes the uids of a change, because a backup has no bounds for the uids that other sites have allocated.
+func (s *survey) addChange(c *pb.Change) error {
+	if c.Edge == nil {
+		return errors.New("the change has no value or edge")
+	}
+	if s.uids.Add(graph.UID(c.Uid)); c.Edge.Value == nil {
+		s.uids.Add(graph.UID(c.Edge.Object))
+	}
+	_, err := wire.DecodeEdge(c.Edge)
+	return err
+}
+
+// isDropped reports whether a commit precedes the last drop of a predicate or type.
+func (s *survey) isDropped(name definedName, commitTs uint64) bool {
+	return commitTs < s.defined[name].dropTs
+}
+
+// check returns an error if the backups lack a part of a selection at the restored moment.
+func (s *survey) check(only *Selection) error {
+	ns := uint64(only.Namespace)
+	if ns != 0 && !s.defined[definedName{namespace: ns, predicate: schema.TypePredicate}].exists {
+		return fmt.Errorf("the backup has no namespace %d at %s: check its number, or choose another time with --at", ns, timeOf(s.at))
+	}
+	for _, name := range only.Predicates {
+		switch p := s.defined[definedName{namespace: ns, predicate: name}]; {
+		case p.exists || s.defined[definedName{namespace: ns, typ: name}].exists:
+		case p.dropTs != 0:
+			return fmt.Errorf("the predicate %s was dropped at %s: choose an earlier time with --at", name, timeOf(graph.Timestamp(p.dropTs)))
+		default:
+			return fmt.Errorf("the backup has no predicate %s in namespace %d at %s: check its name", name, ns, timeOf(s.at))
+		}
+	}
+	return nil
+}
