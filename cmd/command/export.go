@@ -34,14 +34,15 @@ func Export() *cobra.Command {
 			}
 			data, schema := filepath.Join(dir, "export."+format+".gz"), filepath.Join(dir, "export.schema")
 			return withClient(cmd.Context(), dst, false, func(c *client) error {
+				query := c.snapshot()
 				o, err := convertTo(cmd, data, schema, func(ctx context.Context, o *convert.Output) (string, error) {
-					return convert.Dgraph(ctx, c.snapshot(), o)
+					return convert.Dgraph(ctx, query, o)
 				})
 				if err != nil {
 					return err
 				}
 				_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote %d %s; load them with: dragg live -s %s -f %s\n", o.Quads, unitOf(o), schema, data)
-				return err
+				return errors.Join(err, exportGraphQL(cmd, query, filepath.Join(dir, "export.graphql")))
 			})
 		},
 	}
@@ -51,4 +52,24 @@ func Export() *cobra.Command {
 	dst.addAlpha(f)
 	dst.addOffset(f)
 	return configurable(cmd)
+}
+
+// exportGraphQL writes the GraphQL schema to a file. If there is none, it removes the file of an earlier export.
+func exportGraphQL(cmd *cobra.Command, query convert.QueryFunc, name string) error {
+	text, err := convert.GraphQLSchema(cmd.Context(), query)
+	if err != nil {
+		return err
+	}
+	if text == "" {
+		if err := os.Remove(name); !errors.Is(err, os.ErrNotExist) {
+			return err
+		}
+		return nil
+	}
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote the GraphQL schema; after the load, upload it with: "+
+		"curl localhost:8080/admin/schema --data-binary @%s\n", name)
+	return err
 }

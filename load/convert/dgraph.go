@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -214,17 +213,19 @@ func (r *pageReader) write(ctx context.Context, object json.RawMessage, maxEdges
 
 // writeObject writes the response for a graph node. Its fields are n.
 func (r *pageReader) writeObject(uid string, object json.RawMessage, n map[string]json.RawMessage, o *Output) (err error) {
+	if r.p.Name == schema.TypePredicate {
+		if object, err = withoutBuiltInTypes(object, n); err != nil {
+			return err
+		}
+	}
 	if !o.JSON {
 		return dgraphNode(nquad.Node{Kind: nquad.Named, Name: uid}, r.p, r.typ, n, o)
 	}
 	if len(n) == 1 { // only the uid, after the last edge
 		return nil
 	}
-	if r.typ == types.BigFloat || r.typ == types.Vector { // as text, because mutations read numbers as floats
-		n[r.p.Name] = json.RawMessage(strconv.Quote(string(n[r.p.Name])))
-		if object, err = json.Marshal(n); err != nil {
-			return err
-		}
+	if object, err = mutationObject(r.p, r.typ, object, n); err != nil {
+		return err
 	}
 	return o.object(object)
 }
@@ -244,7 +245,7 @@ func dgraphNode(subject nquad.Node, p schema.JSONPredicate, typ types.ID, fields
 			continue // uid, or facets
 		}
 		all := []json.RawMessage{fields[key]}
-		if isList := fields[key][0] == '[' && typ != types.Vector; isList {
+		if isList := fields[key][0] == '[' && (typ != types.Vector || p.List); isList {
 			all = nil // otherwise, Unmarshal would write the first element into fields
 			if err := json.Unmarshal(fields[key], &all); err != nil {
 				return err
@@ -309,7 +310,8 @@ func dgraphFacets(fields map[string]json.RawMessage, prefix string, i int) (face
 		if err != nil {
 			return nil, err
 		}
-		if typ == types.DateTime && v.Text() != text { // responses contain datetimes only in the format of Text
+		// Responses contain datetimes only in the format of Text. Dragg also escapes the first character of a text that looks like one.
+		if typ == types.DateTime && (v.Text() != text || raw[1] == '\\') {
 			v = types.OfString(text)
 		}
 		facets = append(facets, graph.Facet{Key: name, Value: v})

@@ -56,9 +56,19 @@ func (s *scanner) describeNext() string {
 	return string(s.rune())
 }
 
+// notInFacetKey contains the characters that the key of a facet has only if it is written as an IRI.
+const notInFacetKey = " \t\r\n=,()\"<>"
+
 func (s *scanner) facetKey() string {
+	if s.peek() == '<' {
+		key := s.iri()
+		if !utf8.ValidString(key) {
+			s.fail("invalid syntax: the key of a facet is not valid UTF-8")
+		}
+		return key
+	}
 	start := s.pos
-	for s.pos < len(s.text) && !strings.ContainsRune(" \t\r=,()\"<>", rune(s.text[s.pos])) {
+	for s.pos < len(s.text) && !strings.ContainsRune(notInFacetKey, rune(s.text[s.pos])) {
 		s.pos++
 	}
 	if s.pos == start {

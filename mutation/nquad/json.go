@@ -394,7 +394,7 @@ func facetsOf(o *jsonObject, key string) ([]graph.Facet, error) {
 		if !ok || o.values[k] == nil {
 			continue
 		}
-		v, ok := facetValue(o.values[k])
+		v, ok := facetValue(o, k)
 		if !ok {
 			return nil, fmt.Errorf("facet: %s: facet value can only be string/number/bool", k)
 		}
@@ -426,7 +426,7 @@ func listFacets(o *jsonObject, key string, n int) ([][]graph.Facet, error) {
 			if err != nil {
 				return nil, fmt.Errorf("facet: %s: %q is not an index of the list", k, index)
 			}
-			v, ok := facetValue(byIndex.values[index])
+			v, ok := facetValue(byIndex, index)
 			if !ok {
 				return nil, fmt.Errorf("facet: %s: facet value can only be string/number/bool", k)
 			}
@@ -445,11 +445,11 @@ func listFacets(o *jsonObject, key string, n int) ([][]graph.Facet, error) {
 }
 
 // facetValue converts a JSON facet. A string that can be parsed as a datetime becomes one, unless it is only a year, which
-// may as well be a postal code (docs/dql-facts.md, fact 106).
-func facetValue(v any) (types.Value, bool) {
-	switch v := v.(type) {
+// may as well be a postal code (docs/dql-facts.md, fact 106), or unless it begins with an escape, with which exports mark a text.
+func facetValue(o *jsonObject, key string) (types.Value, bool) {
+	switch v := o.values[key].(type) {
 	case string:
-		if t, err := types.Parse(v, types.DateTime); err == nil && !isInteger(v) {
+		if t, err := types.Parse(v, types.DateTime); err == nil && !isInteger(v) && !o.escaped[key] {
 			return t, true
 		}
 		return types.OfString(v), true

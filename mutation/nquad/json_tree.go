@@ -19,6 +19,8 @@ type jsonObject struct {
 	keys   []string
 	keysAt []int          // byte offsets of the keys
 	values map[string]any // nil, bool, string, json.Number, *jsonObject or []any
+	// escaped contains the keys whose value is a string that begins with an escape.
+	escaped map[string]bool
 }
 
 func (o *jsonObject) put(key string, offset int, v any) {
@@ -110,6 +112,12 @@ func readObject(d *treeReader, offset, depth int) (any, error) {
 		key, ok := t.(string)
 		if !ok {
 			return nil, fmt.Errorf("a key must be a string, found %v", t)
+		}
+		if bytes.HasPrefix(d.text[d.ahead():], []byte(`"\u`)) {
+			if o.escaped == nil {
+				o.escaped = map[string]bool{}
+			}
+			o.escaped[key] = true
 		}
 		v, err := readValue(d, depth)
 		if err != nil {

@@ -3,18 +3,20 @@ package nquad
 import (
 	"cmp"
 	"encoding/base64"
+	"fmt"
+	"strings"
 
 	"dragg/graph/types"
 )
 
 // Append appends q as an N-Quad with a line break. Parsing it returns q, except for Origin, and for the type of a text with a
-// language tag. Names that contain characters that are invalid in an IRI cannot be parsed again.
+// language tag. Names of nodes that contain characters that are invalid in an IRI cannot be parsed again.
 func (q *Quad) Append(dst []byte) []byte {
 	dst = append(appendNode(dst, q.Subject), ' ')
 	if q.StarPredicate {
 		dst = append(dst, '*')
 	} else {
-		dst = append(append(dst, '<'), q.Predicate...)
+		dst = appendIRIText(append(dst, '<'), q.Predicate)
 		if q.Lang != "" && !q.HasValue() {
 			dst = append(append(dst, '@'), q.Lang...)
 		}
@@ -30,6 +32,18 @@ func (q *Quad) Append(dst []byte) []byte {
 		dst = appendNode(dst, q.Object)
 	}
 	return append(q.appendFacets(dst), " .\n"...)
+}
+
+// appendIRIText appends a name, with escapes for the characters that are invalid in an IRI.
+func appendIRIText(dst []byte, name string) []byte {
+	for i := range len(name) {
+		if c := name[i]; c <= ' ' || strings.IndexByte("<>\"{}|^`\\", c) >= 0 {
+			dst = fmt.Appendf(dst, `\u%04X`, c)
+		} else {
+			dst = append(dst, c)
+		}
+	}
+	return dst
 }
 
 func appendNode(dst []byte, n Node) []byte {
@@ -120,7 +134,12 @@ func (q *Quad) appendFacets(dst []byte) []byte {
 		} else {
 			dst = append(dst, ", "...)
 		}
-		dst = append(append(dst, f.Key...), '=')
+		if f.Key == "" || strings.ContainsAny(f.Key, notInFacetKey) {
+			dst = append(appendIRIText(append(dst, '<'), f.Key), '>')
+		} else {
+			dst = append(dst, f.Key...)
+		}
+		dst = append(dst, '=')
 		if f.Value.Type().Textual() {
 			dst = appendLiteral(dst, f.Value.Str())
 		} else if f.Value.Type() == types.Float {

@@ -130,6 +130,7 @@ type Options struct {
 	// Debug adds the uid to every object that is not empty (docs/dql-facts.md, fact 25).
 	Debug bool
 	// FloatFacets writes the facets of edges and values so that floats differ from ints: 1.0 instead of 1. It does not affect @normalize.
+	// Also for exports, it escapes the first character of a text facet that looks like a datetime, and writes infinite floats as text.
 	FloatFacets bool
 	// MaxBytes is the maximum length of the text. Default 256 MiB.
 	MaxBytes int

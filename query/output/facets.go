@@ -2,6 +2,9 @@ package output
 
 import (
 	"bytes"
+	"fmt"
+	"math"
+	"slices"
 	"strconv"
 
 	"dragg/graph"
@@ -51,6 +54,27 @@ func (e *encoder) facetValue(v types.Value) (shown bool) {
 	if shown && e.opts.FloatFacets && v.Type() == types.Float && !bytes.ContainsAny(e.buf[at:], ".e") {
 		e.buf = append(e.buf, ".0"...)
 	}
+	if shown && e.opts.FloatFacets && v.Type().Textual() && isDateTime(v.Str()) && e.buf[at+1] != '\\' {
+		e.buf = slices.Replace(e.buf, at+1, at+2, fmt.Appendf(nil, `\u%04x`, e.buf[at+1])...)
+	}
+	return shown
+}
+
+// isDateTime reports whether a text begins with an ASCII character and can be parsed as a datetime.
+func isDateTime(text string) bool {
+	if text == "" || text[0] > '9' {
+		return false
+	}
+	_, err := types.Parse(text, types.DateTime)
+	return err == nil
+}
+
+// storedValue appends the value of a predicate. It returns false for values that responses omit.
+func (e *encoder) storedValue(v types.Value) (shown bool) {
+	if e.opts.FloatFacets && v.Type() == types.Float && math.IsInf(v.Float(), 0) {
+		v = types.OfString(v.Text())
+	}
+	e.buf, shown = types.AppendJSON(e.buf, v)
 	return shown
 }
 

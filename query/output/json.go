@@ -323,8 +323,7 @@ func (e *encoder) scalar(n *Field, row int) {
 	at := len(e.buf)
 	e.key(n.Key)
 	if !n.List {
-		shown := false
-		if e.buf, shown = types.AppendJSON(e.buf, n.Values[from]); !shown {
+		if !e.storedValue(n.Values[from]) {
 			e.buf = e.buf[:at]
 			return
 		}
@@ -348,9 +347,9 @@ func (e *encoder) values(n *Field, from, to int) bool {
 	start := len(e.buf)
 	e.byte('[')
 	for i := from; i < to; i++ {
-		at, shown := len(e.buf), false
+		at := len(e.buf)
 		e.sep()
-		if e.buf, shown = types.AppendJSON(e.buf, n.Values[i]); !shown {
+		if !e.storedValue(n.Values[i]) {
 			e.buf = e.buf[:at]
 		}
 	}
