@@ -182,7 +182,7 @@ func (e *Executor) alter(ctx context.Context, identity access.Identity, op *api.
 	if err != nil {
 		return err
 	}
-	if err := catchUp(ctx, e.timestamps, e.shard); err != nil {
+	if err := e.CatchUp(ctx); err != nil {
 		return err
 	}
 	target := alter.Target{}
@@ -250,7 +250,7 @@ func PreviewAlter(ctx context.Context, e *Executor, identity access.Identity, te
 			return fault.New(fault.Denied,
 				"the preview may contain values that you are not allowed to read; ask a guardian to request it")
 		}
-		if err := catchUp(ctx, e.timestamps, e.shard); err != nil {
+		if err := e.CatchUp(ctx); err != nil {
 			return err
 		}
 		p, err = e.alterer.Preview(ctx, ns, text)

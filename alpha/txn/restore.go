@@ -25,7 +25,7 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 		return err
 	}
 	defer e.ReleaseSlot()
-	if err := catchUp(ctx, e.timestamps, e.shard); err != nil {
+	if err := e.CatchUp(ctx); err != nil {
 		return err
 	}
 	if part.Begin != nil {
