@@ -32,7 +32,6 @@ func (e *generation) DeletePrefix(ctx context.Context, prefix []byte) error {
 			}
 		}
 		if next == nil {
-			e.written.remove(prefix)
 			return nil
 		}
 		from = next

@@ -22,12 +22,14 @@ type generation struct {
 	dir     string
 	cfg     Config
 	journal *journal
-	written *writtenBytes
+	written *recentWrites
+	shared  sharedTables
 	discard atomic.Uint64
 
-	opened          time.Time
-	freeBytes       cachedValue // free disk space in bytes
-	compactionBytes cachedValue // disk space that compactions need, in bytes
+	opened           time.Time
+	freeBytes        cachedValue // free disk space in bytes
+	memtableLogBytes cachedValue // size of the logs of the memtables in bytes
+	compactionBytes  cachedValue // disk space that compactions need, in bytes
 
 	stop chan struct{}
 	work sync.WaitGroup // garbage collector of the value log
@@ -57,8 +59,8 @@ func openGeneration(dir string, cfg Config) (*generation, error) {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
 	e := &generation{
-		db: db, dir: dir, cfg: cfg, written: newWrittenBytes(), opened: time.Now(), stop: make(chan struct{}),
-		idle: make(chan struct{}, 1),
+		db: db, dir: dir, cfg: cfg, opened: time.Now(), stop: make(chan struct{}), idle: make(chan struct{}, 1),
+		written: &recentWrites{largeValue: int(db.Opts().ValueThreshold), sizes: prefixSizes{}},
 	}
 	if e.journal, err = openJournal(dir, cfg.Keys, e.writeOps); err != nil {
 		return nil, errors.Join(err, db.Close())

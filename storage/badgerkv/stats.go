@@ -22,11 +22,14 @@ func (e *Engine) Stats() (Stats, error) {
 	c := e.enter()
 	defer c.leave()
 	var s Stats
-	s.TableBytes, s.ValueLogBytes = c.db.Size()
 	for _, l := range c.db.Levels() {
 		s.Levels = append(s.Levels, Level{Tables: l.NumTables, Bytes: l.Size, Score: l.Score})
+		s.TableBytes += l.Size
 	}
 	var err error
+	if s.ValueLogBytes, err = filesBytes(c.dir, "*.vlog"); err != nil {
+		return s, err
+	}
 	s.FreeBytes, err = diskspace.FreeBytes(c.dir)
 	return s, err
 }
