@@ -65,7 +65,7 @@ func (s *Server) SetFollower(ctx context.Context, ch *pb.FollowerChange) (*pb.Fo
 		}
 	}
 	ch = proto.CloneOf(ch)
-	ch.Follower.AtMs = s.cfg.Clock().UnixMilli()
+	ch.Follower.AtMs = s.clock.now().UnixMilli()
 	format := uint32(fsm.FollowerFormat)
 	if ch.Follower.Site != nil {
 		format = fsm.SiteFormat
@@ -79,7 +79,7 @@ func (s *Server) SetFollower(ctx context.Context, ch *pb.FollowerChange) (*pb.Fo
 	}
 	f := res.(*pb.Follower)
 	if ch.Remove {
-		age := s.cfg.Clock().Sub(graph.Timestamp(f.Position).Time())
+		age := s.clock.now().Sub(graph.Timestamp(f.Position).Time())
 		s.lg.Info("follower removed", "namespace", f.Namespace, "follower", f.Name, "position_age", age)
 	}
 	return f, nil

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"dragg/cluster"
+	"dragg/cluster/admin"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/raftgroup"
@@ -374,11 +375,16 @@ func (s *Server) leader() cluster.Zero {
 // remaining responsive voters are a quorum. An unresponsive voter of a group with tablets can be removed only if another voter
 // responds. Otherwise the removed node could have the only usable copy of the data, and the cluster would reject it when it
 // returns. The last voter stays while a follower needs the history of tablets that have moved away or were dropped, unless that is
-// older than oldestSnapshot and thus already discarded.
+// older than oldestSnapshot and thus already discarded. A member that is still receiving the data counts as no voter.
 func checkRemovable(st *pb.ZeroState, r *pb.RemoveNodeRequest, oldestSnapshot uint64) error {
 	remaining, responsive, isVoter, targetResponds := 0, 0, false, false
+	var joining *pb.Member
 	for _, m := range st.Members {
 		if m.Group != r.Group || m.Learner {
+			continue
+		}
+		if admin.IsJoining(st, m) {
+			joining = m
 			continue
 		}
 		responds := !slices.ContainsFunc(st.Unresponsive, func(o *pb.Member) bool { return o.Id == m.Id && o.Group == m.Group })
@@ -395,6 +401,9 @@ func checkRemovable(st *pb.ZeroState, r *pb.RemoveNodeRequest, oldestSnapshot ui
 	switch {
 	case !isVoter:
 		return nil
+	case joining != nil && (remaining == 0 || targetResponds && 2*responsive <= remaining):
+		return fault.New(fault.Conflict, "cannot remove node %d yet: node %d is still receiving the data of group %d; wait until "+
+			"dragg cluster nodes shows it as a follower", r.Id, joining.Id, r.Group)
 	case remaining == 0:
 		return checkFollowers(st, r.Group, oldestSnapshot)
 	case targetResponds && 2*responsive <= remaining:
@@ -432,6 +441,11 @@ func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb
 	if !s.IsLeader() {
 		return nil, errNoLeader
 	}
+	// Two removals that are each harmless may together remove every voter.
+	if err := s.removals.Acquire(ctx, 1); err != nil {
+		return nil, err
+	}
+	defer s.removals.Release(1)
 	s.mu.Lock()
 	oldestSnapshot := s.reports.oldestSnapshot()
 	s.mu.Unlock()

@@ -41,6 +41,10 @@ func (s *Server) Readiness() admin.Readiness {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("timestamps are %v ahead of the clock, because a clock was wrong; add this difference "+
 			"to the time in queries of the past", ahead.Round(time.Second)))
 	}
+	if _, jump := s.clock.read(); jump > 0 {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the clock has jumped ahead by %v, and timestamps do not follow it yet; correct the clock "+
+			"or, if its new time is right, restart this Zero", jump.Round(time.Second)))
+	}
 	if !s.caughtUp.Load() {
 		r.AddReason("this Zero has not caught up with the others since its start")
 	}

@@ -129,6 +129,20 @@ func (p *reports) describe(st *pb.ZeroState, zeros []uint64, now time.Time) {
 	slices.SortFunc(st.Unresponsive, func(a, b *pb.Member) int { return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Id, b.Id)) })
 }
 
+// joining returns the members that will be voters, but are none in Raft yet. zeros contains the ids of the voters among the Zeros.
+func (p *reports) joining(st *pb.ZeroState, zeros []uint64) (out []*pb.Member) {
+	for _, m := range st.Members {
+		voters := zeros
+		if m.Group != 0 {
+			voters = p.groups[m.Group].GetVoters() // an older leader reports none
+		}
+		if !m.Learner && len(voters) > 0 && !slices.Contains(voters, m.Id) {
+			out = append(out, m)
+		}
+	}
+	return out
+}
+
 // leads reports whether the node id, which was reported as the leader of a group, still counts as such: it must be a member,
 // and the last report of the group, if any, must still be valid.
 func (p *reports) leads(st *pb.ZeroState, group uint32, id uint64, now time.Time) bool {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 	"google.golang.org/protobuf/proto"
 
 	"dragg/cluster"
@@ -114,6 +115,8 @@ type Server struct {
 	raftSender     *transport.Sender // nil if no other Zero can join
 	leaderClient   *cluster.Client   // client for the other Zeros; nil if raftSender is nil
 	initialMembers []*pb.Member      // members of the cluster when this Zero joined it
+	clock          *steadyClock
+	removals       *semaphore.Weighted // held during the check and the removal of a member
 	timestamps     timestampAllocator
 	instruments    instruments
 	term           atomic.Uint64 // current Raft term, for the log lines
@@ -154,12 +157,13 @@ func Open(ctx context.Context, cfg Config) (*Server, error) {
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("creating the data directory: %w", err)
 	}
+	clock := newSteadyClock(cfg.Clock)
 	s := &Server{
-		cfg:     cfg,
+		cfg: cfg, clock: clock, removals: semaphore.NewWeighted(1),
 		commits: make(chan pendingCommit, maxCommitBatch), changes: make(chan change),
 		status: make(chan struct{}, 1), stopped: make(chan struct{}),
 		acks: map[uint32]uint64{}, leaders: map[uint32]uint64{}, ready: make(chan struct{}),
-		reports: newReports(), timestamps: timestampAllocator{clock: cfg.Clock},
+		reports: newReports(), timestamps: timestampAllocator{clock: clock.now},
 	}
 	s.lg = logattr.WithUint64(cfg.Logger.With("node", "zero", "id", cfg.ID, "group", 0), "term", s.term.Load)
 	s.joiner = &joiner{cfg: cfg, lg: s.lg}
@@ -295,7 +299,7 @@ func (s *Server) beginTerm(ctx context.Context, term uint64) error {
 	}
 	// This node has now applied all entries of earlier terms, because they precede the bootstrap entry.
 	next, _, _ := s.machine.Bounds()
-	leaseEnd := max(uint64(next), uint64(s.cfg.Clock().UnixMicro())) + leaseTimestamps
+	leaseEnd := max(uint64(next), uint64(s.clock.now().UnixMicro())) + leaseTimestamps
 	if _, err := s.propose(ctx, &pb.ZeroEntry{Term: &pb.Term{TsBound: leaseEnd}}); err != nil {
 		return err
 	}
@@ -501,6 +505,7 @@ func (s *Server) describe() *pb.ZeroState {
 	st.Leaders = maps.Clone(s.leaders)
 	maps.DeleteFunc(st.Leaders, func(group uint32, id uint64) bool { return !s.reports.leads(st, group, id, now) })
 	s.reports.describe(st, zeros, now)
+	st.Joining = s.reports.joining(st, s.group.Status().Members.GetVoters())
 	s.mu.Unlock()
 	st.Leaders[0] = s.group.Status().Leader
 	return st

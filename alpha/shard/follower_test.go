@@ -78,6 +78,12 @@ func TestFollowerKeepsHistory(t *testing.T) {
 	last := r.s.Watermark()
 	r.do("1 name f")
 	maintain()
+	if _, err := changes(last); err != nil { // the timestamps of this test are decades behind the clock
+		t.Errorf("changes that are old only by the clock of the machine: error %v", err)
+	}
+	limit(time.Microsecond)
+	r.do("1 name g")
+	maintain()
 	if _, err := changes(last); fault.ClassOf(err) != fault.Aborted {
 		t.Errorf("changes that are older than the limit: error %v", err)
 	}

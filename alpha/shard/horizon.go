@@ -74,6 +74,9 @@ func historyStart(s *Shard, now time.Time) graph.Timestamp {
 	if followed == 0 || s.cfg.MaxHistory == 0 || !s.cfg.HasHistorySpace() {
 		return graph.MaxTimestamp
 	}
+	if newest := s.Watermark().Time(); newest.Before(now) { // the clock of this machine may have jumped ahead
+		now = newest
+	}
 	return max(followed, graph.TimestampAt(now.Add(-s.cfg.MaxHistory)))
 }
 

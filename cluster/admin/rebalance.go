@@ -15,11 +15,12 @@ type Policy struct {
 	IntervalMs uint64 `json:"interval_ms"` // time between two moves; shorter after a small move
 	MinGain    uint32 `json:"min_gain"`    // minimum improvement in thousandths; see placement.Policy
 	MinBytes   int64  `json:"min_bytes"`   // minimum difference between the sizes of two groups
+	Split      bool   `json:"split"`       // a predicate with most of the data of its group may be split
 }
 
 func policyOf(s *pb.ZeroState) Policy {
 	p := s.Policy
-	return Policy{Off: p.GetOff(), IntervalMs: p.GetIntervalMs(), MinGain: p.GetMinGain(), MinBytes: p.GetMinBytes()}
+	return Policy{Off: p.GetOff(), IntervalMs: p.GetIntervalMs(), MinGain: p.GetMinGain(), MinBytes: p.GetMinBytes(), Split: p.GetSplit()}
 }
 
 // setPolicy changes the fields of the policy that the request contains, and keeps the others.
@@ -39,7 +40,7 @@ func (v *V1) setPolicy(r *http.Request) (any, error) {
 		})
 	}
 	if err := v.zeros.SetPolicy(r.Context(), &pb.RebalancePolicy{
-		Off: p.Off, IntervalMs: p.IntervalMs, MinGain: p.MinGain, MinBytes: p.MinBytes,
+		Off: p.Off, IntervalMs: p.IntervalMs, MinGain: p.MinGain, MinBytes: p.MinBytes, Split: p.Split,
 	}); err != nil {
 		return nil, err
 	}

@@ -153,11 +153,11 @@ func TestV1Reads(t *testing.T) {
 	}
 	for path, want := range map[string]string{
 		"/v1/cluster": `{"id":"c","leader":1,"replicas":3,"zeros":1,"alphas":3,"groups":2,"tablets":2,"leased_uids":10,"leased_timestamps":100}`,
-		"/v1/nodes": `{"nodes":[{"id":1,"kind":"zero","group":0,"address":"z1:5080","leader":true,"learner":false,"unresponsive":false,"draining":false,"silent":false},` +
-			`{"id":1,"kind":"alpha","group":1,"address":"a1:7080","leader":false,"learner":false,"unresponsive":false,"draining":false,"silent":false},` +
-			`{"id":2,"kind":"alpha","group":1,"address":"a2:7080","leader":true,"learner":false,"unresponsive":false,"draining":false,"silent":false},` +
-			`{"id":3,"kind":"alpha","group":2,"address":"a3:7080","leader":false,"learner":true,"unresponsive":true,"draining":false,"silent":true}],` +
-			`"removed":[{"id":4,"kind":"alpha","group":1,"address":"a4:7080","leader":false,"learner":false,"unresponsive":false,"draining":false,"silent":false}]}`,
+		"/v1/nodes": `{"nodes":[{"id":1,"kind":"zero","group":0,"address":"z1:5080","leader":true,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false},` +
+			`{"id":1,"kind":"alpha","group":1,"address":"a1:7080","leader":false,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false},` +
+			`{"id":2,"kind":"alpha","group":1,"address":"a2:7080","leader":true,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false},` +
+			`{"id":3,"kind":"alpha","group":2,"address":"a3:7080","leader":false,"learner":true,"unresponsive":true,"draining":false,"joining":false,"silent":true}],` +
+			`"removed":[{"id":4,"kind":"alpha","group":1,"address":"a4:7080","leader":false,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false}]}`,
 		"/v1/groups": `{"groups":[{"id":0,"leader":1,"voters":[1],"learners":[],"tablets":0,"bytes":0},` +
 			`{"id":1,"leader":2,"voters":[1,2],"learners":[],"tablets":2,"bytes":1000},` +
 			`{"id":2,"leader":0,"voters":[],"learners":[3],"tablets":0,"bytes":0}]}`,
@@ -168,7 +168,7 @@ func TestV1Reads(t *testing.T) {
 		"/v1/operations/17": `{"id":"17","kind":"move","state":"failed","reason":"enough","namespace":0,"predicate":"name","from":2,"to":1,"node":0,` +
 			`"outcome":"cancelled","started_at":"1970-01-01T00:00:01Z","ended_at":"1970-01-01T00:00:02.5Z",` +
 			`"why":"enough","began":"1970-01-01T00:00:01Z","ended":"1970-01-01T00:00:02.5Z"}`,
-		"/v1/rebalance/policy": `{"off":true,"interval_ms":5000,"min_gain":30,"min_bytes":100,"least_gain":30,"least_bytes":100}`,
+		"/v1/rebalance/policy": `{"off":true,"interval_ms":5000,"min_gain":30,"min_bytes":100,"split":false,"least_gain":30,"least_bytes":100}`,
 		"/v1/rebalance/plan":   `{"off":true,"blocked":` + string(blocked) + `,"moves":[]}`,
 	} {
 		if code, body := request(someZeros(), slog.New(slog.DiscardHandler), elsewhere, "GET", path, ""); code != 200 || body != want {

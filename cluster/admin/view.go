@@ -32,6 +32,8 @@ type Node struct {
 	Unresponsive bool `json:"unresponsive"`
 	// Draining reports whether leaderships and tablets are being moved off the node.
 	Draining bool `json:"draining"`
+	// Joining reports whether the node is a learner only until it has received the data of its group.
+	Joining bool `json:"joining"`
 }
 
 // Nodes is the response of GET /v1/nodes.
@@ -92,8 +94,9 @@ func clusterOf(s *pb.ZeroState) Cluster {
 func nodeOf(s *pb.ZeroState, m *pb.Member) Node {
 	n := Node{
 		ID: m.Id, Kind: "alpha", Group: m.Group, Address: m.Address, Leader: s.Leaders[m.Group] == m.Id, Learner: m.Learner,
-		Draining: m.Draining, Unresponsive: IsUnresponsive(s, m),
+		Draining: m.Draining, Unresponsive: IsUnresponsive(s, m), Joining: IsJoining(s, m),
 	}
+	n.Learner = n.Learner || n.Joining
 	if m.Group == 0 {
 		n.Kind = "zero"
 	}
@@ -103,6 +106,11 @@ func nodeOf(s *pb.ZeroState, m *pb.Member) Node {
 // IsUnresponsive reports whether a node does not respond to the leader of its group or, if the group has none, to a Zero.
 func IsUnresponsive(s *pb.ZeroState, m *pb.Member) bool {
 	return slices.ContainsFunc(s.Unresponsive, func(o *pb.Member) bool { return o.Id == m.Id && o.Group == m.Group })
+}
+
+// IsJoining reports whether a node will be a voter, but does not have the data of its group yet.
+func IsJoining(s *pb.ZeroState, m *pb.Member) bool {
+	return slices.ContainsFunc(s.Joining, func(o *pb.Member) bool { return o.Id == m.Id && o.Group == m.Group })
 }
 
 func nodesOf(s *pb.ZeroState) Nodes {
@@ -140,7 +148,7 @@ func groupsOf(s *pb.ZeroState) Groups {
 	}
 	for _, m := range members(s) {
 		g := group(m.Group)
-		if m.Learner {
+		if m.Learner || IsJoining(s, m) {
 			g.Learners = append(g.Learners, m.Id)
 		} else {
 			g.Voters = append(g.Voters, m.Id)

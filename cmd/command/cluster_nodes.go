@@ -24,6 +24,9 @@ func showNodes(ctx context.Context, o *operation) error {
 		if n.Unresponsive {
 			notes = append(notes, "unresponsive")
 		}
+		if n.Joining {
+			notes = append(notes, "receiving the data")
+		}
 		if n.Draining {
 			notes = append(notes, "draining")
 		}

@@ -71,6 +71,7 @@ func (s *permille) Set(text string) error {
 // policyFlags are the flags that change the policy for automatic moves. Fields without a flag remain unchanged.
 type policyFlags struct {
 	on, off  bool
+	split    bool
 	interval time.Duration
 	minGain  permille
 	minBytes size
@@ -82,6 +83,7 @@ func (f *policyFlags) change(changed func(flag string) bool) map[string]any {
 	for flag, set := range map[string]func(){
 		"on":        func() { out["off"] = !f.on },
 		"off":       func() { out["off"] = f.off },
+		"split":     func() { out["split"] = f.split },
 		"interval":  func() { out["interval_ms"] = f.interval.Milliseconds() },
 		"min-gain":  func() { out["min_gain"] = int(f.minGain) },
 		"min-bytes": func() { out["min_bytes"] = int64(f.minBytes) },
@@ -112,14 +114,15 @@ func policy() *cobra.Command {
 				state = "off"
 			}
 			interval := time.Duration(p.IntervalMs) * time.Millisecond
-			return o.printTable("STATE INTERVAL MIN-GAIN MIN-BYTES", [][]any{
-				{state, interval, permille(p.MinGain), formatBytes(p.MinBytes)},
+			return o.printTable("STATE INTERVAL MIN-GAIN MIN-BYTES SPLIT", [][]any{
+				{state, interval, permille(p.MinGain), formatBytes(p.MinBytes), p.Split},
 			})
 		},
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&f.on, "on", false, "enable automatic moves")
 	flags.BoolVar(&f.off, "off", false, "disable automatic moves")
+	flags.BoolVar(&f.split, "split", false, "split a predicate that has most of the data of its group; a split cannot be undone")
 	flags.DurationVar(&f.interval, "interval", 0, "minimum time between two moves, at least 1s")
 	flags.Var(&f.minGain, "min-gain", "minimum improvement by moves between two groups, in percent of the data and load of two average groups")
 	flags.Var(&f.minBytes, "min-bytes", "minimum size difference between groups, such as 1GiB")

@@ -18,30 +18,31 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 	if retention == 0 {
 		return Run(ctx, cfg)
 	}
-	oldest := graph.TimestampAt(time.Now().Add(-retention))
-	if err := prune(ctx, cfg.Store, oldest); err != nil { // the new backup may need the space
+	if err := prune(ctx, cfg.Store, retention); err != nil { // the new backup may need the space
 		return nil, err
 	}
 	all, incomplete, err := Manifests(ctx, cfg.Store)
 	if err != nil {
 		return nil, err
 	}
-	if full := lastFull(all); full != nil && full.Upto < oldest {
+	if full := lastFull(all); full != nil && time.Since(full.Upto.Time()) > retention {
 		cfg.Full = true
 	}
 	m, err := runAfter(ctx, cfg, all, incomplete)
 	if err != nil {
 		return nil, err
 	}
-	return m, prune(ctx, cfg.Store, oldest)
+	return m, prune(ctx, cfg.Store, retention)
 }
 
-// prune deletes the backups that are not needed to restore any time since a timestamp.
-func prune(ctx context.Context, s Store, oldest graph.Timestamp) error {
+// prune deletes the backups that are not needed to restore any time within the retention before the newest backup. It does not use
+// the clock of this machine, of which one wrong jump would delete all others.
+func prune(ctx context.Context, s Store, retention time.Duration) error {
 	all, _, err := Manifests(ctx, s)
 	if err != nil || len(all) == 0 {
 		return err
 	}
+	oldest := graph.TimestampAt(all[len(all)-1].Upto.Time().Add(-retention))
 	needed := map[*Manifest]bool{}
 	newest := slices.IndexFunc(all, func(m *Manifest) bool { return m.Upto == all[len(all)-1].Upto })
 	for i, m := range all {

@@ -4006,6 +4006,7 @@ type RebalancePolicy struct {
 	IntervalMs    uint64                 `protobuf:"varint,2,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"` // time between two moves
 	MinGain       uint32                 `protobuf:"varint,3,opt,name=min_gain,json=minGain,proto3" json:"min_gain,omitempty"`          // see placement.Policy.MinGain
 	MinBytes      int64                  `protobuf:"varint,4,opt,name=min_bytes,json=minBytes,proto3" json:"min_bytes,omitempty"`       // minimum difference in size between two groups
+	Split         bool                   `protobuf:"varint,5,opt,name=split,proto3" json:"split,omitempty"`                             // a predicate with most of the data of its group may be split
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4066,6 +4067,13 @@ func (x *RebalancePolicy) GetMinBytes() int64 {
 		return x.MinBytes
 	}
 	return 0
+}
+
+func (x *RebalancePolicy) GetSplit() bool {
+	if x != nil {
+		return x.Split
+	}
+	return false
 }
 
 // RemoveNodeRequest removes a node from its group permanently.
@@ -4201,6 +4209,7 @@ type ZeroState struct {
 	LogFormat       uint32                 `protobuf:"varint,31,opt,name=log_format,json=logFormat,proto3" json:"log_format,omitempty"`                                                                            // newest format of log entries that all nodes can apply; see fsm.LogFormat; not replicated
 	LastDrops       map[uint32]uint64      `protobuf:"bytes,32,rep,name=last_drops,json=lastDrops,proto3" json:"last_drops,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // by group: the newest commit that may have changed data that was dropped since
 	UidBounds       []uint64               `protobuf:"varint,36,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"`                                                                     // uids of restored or loaded data, and of the cluster before it became a site; see graph.UIDBounds
+	Joining         []*Member              `protobuf:"bytes,50,rep,name=joining,proto3" json:"joining,omitempty"`                                                                                                  // members that will be voters, but do not have the data of their group yet; not replicated
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -4462,6 +4471,13 @@ func (x *ZeroState) GetLastDrops() map[uint32]uint64 {
 func (x *ZeroState) GetUidBounds() []uint64 {
 	if x != nil {
 		return x.UidBounds
+	}
+	return nil
+}
+
+func (x *ZeroState) GetJoining() []*Member {
+	if x != nil {
+		return x.Joining
 	}
 	return nil
 }
@@ -5313,6 +5329,7 @@ type GroupReport struct {
 	TxnAbortAfterMs int64                  `protobuf:"varint,6,opt,name=txn_abort_after_ms,json=txnAbortAfterMs,proto3" json:"txn_abort_after_ms,omitempty"` // time after which an idle transaction is aborted
 	LogFormat       uint32                 `protobuf:"varint,7,opt,name=log_format,json=logFormat,proto3" json:"log_format,omitempty"`                       // newest format of log entries that all members can apply; see fsm.LogFormat
 	OldestSnapshot  uint64                 `protobuf:"varint,8,opt,name=oldest_snapshot,json=oldestSnapshot,proto3" json:"oldest_snapshot,omitempty"`        // oldest timestamp at which the leader can be read
+	Voters          []uint64               `protobuf:"varint,9,rep,packed,name=voters,proto3" json:"voters,omitempty"`                                       // ids of the voters in Raft; a new member becomes one when it has the data
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -5401,6 +5418,13 @@ func (x *GroupReport) GetOldestSnapshot() uint64 {
 		return x.OldestSnapshot
 	}
 	return 0
+}
+
+func (x *GroupReport) GetVoters() []uint64 {
+	if x != nil {
+		return x.Voters
+	}
+	return nil
 }
 
 type TabletLoad struct {
@@ -8134,26 +8158,28 @@ func (x *TaskReply) GetResults() []*TaskResult {
 
 // Task is the encoding of task.Task, which explains the fields.
 type Task struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Kind          uint32                 `protobuf:"varint,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Namespace     uint64                 `protobuf:"varint,2,opt,name=namespace,proto3" json:"namespace,omitempty"`
-	Predicate     string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
-	Reverse       bool                   `protobuf:"varint,4,opt,name=reverse,proto3" json:"reverse,omitempty"`
-	Frontier      []byte                 `protobuf:"bytes,5,opt,name=frontier,proto3" json:"frontier,omitempty"` // encoded uid set
-	Root          bool                   `protobuf:"varint,6,opt,name=root,proto3" json:"root,omitempty"`
-	Langs         []string               `protobuf:"bytes,7,rep,name=langs,proto3" json:"langs,omitempty"`
-	Func          *TaskFunc              `protobuf:"bytes,8,opt,name=func,proto3" json:"func,omitempty"`
-	Facets        *FacetSelection        `protobuf:"bytes,9,opt,name=facets,proto3" json:"facets,omitempty"`
-	First         int64                  `protobuf:"varint,10,opt,name=first,proto3" json:"first,omitempty"`
-	Offset        int64                  `protobuf:"varint,11,opt,name=offset,proto3" json:"offset,omitempty"`
-	After         uint64                 `protobuf:"varint,12,opt,name=after,proto3" json:"after,omitempty"`
-	Edges         *TaskQuota             `protobuf:"bytes,13,opt,name=edges,proto3" json:"edges,omitempty"`
-	Bytes         *TaskQuota             `protobuf:"bytes,14,opt,name=bytes,proto3" json:"bytes,omitempty"`
-	TopN          *TaskTopN              `protobuf:"bytes,15,opt,name=top_n,json=topN,proto3" json:"top_n,omitempty"`
-	Optional      bool                   `protobuf:"varint,16,opt,name=optional,proto3" json:"optional,omitempty"`
-	Distinct      bool                   `protobuf:"varint,17,opt,name=distinct,proto3" json:"distinct,omitempty"`
-	Search        *VectorSearch          `protobuf:"bytes,18,opt,name=search,proto3" json:"search,omitempty"`
-	IsPart        bool                   `protobuf:"varint,19,opt,name=is_part,json=isPart,proto3" json:"is_part,omitempty"`
+	state         protoimpl.MessageState      `protogen:"open.v1"`
+	Kind          uint32                      `protobuf:"varint,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Namespace     uint64                      `protobuf:"varint,2,opt,name=namespace,proto3" json:"namespace,omitempty"`
+	Predicate     string                      `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
+	Reverse       bool                        `protobuf:"varint,4,opt,name=reverse,proto3" json:"reverse,omitempty"`
+	Frontier      []byte                      `protobuf:"bytes,5,opt,name=frontier,proto3" json:"frontier,omitempty"` // encoded uid set
+	Root          bool                        `protobuf:"varint,6,opt,name=root,proto3" json:"root,omitempty"`
+	Langs         []string                    `protobuf:"bytes,7,rep,name=langs,proto3" json:"langs,omitempty"`
+	Func          *TaskFunc                   `protobuf:"bytes,8,opt,name=func,proto3" json:"func,omitempty"`
+	Facets        *FacetSelection             `protobuf:"bytes,9,opt,name=facets,proto3" json:"facets,omitempty"`
+	First         int64                       `protobuf:"varint,10,opt,name=first,proto3" json:"first,omitempty"`
+	Offset        int64                       `protobuf:"varint,11,opt,name=offset,proto3" json:"offset,omitempty"`
+	After         uint64                      `protobuf:"varint,12,opt,name=after,proto3" json:"after,omitempty"`
+	Edges         *TaskQuota                  `protobuf:"bytes,13,opt,name=edges,proto3" json:"edges,omitempty"`
+	Bytes         *TaskQuota                  `protobuf:"bytes,14,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	TopN          *TaskTopN                   `protobuf:"bytes,15,opt,name=top_n,json=topN,proto3" json:"top_n,omitempty"`
+	Optional      bool                        `protobuf:"varint,16,opt,name=optional,proto3" json:"optional,omitempty"`
+	Distinct      bool                        `protobuf:"varint,17,opt,name=distinct,proto3" json:"distinct,omitempty"`
+	Search        *VectorSearch               `protobuf:"bytes,18,opt,name=search,proto3" json:"search,omitempty"`
+	IsPart        bool                        `protobuf:"varint,19,opt,name=is_part,json=isPart,proto3" json:"is_part,omitempty"`
+	CountsWords   bool                        `protobuf:"varint,20,opt,name=counts_words,json=countsWords,proto3" json:"counts_words,omitempty"`
+	Frequencies   map[string]*TextFrequencies `protobuf:"bytes,21,rep,name=frequencies,proto3" json:"frequencies,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8321,6 +8347,65 @@ func (x *Task) GetIsPart() bool {
 	return false
 }
 
+func (x *Task) GetCountsWords() bool {
+	if x != nil {
+		return x.CountsWords
+	}
+	return false
+}
+
+func (x *Task) GetFrequencies() map[string]*TextFrequencies {
+	if x != nil {
+		return x.Frequencies
+	}
+	return nil
+}
+
+// TextFrequencies is the encoding of one language of task.Frequencies.
+type TextFrequencies struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Counts        []int64                `protobuf:"varint,1,rep,packed,name=counts,proto3" json:"counts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TextFrequencies) Reset() {
+	*x = TextFrequencies{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TextFrequencies) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TextFrequencies) ProtoMessage() {}
+
+func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
+func (*TextFrequencies) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+}
+
+func (x *TextFrequencies) GetCounts() []int64 {
+	if x != nil {
+		return x.Counts
+	}
+	return nil
+}
+
 // VectorSearch is the encoding of task.VectorSearch.
 type VectorSearch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8334,7 +8419,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8346,7 +8431,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8359,7 +8444,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -8402,7 +8487,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8414,7 +8499,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8427,7 +8512,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -8462,7 +8547,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8474,7 +8559,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8487,7 +8572,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -8516,7 +8601,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8528,7 +8613,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8541,7 +8626,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -8583,7 +8668,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8595,7 +8680,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8608,7 +8693,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -8645,7 +8730,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8657,7 +8742,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8670,7 +8755,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -8729,7 +8814,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8741,7 +8826,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8754,7 +8839,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -8850,7 +8935,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8862,7 +8947,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8875,7 +8960,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -8904,7 +8989,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8916,7 +9001,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8929,7 +9014,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -9011,7 +9096,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9023,7 +9108,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9036,7 +9121,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -9070,7 +9155,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9082,7 +9167,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9095,7 +9180,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -9193,7 +9278,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9205,7 +9290,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9218,7 +9303,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Value) GetType() uint32 {
@@ -9245,7 +9330,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9257,7 +9342,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9270,7 +9355,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Facet) GetKey() string {
@@ -9300,7 +9385,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9312,7 +9397,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9325,7 +9410,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -9376,7 +9461,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9388,7 +9473,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9401,7 +9486,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -9451,7 +9536,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9463,7 +9548,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9476,7 +9561,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -9523,7 +9608,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9535,7 +9620,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9548,7 +9633,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -9619,7 +9704,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9631,7 +9716,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9644,7 +9729,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -9691,7 +9776,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9703,7 +9788,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9716,7 +9801,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -9770,7 +9855,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9782,7 +9867,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9795,7 +9880,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -10171,13 +10256,14 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\fDrainRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05group\x18\x02 \x01(\rR\x05group\x12\x1a\n" +
-	"\bdraining\x18\x03 \x01(\bR\bdraining\"|\n" +
+	"\bdraining\x18\x03 \x01(\bR\bdraining\"\x92\x01\n" +
 	"\x0fRebalancePolicy\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\x12\x1f\n" +
 	"\vinterval_ms\x18\x02 \x01(\x04R\n" +
 	"intervalMs\x12\x19\n" +
 	"\bmin_gain\x18\x03 \x01(\rR\aminGain\x12\x1b\n" +
-	"\tmin_bytes\x18\x04 \x01(\x03R\bminBytes\"9\n" +
+	"\tmin_bytes\x18\x04 \x01(\x03R\bminBytes\x12\x14\n" +
+	"\x05split\x18\x05 \x01(\bR\x05split\"9\n" +
 	"\x11RemoveNodeRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05group\x18\x02 \x01(\rR\x05group\"x\n" +
@@ -10185,7 +10271,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04seqs\x18\x01 \x03(\v2\x1c.dragg.RemoveReply.SeqsEntryR\x04seqs\x1a7\n" +
 	"\tSeqsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x98\v\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xc1\v\n" +
 	"\tZeroState\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\aapplied\x18\x02 \x01(\x04R\aapplied\x12\x1d\n" +
@@ -10226,7 +10312,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"last_drops\x18  \x03(\v2\x1f.dragg.ZeroState.LastDropsEntryR\tlastDrops\x12\x1d\n" +
 	"\n" +
-	"uid_bounds\x18$ \x03(\x04R\tuidBounds\x1a:\n" +
+	"uid_bounds\x18$ \x03(\x04R\tuidBounds\x12'\n" +
+	"\ajoining\x182 \x03(\v2\r.dragg.MemberR\ajoining\x1a:\n" +
 	"\fLeadersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\x1a<\n" +
@@ -10308,7 +10395,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\aearlier\x18\x04 \x03(\v2\x13.dragg.PendingBuildR\aearlier\"4\n" +
 	"\fPendingBuild\x12\x14\n" +
 	"\x05names\x18\x01 \x03(\tR\x05names\x12\x0e\n" +
-	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\xac\x02\n" +
+	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\xc4\x02\n" +
 	"\vGroupReport\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12+\n" +
@@ -10318,7 +10405,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x12txn_abort_after_ms\x18\x06 \x01(\x03R\x0ftxnAbortAfterMs\x12\x1d\n" +
 	"\n" +
 	"log_format\x18\a \x01(\rR\tlogFormat\x12'\n" +
-	"\x0foldest_snapshot\x18\b \x01(\x04R\x0eoldestSnapshot\"\xb8\x01\n" +
+	"\x0foldest_snapshot\x18\b \x01(\x04R\x0eoldestSnapshot\x12\x16\n" +
+	"\x06voters\x18\t \x03(\x04R\x06voters\"\xb8\x01\n" +
 	"\n" +
 	"TabletLoad\x12 \n" +
 	"\vincarnation\x18\x01 \x01(\x04R\vincarnation\x12\x14\n" +
@@ -10522,7 +10610,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x0fread_own_writes\x18\x04 \x01(\bR\rreadOwnWrites\x12!\n" +
 	"\x05tasks\x18\x05 \x03(\v2\v.dragg.TaskR\x05tasks\"8\n" +
 	"\tTaskReply\x12+\n" +
-	"\aresults\x18\x01 \x03(\v2\x11.dragg.TaskResultR\aresults\"\xc2\x04\n" +
+	"\aresults\x18\x01 \x03(\v2\x11.dragg.TaskResultR\aresults\"\xfd\x05\n" +
 	"\x04Task\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -10543,7 +10631,14 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\boptional\x18\x10 \x01(\bR\boptional\x12\x1a\n" +
 	"\bdistinct\x18\x11 \x01(\bR\bdistinct\x12+\n" +
 	"\x06search\x18\x12 \x01(\v2\x13.dragg.VectorSearchR\x06search\x12\x17\n" +
-	"\ais_part\x18\x13 \x01(\bR\x06isPart\"k\n" +
+	"\ais_part\x18\x13 \x01(\bR\x06isPart\x12!\n" +
+	"\fcounts_words\x18\x14 \x01(\bR\vcountsWords\x12>\n" +
+	"\vfrequencies\x18\x15 \x03(\v2\x1c.dragg.Task.FrequenciesEntryR\vfrequencies\x1aV\n" +
+	"\x10FrequenciesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12,\n" +
+	"\x05value\x18\x02 \x01(\v2\x16.dragg.TextFrequenciesR\x05value:\x028\x01\")\n" +
+	"\x0fTextFrequencies\x12\x16\n" +
+	"\x06counts\x18\x01 \x03(\x03R\x06counts\"k\n" +
 	"\fVectorSearch\x12\f\n" +
 	"\x01k\x18\x01 \x01(\x04R\x01k\x12\x16\n" +
 	"\x06vector\x18\x02 \x03(\x02R\x06vector\x12\x12\n" +
@@ -10761,7 +10856,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 135)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 137)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -10872,35 +10967,37 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*TaskRequest)(nil),           // 106: dragg.TaskRequest
 	(*TaskReply)(nil),             // 107: dragg.TaskReply
 	(*Task)(nil),                  // 108: dragg.Task
-	(*VectorSearch)(nil),          // 109: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 110: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 111: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 112: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 113: dragg.FacetSelection
-	(*FacetTree)(nil),             // 114: dragg.FacetTree
-	(*TaskResult)(nil),            // 115: dragg.TaskResult
-	(*FacetRow)(nil),              // 116: dragg.FacetRow
-	(*WriteRequest)(nil),          // 117: dragg.WriteRequest
-	(*WriteStep)(nil),             // 118: dragg.WriteStep
-	(*Edge)(nil),                  // 119: dragg.Edge
-	(*Value)(nil),                 // 120: dragg.Value
-	(*Facet)(nil),                 // 121: dragg.Facet
-	(*WriteReply)(nil),            // 122: dragg.WriteReply
-	(*LostWrite)(nil),             // 123: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 124: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 125: dragg.Greeting
-	(*PullRequest)(nil),           // 126: dragg.PullRequest
-	(*Window)(nil),                // 127: dragg.Window
-	(*SiteCopyRequest)(nil),       // 128: dragg.SiteCopyRequest
-	nil,                           // 129: dragg.Topology.HomesEntry
-	nil,                           // 130: dragg.Topology.ResolversEntry
-	nil,                           // 131: dragg.AlterReply.SeqsEntry
-	nil,                           // 132: dragg.MoveReply.SeqsEntry
-	nil,                           // 133: dragg.RemoveReply.SeqsEntry
-	nil,                           // 134: dragg.ZeroState.LeadersEntry
-	nil,                           // 135: dragg.ZeroState.LastDropsEntry
-	nil,                           // 136: dragg.PullRequest.HasEntry
-	nil,                           // 137: dragg.Window.HasEntry
+	(*TextFrequencies)(nil),       // 109: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 110: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 111: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 112: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 113: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 114: dragg.FacetSelection
+	(*FacetTree)(nil),             // 115: dragg.FacetTree
+	(*TaskResult)(nil),            // 116: dragg.TaskResult
+	(*FacetRow)(nil),              // 117: dragg.FacetRow
+	(*WriteRequest)(nil),          // 118: dragg.WriteRequest
+	(*WriteStep)(nil),             // 119: dragg.WriteStep
+	(*Edge)(nil),                  // 120: dragg.Edge
+	(*Value)(nil),                 // 121: dragg.Value
+	(*Facet)(nil),                 // 122: dragg.Facet
+	(*WriteReply)(nil),            // 123: dragg.WriteReply
+	(*LostWrite)(nil),             // 124: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 125: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 126: dragg.Greeting
+	(*PullRequest)(nil),           // 127: dragg.PullRequest
+	(*Window)(nil),                // 128: dragg.Window
+	(*SiteCopyRequest)(nil),       // 129: dragg.SiteCopyRequest
+	nil,                           // 130: dragg.Topology.HomesEntry
+	nil,                           // 131: dragg.Topology.ResolversEntry
+	nil,                           // 132: dragg.AlterReply.SeqsEntry
+	nil,                           // 133: dragg.MoveReply.SeqsEntry
+	nil,                           // 134: dragg.RemoveReply.SeqsEntry
+	nil,                           // 135: dragg.ZeroState.LeadersEntry
+	nil,                           // 136: dragg.ZeroState.LastDropsEntry
+	nil,                           // 137: dragg.Task.FrequenciesEntry
+	nil,                           // 138: dragg.PullRequest.HasEntry
+	nil,                           // 139: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -10930,8 +11027,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	129, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	130, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	130, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	131, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -10948,7 +11045,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	131, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	132, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	1,   // 48: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
@@ -10957,7 +11054,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	39,  // 51: dragg.MoveStep.destination:type_name -> dragg.Digest
 	1,   // 52: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	33,  // 53: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	132, // 54: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	133, // 54: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	41,  // 55: dragg.Event.decision:type_name -> dragg.Decision
 	42,  // 56: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	43,  // 57: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -10968,14 +11065,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	17,  // 62: dragg.Event.site:type_name -> dragg.OwnSite
 	33,  // 63: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	40,  // 64: dragg.StreamBatch.events:type_name -> dragg.Event
-	133, // 65: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	134, // 65: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	47,  // 66: dragg.ZeroState.members:type_name -> dragg.Member
 	33,  // 67: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	31,  // 68: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	53,  // 69: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	54,  // 70: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	47,  // 71: dragg.ZeroState.removed:type_name -> dragg.Member
-	134, // 72: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	135, // 72: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	49,  // 73: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	63,  // 74: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	64,  // 75: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -10985,148 +11082,151 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 79: dragg.ZeroState.access:type_name -> dragg.Access
 	4,   // 80: dragg.ZeroState.followers:type_name -> dragg.Follower
 	17,  // 81: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	135, // 82: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
-	40,  // 83: dragg.GroupStream.events:type_name -> dragg.Event
-	57,  // 84: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
-	44,  // 85: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
-	56,  // 86: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
-	42,  // 87: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
-	31,  // 88: dragg.ShardMeta.types:type_name -> dragg.TypeChange
-	57,  // 89: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
-	43,  // 90: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
-	47,  // 91: dragg.ShardMeta.members:type_name -> dragg.Member
-	60,  // 92: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
-	59,  // 93: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
-	42,  // 94: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
-	21,  // 95: dragg.ShardMeta.access:type_name -> dragg.Access
-	94,  // 96: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
-	17,  // 97: dragg.ShardMeta.site:type_name -> dragg.OwnSite
-	61,  // 98: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	61,  // 99: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	63,  // 100: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	64,  // 101: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	47,  // 102: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	86,  // 103: dragg.Transaction.changes:type_name -> dragg.Change
-	94,  // 104: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	87,  // 105: dragg.Change.before:type_name -> dragg.Object
-	87,  // 106: dragg.Change.after:type_name -> dragg.Object
-	119, // 107: dragg.Change.edge:type_name -> dragg.Edge
-	88,  // 108: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	85,  // 109: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	91,  // 110: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 111: dragg.BackupPart.access:type_name -> dragg.Access
-	90,  // 112: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	21,  // 113: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	21,  // 114: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	86,  // 115: dragg.ChangeList.changes:type_name -> dragg.Change
-	94,  // 116: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 117: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	105, // 118: dragg.InspectReply.survey:type_name -> dragg.Survey
-	108, // 119: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	115, // 120: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	112, // 121: dragg.Task.func:type_name -> dragg.TaskFunc
-	113, // 122: dragg.Task.facets:type_name -> dragg.FacetSelection
-	111, // 123: dragg.Task.edges:type_name -> dragg.TaskQuota
-	111, // 124: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	110, // 125: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	109, // 126: dragg.Task.search:type_name -> dragg.VectorSearch
-	114, // 127: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	114, // 128: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	116, // 129: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	121, // 130: dragg.FacetRow.facets:type_name -> dragg.Facet
-	118, // 131: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	119, // 132: dragg.WriteStep.edges:type_name -> dragg.Edge
-	120, // 133: dragg.Edge.value:type_name -> dragg.Value
-	121, // 134: dragg.Edge.facets:type_name -> dragg.Facet
-	120, // 135: dragg.Facet.value:type_name -> dragg.Value
-	123, // 136: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	119, // 137: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 138: dragg.Greeting.topology:type_name -> dragg.Topology
-	136, // 139: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	94,  // 140: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	119, // 141: dragg.Window.edges:type_name -> dragg.Edge
-	137, // 142: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	45,  // 143: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	69,  // 144: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 145: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	71,  // 146: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	73,  // 147: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 148: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	75,  // 149: dragg.Zero.State:input_type -> dragg.StateRequest
-	76,  // 150: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 151: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 152: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 153: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 154: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 155: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 156: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 157: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 158: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	65,  // 159: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	67,  // 160: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	78,  // 161: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	80,  // 162: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	84,  // 163: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	82,  // 164: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	89,  // 165: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	90,  // 166: dragg.Backup.Write:input_type -> dragg.BackupPart
-	117, // 167: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	124, // 168: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	106, // 169: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	103, // 170: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	100, // 171: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	100, // 172: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	65,  // 173: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	98,  // 174: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	97,  // 175: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	98,  // 176: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	95,  // 177: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	125, // 178: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	126, // 179: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	128, // 180: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	46,  // 181: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	70,  // 182: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 183: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	72,  // 184: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	74,  // 185: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 186: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 187: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 188: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	77,  // 189: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 190: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 191: dragg.Zero.Move:output_type -> dragg.MoveReply
-	77,  // 192: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 193: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 194: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	77,  // 195: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 196: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	66,  // 197: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	68,  // 198: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 199: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	81,  // 200: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	85,  // 201: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	83,  // 202: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	90,  // 203: dragg.Backup.Read:output_type -> dragg.BackupPart
-	93,  // 204: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	122, // 205: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	122, // 206: dragg.Peer.Close:output_type -> dragg.WriteReply
-	107, // 207: dragg.Peer.Run:output_type -> dragg.TaskReply
-	104, // 208: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	101, // 209: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	102, // 210: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	66,  // 211: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	99,  // 212: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	99,  // 213: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	99,  // 214: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	96,  // 215: dragg.Jobs.Find:output_type -> dragg.JobReply
-	125, // 216: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	127, // 217: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	127, // 218: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	181, // [181:219] is the sub-list for method output_type
-	143, // [143:181] is the sub-list for method input_type
-	143, // [143:143] is the sub-list for extension type_name
-	143, // [143:143] is the sub-list for extension extendee
-	0,   // [0:143] is the sub-list for field type_name
+	136, // 82: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	47,  // 83: dragg.ZeroState.joining:type_name -> dragg.Member
+	40,  // 84: dragg.GroupStream.events:type_name -> dragg.Event
+	57,  // 85: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
+	44,  // 86: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
+	56,  // 87: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
+	42,  // 88: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
+	31,  // 89: dragg.ShardMeta.types:type_name -> dragg.TypeChange
+	57,  // 90: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
+	43,  // 91: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
+	47,  // 92: dragg.ShardMeta.members:type_name -> dragg.Member
+	60,  // 93: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
+	59,  // 94: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
+	42,  // 95: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
+	21,  // 96: dragg.ShardMeta.access:type_name -> dragg.Access
+	94,  // 97: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	17,  // 98: dragg.ShardMeta.site:type_name -> dragg.OwnSite
+	61,  // 99: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
+	61,  // 100: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	63,  // 101: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	64,  // 102: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	47,  // 103: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	86,  // 104: dragg.Transaction.changes:type_name -> dragg.Change
+	94,  // 105: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	87,  // 106: dragg.Change.before:type_name -> dragg.Object
+	87,  // 107: dragg.Change.after:type_name -> dragg.Object
+	120, // 108: dragg.Change.edge:type_name -> dragg.Edge
+	88,  // 109: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	85,  // 110: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	91,  // 111: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	21,  // 112: dragg.BackupPart.access:type_name -> dragg.Access
+	90,  // 113: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	21,  // 114: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	21,  // 115: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	86,  // 116: dragg.ChangeList.changes:type_name -> dragg.Change
+	94,  // 117: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 118: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	105, // 119: dragg.InspectReply.survey:type_name -> dragg.Survey
+	108, // 120: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	116, // 121: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	113, // 122: dragg.Task.func:type_name -> dragg.TaskFunc
+	114, // 123: dragg.Task.facets:type_name -> dragg.FacetSelection
+	112, // 124: dragg.Task.edges:type_name -> dragg.TaskQuota
+	112, // 125: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	111, // 126: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	110, // 127: dragg.Task.search:type_name -> dragg.VectorSearch
+	137, // 128: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	115, // 129: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	115, // 130: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	117, // 131: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	122, // 132: dragg.FacetRow.facets:type_name -> dragg.Facet
+	119, // 133: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	120, // 134: dragg.WriteStep.edges:type_name -> dragg.Edge
+	121, // 135: dragg.Edge.value:type_name -> dragg.Value
+	122, // 136: dragg.Edge.facets:type_name -> dragg.Facet
+	121, // 137: dragg.Facet.value:type_name -> dragg.Value
+	124, // 138: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	120, // 139: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 140: dragg.Greeting.topology:type_name -> dragg.Topology
+	138, // 141: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	94,  // 142: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	120, // 143: dragg.Window.edges:type_name -> dragg.Edge
+	139, // 144: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	109, // 145: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 146: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	69,  // 147: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 148: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	71,  // 149: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	73,  // 150: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 151: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	75,  // 152: dragg.Zero.State:input_type -> dragg.StateRequest
+	76,  // 153: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 154: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 155: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 156: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 157: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 158: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 159: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 160: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 161: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	65,  // 162: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	67,  // 163: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	78,  // 164: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	80,  // 165: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	84,  // 166: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	82,  // 167: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	89,  // 168: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	90,  // 169: dragg.Backup.Write:input_type -> dragg.BackupPart
+	118, // 170: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	125, // 171: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	106, // 172: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	103, // 173: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	100, // 174: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	100, // 175: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	65,  // 176: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	98,  // 177: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	97,  // 178: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	98,  // 179: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	95,  // 180: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	126, // 181: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	127, // 182: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	129, // 183: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	46,  // 184: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	70,  // 185: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 186: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	72,  // 187: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	74,  // 188: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 189: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 190: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 191: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	77,  // 192: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 193: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 194: dragg.Zero.Move:output_type -> dragg.MoveReply
+	77,  // 195: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 196: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 197: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	77,  // 198: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 199: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	66,  // 200: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	68,  // 201: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 202: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	81,  // 203: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	85,  // 204: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	83,  // 205: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	90,  // 206: dragg.Backup.Read:output_type -> dragg.BackupPart
+	93,  // 207: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	123, // 208: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	123, // 209: dragg.Peer.Close:output_type -> dragg.WriteReply
+	107, // 210: dragg.Peer.Run:output_type -> dragg.TaskReply
+	104, // 211: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	101, // 212: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	102, // 213: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	66,  // 214: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	99,  // 215: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	99,  // 216: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	99,  // 217: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	96,  // 218: dragg.Jobs.Find:output_type -> dragg.JobReply
+	126, // 219: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	128, // 220: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	128, // 221: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	184, // [184:222] is the sub-list for method output_type
+	146, // [146:184] is the sub-list for method input_type
+	146, // [146:146] is the sub-list for extension type_name
+	146, // [146:146] is the sub-list for extension extendee
+	0,   // [0:146] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -11140,7 +11240,7 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   135,
+			NumMessages:   137,
 			NumExtensions: 0,
 			NumServices:   7,
 		},

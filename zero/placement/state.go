@@ -70,7 +70,9 @@ func TabletsOf(st *pb.ZeroState) []Tablet {
 		l := loads.loadOf(t)
 		out[i] = Tablet{
 			Predicate: nameOf(t), Group: graph.GroupID(t.Group), Bytes: l.GetBytes(), Load: l.GetRate(), Pinned: t.Move != nil || building(t),
-			Middle: graph.UID(l.GetMiddle()),
+		}
+		if st.Policy.GetSplit() {
+			out[i].Middle = graph.UID(l.GetMiddle())
 		}
 	}
 	return out
