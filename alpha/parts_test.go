@@ -2,6 +2,7 @@ package alpha
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -84,4 +85,43 @@ func TestVectorLengthsInParts(t *testing.T) {
 	refused("an index on a part", "predicate plain cannot have a vector index", n.txns.Alter(t.Context(), access.System(0), index))
 	n.set(t, "<60> <plain> \"[1, 2, 4]\" .")
 	n.alter(t, index.Schema)
+}
+
+// A ranked search finds the same texts with the same scores in a split predicate and in one that is not split.
+func TestScoresInParts(t *testing.T) {
+	n := testConfig{}.start(t)
+	n.alter(t, "whole: string @index(search) @lang .\nparts: string @index(search) @lang .")
+	n.leaseUIDs(t, 100)
+	n.split(t, "parts", 50)
+	var quads strings.Builder
+	for uid := 1; uid < 100; uid++ {
+		text, lang := "valve and some more words", ""
+		if uid < 50 && uid%2 == 1 || uid%20 == 0 {
+			text = strings.Repeat("pump ", 1+uid%3) + "and other words"
+		}
+		if uid > 90 {
+			lang = "@de"
+		}
+		fmt.Fprintf(&quads, "<%d> <whole> %q%s .\n<%[1]d> <parts> %[2]q%[3]s .\n", uid, text, lang)
+	}
+	if _, err := n.txns.Execute(t.Context(), access.System(0), setting(0, quads.String(), true), txn.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	for _, query := range []string{
+		`{ q(func: search(P, 5, "pump")) { uid score() } }`,
+		`{ q(func: search(P@., 99, "pu* valve")) { uid score() } }`,
+		`{ q(func: search(P, 2, "pump words")) @filter(uid(1, 3, 5)) { uid score() } }`,
+	} {
+		var got []string
+		for _, p := range []string{"whole", "parts"} {
+			r, err := n.txns.Execute(t.Context(), access.System(0), &api.Request{Query: strings.ReplaceAll(query, "P", p)}, txn.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			got = append(got, string(r.Json))
+		}
+		if got[0] != got[1] || !strings.Contains(got[0], "uid") {
+			t.Errorf("%s\nwhole: %s\nparts: %s", query, got[0], got[1])
+		}
+	}
 }

@@ -180,9 +180,6 @@ func TestGoldenWhileSplitting(t *testing.T) {
 			t.Fatalf("only %d parts arose while the cases ran %d times", s.parts.Load(), round-1)
 		}
 		for _, file := range files {
-			if filepath.Base(file) == "search.txt" {
-				continue // each part has its own frequencies of words, so the scores differ
-			}
 			t.Run(filepath.Base(file), func(t *testing.T) {
 				alter(t, clients[0].Dgraph, &api.Operation{DropAll: true})
 				to := targetOf(t, c.Alphas[0].Dragg)

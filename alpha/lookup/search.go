@@ -42,16 +42,31 @@ func (r *runner) search(ctx context.Context, t *task.Task, p Tablet) (task.Resul
 	}
 	terms, n := tok.ParseSearch(t.Func.Args[0]), t.Page.First
 	var best []ranked
+	own := task.Frequencies{}
 	for _, lang := range langs {
 		s, err := r.newTextSearch(ctx, p, k, lang, terms)
 		if err != nil {
 			return task.Result{}, err
 		}
-		found, err := s.best(ctx, t, n)
+		frequencies, err := s.readFrequencies(k)
+		if err != nil {
+			return task.Result{}, err
+		}
+		if t.CountsWords {
+			own[lang] = frequencies
+			continue
+		}
+		if all := t.Frequencies[lang]; len(all) == len(frequencies) {
+			frequencies = all
+		}
+		found, err := s.best(ctx, t, n, frequencies)
 		if err != nil {
 			return task.Result{}, err
 		}
 		best = append(best, found...)
+	}
+	if t.CountsWords {
+		return own.Result(), nil
 	}
 	if len(langs) > 1 {
 		slices.SortFunc(best, func(a, b ranked) int { return cmp.Or(cmp.Compare(a.uid, b.uid), cmp.Compare(b.score, a.score)) })
@@ -114,8 +129,6 @@ type textSearch struct {
 	phrases, excludedPhrases [][]string
 
 	lengths []lengthClass
-	texts   int     // number of texts in the language
-	length  float64 // mean number of stems
 }
 
 // searchWord is a stem to search for, or all stems with a prefix. levels[i] contains the texts in which it occurs often enough for level

@@ -33,34 +33,35 @@ func newScoreTable(n, texts int, length float64) (t scoreTable) {
 	return t
 }
 
-// readLengths reads the number of texts and their lengths from the index.
-func (s *textSearch) readLengths(k tok.Tokenizer) error {
-	total := 0.0
+// readFrequencies reads the lengths of the texts from the index, and returns the numbers that task.Frequencies describes.
+func (s *textSearch) readFrequencies(k tok.Tokenizer) ([]int64, error) {
+	frequencies := make([]int64, tok.LengthClasses, tok.LengthClasses+len(s.words))
 	for class := range tok.LengthClasses {
 		l, err := s.r.indexList(s.p, k, s.lang, tok.LengthToken(class))
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if n := l.Len(); n > 0 {
-			s.lengths = append(s.lengths, lengthClass{class, l})
-			s.texts, total = s.texts+n, total+float64(n)*tok.LengthOf(class)
+			s.lengths, frequencies[class] = append(s.lengths, lengthClass{class, l}), int64(n)
 		}
 	}
-	s.length = total / float64(max(s.texts, 1))
-	return nil
+	for _, w := range s.words {
+		frequencies = append(frequencies, int64(w.levels[0].Len()))
+	}
+	return frequencies, nil
 }
 
 // best returns the n graph nodes with the highest scores, the best first.
-func (s *textSearch) best(ctx context.Context, t *task.Task, n int) ([]ranked, error) {
-	k, _ := s.p.Tokenizer(tok.Search)
-	if err := s.readLengths(k); err != nil {
-		return nil, err
+func (s *textSearch) best(ctx context.Context, t *task.Task, n int, frequencies []int64) ([]ranked, error) {
+	texts, stems := 0, 0.0
+	for class, n := range frequencies[:tok.LengthClasses] {
+		texts, stems = texts+int(n), stems+float64(n)*tok.LengthOf(class)
 	}
 	limit := s.limit(t)
 	var words []scoredWord
-	for _, w := range s.words {
-		x := scoredWord{texts: w.levels[0].Len()}
-		x.table = newScoreTable(x.texts, s.texts, s.length)
+	for i, w := range s.words {
+		x := scoredWord{texts: int(frequencies[tok.LengthClasses+i])}
+		x.table = newScoreTable(x.texts, texts, stems/float64(max(texts, 1)))
 		for _, texts := range w.levels {
 			if texts = limit(texts); texts.IsEmpty() {
 				break
@@ -71,7 +72,7 @@ func (s *textSearch) best(ctx context.Context, t *task.Task, n int) ([]ranked, e
 			words = append(words, x)
 		}
 	}
-	slices.SortFunc(words, func(a, b scoredWord) int { return cmp.Compare(b.texts, a.texts) })
+	slices.SortStableFunc(words, func(a, b scoredWord) int { return cmp.Compare(b.texts, a.texts) })
 	if len(s.phrases) == 0 && len(s.excludedPhrases) == 0 {
 		top := &topRanked{n: n}
 		err := s.score(ctx, words, top)

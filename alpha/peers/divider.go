@@ -81,6 +81,9 @@ func (d *divider) divide(ctx context.Context, t *task.Task, parts []shard.Part) 
 		if !t.Root {
 			all = byFrontier(t, parts)
 		}
+		if err := d.addFrequencies(ctx, t, parts, all); err != nil {
+			return nil, nil, err
+		}
 		return all, func(_ context.Context, results []task.Result) (task.Result, error) {
 			return mergeRanked(t, results), d.checkQueryLength(t, results)
 		}, nil
@@ -96,6 +99,29 @@ func (d *divider) divide(ctx context.Context, t *task.Task, parts []shard.Part) 
 	return byFrontier(t, parts), func(_ context.Context, results []task.Result) (task.Result, error) {
 		return mergeConsecutive(results), nil
 	}, nil
+}
+
+// addFrequencies gives the tasks of a search for words the frequencies of all parts, so that a split does not change the scores.
+func (d *divider) addFrequencies(ctx context.Context, t *task.Task, parts []shard.Part, tasks []task.Task) error {
+	if t.Kind != task.Search {
+		return nil
+	}
+	count := *t
+	count.CountsWords, count.Root, count.Frontier, count.Page.First = true, true, nil, 1
+	results, err := d.run(ctx, onAll(&count, parts))
+	if err != nil {
+		return err
+	}
+	sums := task.Frequencies{}
+	for i := range results {
+		if !sums.Add(&results[i]) {
+			return nil // during an upgrade, each part uses its own frequencies
+		}
+	}
+	for i := range tasks {
+		tasks[i].Frequencies = sums
+	}
+	return nil
 }
 
 // onAll returns the same task on every part.

@@ -20,8 +20,14 @@ func EncodeTasks(batch []task.Task) []*pb.Task {
 			Frontier: fromUIDs(t.Frontier), Root: t.Root, Langs: t.Langs,
 			Func:  &pb.TaskFunc{Name: string(t.Func.Name), Args: t.Func.Args, Count: t.Func.Count, Uids: fromUIDs(t.Func.UIDs)},
 			First: int64(t.Page.First), Offset: int64(t.Page.Offset), After: uint64(t.Page.After),
-			TopN: fromTopN(t.TopN), Optional: t.Optional, Distinct: t.Distinct, IsPart: t.IsPart,
+			TopN: fromTopN(t.TopN), Optional: t.Optional, Distinct: t.Distinct, IsPart: t.IsPart, CountsWords: t.CountsWords,
 			Edges: fromQuota(t.Limits.Edges), Bytes: fromQuota(t.Limits.Bytes),
+		}
+		for lang, counts := range t.Frequencies {
+			if out[i].Frequencies == nil {
+				out[i].Frequencies = map[string]*pb.TextFrequencies{}
+			}
+			out[i].Frequencies[lang] = &pb.TextFrequencies{Counts: counts}
 		}
 		if s := t.Search; s != nil {
 			out[i].Search = &pb.VectorSearch{K: uint64(s.K), Vector: s.Vector, Node: uint64(s.Node), MaxDistance: s.MaxDistance}
@@ -90,11 +96,17 @@ func toTask(m *pb.Task) (task.Task, error) {
 		Func:      task.Func{Name: task.FuncName(m.GetFunc().GetName()), Args: m.GetFunc().GetArgs(), Count: m.GetFunc().GetCount()},
 		Page:      dql.Page{First: int(m.GetFirst()), Offset: int(m.GetOffset()), After: graph.UID(m.GetAfter())},
 		TopN:      task.TopN{N: int(m.GetTopN().GetN()), Desc: m.GetTopN().GetDesc(), ByUID: m.GetTopN().GetByUid()},
-		Optional:  m.GetOptional(), Distinct: m.GetDistinct(), IsPart: m.GetIsPart(),
+		Optional:  m.GetOptional(), Distinct: m.GetDistinct(), IsPart: m.GetIsPart(), CountsWords: m.GetCountsWords(),
 		Limits: task.Limits{Edges: toQuota(m.GetEdges()), Bytes: toQuota(m.GetBytes())},
 	}
 	if m.GetKind() < uint32(task.Edges) || m.GetKind() > uint32(task.Search) {
 		return t, fault.New(fault.Invalid, "task has unknown kind %d", m.GetKind())
+	}
+	for lang, f := range m.GetFrequencies() {
+		if t.Frequencies == nil {
+			t.Frequencies = task.Frequencies{}
+		}
+		t.Frequencies[lang] = f.GetCounts()
 	}
 	if s := m.GetSearch(); s != nil {
 		t.Search = &task.VectorSearch{K: int(s.K), Vector: s.Vector, Node: graph.UID(s.Node), MaxDistance: s.MaxDistance}

@@ -67,6 +67,10 @@ type Task struct {
 	Distinct bool
 	// IsPart is set if the predicate is split, and Predicate is the name of one of its parts. Only the runner that divides tasks sets it.
 	IsPart bool
+	// A Search on a part needs the frequencies of the whole predicate for its scores. With CountsWords, it only returns those of the
+	// part; see Frequencies.Add. The second Search has their sums in Frequencies.
+	CountsWords bool
+	Frequencies Frequencies
 	// Limits bounds the results of the whole batch.
 	Limits Limits
 }
