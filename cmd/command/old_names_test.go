@@ -113,3 +113,17 @@ func TestUnknownVariables(t *testing.T) {
 		}
 	}
 }
+
+// A client warns about a misspelt variable, but not about one of the script that runs it. A server warns about both.
+func TestVariablesOfScripts(t *testing.T) {
+	environment := []string{"DRAGG_ALPAH=a:9080", "DRAGG_BIN=bin"}
+	for name, want := range map[string][]string{"query": environment[:1], "alpha": environment} {
+		cmd, _, err := Root().Find([]string{name})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := variablesFor(cmd, environment); !slices.Equal(got, want) {
+			t.Errorf("dragg %s may warn about %q, want %q", name, got, want)
+		}
+	}
+}

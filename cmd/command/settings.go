@@ -30,7 +30,7 @@ func configurable(cmd *cobra.Command) *cobra.Command {
 		for _, r := range renames {
 			r.warn(lg)
 		}
-		warnOfUnknownVariables(lg, os.Environ())
+		warnOfUnknownVariables(lg, variablesFor(cmd, os.Environ()))
 		return run(cmd, args)
 	}
 	return cmd

@@ -52,6 +52,18 @@ func warnOfUnknownVariables(lg *slog.Logger, environment []string) {
 	}
 }
 
+// variablesFor returns the entries of the environment about which a command may warn. A server warns about all. Scripts compare the
+// output of other commands and have variables of their own, so these warn only if a variable resembles one of their flags.
+func variablesFor(cmd *cobra.Command, environment []string) []string {
+	if cmd.Flags().Lookup("bind") != nil {
+		return environment
+	}
+	return slices.DeleteFunc(slices.Clone(environment), func(entry string) bool {
+		name, _, _ := strings.Cut(entry, "=")
+		return !strings.HasPrefix(name, envPrefix) || !slices.Contains(variablesOf(cmd, false), nearest(name, variablesOf(Root(), false)))
+	})
+}
+
 // variablesOf returns the environment variables of a command and its subcommands.
 func variablesOf(cmd *cobra.Command, includeHidden bool) (names []string) {
 	if cmd.Flags().Lookup("config") != nil { // only configurable commands read variables
