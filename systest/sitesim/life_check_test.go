@@ -82,6 +82,9 @@ func (l *life) read(ctx context.Context, s *site, predicate string, d definition
 	case d.typ == "uid":
 		field += " { uid }"
 	}
+	if d.lang { // only values without a language have facets here
+		field += fmt.Sprintf(" plain: %s @facets(since: since)", predicate)
+	}
 	blocks, _, err := l.ask(ctx, s, fmt.Sprintf("{ q(func: has(%s)) { uid %s } }", root, field))
 	out := facts{}
 	for _, n := range blocks["q"] {
@@ -96,6 +99,9 @@ func (l *life) read(ctx context.Context, s *site, predicate string, d definition
 					f.value, facet = textOf(target["uid"]), target[predicate+"|since"]
 				} else if byIndex, ok := facet.(object); ok {
 					facet = byIndex[strconv.Itoa(i)]
+				}
+				if d.lang && lang == "" {
+					facet = n["since"]
 				}
 				if _, twice := out[f]; twice {
 					return nil, fmt.Errorf("twice: %v", f)
@@ -141,14 +147,17 @@ func (l *life) compare(ctx context.Context, s *site, m *model, predicate string,
 		fmt.Fprintf(&query, "q(func: has(~%s)) { uid from: ~%[1]s { uid } }", predicate)
 	}
 	for k := 0; k < 9 && d.typ != "uid"; k++ {
-		v := d.value(k)
-		if predicate == labelPredicate {
-			v = fmt.Sprint("n", k%labels)
+		values = append(values, d.value(k))
+	}
+	for f := range want {
+		if d.typ != "uid" {
+			values = append(values, f.value)
 		}
-		if !slices.Contains(values, v) {
-			fmt.Fprintf(&query, "q%d(func: eq(%s, %s)) { uid }\n", len(values), predicate, quote(v))
-			values = append(values, v)
-		}
+	}
+	slices.Sort(values)
+	values = slices.Compact(values)
+	for i, v := range values {
+		fmt.Fprintf(&query, "q%d(func: eq(%s, %s)) { uid }\n", i, predicate, quote(v))
 	}
 	blocks, _, err := l.ask(ctx, s, "{"+query.String()+"}")
 	if err != nil {
