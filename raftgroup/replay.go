@@ -18,7 +18,16 @@ const replayBatch = 1024
 // Replay applies the committed entries of a member's log that the machine does not contain, without joining the group. If the
 // member was the only voter since the checkpoint, all entries of its log count as committed. keys is nil if the log is not
 // encrypted. No other process may have the log open.
-func Replay(dir string, id raftlog.Identity, keys *keyring.Keyring, m fsm.Machine, lg *slog.Logger) (err error) {
+func Replay(dir string, id raftlog.Identity, keys *keyring.Keyring, m fsm.Machine, lg *slog.Logger) error {
+	return replay(dir, id, keys, m, false, lg)
+}
+
+// ReplayAll is like Replay, but also applies the entries that are not known to be committed. The member must not run again afterwards.
+func ReplayAll(dir string, id raftlog.Identity, keys *keyring.Keyring, m fsm.Machine, lg *slog.Logger) error {
+	return replay(dir, id, keys, m, true, lg)
+}
+
+func replay(dir string, id raftlog.Identity, keys *keyring.Keyring, m fsm.Machine, all bool, lg *slog.Logger) (err error) {
 	log, st, err := raftlog.Open(dir, id, keys, lg)
 	if err != nil {
 		return err
@@ -26,7 +35,7 @@ func Replay(dir string, id raftlog.Identity, keys *keyring.Keyring, m fsm.Machin
 	defer func() { err = errors.Join(err, log.Close()) }()
 	upto := st.HardState.GetCommit()
 	sole := slices.Equal(st.Checkpoint.ConfState.GetVoters(), []uint64{id.Node}) && !slices.ContainsFunc(st.Entries, isChange)
-	if n := len(st.Entries); n > 0 && sole {
+	if n := len(st.Entries); n > 0 && (sole || all) {
 		upto = st.Entries[n-1].GetIndex()
 	}
 	var cmds []fsm.Command

@@ -128,6 +128,15 @@ func (st *State) Tablets() []*pb.Tablet {
 	return out
 }
 
+// AllTablets is like Tablets, but also returns the tablets of the other groups.
+func (st *State) AllTablets() []*pb.Tablet {
+	out := st.Tablets()
+	for _, t := range st.remote {
+		out = append(out, t.source.Tablet)
+	}
+	return out
+}
+
 // Seq returns the number of the last applied event of Zero's event stream. The event is in the group's log, so Zero may discard
 // it.
 func (st *State) Seq() uint64 { return st.seq }

@@ -66,6 +66,18 @@ func (l *localFlags) checkClusterDir(dir string) error {
 	})
 }
 
+// checkNodeDir returns an error if dir contains the data of dragg up. Otherwise dragg zero or dragg alpha, the given kind, would create an
+// empty node next to that data.
+func checkNodeDir(dir, kind string) error {
+	if _, err := os.Stat(filepath.Join(dir, "wal")); err == nil {
+		return nil // an earlier version has created such a node, which may have data of its own by now
+	}
+	return checkAbsent(dir, map[string]string{
+		kind:       fmt.Sprintf("dragg up: to run its nodes separately, start dragg %s with --data %s", kind, filepath.Join(dir, kind)),
+		kind + "1": fmt.Sprintf("a local cluster: start it with dragg up, or one node with --data %s", filepath.Join(dir, kind+"1")),
+	})
+}
+
 // checkAbsent returns an error if dir contains an entry whose name is a key of entries. The value of the key describes the data in
 // that entry.
 func checkAbsent(dir string, entries map[string]string) error {

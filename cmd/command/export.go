@@ -12,17 +12,18 @@ import (
 	"dragg/load/convert"
 )
 
-// Export returns the command that writes the data of a running cluster to files.
+// Export returns the command that writes the data of a cluster to files.
 func Export() *cobra.Command {
-	dst, dir, format := &target{}, "", "rdf"
+	dst, stopped, dir, format := &target{}, &stoppedFlags{}, "", "rdf"
 	cmd := &cobra.Command{
-		Use: "export", Short: "Write the data and schema of a running cluster to files", Args: cobra.NoArgs,
+		Use: "export [DIR...]", Short: "Write the data and schema of a cluster to files",
 		Long: "Write one snapshot of everything that the user may read, with languages, facets and types. Passwords cannot be read,\n" +
 			"so they are missing; a backup contains them. An export may take as long as the servers keep old snapshots: see\n" +
-			"--history of dragg alpha.",
+			"--history of dragg alpha.\n\n" +
+			"With arguments, read the data directories of stopped nodes instead of a running cluster, as dragg recover does.",
 		Example: "  dragg export --to export\n" +
 			"  dragg live -s export/export.schema -f export/export.rdf.gz     # load it elsewhere",
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		RunE: func(cmd *cobra.Command, dirs []string) error {
 			switch {
 			case dir == "":
 				return errors.New("--to: give a directory for the files")
@@ -33,7 +34,11 @@ func Export() *cobra.Command {
 				return err
 			}
 			data, schema := filepath.Join(dir, "export."+format+".gz"), filepath.Join(dir, "export.schema")
-			return withClient(cmd.Context(), dst, false, func(c *client) error {
+			connect := func(fn func(*client) error) error { return withClient(cmd.Context(), dst, false, fn) }
+			if stopped.dirs = dirs; len(dirs) > 0 {
+				connect = func(fn func(*client) error) error { return stopped.withClient(cmd.Context(), cmd.OutOrStdout(), fn) }
+			}
+			return connect(func(c *client) error {
 				query := c.snapshot()
 				o, err := convertTo(cmd, data, schema, func(ctx context.Context, o *convert.Output) (string, error) {
 					return convert.Dgraph(ctx, query, o)
@@ -49,6 +54,8 @@ func Export() *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&dir, "to", "", "directory for the files")
 	f.StringVar(&format, "format", format, "format of the data: rdf or json")
+	f.StringVar(&stopped.keyFile, "encryption-key", "", "file with the key of the data directories")
+	stopped.add(f)
 	dst.addAlpha(f)
 	dst.addOffset(f)
 	return configurable(cmd)

@@ -86,7 +86,7 @@ func Root() *cobra.Command {
 	}
 	root.AddCommand(
 		Up(), Zero(), Alpha(), Live(), Bulk(), Import(), Export(), Query(), Mutate(), Schema(), Changes(), Feed(), Adapter(), GraphQL(), Site(),
-		MCP(), Cluster(), Backup(), Restore(), Cert(), Access(), Login(), ACL(), Key(), Audit(), Fsck(), Debug(), version(),
+		MCP(), Cluster(), Backup(), Restore(), Recover(), Cert(), Access(), Login(), ACL(), Key(), Audit(), Fsck(), Debug(), version(),
 	)
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
 		var invalid *pflag.InvalidValueError

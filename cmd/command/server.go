@@ -318,6 +318,9 @@ func runZero(ctx context.Context, f *serverFlags, zf *zeroFlags, stderr io.Write
 	if err := f.checkOwnAddress(ctx, zeroNodePort, nodeLog); err != nil {
 		return err
 	}
+	if err := checkNodeDir(f.data, "zero"); err != nil {
+		return err
+	}
 	held, err := f.acquireResources(ctx, nodeLog, []string{f.data}, zeroNodePort, zeroHTTPPort)
 	if err != nil {
 		return err
@@ -409,6 +412,9 @@ func runAlpha(ctx context.Context, f *serverFlags, a *alphaFlags, zeros []string
 	}
 	nodeLog := lg.With("node", "alpha") // this logger has no id and group, because they are unknown until the node joins
 	if err := f.checkOwnAddress(ctx, alphaNodePort, nodeLog); err != nil {
+		return err
+	}
+	if err := checkNodeDir(f.data, "alpha"); err != nil {
 		return err
 	}
 	held, err := f.acquireResources(ctx, nodeLog, []string{f.data}, alphaGRPCPort, alphaHTTPPort, alphaNodePort)

@@ -36,8 +36,9 @@ var levels = map[string]int{
 	"alpha/graphql": 57,
 	"alpha/server":  58, "alpha/leader": 58,
 	"alpha": 60, "zero": 60,
-	"load/bulk":   65,
-	"cmd/command": 70, "cmd/zero": 75, "cmd/alpha": 75, "cmd/dragg": 75,
+	"load/recovery": 62,
+	"load/bulk":     65,
+	"cmd/command":   70, "cmd/zero": 75, "cmd/alpha": 75, "cmd/dragg": 75,
 	"systest/history": 76, "systest/diskfault": 76, "systest/depgraph": 77, "systest/workload": 78, "systest/siteload": 78,
 	"systest": 80, "systest/sim": 82, "systest/sitesim": 82, "deploy": 80, "internal/lint": 90,
 }

@@ -1,0 +1,104 @@
+package recovery
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"dragg/alpha/shard"
+	"dragg/fsck"
+	"dragg/graph"
+	"dragg/protos/pb"
+	"dragg/raftgroup"
+	"dragg/raftgroup/fsm"
+	"dragg/storage"
+	"dragg/zero/state"
+)
+
+// group is the newest replica that is left of a group.
+type group struct {
+	*node
+	engine storage.Engine
+	shard  *shard.Shard
+	// left and voters are the numbers of voters whose directories are left, and of all voters.
+	left, voters int
+	hasDecisions bool // it has received all decisions that the Zeros have made
+}
+
+// openGroup opens the newest of the replicas of a group.
+func openGroup(ctx context.Context, replicas []*node, lg *slog.Logger) (g *group, err error) {
+	g = &group{node: slices.MaxFunc(replicas, compareLogs)}
+	lg.Info("copying a replica", "group", g.id.Group, "directory", g.dir)
+	if err := g.copyFiles(ctx, "p"); err != nil {
+		return nil, err
+	}
+	if g.engine, err = fsck.OpenEngine(g.copy, g.keys, lg); err != nil {
+		return nil, fmt.Errorf("%s: %w", g.dir, err)
+	}
+	if g.shard, err = shard.Open(shard.Config{Group: graph.GroupID(g.id.Group), Logger: lg}, g.engine); err == nil {
+		err = raftgroup.ReplayAll(filepath.Join(g.copy, "wal"), g.id, g.keys, g.shard, lg)
+	}
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("%s: %w; if it is damaged, omit this directory", g.dir, err), g.engine.Close())
+	}
+	g.left, g.voters = countVoters(g.shard.State().Members(), g.id.Group, replicas)
+	return g, nil
+}
+
+// countVoters returns the number of the voters of a group that are among the nodes, and that of all its voters.
+func countVoters(members []*pb.Member, group uint32, nodes []*node) (left, all int) {
+	for _, m := range members {
+		if m.Group != group || m.Learner {
+			continue
+		}
+		if all++; slices.ContainsFunc(nodes, func(n *node) bool { return n.id.Node == m.Id }) {
+			left++
+		}
+	}
+	return left, all
+}
+
+// hasWholeLog reports whether the replica has every committed entry. Each quorum contains one of half of the voters.
+func (g *group) hasWholeLog() bool { return g.left > 0 && 2*g.left >= g.voters }
+
+// applyDecisions applies the events that Zero has for the group.
+func (g *group) applyDecisions(z *state.Machine) (complete bool, err error) {
+	for index := g.index + 1; ; index++ {
+		b, _, err := z.EventsAfter(graph.GroupID(g.id.Group), g.shard.State().Seq())
+		if err != nil {
+			return false, nil //nolint:nilerr // this Zero is older than the replica, or the replica is too old
+		}
+		entry, err := proto.Marshal(&pb.GroupEntry{Stream: b, Format: fsm.LogFormat})
+		if err != nil {
+			return false, err
+		}
+		if _, err := g.shard.Apply([]fsm.Command{{Index: index, Data: entry}}); err != nil || len(b.Events) == 0 {
+			return err == nil, err
+		}
+	}
+}
+
+func (g *group) watermark() graph.Timestamp { return g.shard.State().Watermark() }
+
+// serves reports whether the replica has the copy of a tablet.
+func (g *group) serves(t *pb.Tablet) bool {
+	_, incarnation, err := g.shard.State().Copy(graph.Predicate{Namespace: graph.Namespace(t.Namespace), Name: t.Predicate})
+	return err == nil && uint64(incarnation) == t.Incarnation
+}
+
+// undecided returns the number of transactions with pending changes.
+func (g *group) undecided() int {
+	pending, _ := g.shard.UndecidedTxns()
+	return len(pending)
+}
+
+// mayLack reports whether the replica may lack a change that belongs to the state of a newer group.
+func (g *group) mayLack(newer *group) bool {
+	return g.watermark() < newer.watermark() && (!g.hasWholeLog() || g.undecided() > 0 ||
+		slices.ContainsFunc(newer.shard.State().AllTablets(), func(t *pb.Tablet) bool { return t.Group == g.id.Group && !g.serves(t) }))
+}
