@@ -52,6 +52,7 @@ type Config struct {
 	MaxStaleness time.Duration
 	// CompareInterval is the pause between two comparisons of replicas, each of which covers one predicate. Default 1 min;
 	// negative to disable comparisons.
+	// It is also the pause between two comparisons of all data with another site.
 	CompareInterval time.Duration
 	// MoveBytesPerSecond limits the rate at which tablets move to this group. Default 64 MiB/s.
 	MoveBytesPerSecond int

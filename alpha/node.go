@@ -132,6 +132,9 @@ func (n *Node) build() {
 		Limits: n.cfg.Limits, MemoryBytes: n.cfg.MemoryBytes, MaxStaleness: n.cfg.MaxStaleness, TxnSecret: n.txnSecret,
 		TxnAbortAfter: n.cfg.TxnAbortAfter, StoreMu: n.storeMu, Context: n.runCtx, Logger: n.lg,
 		Audit: n.cfg.Audit, AuditRequests: n.cfg.AuditRequests,
+		HomeLease: func(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error) {
+			return n.sites.HomeLease(ctx, own) // a function, because n.sites is set later
+		},
 	})
 	source := &changes.Source{
 		Peers: n.peers, Shard: n.shard, StoreMu: n.storeMu,
@@ -150,6 +153,7 @@ func (n *Node) build() {
 	})
 	n.sites = site.New(site.Config{
 		Cluster: n.id.Cluster, Zero: n.zero, Shard: n.shard, Peers: n.peers, Changes: source, Txns: n.txns, Alterer: n.alterer,
+		Group: n.group, Timestamps: timestamps, CompareInterval: n.cfg.CompareInterval,
 		Pool: n.cfg.SitePool, Logger: n.lg, Active: func() bool { return n.cfg.SitePool != nil && n.peers.Ready() && n.isInFirstGroup() },
 	})
 	n.leader = leader.New(leader.Config{
@@ -381,6 +385,7 @@ func (n *Node) RegisterPeer(r grpc.ServiceRegistrar) {
 	pb.RegisterPeerServer(r, peers.NewService(n.peers))
 	pb.RegisterJobsServer(r, jobs.NewService(n.jobs))
 	n.RegisterSite(r)
+	n.sites.RegisterPeer(r)
 	transport.NewServer(n.member).Register(r)
 }
 

@@ -18,6 +18,9 @@ const (
 	maxCommitKeys = 4 << 20
 )
 
+// invalidEpoch is the epoch of no tablet. Every version of Zero refuses a commit with it.
+const invalidEpoch = 0
+
 // pendingCommit is a commit request without a decision.
 type pendingCommit struct {
 	request  *pb.CommitRequest
@@ -138,6 +141,9 @@ func (s *Server) commitBatch(ctx context.Context, batch []pendingCommit) {
 		r := &copies[i] // a copy, because the caller's message must not be changed
 		r.StartTs, r.CommitTs = c.request.StartTs, uint64(first)+uint64(i)
 		r.Keys, r.Epochs, r.Groups, r.Abort = c.request.Keys, c.request.Epochs, c.request.Groups, c.request.Abort
+		if end := c.request.LeaseEnd; end != 0 && r.CommitTs > end {
+			r.Epochs = []uint64{invalidEpoch} // unlike an abort, this keeps the response to a repeated request
+		}
 		requests[i] = r
 	}
 	res, err := s.propose(ctx, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: requests}})

@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -45,10 +46,25 @@ func checkNamespaceFollowers(all []*pb.Follower, ns uint64) error {
 		"dragg changes remove-follower", ns, n)
 }
 
+// siteOfFollower returns the other site for which a follower keeps the history, or nil if there is none.
+func siteOfFollower(own *pb.OwnSite, f *pb.Follower) *pb.Site {
+	for _, s := range own.GetTopology().GetSites() {
+		if f.Namespace == 0 && f.Name == topology.Follower(s) && !s.Removed && s.Id != own.Id {
+			return s
+		}
+	}
+	return nil
+}
+
 // SetFollower implements cluster.Catalog.
 func (s *Server) SetFollower(ctx context.Context, ch *pb.FollowerChange) (*pb.Follower, error) {
 	if !followerName.MatchString(ch.GetFollower().GetName()) {
 		return nil, fault.New(fault.Invalid, "follower %q: a name has 1 to 100 letters, digits or characters of _.:-", ch.GetFollower().GetName())
+	}
+	site := siteOfFollower(s.machine.Site(), ch.Follower)
+	if site != nil && (ch.Remove || !ch.MustExist) { // the exchange itself sets MustExist
+		return nil, fault.New(fault.Invalid, "the follower %s keeps the history for site %s, and only the sites change it: use another name, "+
+			"or dragg site remove %[2]s if you no longer need the site", ch.Follower.Name, site.Name)
 	}
 	if addsToNamespace(ch, s.machine.Followers()) {
 		// The number of followers must not change between the check and the end of the proposal, even if the client disconnects.

@@ -7,4 +7,6 @@
 // So a window is merged exactly once, and a reader sees it completely or not at all.
 //
 // A site also passes on the changes that it has merged. So changes reach every site of a connected topology, in causal order.
+//
+// Neighbors compare their data regularly (comparer). A home that the others can replace writes only under a lease (leaseKeeper).
 package site

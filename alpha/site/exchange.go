@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/semaphore"
@@ -14,6 +15,7 @@ import (
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/alpha/txn"
+	"dragg/cluster"
 	"dragg/cluster/rpc"
 	"dragg/cluster/topology"
 	"dragg/graph"
@@ -32,7 +34,8 @@ type Zero interface {
 
 // Config has the dependencies of an Exchange.
 type Config struct {
-	Cluster string // id of this cluster
+	Cluster string        // id of this cluster
+	Group   graph.GroupID // group of this node
 	Zero    Zero
 	Shard   *shard.Shard
 	Peers   *peers.Peers
@@ -41,8 +44,11 @@ type Config struct {
 	Alterer *alter.Alterer
 	Pool    *rpc.Pool // connections to the other sites
 	// Active reports whether this node must run the links. It returns false if there are none.
-	Active func() bool
-	Logger *slog.Logger
+	Active     func() bool
+	Timestamps *cluster.TimestampBatcher
+	// CompareInterval is the pause between two comparisons of all data with a neighbor. If it is not positive, there are none.
+	CompareInterval time.Duration
+	Logger          *slog.Logger
 }
 
 // Exchange runs the links to other sites on this node while Config.Active returns true, and serves the requests of other sites.
@@ -54,6 +60,9 @@ type Exchange struct {
 	conflicts conflictLog
 	// unresolved contains the conflicts that a resolver has to decide.
 	unresolved chan posting.LostWrite
+	// keeper obtains the lease while this node runs the links of a topology with homes; otherwise, it is nil.
+	keeper atomic.Pointer[leaseKeeper]
+	lease  atomic.Pointer[cachedLease] // last lease that this node has received; may be nil
 
 	mu    sync.Mutex
 	links []*link // running links; guarded by mu
@@ -88,6 +97,9 @@ func (x *Exchange) Run(ctx context.Context) error {
 			}
 			stop()
 			all.Wait()
+			x.mu.Lock()
+			x.links = nil // their metrics would be outdated
+			x.mu.Unlock()
 		}
 		if err := sleep.For(ctx, checkInterval); err != nil {
 			return err
@@ -114,11 +126,12 @@ func (x *Exchange) runLinks(ctx context.Context, own *pb.OwnSite) {
 	retry(ctx, x.cfg.Logger, "publishing the state of this site", func() error { return x.publish(ctx, own) })
 	for _, l := range links {
 		all.Go(func() { l.run(ctx) })
+		all.Go(func() { compareRegularly(ctx, l, len(links)) })
 	}
 	all.Go(func() { x.publishConflicts(ctx, own) })
 	all.Go(func() { x.resolveConflicts(ctx, own) })
 	all.Go(func() { x.dropPredicates(ctx, own) })
-	all.Go(func() { x.watchHomes(ctx, own) })
+	all.Go(func() { x.watchHomes(ctx, own, links) })
 	all.Go(func() { x.removeLeaving(ctx, own) })
 	all.Go(func() {
 		if sleep.For(ctx, checkInterval) == nil {
@@ -158,6 +171,7 @@ func (x *Exchange) reportPositions(ctx context.Context, own *pb.OwnSite) error {
 	if err != nil {
 		return err
 	}
+	report := newProblems(x, own, states)
 	var failed error
 	for _, s := range own.Topology.Sites {
 		id := graph.SiteID(s.Id)
@@ -175,12 +189,12 @@ func (x *Exchange) reportPositions(ctx context.Context, own *pb.OwnSite) error {
 		if err == nil {
 			_, err = x.cfg.Zero.SetFollower(ctx, &pb.FollowerChange{MustExist: true, SetError: true, Follower: &pb.Follower{
 				Name: topology.Follower(s), Position: uint64(position), Site: progress,
-				Error: x.errorOf(id, states[graph.SiteID(own.Id)]),
+				Error: report.of(id),
 			}})
 		}
 		failed = errors.Join(failed, err)
 	}
-	return failed
+	return errors.Join(failed, report.publish(ctx))
 }
 
 // neededFrom returns the timestamp from which the site own must keep its history for the site id. This is the lowest timestamp up
@@ -223,21 +237,6 @@ func (x *Exchange) linkTo(id graph.SiteID) *link {
 	return nil
 }
 
-// silentAfter is the time after which a site that is no neighbor counts as unreachable. Without writes, its state arrives every 10 seconds.
-const silentAfter = time.Minute
-
-// errorOf returns the reason why this site receives no changes from the site id, or "" if it receives them. own is the state of
-// this site.
-func (x *Exchange) errorOf(id graph.SiteID, own *State) string {
-	if l := x.linkTo(id); l != nil {
-		return l.lastError()
-	}
-	if own != nil && own.Has[id] != 0 && time.Since(own.Has[id].Time()) > silentAfter {
-		return "its changes no longer arrive: check the sites between"
-	}
-	return ""
-}
-
 // progressOf returns the progress of the exchange with another site.
 func (x *Exchange) progressOf(
 	ctx context.Context, own *pb.OwnSite, id graph.SiteID, states map[graph.SiteID]*State,
@@ -258,6 +257,8 @@ func (x *Exchange) progressOf(
 	if other == nil { // it has not joined
 		return p, nil
 	}
+	c := comparisonWith(own, id, states)
+	p.Equal, p.Differing, p.Uncompared = uint64(c.Equal), c.Differing, c.Uncompared
 	p.Sent, p.Topology = uint64(other.Has[self]), max(p.Topology, other.Topology)
 	if time.Since(other.Has[self].Time()) < quietInterval {
 		return p, nil

@@ -3,8 +3,10 @@ package site
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -19,33 +21,37 @@ import (
 )
 
 const (
-	// unreachableAfter is the time after which a site counts as unreachable.
+	// unreachableAfter is the time after which a site counts as unreachable. It is longer than leaseDuration.
 	unreachableAfter = 10 * time.Second
-	// isolatedAfter is the time after which a home that reaches no majority of the sites refuses writes. It is shorter than
-	// unreachableAfter, so that the old home refuses writes before the others choose a new one.
-	isolatedAfter    = 3 * time.Second
 	failoverInterval = time.Second
 )
 
+func hasHomes(t *pb.Topology) bool { return t.Home != 0 || len(t.Homes) > 0 }
+
 // watchHomes moves the home of predicates to another site if a majority of the sites does not reach the present one. Each site publishes
-// which sites it does not reach. The site that has the most recent changes of the old home becomes the new one.
-func (x *Exchange) watchHomes(ctx context.Context, own *pb.OwnSite) {
-	if own.Topology.Home == 0 && len(own.Topology.Homes) == 0 {
+// which sites it does not reach. The site that has the most recent changes of the old home becomes the new one. watchHomes also keeps the
+// lease of this site.
+func (x *Exchange) watchHomes(ctx context.Context, own *pb.OwnSite, links []*link) {
+	if !hasHomes(own.Topology) {
 		return
 	}
-	x.repeat(ctx, failoverInterval, "checking the homes of predicates", func() error { return x.checkHomes(ctx, own) })
+	k := newLeaseKeeper(x, own, links)
+	x.keeper.Store(k)
+	defer x.keeper.Store(nil)
+	var running sync.WaitGroup
+	defer running.Wait()
+	running.Go(func() { k.run(ctx) })
+	x.repeat(ctx, failoverInterval, "checking the homes of predicates", func() error {
+		return errors.Join(x.setIsolated(ctx, k), x.checkHomes(ctx, own, k.unreachable()))
+	})
 }
 
-func (x *Exchange) checkHomes(ctx context.Context, own *pb.OwnSite) error {
+func (x *Exchange) checkHomes(ctx context.Context, own *pb.OwnSite, unreachable []graph.SiteID) error {
 	published, err := x.readUnreachable(ctx, own.Topology)
 	if err != nil {
 		return err
 	}
 	self := graph.SiteID(own.Id)
-	if err := x.checkIsolated(ctx); err != nil {
-		return err
-	}
-	unreachable := x.unreachable(unreachableAfter)
 	if !slices.Equal(unreachable, published[self]) {
 		published[self] = unreachable
 		if err := x.publishUnreachable(ctx, self, unreachable); err != nil {
@@ -70,32 +76,17 @@ func (x *Exchange) checkHomes(ctx context.Context, own *pb.OwnSite) error {
 	return x.cfg.Alterer.ChangeSite(ctx, next)
 }
 
-// checkIsolated records whether this site reaches a majority of the sites.
-func (x *Exchange) checkIsolated(ctx context.Context) error {
+// setIsolated records whether this site is a home without a lease. Writes of its predicates then fail without waiting for one.
+func (x *Exchange) setIsolated(ctx context.Context, k *leaseKeeper) error {
 	own := x.cfg.Shard.State().Site()
-	missing := len(x.unreachable(isolatedAfter))
-	if own.Isolated {
-		missing = x.unconfirmed() // new links have no errors yet
-	}
-	isolated := isMajority(own.Topology, missing)
-	if isolated == own.Isolated {
+	isolated := k.isNeeded && k.lease().End == 0
+	if isolated == own.Isolated || isolated && time.Since(k.started) < leaseWait {
 		return nil
 	}
 	x.cfg.Logger.Info("the connection to a majority of the sites has changed", "isolated", isolated)
 	next := proto.CloneOf(own)
 	next.Isolated = isolated
 	return x.cfg.Alterer.ChangeSite(ctx, next)
-}
-
-// isMajority reports whether n sites are more than half of those that take writes.
-func isMajority(t *pb.Topology, n int) bool {
-	sites := 0
-	for _, s := range t.Sites {
-		if !s.Removed && !s.Leaving {
-			sites++
-		}
-	}
-	return 2*n > sites
 }
 
 // replaceHome replaces a home, and reports whether the topology has changed.
@@ -127,40 +118,10 @@ func heir(
 			best = id
 		}
 	}
-	if !isMajority(t, votes) {
+	if votes < topology.Majority(t) {
 		return 0
 	}
 	return best
-}
-
-// unreachable returns the neighbors that this site has not reached for the given time, in ascending order.
-func (x *Exchange) unreachable(since time.Duration) []graph.SiteID {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	out := []graph.SiteID{}
-	for _, l := range x.links {
-		l.mu.Lock()
-		if l.err != "" && time.Since(l.failingSince) > since {
-			out = append(out, graph.SiteID(l.peer.Id))
-		}
-		l.mu.Unlock()
-	}
-	slices.Sort(out)
-	return out
-}
-
-// unconfirmed returns the number of neighbors that the last attempt has not reached, or that were not tried yet.
-func (x *Exchange) unconfirmed() (n int) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	for _, l := range x.links {
-		l.mu.Lock()
-		if !l.works {
-			n++
-		}
-		l.mu.Unlock()
-	}
-	return n
 }
 
 // publishUnreachable stores the list of the sites that this site does not reach. The other sites receive the list immediately, like

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"time"
 
 	"dragg/alpha/txn"
@@ -45,6 +46,10 @@ func (x *Exchange) publish(ctx context.Context, own *pb.OwnSite) error {
 		}
 		next.Starts = append(next.Starts, start{Last: next.Has[id], First: ts})
 		next.Starts = next.Starts[max(0, len(next.Starts)-maxStarts):]
+		if next.Homes != homesOf(own.Topology) {
+			next.Homes = 0
+		}
+		maps.DeleteFunc(next.Compared, func(other graph.SiteID, _ comparison) bool { return x.linkTo(other) == nil })
 		next.Topology, next.Has[id] = own.Topology.Version, ts
 		e, err := next.edge(id)
 		return append(edges, e), err

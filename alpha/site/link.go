@@ -3,6 +3,7 @@ package site
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"maps"
@@ -35,14 +36,15 @@ type link struct {
 	lg   *slog.Logger
 	next int // index of the address of the peer that is tried next
 
-	mu           sync.Mutex
-	err          string          // error of the last attempt, or ""; guarded by mu
-	failingSince time.Time       // last time at which err was ""; guarded by mu
-	works        bool            // whether the last attempt has succeeded; false before the first one ends; guarded by mu
-	greeted      bool            // whether the neighbor has received the topology of this link; guarded by mu
-	merged       int64           // number of merged values and edges; guarded by mu
-	lost         int64           // number of writes that lost a conflict in these merges; guarded by mu
-	arrived      graph.Timestamp // end of the last merged window; guarded by mu
+	mu       sync.Mutex
+	err      string          // error of the last attempt, or ""; guarded by mu
+	cause    cause           // of err; guarded by mu
+	compared comparison      // result of the comparisons with the neighbor; guarded by mu
+	works    bool            // whether the last attempt has succeeded; false before the first one ends; guarded by mu
+	greeted  bool            // whether the neighbor has received the topology of this link; guarded by mu
+	merged   int64           // number of merged values and edges; guarded by mu
+	lost     int64           // number of writes that lost a conflict in these merges; guarded by mu
+	arrived  graph.Timestamp // end of the last merged window; guarded by mu
 }
 
 // greetInterval is the interval at which neighbors compare their topologies.
@@ -167,6 +169,9 @@ func (l *link) pull(ctx context.Context, client pb.SiteExchangeClient, once bool
 	from := graph.SiteID(l.peer.Id)
 	after := own.Has[from]
 	w, err := receive(ctx, client, &pb.PullRequest{Site: l.own.Id, After: uint64(after), Has: own.Has.message(), Once: once})
+	if fault.ClassOf(err) == fault.Aborted {
+		return false, &linkError{lostHistory, errApart(l.own.Topology, l.id, from)}
+	}
 	if err != nil {
 		return false, err
 	}
@@ -177,12 +182,15 @@ func (l *link) pull(ctx context.Context, client pb.SiteExchangeClient, once bool
 		return true, sleep.For(ctx, checkInterval) // the links restart with the new topology
 	}
 	if err := l.define(ctx, w.Definitions, w.Edges); err != nil {
-		return false, err
+		return false, &linkError{failedMerge, err}
 	}
 	ctx, end := telemetry.RootSpan(ctx, "merge changes of a site", attribute.String("site", l.peer.Name), attribute.Int("edges", len(w.Edges)))
 	err = l.merge(ctx, w, after)
 	end(err)
-	return w.More, err
+	if err != nil {
+		return false, &linkError{failedMerge, err}
+	}
+	return w.More, nil
 }
 
 // receive returns a window as one message.
@@ -213,6 +221,13 @@ func receive(ctx context.Context, client pb.SiteExchangeClient, r *pb.PullReques
 // mergeDelay is the delay between attempts of a merge that conflicts with local transactions. It grows with each attempt.
 const mergeDelay = time.Millisecond
 
+// A merge fails after minMergeAttempts attempts that took at least mergeTimeout. The link then reports the error, other links get their
+// turn, and the window is pulled again.
+const (
+	minMergeAttempts = 5
+	mergeTimeout     = 5 * time.Second
+)
+
 // merge merges the window that begins at after. If another transaction has written the same data in the meantime, it tries again.
 func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) error {
 	edges := make([]graph.Edge, 0, len(w.Edges)+1)
@@ -235,7 +250,7 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 		return err
 	}
 	defer l.merging.Release(1)
-	for attempt := 0; ; attempt++ {
+	for attempt, began := 0, time.Now(); ; attempt++ {
 		merged := 0
 		build := func(ctx context.Context, ts graph.Timestamp, snapshot task.Runner) ([]graph.Edge, error) {
 			if err := checkDefined(l.cfg.Shard.State().Schema(), w); err != nil {
@@ -255,6 +270,9 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 		}
 		if c := fault.ClassOf(err); c != fault.Aborted && c != fault.Unknown || ctx.Err() != nil {
 			return err
+		}
+		if attempt+1 >= minMergeAttempts && time.Since(began) >= mergeTimeout {
+			return fmt.Errorf("the merge of its changes keeps failing: %w", err)
 		}
 		if err := sleep.For(ctx, time.Duration(min(attempt, 20))*mergeDelay); err != nil {
 			return err
@@ -300,10 +318,7 @@ func (l *link) setError(err error) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	changed := l.err != text
-	if l.err == "" {
-		l.failingSince = time.Now()
-	}
-	l.err, l.works = text, err == nil
+	l.err, l.cause, l.works = text, causeOf(err), err == nil
 	return changed
 }
 

@@ -31,6 +31,19 @@ func (x *Exchange) AddMetrics(s *metrics.Set) {
 		}))
 	s.Gauges("dragg_site_failing", "1 if the last exchange with the site failed, otherwise 0; dragg site status prints the error.", labels,
 		each(func(l *link) float64 { return metrics.Bool(l.err != "") }))
+	s.Gauges("dragg_site_equal_timestamp_seconds", "Time at which all data was last found equal to that of the site; 0 if it never was.",
+		labels, each(func(l *link) float64 { return float64(l.compared.Equal) / 1e6 }))
+	s.Gauges("dragg_site_predicate_differs", "1 for each predicate whose data differs from that of the site.", []string{"site", "predicate"},
+		func(emit metrics.Emit) {
+			x.mu.Lock()
+			links := slices.Clone(x.links)
+			x.mu.Unlock()
+			for _, l := range links {
+				for _, p := range l.comparison().Differing {
+					emit(1, l.peer.Name, p)
+				}
+			}
+		})
 	s.Counters("dragg_site_merged_total", "Values and edges that were merged from the site since this node runs the link.", labels,
 		each(func(l *link) float64 { return float64(l.merged) }))
 	s.Counters("dragg_site_lost_total", "Concurrent writes that lost when changes of the site were merged, since this node runs the link.",

@@ -31,6 +31,7 @@ type service struct {
 // Register adds the service for other sites to a gRPC server.
 func (x *Exchange) Register(r grpc.ServiceRegistrar) {
 	pb.RegisterSiteExchangeServer(r, &service{Exchange: x})
+	pb.RegisterSiteComparisonServer(r, &comparisonService{service: service{Exchange: x}})
 }
 
 // Greet implements pb.SiteExchangeServer.
@@ -38,8 +39,11 @@ func (s *service) Greet(ctx context.Context, g *pb.Greeting) (*pb.Greeting, erro
 	if !s.cfg.Peers.Ready() {
 		return nil, fault.ToPeer(peers.ErrNotReady)
 	}
+	isStale := g.Newest && !s.hasNewestTopology(ctx)
 	own := s.cfg.Shard.State().Site()
-	reply := &pb.Greeting{Cluster: s.cfg.Cluster, Site: own.GetId(), Topology: own.GetTopology(), Joined: own.GetJoinedTs() != 0}
+	reply := &pb.Greeting{
+		Cluster: s.cfg.Cluster, Site: own.GetId(), Topology: own.GetTopology(), Joined: own.GetJoinedTs() != 0, Stale: isStale,
+	}
 	if g.Receiver == 0 {
 		return reply, nil
 	}
@@ -79,6 +83,13 @@ func (s *service) Greet(ctx context.Context, g *pb.Greeting) (*pb.Greeting, erro
 		}
 	}
 	return reply, nil
+}
+
+// hasNewestTopology waits a moment until this replica has every change that Zero has made so far, and reports whether it has them.
+func (s *service) hasNewestTopology(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, probeInterval)
+	defer cancel()
+	return s.cfg.Txns.CatchUp(ctx) == nil
 }
 
 // check returns an error unless this cluster is, or can become, the site that the sender expects.
@@ -183,7 +194,8 @@ func sendWindow(w *pb.Window, send func(*pb.Window) error) error {
 func (s *service) window(ctx context.Context, own *pb.OwnSite, r *pb.PullRequest) (*pb.Window, error) {
 	has, began, quiet := vectorOf(r.Has), time.Now(), quietInterval
 	joins := slices.ContainsFunc(own.Topology.Sites, func(o *pb.Site) bool { return !o.Removed && has[graph.SiteID(o.Id)] == 0 })
-	if joins || len(own.Topology.Dropping) > 0 || isLeaving(own.Topology) { // the sites wait for one another's states
+	hasNewHomes := hasHomes(own.Topology) && time.Since(graph.Timestamp(own.Topology.Version).Time()) < quietInterval
+	if joins || hasNewHomes || len(own.Topology.Dropping) > 0 || isLeaving(own.Topology) { // the sites wait for one another's states
 		quiet = statesInterval
 	}
 	after := max(graph.Timestamp(r.After), graph.Timestamp(own.JoinedTs))
@@ -204,8 +216,7 @@ func (s *service) window(ctx context.Context, own *pb.OwnSite, r *pb.PullRequest
 			scan := time.Now()
 			edges, upto, err := s.cfg.Changes.Writes(ctx, read, head)
 			if fault.ClassOf(err) == fault.Aborted {
-				return nil, fault.New(fault.Aborted, "site %d was away for longer than site %d keeps the history: remove it with "+
-					"dragg site remove --lost, and add it again with an empty directory and a new id", r.Site, own.Id)
+				return nil, errApart(own.Topology, graph.SiteID(r.Site), graph.SiteID(own.Id))
 			}
 			if err != nil {
 				return nil, err

@@ -29,6 +29,12 @@ type State struct {
 	Errors map[graph.SiteID]string `json:"errors,omitempty"`
 	// Dropped is the last Topology.DroppingSince for which the site has dropped the predicates.
 	Dropped uint64 `json:"dropped,omitempty"`
+	// Refusals contains, for each neighbor that responds but whose changes the site cannot take, the reason.
+	Refusals map[graph.SiteID]string `json:"refusals,omitempty"`
+	// Compared contains the result of the comparisons with each neighbor.
+	Compared map[graph.SiteID]comparison `json:"compared,omitempty"`
+	// Homes is homesOf the site's topology, once no former home can write under an earlier one; see leaseKeeper.
+	Homes uint64 `json:"homes,omitempty"`
 }
 
 // start contains the timestamps of two successive states of a site: the last one before a start of its links, and the first one after it.

@@ -126,7 +126,12 @@ func (e *Executor) commit(ctx context.Context, user *access.User, t *api.TxnCont
 		e.abortTxn(startTs)
 		return 0, err
 	}
+	leaseEnd, refusal := e.sites.checkPending(ctx, w)
+	if refusal != nil {
+		w.Epochs = append(w.Epochs, endedEpoch) // Zero refuses the commit, unless an earlier request has made it
+	}
 	r := w.CommitRequest(startTs)
+	r.LeaseEnd = uint64(leaseEnd)
 	ended := len(w.Groups) < len(named) // a group that the transaction wrote to has no pending changes
 	if ended {
 		r.Groups, r.Epochs = append(r.Groups, peers.Subtract(named, r.Groups)...), append(r.Epochs, endedEpoch)
@@ -139,6 +144,8 @@ func (e *Executor) commit(ctx context.Context, user *access.User, t *api.TxnCont
 		return reply.CommitTs, e.checkRepeated(ctx, r, graph.Timestamp(reply.CommitTs))
 	case reply.CommitTs != 0:
 		return reply.CommitTs, nil
+	case refusal != nil && !ended:
+		return 0, refusal
 	case ended && reply.Reason == pb.AbortReason_TOO_OLD:
 		return 0, fault.New(fault.Unknown, "transaction %d ended so long ago that its outcome is no longer known", startTs)
 	}
@@ -185,6 +192,7 @@ func (e *Executor) checkRepeated(ctx context.Context, r *pb.CommitRequest, commi
 // commitNow commits the transaction as the last step of this request. w is the write set of this request. If the transaction
 // began with an earlier request, commitNow adds its write sets in other groups.
 func (r *request) commitNow(ctx context.Context, w peers.WriteSet) error {
+	var refusal error
 	if r.req.StartTs != 0 {
 		others := mergeGroups(r.earlierGroups, w.KnownGroups)
 		if !r.earlierGroupsKnown {
@@ -199,10 +207,16 @@ func (r *request) commitNow(ctx context.Context, w peers.WriteSet) error {
 			r.abort()
 			return err
 		}
+		if r.leaseEnd, refusal = r.exec.sites.checkPending(ctx, w); refusal != nil {
+			w.Epochs = append(w.Epochs, endedEpoch) // see Executor.commit
+		}
 	}
 	reply, err := r.decision(ctx, w)
 	if err != nil {
 		return err
+	}
+	if reply.CommitTs == 0 && refusal != nil {
+		return refusal
 	}
 	if reply.CommitTs == 0 {
 		// Clients do not expect that a merge of another site's changes aborts a transaction of a single request, so the request is
@@ -227,18 +241,22 @@ func (r *request) decision(ctx context.Context, w peers.WriteSet) (*pb.CommitRep
 	if v := w.Decision; v != nil {
 		return r.exec.resolveOutcome(ctx, r.start.Ts, v.Reply, v.Err)
 	}
-	return r.exec.requestDecision(ctx, w.CommitRequest(r.start.Ts))
+	commit := w.CommitRequest(r.start.Ts)
+	commit.LeaseEnd = uint64(r.leaseEnd)
+	return r.exec.requestDecision(ctx, commit)
 }
 
 // asyncCommit returns a function that requests the decision on a transaction, and does not wait for it. The transaction must
 // have written to this group only. asyncCommit returns nil if Zero runs in another process.
-func (e *Executor) asyncCommit(startTs graph.Timestamp) shard.CommitAsync {
+func (e *Executor) asyncCommit(startTs, leaseEnd graph.Timestamp) shard.CommitAsync {
 	zero, ok := e.zero.(cluster.AsyncCommitter)
 	if !ok {
 		return nil
 	}
 	return func(all shard.WriteSet, callback func(*pb.CommitReply, error)) bool {
-		return zero.CommitAsync(peers.NewWriteSet(all, e.group).CommitRequest(startTs), callback)
+		commit := peers.NewWriteSet(all, e.group).CommitRequest(startTs)
+		commit.LeaseEnd = uint64(leaseEnd)
+		return zero.CommitAsync(commit, callback)
 	}
 }
 

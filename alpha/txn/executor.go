@@ -40,6 +40,7 @@ type Config struct {
 	Context       context.Context //nolint:containedctx // ends when the node stops
 	Audit         *audit.Log      // nil if there is no audit log
 	AuditRequests bool            // Audit contains all requests, not only refused ones
+	HomeLease     HomeLease       // nil if homes need no lease
 	Logger        *slog.Logger
 }
 
@@ -66,6 +67,7 @@ type Executor struct {
 	lg         *slog.Logger
 
 	uids          uidPool
+	sites         siteRules
 	requestSlots  chan struct{} // contains an element for each request in flight
 	memory        *RequestMemory
 	queryMemory   *query.Budget // memory of running queries
@@ -87,6 +89,7 @@ func New(c Config) *Executor {
 		txnSecret: c.TxnSecret, storeMu: c.StoreMu, runCtx: c.Context, lg: c.Logger,
 		audit:        &auditor{log: c.Audit, logsAll: c.AuditRequests, access: c.Access, lg: c.Logger},
 		uids:         uidPool{allocator: c.Zero, minUID: func() graph.UID { return c.Shard.State().MinUID() }},
+		sites:        siteRules{shard: c.Shard, timestamps: c.Timestamps, lease: c.HomeLease},
 		requestSlots: make(chan struct{}, c.Limits.InFlight), memory: NewRequestMemory(c.MemoryBytes / 4),
 		StreamMemory: NewRequestMemory(c.MemoryBytes / 8),
 		queryMemory:  query.NewBudget(c.MemoryBytes / 4), Running: RunningQueries{requests: map[uint64]*request{}},

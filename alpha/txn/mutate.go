@@ -127,7 +127,7 @@ func (r *request) mutate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := r.checkSite(ctx, result.Steps); err != nil {
+	if r.leaseEnd, err = r.exec.sites.checkEdges(ctx, r.newest.MaxCommitTs, result.Steps); err != nil {
 		return err
 	}
 	if err := r.exec.access.CheckWrite(ctx, r.user, r.newest, result.Steps); err != nil {
@@ -172,7 +172,7 @@ func (r *request) write(ctx context.Context, result *mutation.Result) (err error
 		// CommitAsync commits only the changes of this request, so the transaction must have no earlier changes. It leaves no time
 		// to check the changes against rules for graph nodes.
 		if r.req.CommitNow && r.req.StartTs == 0 && r.nodes == nil {
-			w.CommitAsync = r.exec.asyncCommit(r.start.Ts)
+			w.CommitAsync = r.exec.asyncCommit(r.start.Ts, r.leaseEnd)
 		}
 		if !r.req.CommitNow {
 			bytes := int64(result.Bytes + result.Edges*edgeBytes)

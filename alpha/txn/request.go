@@ -191,6 +191,8 @@ type request struct {
 	earlierGroups      []uint32
 	earlierGroupsKnown bool
 	memory             lookup.Scratch // memory for the results of the local group
+	// leaseEnd is the last timestamp at which the transaction may commit, because it writes as a home; 0 if there is no limit.
+	leaseEnd graph.Timestamp
 	// retryable reports that the request failed because of a concurrent change, such as the move of a tablet, and that the whole request
 	// can be repeated. This is possible if the request began its transaction, because the client does not know the transaction yet.
 	retryable bool

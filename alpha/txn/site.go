@@ -6,10 +6,14 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/alpha/peers"
 	"dragg/alpha/shard"
+	"dragg/cluster"
 	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // errJoining is returned to clients while this cluster copies the data of another site. Their writes would be lost.
@@ -22,54 +26,114 @@ func isJoining(st *shard.State) bool {
 	return own != nil && own.JoinedTs == 0
 }
 
-// checkSite returns an error if one of the predicates can be written only at another site, if the sites are dropping it, or if this site
-// is removed or is leaving.
-func (r *request) checkSite(ctx context.Context, steps [][]graph.Edge) error {
-	if r.exec.shard.State().Site() == nil {
-		return nil
+// HomeLease returns the last timestamp at which this site may commit as a home under the topology of own, or an error if it has no lease.
+type HomeLease func(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error)
+
+// siteRules decides which predicates the clients of this site may write.
+type siteRules struct {
+	shard      *shard.Shard
+	timestamps *cluster.TimestampBatcher
+	lease      HomeLease
+}
+
+// checkEdges returns an error if clients may not write the edges now. Otherwise, it returns the last timestamp at which the edges may be
+// committed, or 0 if there is no limit. maxCommitTs belongs to a timestamp that was allocated for this request.
+func (s *siteRules) checkEdges(ctx context.Context, maxCommitTs graph.Timestamp, steps [][]graph.Edge) (graph.Timestamp, error) {
+	if s.shard.State().Site() == nil {
+		return 0, nil
 	}
-	// The topology must be at least as new as the transaction. Zero aborts older transactions of a site that leaves.
-	if err := r.exec.shard.WaitTimestamp(ctx, r.start.MaxCommitTs); err != nil {
-		return err
+	// The topology must be at least as new as the request. Zero aborts older transactions of a site that leaves.
+	if err := s.shard.WaitTimestamp(ctx, maxCommitTs); err != nil {
+		return 0, err
 	}
-	own := r.exec.shard.State().Site()
-	switch s := topology.Find(own.Topology, graph.SiteID(own.Id)); {
-	case s.GetRemoved():
-		return fault.New(fault.Invalid, "this site was removed, so no other one would receive the change: use another site")
-	case s.GetLeaving():
-		return fault.New(fault.Invalid, "this site is being removed: use another site")
+	own := s.shard.State().Site()
+	switch site := topology.Find(own.Topology, graph.SiteID(own.Id)); {
+	case site.GetRemoved():
+		return 0, fault.New(fault.Invalid, "this site was removed, so no other one would receive the change: use another site")
+	case site.GetLeaving():
+		return 0, fault.New(fault.Invalid, "this site is being removed: use another site")
+	case !hasRules(own):
+		return 0, nil
 	}
-	if own.Topology.Home == 0 && len(own.Topology.Homes)+len(own.Topology.Dropping) == 0 {
-		return nil
-	}
+	var predicates []graph.Predicate
 	for _, edges := range steps {
 		for i := range edges {
-			p := edges[i].Predicate
-			if p.Namespace != 0 { // other sites do not have it
-				continue
-			}
-			if slices.Contains(own.Topology.Dropping, p.Name) {
-				return fault.New(fault.Unavailable, "predicate %s is being dropped at all sites: try again when dragg site topology no "+
-					"longer lists it", p)
-			}
-			home := topology.HomeOf(own.Topology, p.Name)
-			switch {
-			case home == nil:
-			case home.Id != own.Id:
-				return fault.New(fault.Invalid, "predicate %s can only be written at its home, site %s (%s)", p, home.Name, home.Addresses)
-			case own.Isolated:
-				return fault.New(fault.Unavailable, "predicate %s cannot be written now: its home, this site, does not reach a majority of the "+
-					"sites, and another one may replace it", p)
+			if p := edges[i].Predicate; !slices.Contains(predicates, p) {
+				predicates = append(predicates, p)
 			}
 		}
 	}
-	return nil
+	return s.checkPredicates(ctx, own, predicates)
+}
+
+// checkPending is like checkEdges, for the pending changes of a transaction. Since they were written, the home of a predicate may have
+// moved, and the lease may have ended.
+func (s *siteRules) checkPending(ctx context.Context, w peers.WriteSet) (graph.Timestamp, error) {
+	if len(w.Epochs) == 0 || s.shard.State().Site() == nil {
+		return 0, nil
+	}
+	if !hasRules(s.shard.State().Site()) {
+		return 0, nil
+	}
+	if err := catchUp(ctx, s.timestamps, s.shard); err != nil {
+		return 0, err
+	}
+	st := s.shard.State()
+	predicates, ok := st.PredicatesAt(w.Epochs)
+	if !ok {
+		return 0, abortError(pb.AbortReason_STALE_TABLET)
+	}
+	// A merge predicate is only written together with its predicate, which determines the home.
+	predicates = slices.DeleteFunc(predicates, func(p graph.Predicate) bool { return schema.IsInternal(p.Name) })
+	end, err := s.checkPredicates(ctx, st.Site(), predicates)
+	if err != nil {
+		return 0, fault.New(fault.Aborted, "%s: %w", err.Error(), ErrAborted)
+	}
+	return end, nil
+}
+
+// hasRules reports whether a topology restricts the writes of any predicate.
+func hasRules(own *pb.OwnSite) bool {
+	return own.Topology.Home != 0 || len(own.Topology.Homes)+len(own.Topology.Dropping) > 0
+}
+
+// checkPredicates returns an error if the sites are dropping one of the predicates, if its home is another site, or if its home is this
+// site and has no lease. Otherwise, it returns the end of the lease, or 0 if the predicates need none.
+func (s *siteRules) checkPredicates(ctx context.Context, own *pb.OwnSite, predicates []graph.Predicate) (graph.Timestamp, error) {
+	var atHome string
+	for _, p := range predicates {
+		if p.Namespace != 0 { // other sites do not have it
+			continue
+		}
+		switch home := topology.HomeOf(own.Topology, p.Name); {
+		case slices.Contains(own.Topology.Dropping, p.Name):
+			return 0, fault.New(fault.Unavailable, "predicate %s is being dropped at all sites: try again when dragg site topology no "+
+				"longer lists it", p)
+		case home == nil:
+		case home.Id != own.Id:
+			return 0, fault.New(fault.Invalid, "predicate %s can only be written at its home, site %s (%s)", p, home.Name, home.Addresses)
+		default:
+			atHome = p.Name
+		}
+	}
+	if atHome == "" || s.lease == nil || !topology.NeedsLease(own.Topology, graph.SiteID(own.Id)) {
+		return 0, nil
+	}
+	end, err := s.lease(ctx, own)
+	if now := s.shard.State().Site(); err != nil && now.Topology.Version != own.Topology.Version {
+		return s.checkPredicates(ctx, now, predicates)
+	}
+	if err != nil {
+		return 0, fault.New(fault.Unavailable, "predicate %s cannot be written now: %s", atHome, err.Error())
+	}
+	return end, nil
 }
 
 // checkSiteAlter returns an error if an operation would delete data at this site only.
 func checkSiteAlter(st *shard.State, op *api.Operation) error {
-	if st.Site() == nil || !op.DropAll && op.DropOp == api.Operation_NONE && op.DropAttr == "" ||
-		op.DropOp == api.Operation_TYPE {
+	own := st.Site()
+	hasOthers := slices.ContainsFunc(own.GetTopology().GetSites(), func(s *pb.Site) bool { return s.Id != own.Id && !s.Removed })
+	if !hasOthers || !op.DropAll && op.DropOp == api.Operation_NONE && op.DropAttr == "" || op.DropOp == api.Operation_TYPE {
 		return nil
 	}
 	return fault.New(fault.Invalid, "dropping data is not possible while the cluster exchanges changes with other sites, because they would "+

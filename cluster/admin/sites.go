@@ -36,6 +36,12 @@ type SiteProgress struct {
 	Error       string `json:"error,omitempty"` // error of the last attempt
 	// LacksTopology is true until the other site is known to have the topology of this one.
 	LacksTopology bool `json:"lacks_topology,omitempty"`
+	// Equal is the beginning of the last comparison that found all shared data equal.
+	Equal time.Time `json:"equal,omitzero"`
+	// Differing lists predicates whose data differs. If the site is no neighbor, it differs from one of its own neighbors.
+	Differing []string `json:"differing,omitempty"`
+	// Uncompared lists predicates that cannot be compared, because their definitions differ.
+	Uncompared []string `json:"uncompared,omitempty"`
 }
 
 func sitesOf(s *pb.ZeroState) Sites {
@@ -53,6 +59,7 @@ func sitesOf(s *pb.ZeroState) Sites {
 					Site: other.Name, Received: timeOf(f.Site.GetReceived()), Sent: timeOf(f.Site.GetSent()), Needed: timeOf(f.Position),
 					Waiting: f.Site.GetWaiting(), MoreWaiting: f.Site.GetMoreWaiting(), Merged: f.Site.GetMerged(), Lost: f.Site.GetLost(), Error: f.Error,
 					LacksTopology: f.Site.GetTopology() < s.Site.Topology.Version,
+					Equal:         timeOf(f.Site.GetEqual()), Differing: f.Site.GetDiffering(), Uncompared: f.Site.GetUncompared(),
 				})
 			}
 		}

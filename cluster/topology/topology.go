@@ -326,6 +326,27 @@ func HomeOf(t *pb.Topology, predicate string) *pb.Site {
 	return Find(t, graph.SiteID(id))
 }
 
+// Majority returns the smallest number that is more than half of the sites that take writes.
+func Majority(t *pb.Topology) int {
+	sites := 0
+	for _, s := range t.Sites {
+		if stays(s) {
+			sites++
+		}
+	}
+	return sites/2 + 1
+}
+
+// NeedsLease reports whether a site is a home that the others can replace. This takes the votes of a majority of the sites, and only
+// neighbors vote. So one of two sites needs no lease.
+func NeedsLease(t *pb.Topology, id graph.SiteID) bool {
+	isHome := t.Home == uint32(id)
+	for _, home := range t.Homes {
+		isHome = isHome || home == uint32(id)
+	}
+	return isHome && len(slices.DeleteFunc(Neighbors(t, id), func(s *pb.Site) bool { return !stays(s) })) >= Majority(t)
+}
+
 // Prepare prepares the topology next to replace old. It adds the removed sites, which people need not list. It returns an error if
 // another site is missing, or if a removed one is to return.
 func Prepare(old, next *pb.Topology) error {

@@ -96,26 +96,63 @@ func (o *operation) split(ctx context.Context, name string, want admin.SplitRequ
 	if err := w.wait(ctx, op); err != nil {
 		return err
 	}
-	for back := (admin.MoveRequest{Group: op.From, Namespace: want.Namespace}); ; {
-		if raw, err = o.send(ctx, http.MethodPost, path+"/move", back); err == nil {
-			err = o.read(raw, &op)
+	if err := w.moveBack(ctx, path, admin.MoveRequest{Group: op.From, Namespace: want.Namespace}); err != nil {
+		return fmt.Errorf("%s is split, but both parts are in group %d: %w; move the first part later with dragg cluster move %[1]s %[4]d",
+			name, want.Group, err, op.From)
+	}
+	_, err = fmt.Fprintf(o.out, "The graph nodes of %s from %s on are in group %d now.\n", name, want.At, want.Group)
+	return err
+}
+
+// maxBaseWait is the time for which a split waits until the other sites no longer need the history from before it.
+const maxBaseWait = 2 * time.Minute
+
+// moveBack moves the first part of a split tablet. After a split, the parts may get new counts. They can move when these are complete, and
+// when no other site needs an earlier snapshot.
+func (w *moveWatcher) moveBack(ctx context.Context, path string, back admin.MoveRequest) error {
+	var firstFailure time.Time
+	for delay := watchInterval; ; {
+		var op admin.Operation
+		raw, err := w.send(ctx, http.MethodPost, path+"/move", back)
+		if err == nil {
+			err = w.read(raw, &op)
 		}
 		if err == nil {
 			err = w.wait(ctx, op)
 		}
 		var refused apiError
-		isBuilding := errors.As(err, &refused) && refused.Code == "conflict" // the parts still get an index
-		if !isBuilding && !errors.Is(err, errBaseTooOld) {
-			break
+		switch {
+		case errors.As(err, &refused) && refused.Code == "conflict": // the parts still get an index
+		case !errors.Is(err, errBaseTooOld):
+			return err
+		case firstFailure.IsZero():
+			firstFailure = time.Now()
+		case time.Since(firstFailure) > maxBaseWait:
+			return fmt.Errorf("a site or follower still needs the history from before the split (%w)", err)
+		default:
+			if err := w.checkSites(ctx); err != nil {
+				return err
+			}
+			delay = min(2*delay, 10*watchInterval)
 		}
-		if err := sleep.For(ctx, watchInterval); err != nil {
+		if err := sleep.For(ctx, delay); err != nil {
 			return err
 		}
 	}
-	if err != nil {
-		return err
+}
+
+// checkSites returns an error if the exchange with another site fails.
+func (w *moveWatcher) checkSites(ctx context.Context) error {
+	var s admin.Sites
+	raw, err := w.send(ctx, http.MethodGet, "/v1/topology", nil)
+	if err == nil {
+		err = w.read(raw, &s)
 	}
-	_, err = fmt.Fprintf(o.out, "The graph nodes of %s from %s on are in group %d now.\n", name, want.At, want.Group)
+	for _, p := range s.Progress {
+		if p.Error != "" {
+			return fmt.Errorf("site %s needs the history from before the split until its exchange works again (%s)", p.Site, p.Error)
+		}
+	}
 	return err
 }
 

@@ -181,7 +181,7 @@ func (f *alphaFlags) add(flags *pflag.FlagSet) {
 		"Kafka topic through which other sites reach this Alpha, such as kafka://broker:9092/eu-west; needs --certs or --insecure")
 	flags.StringVar(&f.exports, "export", "", "directory for exports that the server writes; default the directory export in --data")
 	flags.DurationVar(&f.compare, "compare-interval", time.Minute,
-		"time between two comparisons of a predicate's replicas; 0 disables them")
+		"time between two comparisons of a predicate's replicas, and of the data with another site; 0 disables them")
 }
 
 // addQuery adds the flags for the limits of queries. A request can set a lower limit with the parameter that has the name of

@@ -35,7 +35,7 @@ func Site() *cobra.Command {
 			"  dragg site conflicts",
 		FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
 	}
-	cmd.AddCommand(applySites(), showCommand("status", "Show the sites, how far behind they are, and errors", showSites),
+	cmd.AddCommand(applySites(), showCommand("status", "Show the sites, how far behind they are, errors and differences", showSites),
 		showCommand("topology", "Print the topology as YAML, for dragg site apply", printTopology), siteConflicts(), removeSite(), dropAtSites())
 	return cmd
 }
@@ -158,32 +158,45 @@ func showSites(ctx context.Context, o *operation) error {
 	var rows [][]any
 	for _, one := range s.Topology.Sites {
 		p := progress[one.Name]
-		state := "ok"
-		switch {
-		case one.Removed:
-			state = "removed"
-		case one.Name == s.Site && s.Joined:
-			state = "this site"
-		case one.Name == s.Site:
-			state = "this site, copying the data of another one"
-		case one.Leaving && p.Error != "":
-			state = "leaving; if it is lost for good, use dragg site remove " + one.Name + " --lost: " + p.Error
-		case one.Leaving:
-			state = "leaving, until the others have its changes"
-		case p.Error != "":
-			state = p.Error
-		case p.Sent.IsZero() && p.Received.IsZero():
-			state = "joining"
-		case p.LacksTopology:
-			state = "does not have the newest topology yet"
-		}
 		waiting := fmt.Sprint(p.Waiting)
 		if p.MoreWaiting {
 			waiting = "over " + waiting
 		}
-		rows = append(rows, []any{one.Name, one.ID, ago(p.Received), ago(p.Sent), waiting, p.Merged, p.Lost, state})
+		rows = append(rows, []any{one.Name, one.ID, ago(p.Received), ago(p.Sent), waiting, p.Merged, p.Lost, ago(p.Equal), siteState(&s, one, p)})
 	}
-	return o.printTable("SITE ID RECEIVED SENT WAITING MERGED LOST STATE", rows)
+	return o.printTable("SITE ID RECEIVED SENT WAITING MERGED LOST EQUAL STATE", rows)
+}
+
+// siteState returns the column STATE for a site.
+func siteState(s *admin.Sites, one topology.Site, p admin.SiteProgress) string {
+	differs := ""
+	if len(p.Differing) > 0 {
+		differs = "the data of " + strings.Join(p.Differing, ", ") + " differs: write the right values again at the site that has them, " +
+			"or remove the wrong site and add it again"
+	}
+	switch {
+	case one.Removed:
+		return "removed"
+	case one.Name == s.Site && s.Joined:
+		return "this site"
+	case one.Name == s.Site:
+		return "this site, copying the data of another one"
+	case one.Leaving && p.Error != "":
+		return "leaving; if it is lost for good, use dragg site remove " + one.Name + " --lost: " + p.Error
+	case one.Leaving:
+		return "leaving, until the others have its changes"
+	case p.Error != "" && differs != "":
+		return p.Error + "; also, " + differs
+	case p.Error != "" || differs != "":
+		return p.Error + differs
+	case p.Sent.IsZero() && p.Received.IsZero():
+		return "joining"
+	case p.LacksTopology:
+		return "does not have the newest topology yet"
+	case len(p.Uncompared) > 0:
+		return "the definition of " + strings.Join(p.Uncompared, ", ") + " differs: use the same type, list and @crdt at all sites"
+	}
+	return "ok"
 }
 
 // ago returns the time since t as text, rounded to seconds.

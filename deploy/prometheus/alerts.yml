@@ -128,6 +128,27 @@ groups:
         annotations:
           summary: "changes of site {{ $labels.site }} do not arrive"
           description: "dragg site status shows the error. The other sites keep their history for this one up to --max-history; then it must join again."
+      - alert: DraggSiteFailing
+        expr: max by (site) (dragg_site_failing) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "the exchange with site {{ $labels.site }} fails"
+          description: "dragg site status shows the error of the connection or of the merge. No later change of this site arrives until it is resolved."
+      - alert: DraggSitesDiffer
+        expr: max by (site, predicate) (dragg_site_predicate_differs) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "the data of predicate {{ $labels.predicate }} differs from that of site {{ $labels.site }}"
+          description: "Query the predicate at both sites. Write the right values again at the site that has them, or remove the wrong site and add it again."
+      - alert: DraggSitesNotCompared
+        expr: time() - max by (site) (dragg_site_equal_timestamp_seconds > 0) > 2 * 86400
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "the data was not found equal to that of site {{ $labels.site }} for two days"
+          description: "dragg site status shows errors and differences. The log of the first group's leader shows why comparisons fail."
       - alert: DraggBackupFailing
         expr: max by (schedule) (dragg_backup_failing) > 0
         for: 1h

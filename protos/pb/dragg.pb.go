@@ -454,6 +454,9 @@ type SiteProgress struct {
 	Waiting       uint64                 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`                            // number of values and edges that the other site lacks
 	MoreWaiting   bool                   `protobuf:"varint,6,opt,name=more_waiting,json=moreWaiting,proto3" json:"more_waiting,omitempty"` // waiting is only a part of them
 	Topology      uint64                 `protobuf:"varint,7,opt,name=topology,proto3" json:"topology,omitempty"`                          // the other site has at least this version of the topology
+	Equal         uint64                 `protobuf:"varint,8,opt,name=equal,proto3" json:"equal,omitempty"`                                // beginning of the last comparison that found all data equal, in microseconds since 1970
+	Differing     []string               `protobuf:"bytes,9,rep,name=differing,proto3" json:"differing,omitempty"`                         // predicates whose data differs
+	Uncompared    []string               `protobuf:"bytes,10,rep,name=uncompared,proto3" json:"uncompared,omitempty"`                      // predicates that cannot be compared, because their definitions differ
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -535,6 +538,27 @@ func (x *SiteProgress) GetTopology() uint64 {
 		return x.Topology
 	}
 	return 0
+}
+
+func (x *SiteProgress) GetEqual() uint64 {
+	if x != nil {
+		return x.Equal
+	}
+	return 0
+}
+
+func (x *SiteProgress) GetDiffering() []string {
+	if x != nil {
+		return x.Differing
+	}
+	return nil
+}
+
+func (x *SiteProgress) GetUncompared() []string {
+	if x != nil {
+		return x.Uncompared
+	}
+	return nil
 }
 
 // BackupSchedule makes an Alpha back up the cluster at regular intervals. The position of its Follower is the end of the last
@@ -1046,6 +1070,7 @@ type CommitRequest struct {
 	Epochs        []uint64               `protobuf:"varint,4,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`              // epochs of the tablets to which the transaction wrote, at the time of the writes
 	Abort         bool                   `protobuf:"varint,5,opt,name=abort,proto3" json:"abort,omitempty"`                       // the client discards the transaction
 	Groups        []uint32               `protobuf:"varint,6,rep,packed,name=groups,proto3" json:"groups,omitempty"`              // groups that may have pending changes of the transaction; they receive the decision
+	LeaseEnd      uint64                 `protobuf:"varint,7,opt,name=lease_end,json=leaseEnd,proto3" json:"lease_end,omitempty"` // if set, the leading Zero refuses a commit at a later timestamp; never in the log
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1120,6 +1145,13 @@ func (x *CommitRequest) GetGroups() []uint32 {
 		return x.Groups
 	}
 	return nil
+}
+
+func (x *CommitRequest) GetLeaseEnd() uint64 {
+	if x != nil {
+		return x.LeaseEnd
+	}
+	return 0
 }
 
 // CommitReply is the decision on one transaction.
@@ -9601,6 +9633,8 @@ type Greeting struct {
 	Topology        *Topology              `protobuf:"bytes,5,opt,name=topology,proto3" json:"topology,omitempty"`
 	Joined          bool                   `protobuf:"varint,6,opt,name=joined,proto3" json:"joined,omitempty"`                                // the sender has a copy of the data
 	Known           uint64                 `protobuf:"varint,7,opt,name=known,proto3" json:"known,omitempty"`                                  // timestamp of the receiver's last state that has reached the sender
+	Newest          bool                   `protobuf:"varint,8,opt,name=newest,proto3" json:"newest,omitempty"`                                // the sender needs the newest topology of the receiver, for a lease
+	Stale           bool                   `protobuf:"varint,9,opt,name=stale,proto3" json:"stale,omitempty"`                                  // in a reply: the topology may not be the newest one
 	UidBounds       []uint64               `protobuf:"varint,12,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // only in a reply: as in ZeroState
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
@@ -9683,6 +9717,20 @@ func (x *Greeting) GetKnown() uint64 {
 		return x.Known
 	}
 	return 0
+}
+
+func (x *Greeting) GetNewest() bool {
+	if x != nil {
+		return x.Newest
+	}
+	return false
+}
+
+func (x *Greeting) GetStale() bool {
+	if x != nil {
+		return x.Stale
+	}
+	return false
 }
 
 func (x *Greeting) GetUidBounds() []uint64 {
@@ -9890,6 +9938,390 @@ func (x *SiteCopyRequest) GetSite() uint32 {
 	return 0
 }
 
+type SiteSnapshotRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Site          uint32                 `protobuf:"varint,1,opt,name=site,proto3" json:"site,omitempty"`          // the site that compares
+	Topology      uint64                 `protobuf:"varint,2,opt,name=topology,proto3" json:"topology,omitempty"`  // version of its topology, which must be that of the receiver
+	Predicate     string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"` // empty to list the predicates
+	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`        // the snapshot of the caller has the commits of the receiver up to this timestamp
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SiteSnapshotRequest) Reset() {
+	*x = SiteSnapshotRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SiteSnapshotRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SiteSnapshotRequest) ProtoMessage() {}
+
+func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
+func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+}
+
+func (x *SiteSnapshotRequest) GetSite() uint32 {
+	if x != nil {
+		return x.Site
+	}
+	return 0
+}
+
+func (x *SiteSnapshotRequest) GetTopology() uint64 {
+	if x != nil {
+		return x.Topology
+	}
+	return 0
+}
+
+func (x *SiteSnapshotRequest) GetPredicate() string {
+	if x != nil {
+		return x.Predicate
+	}
+	return ""
+}
+
+func (x *SiteSnapshotRequest) GetAfter() uint64 {
+	if x != nil {
+		return x.After
+	}
+	return 0
+}
+
+type SiteSnapshot struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	At            uint64                 `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"`
+	Has           uint64                 `protobuf:"varint,2,opt,name=has,proto3" json:"has,omitempty"`                // the snapshot has the commits of the caller up to this timestamp
+	Written       []uint64               `protobuf:"varint,3,rep,packed,name=written,proto3" json:"written,omitempty"` // graph nodes whose predicate was written between after and at, ascending
+	Kind          string                 `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`               // parts of the definition that must be equal at all sites; empty if the predicate does not exist
+	Type          uint32                 `protobuf:"varint,5,opt,name=type,proto3" json:"type,omitempty"`
+	Predicates    []string               `protobuf:"bytes,6,rep,name=predicates,proto3" json:"predicates,omitempty"` // all shared predicates, if the request names none
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SiteSnapshot) Reset() {
+	*x = SiteSnapshot{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SiteSnapshot) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SiteSnapshot) ProtoMessage() {}
+
+func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
+func (*SiteSnapshot) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+}
+
+func (x *SiteSnapshot) GetAt() uint64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *SiteSnapshot) GetHas() uint64 {
+	if x != nil {
+		return x.Has
+	}
+	return 0
+}
+
+func (x *SiteSnapshot) GetWritten() []uint64 {
+	if x != nil {
+		return x.Written
+	}
+	return nil
+}
+
+func (x *SiteSnapshot) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *SiteSnapshot) GetType() uint32 {
+	if x != nil {
+		return x.Type
+	}
+	return 0
+}
+
+func (x *SiteSnapshot) GetPredicates() []string {
+	if x != nil {
+		return x.Predicates
+	}
+	return nil
+}
+
+type SiteDigestRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Site          uint32                 `protobuf:"varint,1,opt,name=site,proto3" json:"site,omitempty"`
+	Topology      uint64                 `protobuf:"varint,2,opt,name=topology,proto3" json:"topology,omitempty"`
+	Predicate     string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
+	At            uint64                 `protobuf:"varint,4,opt,name=at,proto3" json:"at,omitempty"`
+	Type          uint32                 `protobuf:"varint,5,opt,name=type,proto3" json:"type,omitempty"`              // type to which the values are converted
+	Omitted       []uint64               `protobuf:"varint,6,rep,packed,name=omitted,proto3" json:"omitted,omitempty"` // graph nodes that do not count, ascending
+	Group         uint32                 `protobuf:"varint,7,opt,name=group,proto3" json:"group,omitempty"`            // only within a site
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SiteDigestRequest) Reset() {
+	*x = SiteDigestRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SiteDigestRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SiteDigestRequest) ProtoMessage() {}
+
+func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
+func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+}
+
+func (x *SiteDigestRequest) GetSite() uint32 {
+	if x != nil {
+		return x.Site
+	}
+	return 0
+}
+
+func (x *SiteDigestRequest) GetTopology() uint64 {
+	if x != nil {
+		return x.Topology
+	}
+	return 0
+}
+
+func (x *SiteDigestRequest) GetPredicate() string {
+	if x != nil {
+		return x.Predicate
+	}
+	return ""
+}
+
+func (x *SiteDigestRequest) GetAt() uint64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *SiteDigestRequest) GetType() uint32 {
+	if x != nil {
+		return x.Type
+	}
+	return 0
+}
+
+func (x *SiteDigestRequest) GetOmitted() []uint64 {
+	if x != nil {
+		return x.Omitted
+	}
+	return nil
+}
+
+func (x *SiteDigestRequest) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+type SiteDigest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Sum           uint64                 `protobuf:"fixed64,1,opt,name=sum,proto3" json:"sum,omitempty"`          // sum of the hashes of the values and edges
+	Elements      uint64                 `protobuf:"varint,2,opt,name=elements,proto3" json:"elements,omitempty"` // their number
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SiteDigest) Reset() {
+	*x = SiteDigest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SiteDigest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SiteDigest) ProtoMessage() {}
+
+func (x *SiteDigest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
+func (*SiteDigest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+}
+
+func (x *SiteDigest) GetSum() uint64 {
+	if x != nil {
+		return x.Sum
+	}
+	return 0
+}
+
+func (x *SiteDigest) GetElements() uint64 {
+	if x != nil {
+		return x.Elements
+	}
+	return 0
+}
+
+type HomeLeaseRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HomeLeaseRequest) Reset() {
+	*x = HomeLeaseRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HomeLeaseRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HomeLeaseRequest) ProtoMessage() {}
+
+func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
+func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+}
+
+type HomeLease struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	End           uint64                 `protobuf:"varint,1,opt,name=end,proto3" json:"end,omitempty"`           // last timestamp at which the site may commit as a home; 0 if it has no lease
+	Topology      uint64                 `protobuf:"varint,2,opt,name=topology,proto3" json:"topology,omitempty"` // version of the topology for which the lease holds
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HomeLease) Reset() {
+	*x = HomeLease{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HomeLease) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HomeLease) ProtoMessage() {}
+
+func (x *HomeLease) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
+func (*HomeLease) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+}
+
+func (x *HomeLease) GetEnd() uint64 {
+	if x != nil {
+		return x.End
+	}
+	return 0
+}
+
+func (x *HomeLease) GetTopology() uint64 {
+	if x != nil {
+		return x.Topology
+	}
+	return 0
+}
+
 var File_protos_pb_dragg_proto protoreflect.FileDescriptor
 
 const file_protos_pb_dragg_proto_rawDesc = "" +
@@ -9918,7 +10350,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04feed\x18\x05 \x01(\v2\v.dragg.FeedR\x04feed\x12\x14\n" +
 	"\x05error\x18\x06 \x01(\tR\x05error\x12-\n" +
 	"\x06backup\x18\a \x01(\v2\x15.dragg.BackupScheduleR\x06backup\x12'\n" +
-	"\x04site\x18\b \x01(\v2\x13.dragg.SiteProgressR\x04site\"\xc3\x01\n" +
+	"\x04site\x18\b \x01(\v2\x13.dragg.SiteProgressR\x04site\"\x97\x02\n" +
 	"\fSiteProgress\x12\x1a\n" +
 	"\breceived\x18\x01 \x01(\x04R\breceived\x12\x12\n" +
 	"\x04sent\x18\x02 \x01(\x04R\x04sent\x12\x16\n" +
@@ -9926,7 +10358,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04lost\x18\x04 \x01(\x04R\x04lost\x12\x18\n" +
 	"\awaiting\x18\x05 \x01(\x04R\awaiting\x12!\n" +
 	"\fmore_waiting\x18\x06 \x01(\bR\vmoreWaiting\x12\x1a\n" +
-	"\btopology\x18\a \x01(\x04R\btopology\"o\n" +
+	"\btopology\x18\a \x01(\x04R\btopology\x12\x14\n" +
+	"\x05equal\x18\b \x01(\x04R\x05equal\x12\x1c\n" +
+	"\tdiffering\x18\t \x03(\tR\tdiffering\x12\x1e\n" +
+	"\n" +
+	"uncompared\x18\n" +
+	" \x03(\tR\n" +
+	"uncompared\"o\n" +
 	"\x0eBackupSchedule\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\tR\x02to\x12\x19\n" +
 	"\bevery_ms\x18\x02 \x01(\x03R\aeveryMs\x12\x17\n" +
@@ -9964,14 +10402,15 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tStreamAck\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
-	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\xa1\x01\n" +
+	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\xbe\x01\n" +
 	"\rCommitRequest\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x1b\n" +
 	"\tcommit_ts\x18\x02 \x01(\x04R\bcommitTs\x12\x12\n" +
 	"\x04keys\x18\x03 \x03(\x06R\x04keys\x12\x16\n" +
 	"\x06epochs\x18\x04 \x03(\x04R\x06epochs\x12\x14\n" +
 	"\x05abort\x18\x05 \x01(\bR\x05abort\x12\x16\n" +
-	"\x06groups\x18\x06 \x03(\rR\x06groups\"r\n" +
+	"\x06groups\x18\x06 \x03(\rR\x06groups\x12\x1b\n" +
+	"\tlease_end\x18\a \x01(\x04R\bleaseEnd\"r\n" +
 	"\vCommitReply\x12\x1b\n" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12*\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x12.dragg.AbortReasonR\x06reason\x12\x1a\n" +
@@ -10739,7 +11178,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x19\n" +
 	"\bstart_ts\x18\x02 \x01(\x04R\astartTs\x12\x1c\n" +
 	"\tforwarded\x18\x03 \x01(\bR\tforwarded\x12\x15\n" +
-	"\x06min_ts\x18\x04 \x01(\x04R\x05minTs\"\xf9\x01\n" +
+	"\x06min_ts\x18\x04 \x01(\x04R\x05minTs\"\xa7\x02\n" +
 	"\bGreeting\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04site\x18\x02 \x01(\rR\x04site\x12\x1a\n" +
@@ -10747,7 +11186,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x10receiver_cluster\x18\x04 \x01(\tR\x0freceiverCluster\x12+\n" +
 	"\btopology\x18\x05 \x01(\v2\x0f.dragg.TopologyR\btopology\x12\x16\n" +
 	"\x06joined\x18\x06 \x01(\bR\x06joined\x12\x14\n" +
-	"\x05known\x18\a \x01(\x04R\x05known\x12\x1d\n" +
+	"\x05known\x18\a \x01(\x04R\x05known\x12\x16\n" +
+	"\x06newest\x18\b \x01(\bR\x06newest\x12\x14\n" +
+	"\x05stale\x18\t \x01(\bR\x05stale\x12\x1d\n" +
 	"\n" +
 	"uid_bounds\x18\f \x03(\x04R\tuidBounds\"\xb2\x01\n" +
 	"\vPullRequest\x12\x12\n" +
@@ -10769,7 +11210,37 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"%\n" +
 	"\x0fSiteCopyRequest\x12\x12\n" +
-	"\x04site\x18\x01 \x01(\rR\x04site*Z\n" +
+	"\x04site\x18\x01 \x01(\rR\x04site\"y\n" +
+	"\x13SiteSnapshotRequest\x12\x12\n" +
+	"\x04site\x18\x01 \x01(\rR\x04site\x12\x1a\n" +
+	"\btopology\x18\x02 \x01(\x04R\btopology\x12\x1c\n" +
+	"\tpredicate\x18\x03 \x01(\tR\tpredicate\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\x04R\x05after\"\x92\x01\n" +
+	"\fSiteSnapshot\x12\x0e\n" +
+	"\x02at\x18\x01 \x01(\x04R\x02at\x12\x10\n" +
+	"\x03has\x18\x02 \x01(\x04R\x03has\x12\x18\n" +
+	"\awritten\x18\x03 \x03(\x04R\awritten\x12\x12\n" +
+	"\x04kind\x18\x04 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04type\x18\x05 \x01(\rR\x04type\x12\x1e\n" +
+	"\n" +
+	"predicates\x18\x06 \x03(\tR\n" +
+	"predicates\"\xb5\x01\n" +
+	"\x11SiteDigestRequest\x12\x12\n" +
+	"\x04site\x18\x01 \x01(\rR\x04site\x12\x1a\n" +
+	"\btopology\x18\x02 \x01(\x04R\btopology\x12\x1c\n" +
+	"\tpredicate\x18\x03 \x01(\tR\tpredicate\x12\x0e\n" +
+	"\x02at\x18\x04 \x01(\x04R\x02at\x12\x12\n" +
+	"\x04type\x18\x05 \x01(\rR\x04type\x12\x18\n" +
+	"\aomitted\x18\x06 \x03(\x04R\aomitted\x12\x14\n" +
+	"\x05group\x18\a \x01(\rR\x05group\":\n" +
+	"\n" +
+	"SiteDigest\x12\x10\n" +
+	"\x03sum\x18\x01 \x01(\x06R\x03sum\x12\x1a\n" +
+	"\belements\x18\x02 \x01(\x04R\belements\"\x12\n" +
+	"\x10HomeLeaseRequest\"9\n" +
+	"\tHomeLease\x12\x10\n" +
+	"\x03end\x18\x01 \x01(\x04R\x03end\x12\x1a\n" +
+	"\btopology\x18\x02 \x01(\x04R\btopology*Z\n" +
 	"\vAbortReason\x12\x0f\n" +
 	"\vNOT_ABORTED\x10\x00\x12\f\n" +
 	"\bCONFLICT\x10\x01\x12\x10\n" +
@@ -10841,7 +11312,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\fSiteExchange\x12)\n" +
 	"\x05Greet\x12\x0f.dragg.Greeting\x1a\x0f.dragg.Greeting\x12+\n" +
 	"\x04Pull\x12\x12.dragg.PullRequest\x1a\r.dragg.Window0\x01\x12/\n" +
-	"\x04Copy\x12\x16.dragg.SiteCopyRequest\x1a\r.dragg.Window0\x01B\x11Z\x0fdragg/protos/pbb\x06proto3"
+	"\x04Copy\x12\x16.dragg.SiteCopyRequest\x1a\r.dragg.Window0\x012\x84\x01\n" +
+	"\x0eSiteComparison\x12;\n" +
+	"\bSnapshot\x12\x1a.dragg.SiteSnapshotRequest\x1a\x13.dragg.SiteSnapshot\x125\n" +
+	"\x06Digest\x12\x18.dragg.SiteDigestRequest\x1a\x11.dragg.SiteDigest2u\n" +
+	"\bSitePeer\x122\n" +
+	"\x05Lease\x12\x17.dragg.HomeLeaseRequest\x1a\x10.dragg.HomeLease\x125\n" +
+	"\x06Digest\x12\x18.dragg.SiteDigestRequest\x1a\x11.dragg.SiteDigestB\x11Z\x0fdragg/protos/pbb\x06proto3"
 
 var (
 	file_protos_pb_dragg_proto_rawDescOnce sync.Once
@@ -10856,7 +11333,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 137)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 143)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -10988,16 +11465,22 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*PullRequest)(nil),           // 127: dragg.PullRequest
 	(*Window)(nil),                // 128: dragg.Window
 	(*SiteCopyRequest)(nil),       // 129: dragg.SiteCopyRequest
-	nil,                           // 130: dragg.Topology.HomesEntry
-	nil,                           // 131: dragg.Topology.ResolversEntry
-	nil,                           // 132: dragg.AlterReply.SeqsEntry
-	nil,                           // 133: dragg.MoveReply.SeqsEntry
-	nil,                           // 134: dragg.RemoveReply.SeqsEntry
-	nil,                           // 135: dragg.ZeroState.LeadersEntry
-	nil,                           // 136: dragg.ZeroState.LastDropsEntry
-	nil,                           // 137: dragg.Task.FrequenciesEntry
-	nil,                           // 138: dragg.PullRequest.HasEntry
-	nil,                           // 139: dragg.Window.HasEntry
+	(*SiteSnapshotRequest)(nil),   // 130: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 131: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 132: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 133: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 134: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 135: dragg.HomeLease
+	nil,                           // 136: dragg.Topology.HomesEntry
+	nil,                           // 137: dragg.Topology.ResolversEntry
+	nil,                           // 138: dragg.AlterReply.SeqsEntry
+	nil,                           // 139: dragg.MoveReply.SeqsEntry
+	nil,                           // 140: dragg.RemoveReply.SeqsEntry
+	nil,                           // 141: dragg.ZeroState.LeadersEntry
+	nil,                           // 142: dragg.ZeroState.LastDropsEntry
+	nil,                           // 143: dragg.Task.FrequenciesEntry
+	nil,                           // 144: dragg.PullRequest.HasEntry
+	nil,                           // 145: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -11027,8 +11510,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	130, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	131, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	136, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	137, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -11045,7 +11528,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	132, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	138, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	1,   // 48: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
@@ -11054,7 +11537,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	39,  // 51: dragg.MoveStep.destination:type_name -> dragg.Digest
 	1,   // 52: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	33,  // 53: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	133, // 54: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	139, // 54: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	41,  // 55: dragg.Event.decision:type_name -> dragg.Decision
 	42,  // 56: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	43,  // 57: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -11065,14 +11548,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	17,  // 62: dragg.Event.site:type_name -> dragg.OwnSite
 	33,  // 63: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	40,  // 64: dragg.StreamBatch.events:type_name -> dragg.Event
-	134, // 65: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	140, // 65: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	47,  // 66: dragg.ZeroState.members:type_name -> dragg.Member
 	33,  // 67: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	31,  // 68: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	53,  // 69: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	54,  // 70: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	47,  // 71: dragg.ZeroState.removed:type_name -> dragg.Member
-	135, // 72: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	141, // 72: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	49,  // 73: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	63,  // 74: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	64,  // 75: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -11082,7 +11565,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 79: dragg.ZeroState.access:type_name -> dragg.Access
 	4,   // 80: dragg.ZeroState.followers:type_name -> dragg.Follower
 	17,  // 81: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	136, // 82: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	142, // 82: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	47,  // 83: dragg.ZeroState.joining:type_name -> dragg.Member
 	40,  // 84: dragg.GroupStream.events:type_name -> dragg.Event
 	57,  // 85: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
@@ -11128,7 +11611,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	112, // 125: dragg.Task.bytes:type_name -> dragg.TaskQuota
 	111, // 126: dragg.Task.top_n:type_name -> dragg.TaskTopN
 	110, // 127: dragg.Task.search:type_name -> dragg.VectorSearch
-	137, // 128: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	143, // 128: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
 	115, // 129: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
 	115, // 130: dragg.FacetTree.children:type_name -> dragg.FacetTree
 	117, // 131: dragg.TaskResult.facets:type_name -> dragg.FacetRow
@@ -11141,10 +11624,10 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	124, // 138: dragg.WriteReply.lost:type_name -> dragg.LostWrite
 	120, // 139: dragg.LostWrite.edge:type_name -> dragg.Edge
 	18,  // 140: dragg.Greeting.topology:type_name -> dragg.Topology
-	138, // 141: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	144, // 141: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
 	94,  // 142: dragg.Window.definitions:type_name -> dragg.SchemaChange
 	120, // 143: dragg.Window.edges:type_name -> dragg.Edge
-	139, // 144: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	145, // 144: dragg.Window.has:type_name -> dragg.Window.HasEntry
 	109, // 145: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
 	45,  // 146: dragg.Zero.Connect:input_type -> dragg.JoinRequest
 	69,  // 147: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
@@ -11184,46 +11667,54 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	126, // 181: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
 	127, // 182: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
 	129, // 183: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	46,  // 184: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	70,  // 185: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 186: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	72,  // 187: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	74,  // 188: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 189: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 190: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 191: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	77,  // 192: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 193: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 194: dragg.Zero.Move:output_type -> dragg.MoveReply
-	77,  // 195: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 196: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 197: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	77,  // 198: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 199: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	66,  // 200: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	68,  // 201: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 202: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	81,  // 203: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	85,  // 204: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	83,  // 205: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	90,  // 206: dragg.Backup.Read:output_type -> dragg.BackupPart
-	93,  // 207: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	123, // 208: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	123, // 209: dragg.Peer.Close:output_type -> dragg.WriteReply
-	107, // 210: dragg.Peer.Run:output_type -> dragg.TaskReply
-	104, // 211: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	101, // 212: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	102, // 213: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	66,  // 214: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	99,  // 215: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	99,  // 216: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	99,  // 217: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	96,  // 218: dragg.Jobs.Find:output_type -> dragg.JobReply
-	126, // 219: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	128, // 220: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	128, // 221: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	184, // [184:222] is the sub-list for method output_type
-	146, // [146:184] is the sub-list for method input_type
+	130, // 184: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	132, // 185: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	134, // 186: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	132, // 187: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 188: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	70,  // 189: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 190: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	72,  // 191: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	74,  // 192: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 193: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 194: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 195: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	77,  // 196: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 197: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 198: dragg.Zero.Move:output_type -> dragg.MoveReply
+	77,  // 199: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 200: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 201: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	77,  // 202: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 203: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	66,  // 204: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	68,  // 205: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 206: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	81,  // 207: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	85,  // 208: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	83,  // 209: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	90,  // 210: dragg.Backup.Read:output_type -> dragg.BackupPart
+	93,  // 211: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	123, // 212: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	123, // 213: dragg.Peer.Close:output_type -> dragg.WriteReply
+	107, // 214: dragg.Peer.Run:output_type -> dragg.TaskReply
+	104, // 215: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	101, // 216: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	102, // 217: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	66,  // 218: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	99,  // 219: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	99,  // 220: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	99,  // 221: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	96,  // 222: dragg.Jobs.Find:output_type -> dragg.JobReply
+	126, // 223: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	128, // 224: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	128, // 225: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	131, // 226: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	133, // 227: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	135, // 228: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	133, // 229: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	188, // [188:230] is the sub-list for method output_type
+	146, // [146:188] is the sub-list for method input_type
 	146, // [146:146] is the sub-list for extension type_name
 	146, // [146:146] is the sub-list for extension extendee
 	0,   // [0:146] is the sub-list for field type_name
@@ -11240,9 +11731,9 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   137,
+			NumMessages:   143,
 			NumExtensions: 0,
-			NumServices:   7,
+			NumServices:   9,
 		},
 		GoTypes:           file_protos_pb_dragg_proto_goTypes,
 		DependencyIndexes: file_protos_pb_dragg_proto_depIdxs,

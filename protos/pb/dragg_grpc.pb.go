@@ -1990,3 +1990,299 @@ var SiteExchange_ServiceDesc = grpc.ServiceDesc{
 	},
 	Metadata: "protos/pb/dragg.proto",
 }
+
+const (
+	SiteComparison_Snapshot_FullMethodName = "/dragg.SiteComparison/Snapshot"
+	SiteComparison_Digest_FullMethodName   = "/dragg.SiteComparison/Digest"
+)
+
+// SiteComparisonClient is the client API for SiteComparison service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// SiteComparison lets a neighbor compare its data with that of this site. Any Alpha can respond.
+type SiteComparisonClient interface {
+	// Snapshot chooses the snapshot in which a predicate is compared.
+	Snapshot(ctx context.Context, in *SiteSnapshotRequest, opts ...grpc.CallOption) (*SiteSnapshot, error)
+	// Digest returns the digest of a predicate in all groups.
+	Digest(ctx context.Context, in *SiteDigestRequest, opts ...grpc.CallOption) (*SiteDigest, error)
+}
+
+type siteComparisonClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewSiteComparisonClient(cc grpc.ClientConnInterface) SiteComparisonClient {
+	return &siteComparisonClient{cc}
+}
+
+func (c *siteComparisonClient) Snapshot(ctx context.Context, in *SiteSnapshotRequest, opts ...grpc.CallOption) (*SiteSnapshot, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(SiteSnapshot)
+	err := c.cc.Invoke(ctx, SiteComparison_Snapshot_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *siteComparisonClient) Digest(ctx context.Context, in *SiteDigestRequest, opts ...grpc.CallOption) (*SiteDigest, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(SiteDigest)
+	err := c.cc.Invoke(ctx, SiteComparison_Digest_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// SiteComparisonServer is the server API for SiteComparison service.
+// All implementations must embed UnimplementedSiteComparisonServer
+// for forward compatibility.
+//
+// SiteComparison lets a neighbor compare its data with that of this site. Any Alpha can respond.
+type SiteComparisonServer interface {
+	// Snapshot chooses the snapshot in which a predicate is compared.
+	Snapshot(context.Context, *SiteSnapshotRequest) (*SiteSnapshot, error)
+	// Digest returns the digest of a predicate in all groups.
+	Digest(context.Context, *SiteDigestRequest) (*SiteDigest, error)
+	mustEmbedUnimplementedSiteComparisonServer()
+}
+
+// UnimplementedSiteComparisonServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedSiteComparisonServer struct{}
+
+func (UnimplementedSiteComparisonServer) Snapshot(context.Context, *SiteSnapshotRequest) (*SiteSnapshot, error) {
+	return nil, status.Error(codes.Unimplemented, "method Snapshot not implemented")
+}
+func (UnimplementedSiteComparisonServer) Digest(context.Context, *SiteDigestRequest) (*SiteDigest, error) {
+	return nil, status.Error(codes.Unimplemented, "method Digest not implemented")
+}
+func (UnimplementedSiteComparisonServer) mustEmbedUnimplementedSiteComparisonServer() {}
+func (UnimplementedSiteComparisonServer) testEmbeddedByValue()                        {}
+
+// UnsafeSiteComparisonServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to SiteComparisonServer will
+// result in compilation errors.
+type UnsafeSiteComparisonServer interface {
+	mustEmbedUnimplementedSiteComparisonServer()
+}
+
+func RegisterSiteComparisonServer(s grpc.ServiceRegistrar, srv SiteComparisonServer) {
+	// If the following call panics, it indicates UnimplementedSiteComparisonServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&SiteComparison_ServiceDesc, srv)
+}
+
+func _SiteComparison_Snapshot_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SiteSnapshotRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(SiteComparisonServer).Snapshot(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: SiteComparison_Snapshot_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(SiteComparisonServer).Snapshot(ctx, req.(*SiteSnapshotRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _SiteComparison_Digest_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SiteDigestRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(SiteComparisonServer).Digest(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: SiteComparison_Digest_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(SiteComparisonServer).Digest(ctx, req.(*SiteDigestRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// SiteComparison_ServiceDesc is the grpc.ServiceDesc for SiteComparison service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var SiteComparison_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.SiteComparison",
+	HandlerType: (*SiteComparisonServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Snapshot",
+			Handler:    _SiteComparison_Snapshot_Handler,
+		},
+		{
+			MethodName: "Digest",
+			Handler:    _SiteComparison_Digest_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "protos/pb/dragg.proto",
+}
+
+const (
+	SitePeer_Lease_FullMethodName  = "/dragg.SitePeer/Lease"
+	SitePeer_Digest_FullMethodName = "/dragg.SitePeer/Digest"
+)
+
+// SitePeerClient is the client API for SitePeer service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// SitePeer is served by the Alphas of a site to one another.
+type SitePeerClient interface {
+	// Lease returns the lease of the site as a home. Only the leader of the first group responds.
+	Lease(ctx context.Context, in *HomeLeaseRequest, opts ...grpc.CallOption) (*HomeLease, error)
+	// Digest returns the digest of a predicate in one group. Any member can respond.
+	Digest(ctx context.Context, in *SiteDigestRequest, opts ...grpc.CallOption) (*SiteDigest, error)
+}
+
+type sitePeerClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewSitePeerClient(cc grpc.ClientConnInterface) SitePeerClient {
+	return &sitePeerClient{cc}
+}
+
+func (c *sitePeerClient) Lease(ctx context.Context, in *HomeLeaseRequest, opts ...grpc.CallOption) (*HomeLease, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(HomeLease)
+	err := c.cc.Invoke(ctx, SitePeer_Lease_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *sitePeerClient) Digest(ctx context.Context, in *SiteDigestRequest, opts ...grpc.CallOption) (*SiteDigest, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(SiteDigest)
+	err := c.cc.Invoke(ctx, SitePeer_Digest_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// SitePeerServer is the server API for SitePeer service.
+// All implementations must embed UnimplementedSitePeerServer
+// for forward compatibility.
+//
+// SitePeer is served by the Alphas of a site to one another.
+type SitePeerServer interface {
+	// Lease returns the lease of the site as a home. Only the leader of the first group responds.
+	Lease(context.Context, *HomeLeaseRequest) (*HomeLease, error)
+	// Digest returns the digest of a predicate in one group. Any member can respond.
+	Digest(context.Context, *SiteDigestRequest) (*SiteDigest, error)
+	mustEmbedUnimplementedSitePeerServer()
+}
+
+// UnimplementedSitePeerServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedSitePeerServer struct{}
+
+func (UnimplementedSitePeerServer) Lease(context.Context, *HomeLeaseRequest) (*HomeLease, error) {
+	return nil, status.Error(codes.Unimplemented, "method Lease not implemented")
+}
+func (UnimplementedSitePeerServer) Digest(context.Context, *SiteDigestRequest) (*SiteDigest, error) {
+	return nil, status.Error(codes.Unimplemented, "method Digest not implemented")
+}
+func (UnimplementedSitePeerServer) mustEmbedUnimplementedSitePeerServer() {}
+func (UnimplementedSitePeerServer) testEmbeddedByValue()                  {}
+
+// UnsafeSitePeerServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to SitePeerServer will
+// result in compilation errors.
+type UnsafeSitePeerServer interface {
+	mustEmbedUnimplementedSitePeerServer()
+}
+
+func RegisterSitePeerServer(s grpc.ServiceRegistrar, srv SitePeerServer) {
+	// If the following call panics, it indicates UnimplementedSitePeerServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&SitePeer_ServiceDesc, srv)
+}
+
+func _SitePeer_Lease_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(HomeLeaseRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(SitePeerServer).Lease(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: SitePeer_Lease_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(SitePeerServer).Lease(ctx, req.(*HomeLeaseRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _SitePeer_Digest_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SiteDigestRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(SitePeerServer).Digest(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: SitePeer_Digest_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(SitePeerServer).Digest(ctx, req.(*SiteDigestRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// SitePeer_ServiceDesc is the grpc.ServiceDesc for SitePeer service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var SitePeer_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.SitePeer",
+	HandlerType: (*SitePeerServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Lease",
+			Handler:    _SitePeer_Lease_Handler,
+		},
+		{
+			MethodName: "Digest",
+			Handler:    _SitePeer_Digest_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "protos/pb/dragg.proto",
+}

@@ -79,6 +79,9 @@ func runLife(t *testing.T, script []string) {
 			}
 			time.Sleep(10 * time.Millisecond) // the next write is a later one at every site
 		}
+		if l.cut == nil {
+			l.awaitEqual()
+		}
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -39,6 +40,10 @@ type site struct {
 	skew             time.Duration       // deviation of its clock
 	hasAccessControl bool                // the cluster has access control
 	configure        func(*alpha.Config) // changes the settings of its Alphas, unless it is nil
+
+	mayDiffer atomic.Bool // the test has planted a difference between the sites
+	// hasConflicts makes Zero abort all merges of data, and other transactions that write several predicates.
+	hasConflicts atomic.Bool
 
 	mu       sync.Mutex
 	requests int // number of requests of clients; guarded by mu
@@ -106,13 +111,14 @@ func (s *site) startAlpha(group int) {
 	pool := rpc.NewPool(rpc.Config{Dial: s.net.dial(s.id)})
 	cfg := alpha.Config{
 		Dir: filepath.Join(s.dir, s.nodeAddress(group)), Engine: s.engines[group], Address: s.nodeAddress(group), Group: uint32(group + 1),
-		Pool: pool, SitePool: pool, CompareInterval: -1, Logger: s.logger(fmt.Sprint("alpha", group+1)), TxnAbortAfter: 5 * time.Second,
+		Pool: pool, SitePool: pool, CompareInterval: 2 * time.Second, TxnAbortAfter: 5 * time.Second,
+		Logger:         slog.New(slog.NewMultiHandler(s.logger(fmt.Sprint("alpha", group+1)).Handler(), differenceWatcher{s})),
 		MaxHistoryDisk: 100, Access: s.hasAccessControl,
 	}
 	if s.configure != nil {
 		s.configure(&cfg)
 	}
-	n, err := alpha.Open(s.Context(), cfg, s.zero)
+	n, err := alpha.Open(s.Context(), cfg, conflictingZero{s.zero, s})
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -153,6 +159,19 @@ func (s *site) startAlpha(group int) {
 			s.Error(err)
 		}
 	})
+}
+
+// conflictingZero implements site.hasConflicts.
+type conflictingZero struct {
+	*zero.Server
+	site *site
+}
+
+func (z conflictingZero) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitReply, error) {
+	if z.site.hasConflicts.Load() && len(r.Epochs) > 1 {
+		r = &pb.CommitRequest{StartTs: r.StartTs, Groups: r.Groups, Abort: true}
+	}
+	return z.Server.Commit(ctx, r)
 }
 
 // messageBytes is the maximum size of a message that a client or a node receives, as in the programs.

@@ -274,6 +274,7 @@ func run(t *testing.T, dir string, seed uint64) {
 	if err := w.load.Check(responses, w.lost); err != nil {
 		t.Errorf("seed %d: %v", seed, err)
 	}
+	w.awaitEqual()
 	if w.lost != dropping { // otherwise, the other sites may not know of the drop
 		w.checkDropped()
 	}

@@ -186,6 +186,13 @@ func (m *Machine) Followers() []*pb.Follower {
 	return m.state.followers
 }
 
+// Site returns this cluster as a site, or nil if it is none. The result is immutable.
+func (m *Machine) Site() *pb.OwnSite {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.state.site
+}
+
 // Members returns the nodes of the cluster. They are immutable.
 func (m *Machine) Members() []*pb.Member {
 	m.mu.Lock()
