@@ -24,6 +24,7 @@ type JSONPredicate struct {
 	Unique     bool     `json:"unique"`
 	Lang       bool     `json:"lang"`
 	NoConflict bool     `json:"no_conflict"`
+	CRDT       string   `json:"crdt"`
 }
 
 // JSONType is a type in the result of a schema query.
@@ -71,6 +72,9 @@ func (s JSON) Text() string {
 			if d.on {
 				b.WriteString(" @" + d.name)
 			}
+		}
+		if p.CRDT != "" {
+			fmt.Fprintf(&b, " @crdt(%s)", p.CRDT)
 		}
 		b.WriteString(" .\n")
 	}
