@@ -80,6 +80,9 @@ func (p *Predicate) MergePredicate() *Predicate {
 	return m
 }
 
+// MergeName returns the name of the MergePredicate of a predicate.
+func MergeName(name string) string { return mergePrefix + name }
+
 // MergedPredicate returns the name of the predicate whose MergePredicate has the given name. It returns false if there is none.
 func MergedPredicate(name string) (string, bool) { return strings.CutPrefix(name, mergePrefix) }
 

@@ -99,14 +99,11 @@ func (a *Alterer) dropPredicate(ctx context.Context, p graph.Predicate) error {
 	case schema.IsReserved(name):
 		return fmt.Errorf("predicate %s is pre-defined and is not allowed to be dropped", name)
 	}
-	r := &pb.AlterRequest{Predicates: []*pb.PredicateChange{{Namespace: uint64(p.Namespace), Predicate: p.Name, Force: true}}}
-	now := a.shard.State().Schema()
-	if def, ok := now.Predicate(p); ok && def.CRDT != schema.LastWriterWins {
-		if m := def.MergePredicate().Name; now.Has(m) {
-			r.Predicates = append(r.Predicates, &pb.PredicateChange{Namespace: uint64(m.Namespace), Predicate: m.Name, Force: true})
-		}
-	}
-	return a.requestChange(ctx, r)
+	// The merge predicate may be left from an earlier definition, or be unknown to this Alpha yet. Dropping a missing one has no effect.
+	return a.requestChange(ctx, &pb.AlterRequest{Predicates: []*pb.PredicateChange{
+		{Namespace: uint64(p.Namespace), Predicate: p.Name, Force: true},
+		{Namespace: uint64(p.Namespace), Predicate: schema.MergeName(p.Name), Force: true},
+	}})
 }
 
 func (a *Alterer) dropType(ctx context.Context, t graph.Predicate) error {
