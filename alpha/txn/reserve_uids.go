@@ -66,7 +66,7 @@ func renumber(old []graph.Edge, moved map[graph.UID]graph.UID) []graph.Edge {
 	return append(deletions, sets...)
 }
 
-// readBuiltIn returns the values and edges of the built-in graph nodes of a namespace. It returns none if the namespace has data of clients.
+// readBuiltIn returns the values and edges of the built-in graph nodes of a namespace. It returns none if clients have data there.
 func readBuiltIn(
 	ctx context.Context, ts graph.Timestamp, r task.Runner, now schema.Snapshot, ns graph.Namespace,
 ) (edges []graph.Edge, err error) {

@@ -55,7 +55,7 @@ func addDeletedNamespaces(s *survey, out *pb.Access) {
 	slices.SortFunc(out.Namespaces, func(a, b *pb.AccessNamespace) int { return cmp.Compare(a.Id, b.Id) })
 }
 
-// keepUndatedRules handles a backup of a version that did not record when rules changed. It keeps the rules of the previous backup that were
+// keepUndatedRules handles a backup of a version that recorded no changes of rules. It keeps the rules of the previous backup that were
 // removed since, because a missing rule reveals data, and warns of each difference.
 func keepUndatedRules(out, previous *pb.Access, lg *slog.Logger) {
 	for _, old := range previous.NodeRules {
