@@ -88,13 +88,7 @@ func (l *loader) reserveUIDs(ctx context.Context) error {
 		return fmt.Errorf("the ids in %s belong to another database: they contain uid %#x, but this database just leased %#x; "+
 			"specify an empty directory", l.cfg.XIDDir, known, leased)
 	}
-	if r, ok := l.client.(UIDReserver); ok && len(used) > 0 {
-		if err := l.retry(ctx, "reserve uids", func() error { return r.ReserveUIDs(ctx, used) }); err != nil {
-			return fmt.Errorf("cannot reserve the uids that the data or the known ids contain: %w", err)
-		}
-		leased, err = l.lease(ctx, 1)
-	}
-	highest := max(used.End(own), 1) - 1 // other servers can only lease the uids
+	highest := max(used.End(own), 1) - 1 // leasing works with every server, also during an upgrade
 	for err == nil && leased < highest {
 		n := min(highest-leased, maxLeased)
 		var first uint64
@@ -103,6 +97,11 @@ func (l *loader) reserveUIDs(ctx context.Context) error {
 	}
 	if err != nil {
 		return fmt.Errorf("cannot lease the uids up to %#x, which the data or the known ids contain: %w", highest, err)
+	}
+	if r, ok := l.client.(UIDReserver); ok && len(used) > 0 {
+		if err := l.retry(ctx, "reserve uids", func() error { return r.ReserveUIDs(ctx, used) }); err != nil {
+			return fmt.Errorf("cannot reserve the uids that the data or the known ids contain: %w", err)
+		}
 	}
 	return nil
 }
