@@ -75,7 +75,11 @@ func (s *siteRules) checkPending(ctx context.Context, w peers.WriteSet) (graph.T
 	if !hasRules(s.shard.State().Site()) {
 		return 0, nil
 	}
-	if err := catchUp(ctx, s.timestamps, s.shard); err != nil {
+	start, err := s.timestamps.Next(ctx)
+	if err != nil {
+		return 0, err
+	}
+	if err := s.shard.WaitTimestamp(ctx, start.MaxCommitTs); err != nil {
 		return 0, err
 	}
 	st := s.shard.State()
