@@ -63,6 +63,8 @@ func parseParam(p *parser) error {
 		if !given {
 			value = def
 		}
+	} else if !given {
+		p.omitted.declare(name.text)
 	}
 	if mandatory && value == "" {
 		return p.failAt(name, "Variable %s should be initialised", name.text)
@@ -131,6 +133,7 @@ func parseValue(p *parser, t *token) (string, error) {
 	if p.unset[t.text] {
 		return "", p.failAt(t, "Variable %s has no value: pass one, or declare a default", t.text)
 	}
+	p.omitted.use(t)
 	return v, nil
 }
 

@@ -38,6 +38,9 @@ func ParseWithOptions(text string, vars map[string]string, usedVars []string, op
 		}
 		err = p.checkVars()
 	}
+	if err == nil && len(usedVars) > 0 {
+		err = p.omitted.check(p)
+	}
 	if err != nil {
 		p.tree.free()
 		return nil, err
@@ -61,6 +64,7 @@ type parser struct {
 	// vectorParams contains the declared query variables of type float32vector, and vectors those that formulas use.
 	vectorParams map[string]bool
 	vectors      []VectorParam
+	omitted      omittedParams
 
 	fragments map[string]int // index of the { of each fragment
 	expanding []string       // fragments whose expansion is in progress

@@ -82,6 +82,7 @@ func parseFilterTerm(p *parser) (*Filter, error) {
 		}
 		return f, expectFilterEnd(p)
 	case acceptWord(p, "not"):
+		p.omitted.hasNegation = true
 		if err := p.node(); err != nil {
 			return nil, err
 		}

@@ -72,6 +72,8 @@ func parseFunction(p *parser, root bool) (*Func, error) {
 		return nil, p.failAt(t, "%s is only possible at the root of a block. Write x as var(func: %s(...)), and then @filter(uid(x))",
 			f.Name, f.Name)
 	}
+	p.omitted.isInEquality = f.Name == "eq" || f.Name == "uid"
+	defer func() { p.omitted.isInEquality = false }()
 	var err error
 	switch f.Name {
 	case "uid":
