@@ -116,8 +116,7 @@ func (b *Builder) Build(ctx context.Context, steps []Step) (*Result, error) {
 	return built, nil
 }
 
-// checkPermissions returns an error that lists the predicates that the user may not write. Predicates that do not exist count
-// as forbidden.
+// checkPermissions returns an error that lists the predicates that the user may not write, whether they exist or not.
 func (b *Builder) checkPermissions(steps []Step) error {
 	if !b.Schema.IsLimited() {
 		return nil
@@ -126,7 +125,7 @@ func (b *Builder) checkPermissions(steps []Step) error {
 	for _, s := range slices.Concat(steps, b.Skipped) {
 		for _, list := range [][]nquad.Quad{s.Set, s.Delete} {
 			for i := range list {
-				if q := &list[i]; !q.StarPredicate && !b.Schema.Shows(b.Schema.Resolve(q.Predicate)) {
+				if q := &list[i]; !q.StarPredicate && b.Schema.Forbids(q.Predicate) {
 					denied = append(denied, q.Predicate)
 				}
 			}

@@ -15,7 +15,7 @@ type View struct {
 	// it also permits its reverse edges. If Allows is nil, the whole namespace is visible.
 	Allows func(name string) bool
 	// Limited reports that the user must not learn which other predicates exist. Unknown predicates are then treated as
-	// forbidden.
+	// forbidden, unless Allows permits them.
 	Limited bool
 }
 
@@ -52,6 +52,9 @@ func (s Snapshot) Shows(p graph.Predicate) bool {
 	_, ok := s.Predicate(p)
 	return ok
 }
+
+// Forbids reports whether a limited view hides the predicate called name, whether it exists or not.
+func (s Snapshot) Forbids(name string) bool { return s.IsLimited() && !s.view.allows(name) }
 
 // Has reports whether a predicate exists, also if the view hides it.
 func (s Snapshot) Has(p graph.Predicate) bool { return s.predicates[p] != nil }

@@ -28,6 +28,8 @@ type Nodes struct {
 	rules *nodeRules
 	// plan is the query that selects the visible graph nodes from a list of graph nodes. It is nil until it is needed.
 	plan *plan.Plan
+	// present is like plan, with the values that the variables of the rules have in cfg.Present.
+	present *plan.Plan
 	// evaluated contains the graph nodes for which the rules were evaluated. hidden contains the evaluated graph nodes that the
 	// user may not see. Both are in ascending order.
 	evaluated, hidden []graph.UID
@@ -40,6 +42,16 @@ type NodesConfig struct {
 	// Options are the limits of the user's queries. They also apply to the queries that evaluate the rules.
 	Options query.Options
 	Logger  *slog.Logger
+	// Present is the newest snapshot; nil if there has been no commit since the snapshot of Runner.
+	Present *Present
+}
+
+// Present is the newest snapshot, for a request that reads an older one. What a user may no longer see is also hidden in the past.
+type Present struct {
+	Runner task.Runner // reads only committed data
+	Ts     graph.Timestamp
+	// Past reads the older snapshot without the pending changes of the transaction.
+	Past task.Runner
 }
 
 var _ task.Runner = (*Nodes)(nil)
@@ -379,29 +391,54 @@ func (n *Nodes) evaluateRules(ctx context.Context, readTs graph.Timestamp, lists
 const visibleVar = "visible"
 
 // evaluate returns the graph nodes that the rules let the user see.
-func (n *Nodes) evaluate(ctx context.Context, readTs graph.Timestamp, uids []graph.UID) ([]graph.UID, error) {
+func (n *Nodes) evaluate(ctx context.Context, readTs graph.Timestamp, uids []graph.UID) (_ []graph.UID, err error) {
 	if n.plan == nil {
-		filter, err := n.condition(ctx, readTs)
-		if err != nil {
-			return nil, err
-		}
-		root := &dql.Block{Kind: dql.VarBlock, Var: visibleVar, Func: &dql.Func{Name: "uid"}, Filter: filter}
-		if n.plan, err = plan.Build(&dql.Document{Blocks: []*dql.Block{root}}, n.cfg.Schema); err != nil {
+		if n.plan, err = n.newPlan(ctx, n.cfg.Runner, readTs); err != nil {
 			return nil, err
 		}
 	}
-	n.plan.Blocks[0].Fn.UIDs = uids // a plan may be changed between executions
-	res, err := query.Execute(ctx, n.plan, n.cfg.Runner, readTs, n.cfg.Options)
+	now := n.cfg.Present
+	if uids, err = n.permitted(ctx, n.plan, n.cfg.Runner, readTs, uids); err != nil || now == nil {
+		return uids, err
+	}
+	if n.present == nil {
+		if n.present, err = n.newPlan(ctx, now.Runner, now.Ts); err != nil {
+			return nil, err
+		}
+	}
+	if uids, err = n.permitted(ctx, n.present, now.Runner, now.Ts, uids); err != nil {
+		return nil, err
+	}
+	return n.permitted(ctx, n.present, now.Past, readTs, uids) // no rule hides a deleted graph node in the present, because it has no type
+}
+
+// newPlan returns the query for the visible graph nodes. The variables of the rules have their values in the given snapshot.
+func (n *Nodes) newPlan(ctx context.Context, runner task.Runner, readTs graph.Timestamp) (*plan.Plan, error) {
+	filter, err := n.condition(ctx, runner, readTs)
+	if err != nil {
+		return nil, err
+	}
+	root := &dql.Block{Kind: dql.VarBlock, Var: visibleVar, Func: &dql.Func{Name: "uid"}, Filter: filter}
+	return plan.Build(&dql.Document{Blocks: []*dql.Block{root}}, n.cfg.Schema)
+}
+
+// permitted executes a result of newPlan for the given graph nodes.
+func (n *Nodes) permitted(ctx context.Context, p *plan.Plan, r task.Runner, readTs graph.Timestamp, uids []graph.UID) ([]graph.UID, error) {
+	if len(uids) == 0 {
+		return nil, nil
+	}
+	p.Blocks[0].Fn.UIDs = uids // a plan may be changed between executions
+	res, err := query.Execute(ctx, p, r, readTs, n.cfg.Options)
 	if err != nil {
 		return nil, err
 	}
 	defer res.Release()
-	return res.Vars[visibleVar].UIDs, nil
+	return slices.Clone(res.Vars[visibleVar].UIDs), nil
 }
 
 // condition returns the filter for visible graph nodes. For each type with rules, a graph node must not have the type, or must
 // match one of the rules.
-func (n *Nodes) condition(ctx context.Context, readTs graph.Timestamp) (*dql.Filter, error) {
+func (n *Nodes) condition(ctx context.Context, runner task.Runner, readTs graph.Timestamp) (*dql.Filter, error) {
 	all := &dql.Filter{Op: dql.FilterAnd}
 	for _, name := range n.rules.types {
 		hasType := &dql.Filter{Op: dql.FilterFunc, Func: &dql.Func{Name: "type", Args: []dql.Arg{{Kind: dql.TextArg, Text: name}}}}
@@ -409,7 +446,7 @@ func (n *Nodes) condition(ctx context.Context, readTs graph.Timestamp) (*dql.Fil
 		for _, rule := range n.rules.rules[name] {
 			filter := rule.filter
 			if len(rule.variables) > 0 {
-				vars, err := n.evaluateVariables(ctx, readTs, rule.variables)
+				vars, err := n.evaluateVariables(ctx, runner, readTs, rule.variables)
 				if err != nil {
 					return nil, err
 				}
@@ -426,12 +463,14 @@ func (n *Nodes) condition(ctx context.Context, readTs graph.Timestamp) (*dql.Fil
 }
 
 // evaluateVariables executes the blocks that define the variables of a rule, and returns their values.
-func (n *Nodes) evaluateVariables(ctx context.Context, readTs graph.Timestamp, blocks []*dql.Block) (map[string]*query.Var, error) {
+func (n *Nodes) evaluateVariables(
+	ctx context.Context, runner task.Runner, readTs graph.Timestamp, blocks []*dql.Block,
+) (map[string]*query.Var, error) {
 	p, err := plan.Build(&dql.Document{Blocks: blocks}, n.cfg.Schema)
 	if err != nil {
 		return nil, err
 	}
-	res, err := query.Execute(ctx, p, n.cfg.Runner, readTs, n.cfg.Options)
+	res, err := query.Execute(ctx, p, runner, readTs, n.cfg.Options)
 	if err != nil {
 		return nil, err
 	}

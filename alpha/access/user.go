@@ -134,11 +134,10 @@ func (u *User) CheckAlter(names []string) error {
 	return fault.New(fault.Denied, "unauthorized to alter following predicates: %s", strings.Join(slices.Compact(denied), " "))
 }
 
-// CheckUpsert returns an error if the query of an upsert uses predicates that are unknown to the user, because they do not exist
-// or the user may not read them. The query would ignore these predicates, and the mutation would change other graph nodes than
-// intended.
+// CheckUpsert returns an error if the query of an upsert uses predicates that the user may not read. unknown contains these, and
+// those that do not exist. The query would ignore them, and the mutation would change other graph nodes than intended.
 func (u *User) CheckUpsert(unknown []string) error {
-	if u.IsGuardian() || len(unknown) == 0 {
+	if unknown = slices.DeleteFunc(slices.Clone(unknown), u.MayRead); len(unknown) == 0 {
 		return nil
 	}
 	return fault.New(fault.Denied, "unauthorized to read following predicates: %s", strings.Join(slices.Sorted(slices.Values(unknown)), " "))

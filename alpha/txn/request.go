@@ -508,8 +508,15 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 // visibleNodes returns a runner for the graph nodes that the user may see in the snapshot of reader, or nil if the user may see
 // all of them.
 func (r *request) visibleNodes(reader *peers.Reader) *access.Nodes {
+	var present *access.Present
+	if r.user.HasNodeRules() && r.newest.MaxCommitTs > r.start.Ts {
+		now := r.exec.peers.NewReader(r.newest.MaxCommitTs, false, &r.memory)
+		past := r.exec.peers.NewReader(r.start.MaxCommitTs, false, &r.memory)
+		present = &access.Present{Runner: &now, Ts: r.newest.Ts, Past: &past}
+	}
 	return r.user.Nodes(access.NodesConfig{
-		Runner: reader, Schema: r.exec.shard.State().Schema(), Options: r.exec.limits.Query.queryOptions(r.exec.queryMemory), Logger: r.exec.lg,
+		Runner: reader, Present: present, Schema: r.exec.shard.State().Schema(),
+		Options: r.exec.limits.Query.queryOptions(r.exec.queryMemory), Logger: r.exec.lg,
 	})
 }
 

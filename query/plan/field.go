@@ -44,7 +44,7 @@ func (b *Builder) planPredicate(n *Node, f *dql.Field) error {
 	}
 	n.Pred, n.Def = b.Schema.Resolve(f.Attr.Name), def
 	if def == nil {
-		if f.Var != "" && b.Schema.IsLimited() {
+		if f.Var != "" && b.Schema.Forbids(f.Attr.Name) {
 			b.forbiddenVars = append(b.forbiddenVars, f.Var)
 		}
 		b.recordUnknownBelow(f)

@@ -160,7 +160,7 @@ func (b *Builder) tabletFunction(fn *Function, f *dql.Func) error {
 	fn.Kind, fn.Pred, fn.Reverse, fn.Langs = EvaluatedByTablet, b.Schema.Resolve(f.Attr.Name), f.Attr.Reverse, f.Attr.Langs
 	fn.Count, fn.indexed = f.Subject == dql.OnCount, def != nil && def.Indexed()
 	if def == nil {
-		fn.Kind, fn.forbidden = MatchesNone, b.Schema.IsLimited()
+		fn.Kind, fn.forbidden = MatchesNone, b.Schema.Forbids(f.Attr.Name)
 		return nil
 	}
 	switch f.Name {
