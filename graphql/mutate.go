@@ -62,6 +62,9 @@ func (x *execution) mutate(ctx context.Context) error {
 // mutateField executes one mutation and writes its payload. It repeats the transaction if it conflicts with another one.
 func (x *execution) mutateField(ctx context.Context, s request.Selected) (err error) {
 	if custom := x.Model.Custom("Mutation", s.Field().Name); custom != nil {
+		if custom.Refusal != nil {
+			return custom.Refusal
+		}
 		call := x.fetchRoot(ctx, &compile.Root{Key: s.Key, Field: s.Field(), Selected: s, Custom: custom})
 		if call.Err == nil {
 			x.writer.Tree(s, call.Result)
@@ -74,6 +77,11 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 	}
 	if x.rules != nil && x.session.claims().Err() != nil {
 		return x.session.claims().Err()
+	}
+	if operation != "add" {
+		if err := x.operation.CheckFilter(s.Field()); err != nil {
+			return err
+		}
 	}
 	for range maxAttempts {
 		if x.txn == nil {
@@ -177,6 +185,9 @@ func (m *mutate) finish(step mutation.Step, c *change.Change, given map[string]a
 	if err := m.check(compile.Update, c.Changed()); err != nil {
 		return err
 	}
+	if err := m.checkReached(c); err != nil {
+		return err
+	}
 	single := !p.HasNodes() && !m.isLimited(c.New)
 	var uids map[string]graph.UID
 	if len(step.Set)+len(step.Delete) > 0 {
@@ -233,6 +244,34 @@ func (m *mutate) check(action compile.Action, nodes map[*model.Type][]graph.UID)
 		}
 		if permitted < len(uids) {
 			return fault.New(fault.Denied, "the rules of %s do not permit this change", t.Name)
+		}
+	}
+	return nil
+}
+
+// checkReached returns an error if a change alters the other end of an edge at a node that the sender may neither see nor update.
+func (m *mutate) checkReached(c *change.Change) error {
+	if m.rules == nil {
+		return nil
+	}
+	for t, uids := range c.Reached() {
+		doc, err := m.compiler().Hidden(t, uids)
+		if err != nil {
+			return err
+		}
+		if doc == nil {
+			continue
+		}
+		hidden := 0
+		err = m.txn.Find(m.ctx, doc, func(r *query.Result, _ int, _ func(int) error) error {
+			hidden = len(r.Output.Blocks[len(r.Output.Blocks)-1].Root.Targets)
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		if hidden > 0 {
+			return fault.New(fault.Denied, "the rules of %s do not permit this change: it alters an edge of a node that they hide", t.Name)
 		}
 	}
 	return nil

@@ -49,7 +49,7 @@ func (a *apis) of(s schema.Snapshot, ns graph.Namespace) *gql.API {
 		next = current.next
 	}
 	if next == nil || next.definition != definition {
-		next = a.load(s, ns, definition)
+		next = a.load(ns, definition)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -66,13 +66,12 @@ func (a *apis) of(s schema.Snapshot, ns graph.Namespace) *gql.API {
 }
 
 // load returns the API of a definition. The caller must not hold mu, because other namespaces must not wait.
-func (a *apis) load(s schema.Snapshot, ns graph.Namespace, definition *schema.Type) *loadedAPI {
+func (a *apis) load(ns graph.Namespace, definition *schema.Type) *loadedAPI {
 	api, errs := gql.LoadStored(definition.GraphQLText())
 	if len(errs) > 0 {
 		a.lg.Error("the stored GraphQL schema is invalid", "namespace", ns, "err", errs)
 		return &loadedAPI{definition: definition}
 	}
-	api.Model.MarkRemovedTypes(ns, s)
 	return &loadedAPI{definition: definition, api: api}
 }
 

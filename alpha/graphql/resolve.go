@@ -64,6 +64,11 @@ func (c *call) resolve(f *ast.Field) (any, error) {
 	if resolver == nil {
 		return nil, fault.New(fault.Disabled, "%s is not supported", f.Name)
 	}
+	if c.operation.Operation == ast.Mutation {
+		if err := c.operation.CheckFilter(f); err != nil {
+			return nil, fault.Wrap(fault.Invalid, err)
+		}
+	}
 	return d.execute(resolver, args)
 }
 

@@ -3,6 +3,7 @@ package graphql
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
@@ -31,6 +32,15 @@ func (s *Service) upload(ctx context.Context, identity access.Identity, text str
 		}
 		if len(errs) > 0 {
 			return schema.Update{}, fault.New(fault.Invalid, "the schema is invalid: %w", errs)
+		}
+		old := idFields(s.apis.of(current, ns))
+		for _, f := range idFields(api) {
+			if slices.ContainsFunc(old, f.isSame) || !current.Has(graph.Predicate{Namespace: ns, Name: f.Predicate}) {
+				continue
+			}
+			if err := f.check(ctx, database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns}); err != nil {
+				return schema.Update{}, err
+			}
 		}
 		update, err := api.Model.Update(ns, current)
 		update.GraphQL = schema.GraphQLDefinition(ns, api.Model.Text)

@@ -69,6 +69,9 @@ func (r *Rules) check(t *model.Type, rule *model.Rule) (errs gqlerror.List) {
 		if err != nil {
 			return fail(err)
 		}
+		if test.flaw != nil && !r.model.IsStored {
+			return fail(test.flaw)
+		}
 		r.tests[rule.Text] = test
 		return errs
 	}
@@ -80,6 +83,9 @@ func (r *Rules) check(t *model.Type, rule *model.Rule) (errs gqlerror.List) {
 	if !ok || len(op.SelectionSet) != 1 || op.Operation != ast.Query || root.Name != "query"+t.Name {
 		return fail(fmt.Errorf("the rule must be a query with the only field query%s", t.Name))
 	}
+	if err := op.CheckFilters(); err != nil && !r.model.IsStored {
+		return fail(err)
+	}
 	return errs
 }
 
@@ -90,6 +96,8 @@ type claimTest struct {
 	claim, operator string
 	values          []string
 	pattern         *regexp.Regexp
+	// flaw is the reason why the test cannot work; nil if there is none. Such a test permits nobody, even if it is negated.
+	flaw error
 }
 
 var claimPattern = regexp.MustCompile(`^\s*\{\s*\$(\w+)\s*:`)
@@ -112,20 +120,47 @@ func parseTest(text string) (*claimTest, error) {
 	t := &claimTest{claim: object.Children[0].Name, operator: condition.Name}
 	switch t.operator {
 	case "eq":
-		t.values = []string{condition.Value.Raw}
+		t.addValue(condition.Value)
 	case "in":
 		for _, c := range condition.Value.Children {
-			t.values = append(t.values, c.Value.Raw)
+			t.addValue(c.Value)
+		}
+		if condition.Value.Kind != ast.ListValue || len(t.values) == 0 {
+			t.flaw = fmt.Errorf("the test of $%s by in needs a list of values, such as [\"ADMIN\"], not %s", t.claim, condition.Value)
 		}
 	case "regexp":
-		expression := strings.TrimSuffix(strings.TrimPrefix(condition.Value.Raw, "/"), "/")
-		if t.pattern, err = regexp.Compile(expression); err != nil {
+		if err := t.setPattern(condition.Value); err != nil {
 			return nil, err
 		}
 	default:
 		return nil, fmt.Errorf("a claim can be tested by eq, in and regexp, not by %s", t.operator)
 	}
 	return t, nil
+}
+
+// addValue adds a value that the claim may have.
+func (t *claimTest) addValue(v *ast.Value) {
+	switch v.Kind {
+	case ast.NullValue, ast.ListValue, ast.ObjectValue, ast.Variable:
+		t.flaw = fmt.Errorf("the claim $%s cannot be compared with %s: use a text, a number, true or false", t.claim, v)
+	case ast.FloatValue:
+		t.values = append(t.values, v.Raw, numberText(v.Raw))
+	default:
+		t.values = append(t.values, v.Raw)
+	}
+}
+
+// setPattern sets the regular expression, which may be between slashes, and then have the flag i.
+func (t *claimTest) setPattern(v *ast.Value) (err error) {
+	if v.Kind != ast.StringValue && v.Kind != ast.BlockValue {
+		t.flaw = fmt.Errorf("the test of $%s by regexp needs a text, such as \"/^a/\", not %s", t.claim, v)
+	}
+	expression, hasSlash := strings.CutPrefix(v.Raw, "/")
+	if inner, ok := strings.CutSuffix(expression, "/i"); ok && hasSlash {
+		expression = "(?i)" + inner + "/"
+	}
+	t.pattern, err = regexp.Compile(strings.TrimSuffix(expression, "/"))
+	return err
 }
 
 // holds applies the test to a claim. A list holds if one of its elements does.
@@ -176,7 +211,17 @@ type Guard struct {
 
 // IsLimited reports whether a type or one of its interfaces has a rule for an action.
 func (r *Rules) IsLimited(action compile.Action, t *model.Type) bool {
-	return slices.ContainsFunc(append([]*model.Type{t}, t.Interfaces...), func(t *model.Type) bool { return ruleOf(action, t) != nil })
+	return slices.ContainsFunc(append([]*model.Type{t}, t.Interfaces...), func(o *model.Type) bool { return ruleFor(action, t, o) != nil })
+}
+
+// ruleFor returns the rule of owner that limits an action on the nodes of t. owner is t or one of its interfaces. If neither has a rule for
+// an update or deletion, the query rule takes its place. For an interface t, its object types decide this.
+func ruleFor(action compile.Action, t, owner *model.Type) *model.Rule {
+	rule := ruleOf(action, owner)
+	if rule == nil && (action == compile.Update || action == compile.Delete) && !t.IsAbstract() && ruleOf(action, t) == nil {
+		return ruleOf(compile.Query, owner)
+	}
+	return rule
 }
 
 func ruleOf(action compile.Action, t *model.Type) *model.Rule {
@@ -216,7 +261,7 @@ func (g *Guard) Filter(c *compile.Compiler, action compile.Action, t *model.Type
 func (g *Guard) forType(c *compile.Compiler, action compile.Action, t *model.Type) (verdict, error) {
 	all := []verdict{}
 	for _, o := range append([]*model.Type{t}, t.Interfaces...) {
-		if rule := ruleOf(action, o); rule != nil {
+		if rule := ruleFor(action, t, o); rule != nil {
 			v, err := g.rule(c, o, rule, false)
 			if err != nil {
 				return v, err
@@ -249,7 +294,7 @@ func (g *Guard) rule(c *compile.Compiler, t *model.Type, rule *model.Rule, negat
 	case rule.Text != "":
 		test := g.tests[rule.Text]
 		v := g.Claims.values[test.claim]
-		return verdict{none: (v != nil && test.holds(v)) == negated}, nil
+		return verdict{none: test.flaw != nil || (v != nil && test.holds(v)) == negated}, nil
 	case rule.Or != nil:
 		list, join = rule.Or, either
 	}
@@ -286,7 +331,7 @@ func (g *Guard) query(c *compile.Compiler, t *model.Type, text string, negated b
 		}
 	}
 	bound, errs := g.parser.Parse(request.Request{Query: text, Variables: vars})
-	if len(errs) > 0 { // the claim has another type than the variable
+	if len(errs) > 0 || bound.CheckFilters() != nil { // the claim has another type than the variable, or a filter lacks a condition
 		return verdict{none: true}, nil
 	}
 	f, err := c.Rule(bound, t)

@@ -165,7 +165,7 @@ func (c *Change) write(n *node) error {
 	if n.stored == nil {
 		return c.writeNew(n)
 	}
-	return c.writeSet(n.stored, n)
+	return c.writeSet(n.stored, n, nil)
 }
 
 // nodeOf returns the subject or object that stands for n in statements.

@@ -42,6 +42,8 @@ type Change struct {
 	given map[string]bool
 	// replaced contains the required fields whose targets now belong to other nodes.
 	replaced []edgeStart
+	// ends contains the existing nodes whose edges change.
+	ends []edgeEnd
 
 	inputs []*node // of an Add
 	upsert bool
@@ -350,10 +352,12 @@ func langOf(f *model.Field) string {
 }
 
 func (c *Change) setEdge(subject nquad.Node, f *model.Field, object nquad.Node) {
+	c.noteEnds(subject, f, object)
 	c.step.Set = append(c.step.Set, nquad.Quad{Subject: subject, Predicate: f.Predicate, Object: object})
 }
 
 func (c *Change) deleteEdge(subject nquad.Node, f *model.Field, object nquad.Node) {
+	c.noteEnds(subject, f, object)
 	c.step.Delete = append(c.step.Delete, nquad.Quad{Subject: subject, Predicate: f.Predicate, Object: object})
 }
 

@@ -19,12 +19,11 @@ import (
 type Patch struct {
 	*Change
 	set, remove *node
-	hasSet      bool
 }
 
 // Update returns the change of the nodes that block selects.
 func Update(t *model.Type, block *dql.Block, set, remove map[string]any, now time.Time) (*Patch, error) {
-	p := &Patch{Change: newChange(t, now), hasSet: len(set) > 0}
+	p := &Patch{Change: newChange(t, now)}
 	for name := range set {
 		p.given[name] = true
 	}
@@ -63,10 +62,8 @@ func (p *Patch) Step() (mutation.Step, error) {
 		if err := p.removeFrom(s); err != nil {
 			return c.step, err
 		}
-		if p.hasSet {
-			if err := c.writeSet(s, p.set); err != nil {
-				return c.step, err
-			}
+		if err := c.writeSet(s, p.set, p.remove.in); err != nil {
+			return c.step, err
 		}
 	}
 	return c.step, c.checkReplaced()
@@ -94,16 +91,17 @@ func (p *Patch) checkXIDs() error {
 	return p.register(p.set)
 }
 
-// writeSet sets the fields of an existing node. It adds to lists and replaces other values.
-func (c *Change) writeSet(s *stored, n *node) error {
+// writeSet sets the fields of an existing node. It adds to lists and replaces other values. The fields in removed get no default.
+func (c *Change) writeSet(s *stored, n *node, removed map[string]any) error {
 	subject := named(s.uid)
 	for _, f := range append(slices.Clip(n.t.Fields), n.t.Secret) {
 		if f == nil || !f.IsWritable() {
 			continue
 		}
 		v := n.in[f.Name]
+		_, isRemoved := removed[f.Name]
 		switch {
-		case v == nil && f.DefaultUpdate != nil:
+		case v == nil && f.DefaultUpdate != nil && !isRemoved:
 			value, err := defaultOf(f, *f.DefaultUpdate, c.now)
 			if err != nil {
 				return err

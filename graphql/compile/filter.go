@@ -156,7 +156,7 @@ func (c *Compiler) filter(t *model.Type, f map[string]any) (*dql.Filter, error) 
 		if name == nil {
 			continue
 		}
-		if err := add(c.hasVisible(t.Field(name.(string)))); err != nil {
+		if err := add(c.hasVisible(t.Field(name.(string)), and(all...))); err != nil {
 			return nil, err
 		}
 	}
@@ -195,9 +195,10 @@ func list(v any) []any {
 
 func has(f *model.Field) *dql.Filter { return compare("has", f) }
 
-// hasVisible returns the condition that the response shows a value for a field: an edge must lead to a node that the sender may see.
+// hasVisible returns the condition that the response shows a value for a field: an edge must lead to a node that still exists, and that
+// the sender may see. The result is only valid together with the conditions in others.
 // f is nil for the generated field vector_distance. Only results of a vector search have it, so no node fulfils the condition.
-func (c *Compiler) hasVisible(f *model.Field) (*dql.Filter, error) {
+func (c *Compiler) hasVisible(f *model.Field, others *dql.Filter) (*dql.Filter, error) {
 	if f == nil {
 		return uidFilter(), nil
 	}
@@ -205,8 +206,11 @@ func (c *Compiler) hasVisible(f *model.Field) (*dql.Filter, error) {
 		return has(f), nil
 	}
 	allowed, err := c.allowed(Query, f.Target)
-	if err != nil || allowed == nil {
-		return has(f), err
+	if err != nil {
+		return nil, err
+	}
+	if root, _ := splitRoot(others); root != nil {
+		return c.hasEdgeFrom(*root, f, allowed), nil
 	}
 	return c.hasEdgeTo(f, allowed), nil
 }

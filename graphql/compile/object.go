@@ -108,6 +108,9 @@ func (c *Compiler) field(l *level, t *model.Type, s request.Selected, depth int)
 		return f, nil
 	}
 	if f.Custom = c.Model.Custom(t.Name, name); f.Custom != nil {
+		if f.Custom.Refusal != nil {
+			return f, fieldError{f.Custom.Refusal}
+		}
 		f.Kind = RemoteField
 		c.hasRemoteFields = true
 		for _, used := range f.Custom.HTTP.Uses() {

@@ -92,6 +92,9 @@ func (c *Compiler) root(s request.Selected, block string) (Root, error) {
 	}
 	if custom := c.Model.Custom("Query", f.Name); custom != nil {
 		r.Kind, r.Custom = Remote, custom
+		if custom.Refusal != nil {
+			r.Kind, r.Custom, r.Err = Nothing, nil, custom.Refusal
+		}
 		return r, nil
 	}
 	blocks := len(c.document.Blocks)
@@ -243,15 +246,14 @@ func (c *Compiler) selectTyped(b *dql.Block, t *model.Type, where *dql.Filter) {
 	switch {
 	case root != nil:
 		b.Func, b.Filter = root, and(typeFilter(t), rest)
-	case t.IsInterface() && t.HasRemovedTypes:
+	case t.IsInterface():
+		// A node can have only the name of the interface: its type was removed, or has become the interface.
 		// For all nodes of an interface, the intersection with a variable takes half the time of a second condition on dgraph.type.
 		objects := c.newVariable()
 		objects.Func, objects.Fields = hasStoredType(t.Objects...).Func, nil
 		c.document.Blocks = append(c.document.Blocks, objects)
 		isObject := function(&dql.Func{Name: "uid", Args: []dql.Arg{{Kind: dql.UIDVarArg, Text: objects.Var}}})
 		b.Func, b.Filter = hasStoredType(t).Func, and(isObject, where)
-	case t.IsInterface():
-		b.Func, b.Filter = hasStoredType(t).Func, where // the second condition would read all nodes of the interface
 	default:
 		b.Func, b.Filter = hasStoredType(t.Objects...).Func, where
 	}

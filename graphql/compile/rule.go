@@ -97,10 +97,7 @@ func (c *Compiler) leadsTo(f *model.Field, s request.Selected, depth int) (*dql.
 	if err != nil {
 		return nil, err
 	}
-	if where = and(where, complete); where == nil && !f.Target.IsAbstract() { // a node of an interface or union may have a removed type
-		return has(f), nil
-	}
-	return c.hasEdgeTo(f, where), nil
+	return c.hasEdgeTo(f, and(where, complete)), nil
 }
 
 // hasEdgeTo returns the condition that a node has an edge f to a node that matches where. It adds a block that finds these nodes.
@@ -108,8 +105,22 @@ func (c *Compiler) hasEdgeTo(f *model.Field, where *dql.Filter) *dql.Filter {
 	b := c.newVariable()
 	c.selectTyped(b, f.Target, where)
 	c.document.Blocks = append(c.document.Blocks, b)
+	return edgeInto(f, b.Var)
+}
+
+// hasEdgeFrom is like hasEdgeTo, but holds only for the nodes that root finds. It reads only their edges.
+func (c *Compiler) hasEdgeFrom(root dql.Func, f *model.Field, where *dql.Filter) *dql.Filter {
+	b := c.newVariable()
+	targets := &dql.Field{Kind: dql.PredicateField, Attr: attr(f), Var: b.Var, Filter: and(typeFilter(f.Target), where)}
+	b.Func, b.Var, b.Fields = &root, "", []*dql.Field{targets}
+	c.document.Blocks = append(c.document.Blocks, b)
+	return edgeInto(f, targets.Var)
+}
+
+// edgeInto returns the condition that a node has an edge f to a node of a variable.
+func edgeInto(f *model.Field, variable string) *dql.Filter {
 	return function(&dql.Func{
-		Name: "uid_in", Subject: dql.OnPredicate, Attr: attr(f), Args: []dql.Arg{{Kind: dql.UIDVarArg, Text: b.Var}},
+		Name: "uid_in", Subject: dql.OnPredicate, Attr: attr(f), Args: []dql.Arg{{Kind: dql.UIDVarArg, Text: variable}},
 	})
 }
 
@@ -128,6 +139,24 @@ func (c *Compiler) Check(action Action, t *model.Type, uids []graph.UID) (*dql.D
 	}
 	c.document.Blocks = append(c.document.Blocks, &dql.Block{
 		Kind: dql.ResultBlock, Alias: alias(0), Func: uidFilter(uids...).Func, Filter: allowed, Fields: []*dql.Field{{Kind: dql.UIDField}},
+	})
+	return c.document, nil
+}
+
+// Hidden returns a query for the nodes of a type among uids that the guard permits neither to query nor to update. It returns nil if there
+// can be none.
+func (c *Compiler) Hidden(t *model.Type, uids []graph.UID) (*dql.Document, error) {
+	c.document = &dql.Document{}
+	hidden := typeFilter(t)
+	for _, action := range []Action{Query, Update} {
+		allowed, err := c.allowed(action, t)
+		if err != nil || allowed == nil {
+			return nil, err
+		}
+		hidden = and(hidden, not(allowed))
+	}
+	c.document.Blocks = append(c.document.Blocks, &dql.Block{
+		Kind: dql.ResultBlock, Alias: alias(0), Func: uidFilter(uids...).Func, Filter: hidden, Fields: []*dql.Field{{Kind: dql.UIDField}},
 	})
 	return c.document, nil
 }

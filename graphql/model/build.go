@@ -126,7 +126,7 @@ func (b *builder) connect(t *Type) {
 		}
 	}
 	t.Generate = b.generate(t)
-	t.Rules = rulesOf(def.Directives.ForName("auth"))
+	t.Rules = rulesOf(def.Directives.ForNames("auth"))
 }
 
 // generate reads @generate and @withSubscription.

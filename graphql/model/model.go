@@ -24,6 +24,8 @@ type Model struct {
 	Entities *Type
 	// Settings contains the settings in the comments of the text.
 	Settings Settings
+	// IsStored reports whether an older version may have accepted the text. See ParseStored.
+	IsStored bool
 
 	byName  map[string]*Type
 	enums   map[string]*ast.Definition
@@ -77,6 +79,7 @@ type Type struct {
 }
 
 // MarkRemovedTypes sets Type.HasRemovedTypes. Data and types remain in the database when a new schema lacks them.
+// Queries do not rely on the mark, because a type that has become an interface leaves no trace in the schema.
 func (m *Model) MarkRemovedTypes(ns graph.Namespace, database schema.Snapshot) {
 	current := map[string]bool{}
 	for _, t := range m.Types {
@@ -251,6 +254,8 @@ type Custom struct {
 	// HTTP describes a remote endpoint; nil for a query.
 	HTTP         *HTTP
 	Subscription bool
+	// Refusal is the reason why nobody gets the value of the field; nil if there is none.
+	Refusal error
 }
 
 // HTTP describes a request to a remote endpoint.

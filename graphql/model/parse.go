@@ -41,8 +41,9 @@ func parse(text string, isStored bool) (*Model, gqlerror.List) {
 		return nil, listOf(err)
 	}
 	b := &builder{
-		isStored: isStored,
-		Model:    &Model{Text: text, byName: map[string]*Type{}, enums: map[string]*ast.Definition{}, customs: map[string]*Custom{}},
+		Model: &Model{
+			Text: text, IsStored: isStored, byName: map[string]*Type{}, enums: map[string]*ast.Definition{}, customs: map[string]*Custom{},
+		},
 	}
 	if b.Settings, err = readSettings(text); err != nil {
 		b.fail(nil, "%v", err)
@@ -55,6 +56,7 @@ func parse(text string, isStored bool) (*Model, gqlerror.List) {
 		return nil, listOf(err)
 	}
 	b.build(doc.Definitions)
+	b.checkIgnoredRules(doc.Definitions)
 	if len(b.errs) > 0 {
 		return nil, b.errs
 	}
@@ -71,8 +73,7 @@ func listOf(err error) gqlerror.List {
 // builder builds a model and collects its errors.
 type builder struct {
 	*Model
-	isStored bool // whether an older version may have accepted the schema
-	errs     gqlerror.List
+	errs gqlerror.List
 }
 
 func (b *builder) fail(pos *ast.Position, format string, args ...any) {
@@ -85,7 +86,7 @@ func (b *builder) fail(pos *ast.Position, format string, args ...any) {
 
 // refuse is like fail, for errors that older versions accepted.
 func (b *builder) refuse(pos *ast.Position, format string, args ...any) {
-	if !b.isStored {
+	if !b.IsStored {
 		b.fail(pos, format, args...)
 	}
 }

@@ -2,6 +2,7 @@ package model
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,11 +23,22 @@ type Rule struct {
 	Position *ast.Position
 }
 
-func rulesOf(d *ast.Directive) *Rules {
-	if d == nil {
+// rulesOf reads the directives @auth of a type and its extensions, all of which apply.
+func rulesOf(list []*ast.Directive) *Rules {
+	if len(list) == 0 {
 		return nil
 	}
-	read := func(name string) *Rule { return ruleOf(argument(d, name)) }
+	read := func(name string) (all *Rule) {
+		for _, d := range list {
+			switch rule := ruleOf(argument(d, name)); {
+			case all == nil:
+				all = rule
+			case rule != nil:
+				all = &Rule{And: []*Rule{all, rule}, Position: rule.Position}
+			}
+		}
+		return all
+	}
 	return &Rules{Query: read("query"), Add: read("add"), Update: read("update"), Delete: read("delete"), Password: read("password")}
 }
 
@@ -52,6 +64,45 @@ func ruleOf(v *ast.Value) *Rule {
 		And: list(member(v, "and")), Or: list(member(v, "or")), Not: ruleOf(member(v, "not")), Text: textOf(member(v, "rule")),
 		Position: v.Position,
 	}
+}
+
+// checkIgnoredRules refuses @auth on types that are not stored, because rules select stored nodes. If a stored schema has such a rule, the
+// custom fields that it should protect fail.
+func (b *builder) checkIgnoredRules(defs ast.DefinitionList) {
+	for _, def := range defs {
+		if def.Directives.ForName("auth") == nil || b.byName[def.Name] != nil {
+			continue
+		}
+		err := fmt.Errorf("type %s is not stored, so @auth cannot protect it: remove the directive from the schema", def.Name)
+		b.refuse(def.Position, "%v", err)
+		for _, c := range b.Customs() {
+			if c.Parent.Name == def.Name || canContain(defs, c.Definition.Type.Name(), def, map[string]bool{}) {
+				c.Refusal = err
+			}
+		}
+	}
+}
+
+// canContain reports whether a value of the type called name can contain one of the type part.
+func canContain(defs ast.DefinitionList, name string, part *ast.Definition, seen map[string]bool) bool {
+	def := defs.ForName(name)
+	if def == nil || seen[name] {
+		return false
+	}
+	seen[name] = true
+	below := slices.Clone(def.Types)
+	for _, f := range def.Fields {
+		if f.Directives.ForName("custom") == nil {
+			below = append(below, f.Type.Name())
+		}
+	}
+	for _, other := range defs {
+		if slices.Contains(other.Interfaces, name) {
+			below = append(below, other.Name)
+		}
+	}
+	return def == part || slices.Contains(def.Interfaces, part.Name) ||
+		slices.ContainsFunc(below, func(name string) bool { return canContain(defs, name, part, seen) })
 }
 
 // hostPattern matches addresses whose host is fixed, so that clients cannot choose it.
