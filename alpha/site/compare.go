@@ -79,7 +79,7 @@ func compareRegularly(ctx context.Context, l *link, links int) {
 		}
 		address++
 		if failures++; failures == failuresBeforeWarning {
-			l.lg.Warn("comparing the data with another site keeps failing; version 0.1.0 does not support it", "err", err)
+			l.lg.Warn("comparing the data with another site keeps failing; if that site runs version 0.1.0, upgrade it", "err", err)
 		}
 	}
 }

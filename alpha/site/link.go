@@ -25,6 +25,7 @@ import (
 	"dragg/internal/telemetry"
 	"dragg/protos/pb"
 	"dragg/query/task"
+	"dragg/schema"
 )
 
 // link pulls and merges the changes of one neighbor.
@@ -181,6 +182,9 @@ func (l *link) pull(ctx context.Context, client pb.SiteExchangeClient, once bool
 		}
 		return true, sleep.For(ctx, checkInterval) // the links restart with the new topology
 	}
+	if err := l.checkHistory(ctx, w); err != nil {
+		return false, err
+	}
 	if err := l.define(ctx, w.Definitions, w.Edges); err != nil {
 		return false, &linkError{failedMerge, err}
 	}
@@ -191,6 +195,26 @@ func (l *link) pull(ctx context.Context, client pb.SiteExchangeClient, once bool
 		return false, &linkError{failedMerge, err}
 	}
 	return w.More, nil
+}
+
+// checkHistory returns an error if this site no longer keeps the history that decides about the writes of a window. The neighbor may still
+// have sent them, because the history of a site without commits does not age.
+func (l *link) checkHistory(ctx context.Context, w *pb.Window) error {
+	oldest := graph.MaxTimestamp
+	for _, e := range w.Edges {
+		if !schema.IsOfSites(e.Predicate) {
+			oldest = min(oldest, graph.Timestamp(e.StampTs))
+		}
+	}
+	needed := max(oldest, graph.Timestamp(w.Has[l.own.Id]), graph.Timestamp(l.own.JoinedTs))
+	if l.own.JoinedTs == 0 || needed >= l.cfg.Shard.Watermark() || time.Since(needed.Time()) < quietInterval {
+		return nil // for recent writes, the check is not worth a call to each group; the merge refuses discarded versions in any case
+	}
+	has, err := l.hasHistory(ctx, needed)
+	if err == nil && !has {
+		return &linkError{lostHistory, errApart(l.own.Topology, l.id, graph.SiteID(l.peer.Id))}
+	}
+	return err
 }
 
 // receive returns a window as one message.

@@ -39,7 +39,7 @@ func causeOf(err error) cause {
 }
 
 // rejoinAdvice is the way back for a site that was away for too long.
-const rejoinAdvice = "--lost at another site, and add it again with an empty directory and a new id"
+const rejoinAdvice = "--lost at a site that stays, and add it again with an empty directory and a new id"
 
 // errApart returns the error for two sites that cannot continue their exchange. Neither of them alone knows which one was away.
 func errApart(t *pb.Topology, a, b graph.SiteID) error {
