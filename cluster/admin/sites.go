@@ -39,9 +39,10 @@ type SiteProgress struct {
 	// Equal is the beginning of the last comparison that found all shared data equal.
 	Equal time.Time `json:"equal,omitzero"`
 	// Differing lists predicates whose data differs. If the site is no neighbor, it differs from one of its own neighbors.
-	Differing []string `json:"differing,omitempty"`
+	// Both lists are nil if they are empty. They are pointers, so that programs can still compare a SiteProgress with ==.
+	Differing *[]string `json:"differing,omitempty"`
 	// Uncompared lists predicates that cannot be compared, because their definitions differ.
-	Uncompared []string `json:"uncompared,omitempty"`
+	Uncompared *[]string `json:"uncompared,omitempty"`
 }
 
 func sitesOf(s *pb.ZeroState) Sites {
@@ -59,12 +60,19 @@ func sitesOf(s *pb.ZeroState) Sites {
 					Site: other.Name, Received: timeOf(f.Site.GetReceived()), Sent: timeOf(f.Site.GetSent()), Needed: timeOf(f.Position),
 					Waiting: f.Site.GetWaiting(), MoreWaiting: f.Site.GetMoreWaiting(), Merged: f.Site.GetMerged(), Lost: f.Site.GetLost(), Error: f.Error,
 					LacksTopology: f.Site.GetTopology() < s.Site.Topology.Version,
-					Equal:         timeOf(f.Site.GetEqual()), Differing: f.Site.GetDiffering(), Uncompared: f.Site.GetUncompared(),
+					Equal:         timeOf(f.Site.GetEqual()), Differing: listOf(f.Site.GetDiffering()), Uncompared: listOf(f.Site.GetUncompared()),
 				})
 			}
 		}
 	}
 	return out
+}
+
+func listOf(names []string) *[]string {
+	if len(names) == 0 {
+		return nil
+	}
+	return &names
 }
 
 func timeOf(ts uint64) time.Time {

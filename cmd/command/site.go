@@ -170,8 +170,8 @@ func showSites(ctx context.Context, o *operation) error {
 // siteState returns the column STATE for a site.
 func siteState(s *admin.Sites, one topology.Site, p admin.SiteProgress) string {
 	differs := ""
-	if len(p.Differing) > 0 {
-		differs = "the data of " + strings.Join(p.Differing, ", ") + " differs: write the right values again at the site that has them, " +
+	if p.Differing != nil {
+		differs = "the data of " + strings.Join(*p.Differing, ", ") + " differs: write the right values again at the site that has them, " +
 			"or remove the wrong site and add it again"
 	}
 	switch {
@@ -193,8 +193,8 @@ func siteState(s *admin.Sites, one topology.Site, p admin.SiteProgress) string {
 		return "joining"
 	case p.LacksTopology:
 		return "does not have the newest topology yet"
-	case len(p.Uncompared) > 0:
-		return "the definition of " + strings.Join(p.Uncompared, ", ") + " differs: use the same type, list and @crdt at all sites"
+	case p.Uncompared != nil:
+		return "the definition of " + strings.Join(*p.Uncompared, ", ") + " differs: use the same type, list and @crdt at all sites"
 	}
 	return "ok"
 }
