@@ -35,7 +35,7 @@ var plantedBugs = []plantedBug{
 	{
 		name: "repeated drop", file: "alpha/alter/alter.go", old: `	reply, err := a.zero.ChangeSchema(ctx, r)
 `, new: `	reply, err := a.zero.ChangeSchema(ctx, r)
-	if planted.Is("repeated drop") && len(r.Predicates) == 1 && len(r.Predicates[0].Schema) == 0 {
+	if planted.Is("repeated drop") && len(r.Predicates) > 0 && len(r.Predicates[0].Schema) == 0 {
 		time.Sleep(200 * time.Millisecond)
 		r.Predicates[0].Force = true
 		reply, err = a.zero.ChangeSchema(ctx, r)
@@ -43,12 +43,12 @@ var plantedBugs = []plantedBug{
 `, workload: "drop", violation: "was missing|no moment",
 	},
 	{
-		name: "lost index entry", file: "posting/derive.go", old: `	n := indexKeyLen(lang, token)
-`, new: `	if planted.Is("lost index entry") && uid%4 == 0 {
-		return nil
+		name: "lost index entry", file: "posting/derive.go", old: `kind changeKind, uid graph.UID) {
+	key := d.out.keep(keys.AppendIndex(`, new: `kind changeKind, uid graph.UID) {
+	if planted.Is("lost index entry") && uid%4 == 0 {
+		return
 	}
-	n := indexKeyLen(lang, token)
-`, workload: "index", violation: "the index found",
+	key := d.out.keep(keys.AppendIndex(`, workload: "index", violation: "the index found",
 	},
 	{
 		name: "ignored conflict", file: "zero/oracle/oracle.go", old: `		if last, ok := o.writes.get(k); ok && last > startTs {
@@ -230,7 +230,8 @@ func TestPlantedBugs(t *testing.T) {
 	program := buildWithBugs(t, "build", "-C", filepath.Join("cmd", "dragg"))
 	for _, bug := range plantedBugs {
 		t.Run(bug.name, func(t *testing.T) {
-			ctx := guarded(t)
+			ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
+			defer cancel()
 			alphas := startWithBug(ctx, t, program, bug)
 			var w workload.Workload
 			for _, one := range workload.All(firstOwnUID) {
