@@ -64,7 +64,8 @@ func (b *backupFlags) recover(cmd *cobra.Command, c *recovery.Cluster, temp stri
 		if _, err := backup.Restore(ctx, cfg, 0); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintln(cmd.OutOrStdout(), "The data is restored. Never start the old nodes again; add feeds, backup schedules and sites anew.")
+		_, err := fmt.Fprintln(cmd.OutOrStdout(), "The data is restored. Do not start the old nodes again. Feeds, backup schedules and "+
+			"sites are not restored.")
 		return err
 	})
 }
@@ -92,7 +93,9 @@ func (s *stoppedFlags) add(f *pflag.FlagSet) {
 }
 
 // open locks and reads the directories, prints what may be missing, and calls use. temp is a directory that exists until use returns.
-func (s *stoppedFlags) open(ctx context.Context, out io.Writer, lg *slog.Logger, use func(c *recovery.Cluster, temp string) error) (err error) {
+func (s *stoppedFlags) open(
+	ctx context.Context, out io.Writer, lg *slog.Logger, use func(c *recovery.Cluster, temp string) error,
+) (err error) {
 	nodes, err := recovery.FindNodes(s.dirs)
 	if err != nil {
 		return err

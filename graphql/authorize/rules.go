@@ -294,7 +294,8 @@ func (g *Guard) rule(c *compile.Compiler, t *model.Type, rule *model.Rule, negat
 	case rule.Text != "":
 		test := g.tests[rule.Text]
 		v := g.Claims.values[test.claim]
-		return verdict{none: test.flaw != nil || (v != nil && test.holds(v)) == negated}, nil
+		isFlawed := test.flaw != nil // such a rule denies, also if it is negated
+		return verdict{none: isFlawed || (v != nil && test.holds(v)) == negated}, nil
 	case rule.Or != nil:
 		list, join = rule.Or, either
 	}

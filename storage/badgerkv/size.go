@@ -108,7 +108,8 @@ func (s *sharedTables) sizesOf(e *generation, t badger.TableInfo, all []badger.T
 	return sizes
 }
 
-// metaValuePointer is the bit of the meta byte for a value in the value log. The table then contains | file (4) | length (4) | offset (4) |.
+// metaValuePointer is the bit of the meta byte for a value in the value log. The table then contains
+// | file (4) | length (4) | offset (4) |.
 const metaValuePointer = 1 << 1
 
 // measureTable divides the size of a table among its prefixes, in proportion to their bytes before compression.
