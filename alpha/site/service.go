@@ -348,13 +348,20 @@ func (s *service) copyTo(ctx context.Context, own *pb.OwnSite, joining graph.Sit
 	if err := sendWindow(first, send); err != nil {
 		return err
 	}
+	dropped := map[graph.Predicate]bool{} // the snapshot still has their data, and no later window would delete it
+	later, _ := st.SchemaChanges(upto, st.Watermark())
+	for _, c := range later {
+		if c.Predicate != "" && c.Definition == "" {
+			dropped[graph.Predicate{Namespace: graph.Namespace(c.Namespace), Name: c.Predicate}] = true
+		}
+	}
 	err = s.cfg.Changes.Backup(ctx, changes.BackupRange{Upto: upto}, func(part *pb.BackupPart) error {
 		w := &pb.Window{}
 		for _, t := range part.Transactions {
 			for _, c := range t.Changes {
 				e := c.Edge
 				e.Subject, e.Namespace, e.Predicate, e.StampTs = c.Uid, c.Namespace, c.Predicate, copiedTs
-				if isShared(own.Topology, st.Schema(), predicateOf(e)) {
+				if isShared(own.Topology, st.Schema(), predicateOf(e)) && !dropped[predicateOf(e)] {
 					w.Edges = append(w.Edges, e)
 				}
 			}
