@@ -182,8 +182,10 @@ func (e *Executor) alter(ctx context.Context, identity access.Identity, op *api.
 	if err != nil {
 		return err
 	}
-	if err := e.CatchUp(ctx); err != nil {
-		return err
+	if op.Schema != "" { // it is compared with the present one, which the client may just have changed through another Alpha
+		if err := e.CatchUp(ctx); err != nil {
+			return err
+		}
 	}
 	target := alter.Target{}
 	if user != nil {
