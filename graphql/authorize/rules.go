@@ -294,8 +294,8 @@ func (g *Guard) rule(c *compile.Compiler, t *model.Type, rule *model.Rule, negat
 	case rule.Text != "":
 		test := g.tests[rule.Text]
 		v := g.Claims.values[test.claim]
-		isFlawed := test.flaw != nil // such a rule denies, also if it is negated
-		return verdict{none: isFlawed || (v != nil && test.holds(v)) == negated}, nil
+		denies := test.flaw != nil || (v != nil && test.holds(v)) == negated
+		return verdict{none: denies}, nil //nolint:nilerr // a rule with a flaw denies, also if it is negated
 	case rule.Or != nil:
 		list, join = rule.Or, either
 	}
