@@ -66,14 +66,19 @@ func scripts(t testing.TB) map[string][]golden.Case {
 }
 
 // The queries of the scripts return the recorded responses. They use naiveRunner, so that failures concern the plan, the execution or
-// the response.
+// the response. The system tests check the deviations from them.
 func TestScripts(t *testing.T) {
+	deviations, err := os.ReadFile(filepath.Join("..", "systest", "testdata", "deviations.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name, cases := range scripts(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := newNaiveRunner()
 			for _, c := range cases {
-				if got, ok := f.step(c); ok && !golden.Match(c.Want, got) && !slices.Contains(refusedByTablets, c.Body) {
+				deviates := strings.Contains(string(deviations), fmt.Sprintf("/%s:%d ", name, c.Line))
+				if got, ok := f.step(c); ok && !deviates && !golden.Match(c.Want, got) && !slices.Contains(refusedByTablets, c.Body) {
 					t.Errorf("line %d: %s\n%s\nwant %s\ngot  %s", c.Line, c.Command, c.Body, c.Want, got)
 				}
 			}
