@@ -182,7 +182,8 @@ func (e *Executor) alter(ctx context.Context, identity access.Identity, op *api.
 	if err != nil {
 		return err
 	}
-	if op.Schema != "" { // it is compared with the present one, which the client may just have changed through another Alpha
+	// The client may just have changed the schema through another Alpha, or removed the last other site.
+	if op.Schema != "" || e.shard.State().Site() != nil {
 		if err := e.CatchUp(ctx); err != nil {
 			return err
 		}
