@@ -106,7 +106,7 @@ func TestStoppedDirectory(t *testing.T) {
 	if _, err := connect(t, d).NewTxn().Mutate(t.Context(), &api.Mutation{SetNquads: []byte(`_:a <name> "Ann" .`), CommitNow: true}); err != nil {
 		t.Fatal(err)
 	}
-	if out, err := runDragg(t, "access", "enable", "--zero", d.ZeroHTTP()); err != nil {
+	if out, err := runDragg(t, "access", "enable", "--zero", d.ZeroHTTP(), "--save-password", filepath.Join(t.TempDir(), "password")); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	if err := d.Kill(); err != nil {
