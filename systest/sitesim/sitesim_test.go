@@ -177,14 +177,14 @@ func TestInterruptedJoin(t *testing.T) {
 		time.Sleep(nodes / 2 * interval)
 		w.net.setCut(a.id, c.id, true)
 		w.changeTopology(a, w.addMissing)
-		retry(t, "the schema arrives", func() (any, error) {
-			st, err := c.zero.State(t.Context())
-			if err == nil && !slices.ContainsFunc(st.Tablets, func(t *pb.Tablet) bool { return t.Predicate == "pool" }) {
-				err = errors.New("there is no predicate pool")
-			}
-			return nil, err
-		})
+		// The cut must follow the schema closely, so this loop has shorter pauses than await.
+		for !slices.ContainsFunc(c.state().Tablets, func(t *pb.Tablet) bool { return t.Predicate == "pool" }) {
+			time.Sleep(10 * time.Millisecond)
+		}
 		time.Sleep(siteDelay)
+		if c.hasJoined(t.Context()) {
+			t.Fatal("the site has joined before its copy could be interrupted")
+		}
 		w.net.setCut(b.id, c.id, true)
 		w.net.setCut(a.id, c.id, false)
 		w.awaitJoined(c)
