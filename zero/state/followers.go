@@ -16,6 +16,9 @@ const maxFollowers = 100
 
 // applyFollower executes a change of a named follower. It returns the *pb.Follower, which is immutable, or an error.
 func applyFollower(c *clusterState, ch *pb.FollowerChange) any {
+	if ch.Follower == nil {
+		return fault.New(fault.Invalid, "the change names no follower")
+	}
 	next := proto.CloneOf(ch.Follower)
 	i, found := slices.BinarySearchFunc(c.followers, next, func(a, b *pb.Follower) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
