@@ -2,7 +2,7 @@
 #   docker compose -f deploy/docker-compose.yml up --build
 # Ports: 9080 (gRPC) and 8080 (HTTP) of alpha1, 6080 of Zero, 9090 of Prometheus, 3000 of Grafana.
 # To encrypt the data, mount a key file in every Zero and Alpha and add --encryption-key FILE to their commands before the first
-# start: see "Encryption at rest" in docs/operations.md.
+# start: see "Encryption at rest" in docs/security.md.
 name: dragg
 
 x-node: &node

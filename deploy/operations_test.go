@@ -12,16 +12,21 @@ import (
 	"dragg/cmd/command"
 )
 
+// operations returns the text of the pages for operators.
 func operations(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile("../docs/operations.md")
-	if err != nil {
-		t.Fatal(err)
+	var all strings.Builder
+	for _, name := range []string{"cluster", "backup", "monitoring", "security", "guarantees"} {
+		text, err := os.ReadFile("../docs/" + name + ".md")
+		if err != nil {
+			t.Fatal(err)
+		}
+		all.Write(text)
 	}
-	return string(text)
+	return all.String()
 }
 
-// docs/operations.md describes exactly the existing alerts.
+// docs/monitoring.md describes exactly the existing alerts.
 func TestOperationsDescribeEveryAlert(t *testing.T) {
 	var rules, rows []string
 	groups, _ := at(documents(t, "prometheus", "alerts.yml")[0], "groups").([]any)
@@ -40,16 +45,16 @@ func TestOperationsDescribeEveryAlert(t *testing.T) {
 	}
 }
 
-// The commands in docs/operations.md exist and accept the given flags and arguments.
+// The commands in the pages for operators exist and accept the given flags and arguments.
 func TestOperationsPrintCommands(t *testing.T) {
-	commands := regexp.MustCompile(`(?m)^dragg (.*)$`).FindAllStringSubmatch(operations(t), -1)
+	commands := regexp.MustCompile(`(?m)^dragg ((?:.*\\\n)*.*)$`).FindAllStringSubmatch(operations(t), -1)
 	if len(commands) < 20 {
 		t.Fatalf("only %d commands", len(commands))
 	}
 	quoted := regexp.MustCompile(`'[^']*'|"[^"]*"`)
 	for _, c := range commands {
-		text, _, _ := strings.Cut(c[1], " #") // removes the comment
-		words := strings.Fields(quoted.ReplaceAllString(text, "quoted"))
+		text, _, _ := strings.Cut(strings.ReplaceAll(c[1], "\\\n", ""), " #") // removes the comment
+		words := strings.Fields(quoted.ReplaceAllString(text, "user=a;password=b")) // every flag accepts this text
 		cmd, rest, err := command.Root().Find(words)
 		if err == nil {
 			err = cmd.ParseFlags(rest)
@@ -63,7 +68,7 @@ func TestOperationsPrintCommands(t *testing.T) {
 	}
 }
 
-// The tests that docs/operations.md refers to exist.
+// The tests that the pages for operators refer to exist.
 func TestOperationsCallTests(t *testing.T) {
 	named := regexp.MustCompile("`([a-z/]+)\\.(Test[A-Za-z]+)`").FindAllStringSubmatch(operations(t), -1)
 	if len(named) < 15 {

@@ -10,7 +10,7 @@ import (
 
 // Every test that the list of guarantees names exists, and runs in make test.
 func TestGuaranteesAreTested(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "docs", "operations.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "guarantees.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

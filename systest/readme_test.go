@@ -13,21 +13,20 @@ import (
 	"testing"
 )
 
-// runReadme runs the commands in the first section of the README in order, and compares their output with the text.
-func runReadme(t *testing.T, d *Dragg) {
+// runTutorial runs the commands of the tutorial in order, and compares their output with the text.
+func runTutorial(t *testing.T, d *Dragg) {
 	t.Helper()
 	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(filepath.Join(root, "README.md"))
+	page, err := os.ReadFile(filepath.Join(root, "docs", "tutorial.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, text, _ := strings.Cut(string(page), "\n## The first ten minutes\n")
-	text, _, found := strings.Cut(text, "\n**Crash the server.**")
+	text, _, found := strings.Cut(string(page), "\n**Crash the server.**")
 	if !found {
-		t.Fatal("README.md lacks the expected sections")
+		t.Fatal("the tutorial lacks the expected sections")
 	}
 	at, err := url.Parse(d.HTTP())
 	if err != nil {

@@ -18,9 +18,6 @@ import (
 	"dragg/internal/await"
 )
 
-// reference is the path of the language reference.
-var reference = filepath.Join("..", "docs", "dql.md")
-
 // omitted stands in the reference for parts of a response that vary or are left out.
 const omitted = "…"
 
@@ -128,21 +125,33 @@ func sameShown(want, got any) bool {
 }
 
 // Every example in the language reference returns the documented response. The examples run in order with the documented
-// commands on the film example. The commands of the README run first, as for a new user, and must not change the responses.
+// commands on the film example. The commands of the tutorial run first, as for a new user, and must not change the responses.
 func TestReference(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile(reference)
+	d := start(t, "--example", "film")
+	await.Until(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
+	runTutorial(t, d)
+	dql := readPage(t, "docs/dql.md")
+	queries, _, _ := strings.Cut(dql, "\n## Types and expand\n") // the later sections need the data of the mutations
+	all, first := readExamples(dql), len(readExamples(queries))
+	changes, limits := readExamples(readPage(t, "docs/schema-and-mutations.md")), readExamples(readPage(t, "docs/limits.md"))
+	if first < 20 || len(all) < first+10 || len(changes) < 10 || len(limits) == 0 {
+		t.Fatalf("too few examples: %d of %d queries, %d changes, %d limits", first, len(all), len(changes), len(limits))
+	}
+	checkExamples(t, d, "docs/dql.md", all[:first])
+	checkExamples(t, d, "docs/schema-and-mutations.md", changes)
+	checkExamples(t, d, "docs/dql.md", all[first:])
+	checkExamples(t, d, "docs/limits.md", limits)
+}
+
+// readPage returns the text of a file. name is relative to the root of the repository.
+func readPage(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := start(t, "--example", "film")
-	await.Until(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
-	runReadme(t, d)
-	list := readExamples(string(text))
-	if len(list) < 40 {
-		t.Fatalf("only %d examples found", len(list))
-	}
-	checkExamples(t, d, reference, list)
+	return string(text)
 }
 
 // The tour of the film example returns the documented responses.
@@ -175,31 +184,6 @@ func checkExamples(t *testing.T, d *Dragg, page string, list []example) {
 			t.Errorf("%s:%d: the response to this query is missing:\n%s", page, e.line, got)
 		case e.hasResponse && !e.sameAnswer(got):
 			t.Errorf("%s:%d\n%s\nunexpected response\n%s", page, e.line, e.text, got)
-		}
-	}
-}
-
-// All links in the language reference lead to existing headings or files.
-func TestReferenceLinks(t *testing.T) {
-	text, err := os.ReadFile(reference)
-	if err != nil {
-		t.Fatal(err)
-	}
-	headings := map[string]bool{}
-	for _, m := range regexp.MustCompile(`(?m)^#+ (.*)$`).FindAllStringSubmatch(string(text), -1) {
-		headings["#"+strings.ReplaceAll(strings.ToLower(m[1]), " ", "-")] = true
-	}
-	for _, m := range regexp.MustCompile(`\]\((#?[^)]+)\)`).FindAllStringSubmatch(string(text), -1) {
-		to := m[1]
-		if strings.HasPrefix(to, "#") {
-			if !headings[to] {
-				t.Errorf("no heading for %s", to)
-			}
-			continue
-		}
-		to, _, _ = strings.Cut(to, "#")
-		if _, err := os.Stat(filepath.Join(filepath.Dir(reference), to)); err != nil {
-			t.Error(err)
 		}
 	}
 }

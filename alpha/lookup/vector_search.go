@@ -69,7 +69,7 @@ func (s *vectorSearch) limit() float64 {
 	return s.maxDistance
 }
 
-// distance computes the distance as the formulas in docs/dql.md do.
+// distance computes the distance as the formulas in docs/search.md do.
 func (s *vectorSearch) distance(v []float32) float64 {
 	switch s.metric {
 	case schema.Euclidean:

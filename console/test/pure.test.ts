@@ -40,7 +40,7 @@ test("read knows what each word of a query means", () => {
 });
 
 test("read understands all examples of the documentation", () => {
-  const page = readFileSync("../docs/dql.md", "utf8");
+  const page = ["dql", "schema-and-mutations"].map((name) => readFileSync(`../docs/${name}.md`, "utf8")).join("");
   const examples = [...page.matchAll(/^```dql(?: --.*)?\n([\s\S]*?)^```/gm)].map((m) => m[1]!);
   assert.ok(examples.length > 30);
   const known = new Set([...page.matchAll(/^<?([\w.]+)>?: (?:\[?\w+\]?|float32vector)\b.*\.$/gm)].map((m) => m[1]!));

@@ -30,12 +30,16 @@ type chapter struct {
 // chapters returns all pages in their order. The first one is the start page.
 func chapters() []chapter {
 	return []chapter{
-		{"First steps", []string{"README.md", "docs/install.md", "docs/console.md", "docs/import.md"}},
-		{"Languages", []string{"docs/dql.md", "docs/search.md", "docs/graphql.md", "docs/mcp.md", "docs/dql-facts.md"}},
-		{"Operations", []string{
-			"docs/operations.md", "docs/scale.md", "docs/security.md", "docs/changes.md", "docs/sites.md", "docs/adapters.md",
+		{"Start", []string{"README.md", "docs/install.md", "docs/tutorial.md", "docs/console.md", "docs/from-dgraph.md"}},
+		{"Use", []string{
+			"docs/clients.md", "docs/dql.md", "docs/schema-and-mutations.md", "docs/search.md", "docs/graphql.md", "docs/import.md",
+			"docs/changes.md", "docs/adapters.md", "docs/mcp.md",
 		}},
-		{"Reference", []string{commandsFile, "docs/metrics.md", "docs/glossary.md", "docs/benchmarks.md", "CHANGELOG.md"}},
+		{"Operate", []string{"docs/cluster.md", "docs/backup.md", "docs/monitoring.md", "docs/security.md", "docs/sites.md"}},
+		{"Reference", []string{
+			commandsFile, "docs/guarantees.md", "docs/limits.md", "docs/benchmarks.md", "docs/scale.md", "docs/metrics.md",
+			"docs/dql-facts.md", "docs/glossary.md", "CHANGELOG.md",
+		}},
 		{"Design", []string{
 			"ARCHITECTURE.md", "CONTRIBUTING.md", "docs/test-data.md", "SECURITY.md", "docs/decisions/*.md", "docs/format/*.md",
 		}},
