@@ -17,6 +17,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"dragg/internal/file"
 )
 
 // Names of the files in a certificate directory, without extension.
@@ -147,11 +149,8 @@ func sign(dir, name string, c, parent *x509.Certificate, key, signer *ecdsa.Priv
 	return write(certPath(dir, name), "CERTIFICATE", der, 0o644)
 }
 
-// write atomically replaces a file by one that contains der as a PEM block of the given kind.
+// write durably replaces a file by one that contains der as a PEM block of the given kind.
 func write(path, kind string, der []byte, mode fs.FileMode) error {
-	next := path + ".new"
-	if err := os.WriteFile(next, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}), mode); err != nil {
-		return err
-	}
-	return os.Rename(next, path)
+	_, err := file.ReplaceWithMode(path, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}), mode)
+	return err
 }

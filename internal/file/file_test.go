@@ -30,3 +30,17 @@ func TestReplace(t *testing.T) {
 		t.Errorf("a temporary file remains: %v, %v", files, err)
 	}
 }
+
+// A temporary file from before a crash does not pass its mode on.
+func TestReplaceWithMode(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "key")
+	if err := os.WriteFile(path+".tmp", []byte("old"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := ReplaceWithMode(path, []byte("new"), 0o400); err != nil {
+		t.Fatal(err)
+	}
+	if info, err := os.Stat(path); err != nil || info.Mode().Perm()&0o200 != 0 || info.Size() != 3 {
+		t.Errorf("%v, %v", info, err)
+	}
+}

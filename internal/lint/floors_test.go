@@ -9,7 +9,7 @@ import (
 // by level.
 var levels = map[string]int{
 	"graph/geo": 0, "internal/fault": 0, "internal/groupcommit": 0, "internal/metrics": 0, "internal/logattr": 0, "internal/sleep": 0, "internal/file": 0,
-	"internal/netfault": 0, "internal/slab": 0, "internal/certs": 0, "internal/kafkaclient": 0, "internal/kafkanet": 1, "internal/telemetry": 1, "internal/audit": 2, "console": 0,
+	"internal/netfault": 0, "internal/slab": 0, "internal/certs": 1, "internal/kafkaclient": 0, "internal/kafkanet": 1, "internal/telemetry": 1, "internal/audit": 2, "console": 0,
 	"internal/await": 0, "internal/ports": 0, "internal/seed": 0, "internal/simtime": 1,
 	"graph/types": 5,
 	"graph":       10, "protos/pb": 10, "protos/resolver": 10, "schema/tok": 10,

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"dragg/graph"
+	"dragg/internal/file"
 )
 
 // xids maps external ids to uids. With a directory, it stores them in a log of blocks:
@@ -189,11 +190,11 @@ func (x *xids) saveProgress() error {
 	if err != nil {
 		return err
 	}
-	tmp := x.progressPath() + ".tmp"
-	if err := os.WriteFile(tmp, b, 0o644); err != nil {
+	if err := x.log.Sync(); err != nil { // after a power loss, loaded lines must not refer to ids that the log lacks
 		return err
 	}
-	return os.Rename(tmp, x.progressPath())
+	_, err = file.ReplaceWithMode(x.progressPath(), b, 0o644)
+	return err
 }
 
 func (x *xids) close() error {
