@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
+	"github.com/jackc/pgx/v5/pgtype"
 
 	"dragg/adapter"
 )
@@ -191,28 +192,16 @@ func scalar(typ, text string) adapter.Value {
 	return adapter.Value{Text: text}
 }
 
-// elements returns the elements of an array, without those that are null.
+// elements returns the elements of an array of any dimension, without those that are null. A text without the syntax of arrays, such
+// as that of an int2vector, is one element.
 func elements(text string) (out []string) {
-	var b strings.Builder
-	quoted, wasQuoted := false, false
-	end := func() {
-		if b.Len() > 0 && b.String() != "NULL" || wasQuoted {
-			out = append(out, b.String())
-		}
-		b.Reset()
-		wasQuoted = false
+	var all pgtype.FlatArray[pgtype.Text]
+	if pgtype.NewMap().Scan(pgtype.TextArrayOID, pgtype.TextFormatCode, []byte(text), &all) != nil {
+		return []string{text}
 	}
-	for i := 0; i < len(text); i++ {
-		switch c := text[i]; {
-		case c == '\\' && i+1 < len(text):
-			i++
-			b.WriteByte(text[i])
-		case c == '"':
-			quoted, wasQuoted = !quoted, true
-		case quoted || !strings.ContainsRune("{},", rune(c)):
-			b.WriteByte(c)
-		case c != '{':
-			end()
+	for _, one := range all {
+		if one.Valid {
+			out = append(out, one.String)
 		}
 	}
 	return out

@@ -55,3 +55,14 @@ func TestPartitions(t *testing.T) {
 		t.Errorf("%v\ngot  %q\nwant %q", err, got, want)
 	}
 }
+
+func TestArrayElements(t *testing.T) {
+	for text, want := range map[string][]string{
+		`{}`: nil, `{a,NULL,"NULL",""}`: {"a", "NULL", ""}, `{"a \"b\", \\c"}`: {`a "b", \c`}, `{{1,2},{3,4}}`: {"1", "2", "3", "4"},
+		`[0:1]={7,8}`: {"7", "8"}, `1 2`: {"1 2"},
+	} {
+		if got := elements(text); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}

@@ -9,37 +9,57 @@ import (
 	"dragg/adapter"
 )
 
-// tablesQuery returns the columns of all tables, with the position in the primary key or 0.
+// tablesQuery returns the columns of all tables, with the position in the primary key or 0. If $1 is true, nothing is written back. The
+// result then includes generated columns, numbers of up to 15 digits are floats, and an array of boxes is one text.
 const tablesQuery = `
 	SELECT CASE n.nspname WHEN 'public' THEN c.relname::text ELSE n.nspname || '.' || c.relname END, a.attname::text,
-		coalesce(e.typname, t.typname)::text, e.typname IS NOT NULL, coalesce(array_position(k.conkey::int[], a.attnum::int), 0)
+		CASE WHEN $1 AND t.typname = 'numeric' AND (a.atttypmod - 4) >> 16 BETWEEN 1 AND 15 THEN 'float8'
+		ELSE coalesce(e.typname, t.typname)::text END,
+		e.typname IS NOT NULL, coalesce(array_position(k.conkey::int[], a.attnum::int), 0)
 	FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-	JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND a.attgenerated = ''
+	JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND ($1 OR a.attgenerated = '')
 	JOIN pg_type t ON t.oid = a.atttypid LEFT JOIN pg_type e ON t.typcategory = 'A' AND e.oid = t.typelem
+		AND (NOT $1 OR e.typdelim = ',')
 	LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
 	WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition AND n.nspname NOT IN ('pg_catalog', 'information_schema')
 		AND c.relname <> '` + stateTable + `'
 	ORDER BY 1, a.attnum`
 
-// referencesQuery returns the columns of the foreign keys that refer to a primary key, in the order of that key.
+// referencesQuery returns the columns of all foreign keys, and the columns to which they refer.
 const referencesQuery = `
 	SELECT CASE n.nspname WHEN 'public' THEN c.relname::text ELSE n.nspname || '.' || c.relname END,
 		CASE fn.nspname WHEN 'public' THEN f.relname::text ELSE fn.nspname || '.' || f.relname END,
-		ARRAY(SELECT a.attname::text FROM unnest(p.conkey) WITH ORDINALITY u(num, i)
-			JOIN pg_attribute a ON a.attrelid = k.conrelid AND a.attnum = k.conkey[array_position(k.confkey, u.num)] ORDER BY i)
+		ARRAY(SELECT attname::text FROM unnest(k.conkey) WITH ORDINALITY u(num, i)
+			JOIN pg_attribute ON attrelid = k.conrelid AND attnum = num ORDER BY i),
+		ARRAY(SELECT attname::text FROM unnest(k.confkey) WITH ORDINALITY u(num, i)
+			JOIN pg_attribute ON attrelid = k.confrelid AND attnum = num ORDER BY i)
 	FROM pg_constraint k JOIN pg_class c ON c.oid = k.conrelid JOIN pg_namespace n ON n.oid = c.relnamespace
 	JOIN pg_class f ON f.oid = k.confrelid JOIN pg_namespace fn ON fn.oid = f.relnamespace
-	JOIN pg_constraint p ON p.conrelid = k.confrelid AND p.contype = 'p' AND p.conkey @> k.confkey AND p.conkey <@ k.confkey
 	WHERE k.contype = 'f' AND k.conparentid = 0 ORDER BY 1, k.conname`
 
-// Tables implements adapter.Database.
+// Tables implements adapter.Database. It omits foreign keys that do not refer to a primary key.
 func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 	conn, err := d.connect(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer conn.Close(context.WithoutCancel(ctx)) //nolint:errcheck // nothing was written
-	rows, err := conn.Query(ctx, tablesQuery)
+	tables, err := readTables(ctx, conn, false)
+	if err != nil {
+		return nil, err
+	}
+	err = eachForeignKey(ctx, conn, tables, func(k foreignKey) {
+		if k.isToPrimary() {
+			k.from.References = append(k.from.References, k.reference())
+		}
+	})
+	d.tables = tables
+	return tables, err
+}
+
+// readTables returns the tables without their references.
+func readTables(ctx context.Context, conn *pgx.Conn, isReadOnly bool) ([]adapter.Table, error) {
+	rows, err := conn.Query(ctx, tablesQuery, isReadOnly)
 	if err != nil {
 		return nil, err
 	}
@@ -67,20 +87,49 @@ func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 			out[i].Key = append(out[i].Key, keys[out[i].Name][n])
 		}
 	}
-	if rows, err = conn.Query(ctx, referencesQuery); err != nil {
-		return nil, err
+	return out, nil
+}
+
+// foreignKey is a constraint by which columns of one table refer to unique columns of another.
+type foreignKey struct {
+	from, to         *adapter.Table
+	columns, targets []string
+}
+
+// eachForeignKey calls fn with the foreign keys between the tables. If one refers to a partition, its columns remain plain values.
+func eachForeignKey(ctx context.Context, conn *pgx.Conn, tables []adapter.Table, fn func(foreignKey)) error {
+	rows, err := conn.Query(ctx, referencesQuery)
+	if err != nil {
+		return err
 	}
-	var to string
-	var columns []string
-	_, err = pgx.ForEachRow(rows, []any{&table, &to, &columns}, func() error {
-		i := slices.IndexFunc(out, func(t adapter.Table) bool { return t.Name == table })
-		if i >= 0 {
-			out[i].References = append(out[i].References, adapter.Reference{Columns: slices.Clone(columns), Table: to})
+	byName := map[string]*adapter.Table{}
+	for i := range tables {
+		byName[tables[i].Name] = &tables[i]
+	}
+	var from, to string
+	var columns, targets []string
+	_, err = pgx.ForEachRow(rows, []any{&from, &to, &columns, &targets}, func() error {
+		if byName[from] != nil && byName[to] != nil {
+			fn(foreignKey{byName[from], byName[to], slices.Clone(columns), slices.Clone(targets)})
 		}
 		return nil
 	})
-	d.tables = out
-	return out, err
+	return err
+}
+
+func (k foreignKey) isToPrimary() bool {
+	return slices.Equal(slices.Sorted(slices.Values(k.targets)), slices.Sorted(slices.Values(k.to.Key)))
+}
+
+// reference returns the columns in the order of the primary key, if they refer to it.
+func (k foreignKey) reference() adapter.Reference {
+	r := adapter.Reference{Columns: slices.Clone(k.columns), Table: k.to.Name}
+	if k.isToPrimary() {
+		for i, c := range k.to.Key {
+			r.Columns[i] = k.columns[slices.Index(k.targets, c)]
+		}
+	}
+	return r
 }
 
 // typeOf returns the type in the graph for the values of a column.

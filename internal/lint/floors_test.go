@@ -26,7 +26,7 @@ var levels = map[string]int{
 	"graphql/change": 42, "graphql": 50, "graphql/transport": 55,
 	"query": 40, "mutation": 40, "alpha/lookup": 40, "raftgroup": 40, "cluster": 40, "zero/state": 40, "zero/placement": 40,
 	"alpha/shard": 45, "alpha/access": 45,
-	"adapter": 50, "adapter/postgres": 55, "adapter/mariadb": 55, "adapter/plugin": 55, "adapter/document": 52, "adapter/debezium": 55, "adapter/mongodb": 55,
+	"adapter": 45, "adapter/postgres": 48, "adapter/mariadb": 55, "adapter/plugin": 55, "adapter/document": 52, "adapter/debezium": 55, "adapter/mongodb": 55,
 	"protos/dataplane": 10, "systest/servers": 10,
 	"alpha/move": 50, "load/live": 50, "load/backup": 50, "load/convert": 50, "cluster/admin": 50, "fsck": 50, "cmd/prompt": 50, "cmd/mcp": 50,
 	"alpha/peers": 52, "debug": 52, "alpha/changes": 54,

@@ -2,6 +2,8 @@ package convert
 
 import (
 	"bytes"
+	"fmt"
+	"regexp"
 	"testing"
 
 	"dragg/systest/servers"
@@ -20,6 +22,10 @@ func TestPostgres(t *testing.T) {
 		CREATE TABLE part (id int PRIMARY KEY) PARTITION BY LIST (id);
 		CREATE TABLE part1 PARTITION OF part FOR VALUES IN (1);
 		CREATE TABLE visit (days date[], part_id int REFERENCES part1);
+		CREATE TABLE log (day int, twice int GENERATED ALWAYS AS (2 * day) STORED) PARTITION BY LIST (day);
+		CREATE TABLE log1 PARTITION OF log FOR VALUES IN (1);
+		CREATE TABLE log2 PARTITION OF log FOR VALUES IN (2);
+		INSERT INTO log VALUES (1), (2);
 		INSERT INTO part VALUES (1);
 		INSERT INTO visit VALUES ('{infinity,2001-02-03}', 1);
 		INSERT INTO language VALUES (1, 'en'), (2, 'de');
@@ -32,6 +38,16 @@ func TestPostgres(t *testing.T) {
 	if err := Postgres(t.Context(), server.Address(), o); err != nil {
 		t.Fatal(err)
 	}
+	if err := o.Finish(); err != nil {
+		t.Fatal(err)
+	}
+	numbers := map[string]string{} // the key of a row in a table without a primary key is its address
+	quads = *bytes.NewBufferString(regexp.MustCompile(`(log|visit)/[^>]+`).ReplaceAllStringFunc(quads.String(), func(id string) string {
+		if numbers[id] == "" {
+			numbers[id] = fmt.Sprint("row", len(numbers)+1)
+		}
+		return numbers[id]
+	}))
 	check(t, o, &quads, `<crew.actor/Ann%2CLee> <dgraph.type> "crew.actor" .
 <crew.actor/Ann%2CLee> <crew.actor.first> "Ann" .
 <crew.actor/Ann%2CLee> <crew.actor.last> "Lee" .
@@ -43,7 +59,7 @@ func TestPostgres(t *testing.T) {
 <film/1> <film.price> "4.99" .
 <film/1> <film.big> "12345678901234567890" .
 <film/1> <film.released> "2001-02-03" .
-<film/1> <film.shown> "2001-02-03T04:05:06.5+00:00" .
+<film/1> <film.shown> "2001-02-03T04:05:06.5Z" .
 <film/1> <film.tags> "a" .
 <film/1> <film.tags> "b c" .
 <film/2> <dgraph.type> "film" .
@@ -56,12 +72,18 @@ func TestPostgres(t *testing.T) {
 <language/2> <dgraph.type> "language" .
 <language/2> <language.id> "2" .
 <language/2> <language.code> "de" .
+<row1> <dgraph.type> "log" .
+<row1> <log.day> "1" .
+<row1> <log.twice> "2" .
+<row2> <dgraph.type> "log" .
+<row2> <log.day> "2" .
+<row2> <log.twice> "4" .
 <part/1> <dgraph.type> "part" .
 <part/1> <part.id> "1" .
 <film/1> <plays> <crew.actor/Ann%2CLee> (role="Eve", since=2000-01-01T00:00:00Z) .
-<visit/%280%2C1%29> <dgraph.type> "visit" .
-<visit/%280%2C1%29> <visit.days> "2001-02-03" .
-<visit/%280%2C1%29> <visit.part_id> "1" .
+<row3> <dgraph.type> "visit" .
+<row3> <visit.days> "2001-02-03" .
+<row3> <visit.part_id> "1" .
 `, `<crew.actor.first>: string .
 <crew.actor.last>: string .
 <film.big>: bigfloat .
@@ -76,6 +98,8 @@ func TestPostgres(t *testing.T) {
 <film.title>: string .
 <language.code>: string .
 <language.id>: int .
+<log.day>: int .
+<log.twice>: int .
 <part.id>: int .
 <plays>: [uid] @reverse .
 <visit.days>: [datetime] .
@@ -100,6 +124,10 @@ type <language> {
   <language.code>
   <language.id>
 }
+type <log> {
+  <log.day>
+  <log.twice>
+}
 type <part> {
   <part.id>
 }
@@ -108,7 +136,7 @@ type <visit> {
   <visit.part_id>
 }
 `)
-	if o.Omitted["film.released"] != 1 {
+	if o.Omitted["film.released"] != 1 || o.Omitted["visit.days"] != 1 {
 		t.Errorf("omitted %v", o.Omitted)
 	}
 }
