@@ -146,13 +146,7 @@ func (c *client) Query(ctx context.Context, r *api.Request) (*api.Response, erro
 
 // Alter implements live.Client.
 func (c *client) Alter(ctx context.Context, op *api.Operation) error {
-	if err := c.node.Executor().Alter(ctx, access.System(0), op); err != nil {
-		return err
-	}
-	if c.node.Schema().HasCRDTs() {
-		return fault.New(fault.Invalid, "dragg bulk does not support predicates with @crdt: use dragg live")
-	}
-	return nil
+	return c.node.Executor().Alter(ctx, access.System(0), op)
 }
 
 // LeaseUIDs implements live.Client.
@@ -168,6 +162,10 @@ func (c *client) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
 
 // WriteQuads implements live.QuadWriter.
 func (c *client) WriteQuads(ctx context.Context, quads []nquad.Quad) error {
+	quads, err := c.commitCRDTs(ctx, quads)
+	if err != nil || len(quads) == 0 {
+		return err
+	}
 	for {
 		b := mutation.Builder{Schema: c.node.Schema(), Resolver: resolver{}, MaxEdges: len(quads)}
 		built, err := b.Build(ctx, []mutation.Step{{Set: quads}})
@@ -181,6 +179,27 @@ func (c *client) WriteQuads(ctx context.Context, quads []nquad.Quad) error {
 			return err
 		}
 	}
+}
+
+// commitCRDTs commits the N-Quads of predicates with a CRDT, and returns the others. They need a transaction, because the state that
+// sites exchange depends on the earlier writes.
+func (c *client) commitCRDTs(ctx context.Context, quads []nquad.Quad) (others []nquad.Quad, err error) {
+	now := c.node.Schema()
+	if !now.HasCRDTs() {
+		return quads, nil
+	}
+	var text []byte
+	for i := range quads {
+		if p, ok := now.Predicate(graph.Pred(quads[i].Predicate)); ok && p.CRDT != schema.LastWriterWins {
+			text = quads[i].Append(text)
+		} else {
+			others = append(others, quads[i])
+		}
+	}
+	if len(text) > 0 {
+		_, err = c.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: text}}, CommitNow: true})
+	}
+	return others, err
 }
 
 // define creates predicates that the schema lacks.

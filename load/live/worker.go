@@ -73,7 +73,7 @@ func (n *worker) commit(ctx context.Context, batch []statement) error {
 		for i := range batch {
 			quads[i] = batch[i].quad
 		}
-		return w.WriteQuads(ctx, quads)
+		return n.l.retry(ctx, "write batch", func() error { return w.WriteQuads(ctx, quads) })
 	}
 	var nquads []byte
 	for i := range batch {
