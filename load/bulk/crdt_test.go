@@ -30,7 +30,7 @@ func TestCRDTs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := embedded.Start(t.Context(), dir, alpha.Config{})
+	d, err := embedded.Start(t.Context(), dir, alpha.Config{Dir: filepath.Join(dir, "alpha")})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,7 +37,8 @@ type Database struct {
 	ended chan error // receives the result of each of the two nodes
 }
 
-// Start opens a database with its logs in dir, and returns when it is ready. cfg has settings for the Alpha.
+// Start opens a database with its logs in dir, and returns when it is ready. cfg has settings for the Alpha. If it
+// names a directory, the posting lists are on disk there.
 func Start(ctx context.Context, dir string, cfg alpha.Config) (*Database, error) {
 	z, err := zero.Open(ctx, zero.Config{Dir: filepath.Join(dir, "zero")})
 	if err != nil {
@@ -46,7 +47,9 @@ func Start(ctx context.Context, dir string, cfg alpha.Config) (*Database, error)
 	life, stop := context.WithCancel(context.WithoutCancel(ctx))
 	d := &Database{zero: z, stop: stop, ended: make(chan error, 2)}
 	go func() { d.ended <- z.Run(life) }()
-	cfg.Dir, cfg.Engine = filepath.Join(dir, "alpha"), memkv.New(memkv.Config{})
+	if cfg.Dir == "" {
+		cfg.Dir, cfg.Engine = filepath.Join(dir, "alpha"), memkv.New(memkv.Config{})
+	}
 	d.Node, err = alpha.Open(ctx, cfg, z)
 	if err != nil {
 		stop()
