@@ -319,6 +319,9 @@ func (r *execution) fetchValues(c *level, src []graph.UID) error {
 	if c.Kind == dql.CheckPwdField {
 		t.Func = task.Func{Name: task.CheckPwd, Args: []string{c.Field.Password}}
 	}
+	if c.List {
+		t.Page = dql.Page{First: c.Page.First, Offset: c.Page.Offset}
+	}
 	return r.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched = true
 		c.values = values{

@@ -161,6 +161,7 @@ func (w *valueRows) addRow(l posting.List) error {
 	if w.untaggedOnly {
 		return w.addUntagged(l)
 	}
+	bytesBefore := w.bytes
 	if !w.p.List && !w.pick.all {
 		v, ok, err := w.pick.pick(l)
 		if err != nil || !ok {
@@ -184,7 +185,7 @@ func (w *valueRows) addRow(l posting.List) error {
 		}
 	}
 	if w.page.First != 0 || w.page.Offset != 0 {
-		w.applyPage()
+		w.applyPage(bytesBefore)
 	}
 	return nil
 }
@@ -228,8 +229,8 @@ func (w *valueRows) add(v record.Posting) error {
 	return nil
 }
 
-// applyPage removes the values of the last row that are not on the page.
-func (w *valueRows) applyPage() {
+// applyPage removes the values of the last row that are not on the page. bytesBefore is the size of the earlier rows.
+func (w *valueRows) applyPage(bytesBefore int) {
 	res := &w.res
 	start := int(res.Offsets[len(res.Offsets)-1])
 	end := applyPage(w.page, start, len(res.Values), 0, func(to, from int) {
@@ -247,6 +248,13 @@ func (w *valueRows) applyPage() {
 	}
 	if res.Facets != nil {
 		res.Facets = res.Facets[:end]
+	}
+	w.bytes = bytesBefore
+	for i := start; i < end; i++ {
+		w.bytes += res.Values[i].HeapBytes()
+		if res.Facets != nil {
+			w.bytes += task.FacetBytes(res.Facets[i])
+		}
 	}
 }
 

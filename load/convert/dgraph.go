@@ -105,7 +105,7 @@ func dgraphPredicate(ctx context.Context, query QueryFunc, p schema.JSONPredicat
 	}
 	r := &pageReader{query: query, p: p, typ: typ, nodes: firstPage, edges: maxPage}
 	for after := noUID; ; {
-		page, err := r.read(ctx, fmt.Sprintf("has(%s), after: %s", has, after), noUID)
+		page, err := r.read(ctx, fmt.Sprintf("has(%s), after: %s", has, after), "")
 		if err != nil {
 			return err
 		}
@@ -126,7 +126,8 @@ type pageReader struct {
 	query        QueryFunc
 	p            schema.JSONPredicate
 	typ          types.ID
-	nodes, edges int // maximum numbers of graph nodes in the next page, and of edges of each
+	nodes, edges int  // maximum numbers of graph nodes in the next page, and of edges or values of each
+	hasLongList  bool // the values of one graph node did not fit into a page
 }
 
 // page is a page with its maximum numbers of graph nodes, and of edges of each.
@@ -136,18 +137,18 @@ type page struct {
 }
 
 // hasEdgePages reports whether a graph node may have several pages.
-func (r *pageReader) hasEdgePages() bool { return r.typ == types.UID && r.p.List }
+func (r *pageReader) hasEdgePages() bool { return r.p.List && (r.typ == types.UID || r.hasLongList) }
 
-// read reads the first graph nodes that the function root finds. If afterEdge is not noUID, it reads only one, with its edges above this
-// uid.
-func (r *pageReader) read(ctx context.Context, root, afterEdge string) (*page, error) {
+// read reads the first graph nodes that the function root finds. If skip is not empty, it reads only one. skip is then the argument that
+// omits the edges or values of earlier pages.
+func (r *pageReader) read(ctx context.Context, root, skip string) (*page, error) {
 	for {
 		field, nodes, maxBytes := "<"+r.p.Name+">", r.nodes, 2*maxPageBytes
-		if afterEdge != noUID {
+		if skip != "" {
 			nodes = 1
 		}
 		if r.hasEdgePages() {
-			field += fmt.Sprintf(" (first: %d, after: %s)", r.edges, afterEdge)
+			field += fmt.Sprintf(" (first: %d%s)", r.edges, skip)
 		}
 		if r.p.Lang {
 			field += "@*"
@@ -156,7 +157,7 @@ func (r *pageReader) read(ctx context.Context, root, afterEdge string) (*page, e
 		if r.typ == types.UID {
 			field += " { uid }"
 		}
-		isSmallest := nodes == 1 && (r.edges == 1 || !r.hasEdgePages())
+		isSmallest := nodes == 1 && (r.edges == 1 || !r.p.List)
 		if isSmallest {
 			maxBytes = 0
 		}
@@ -176,6 +177,8 @@ func (r *pageReader) read(ctx context.Context, root, afterEdge string) (*page, e
 			return nil, err
 		case nodes > 1:
 			r.nodes /= 2
+		case !r.hasEdgePages():
+			r.hasLongList = true
 		default:
 			r.edges /= 2
 		}
@@ -184,7 +187,7 @@ func (r *pageReader) read(ctx context.Context, root, afterEdge string) (*page, e
 
 // write writes the values or edges of a graph node, and returns its uid. If object has maxEdges edges, write also reads the others.
 func (r *pageReader) write(ctx context.Context, object json.RawMessage, maxEdges int, o *Output) (uid string, err error) {
-	for {
+	for written := 0; ; {
 		var n map[string]json.RawMessage
 		if err := json.Unmarshal(object, &n); err != nil {
 			return "", err
@@ -195,15 +198,23 @@ func (r *pageReader) write(ctx context.Context, object json.RawMessage, maxEdges
 		if err := r.writeObject(uid, object, n, o); err != nil {
 			return "", fmt.Errorf("node %s: %w", uid, err)
 		}
-		all := n[r.p.Name]
-		if isShort := len(all) < maxEdges*len(`{"uid":"0x1"}`); isShort || !r.hasEdgePages() {
+		if isShort := len(n[r.p.Name]) < 2*maxEdges; isShort || !r.hasEdgePages() {
 			return uid, nil
 		}
-		var edges []struct{ UID string }
-		if err := json.Unmarshal(all, &edges); err != nil || len(edges) < maxEdges {
+		var all []json.RawMessage
+		if err := json.Unmarshal(n[r.p.Name], &all); err != nil || len(all) != maxEdges {
 			return uid, err
 		}
-		rest, err := r.read(ctx, "uid("+uid+")", edges[len(edges)-1].UID)
+		written += len(all)
+		skip := fmt.Sprintf(", offset: %d", written)
+		if r.typ == types.UID {
+			var last struct{ UID string }
+			if err := json.Unmarshal(all[len(all)-1], &last); err != nil {
+				return uid, err
+			}
+			skip = ", after: " + last.UID
+		}
+		rest, err := r.read(ctx, "uid("+uid+")", skip)
 		if err != nil || len(rest.objects) == 0 {
 			return uid, err
 		}

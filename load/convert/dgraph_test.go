@@ -227,3 +227,21 @@ func TestManyEdges(t *testing.T) {
 		t.Errorf("%d N-Quads instead of %d from JSON", strings.Count(got, "\n"), strings.Count(want, "\n"))
 	}
 }
+
+// A graph node whose values exceed the limits of the server for a response and for memory is read in several pages.
+func TestManyValues(t *testing.T) {
+	var nquads strings.Builder
+	for i := range 1000 {
+		fmt.Fprintf(&nquads, "<0x2> <nick> \"%01000d\" (n=%d) .\n", i, i)
+	}
+	data := &api.Mutation{SetNquads: []byte(nquads.String() + "<0x1> <nick> \"a\" .\n<0x3> <nick> \"b\" .")}
+	want, _ := read(t, load(t, "nick: [string] .", data), false)
+	db := loadWithLimits(t, "nick: [string] .", data, txn.QueryLimits{ResponseBytes: 200_000, MemoryBytes: 600_000})
+	if got, _ := read(t, db, false); got != want || strings.Count(want, "\n") != 1002 {
+		t.Errorf("%d N-Quads instead of %d", strings.Count(got, "\n"), strings.Count(want, "\n"))
+	}
+	objects, _ := read(t, db, true)
+	if got, _ := read(t, load(t, "nick: [string] .", &api.Mutation{SetJson: []byte(objects)}), false); got != want {
+		t.Errorf("%d N-Quads instead of %d from JSON", strings.Count(got, "\n"), strings.Count(want, "\n"))
+	}
+}
