@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -101,7 +102,7 @@ func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, erro
 		return WriteSet{}, err
 	}
 	defer s.horizon.leave(startTs)
-	if err := s.prewriter.admit(startTs, 0, w.Final); err != nil {
+	if err := s.prewriter.admit(&w, 0); err != nil {
 		return WriteSet{}, err
 	}
 	if err := s.CheckFreeSpace(0); err != nil {
@@ -118,7 +119,7 @@ func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, erro
 		return WriteSet{}, err
 	}
 	bytes := int64(changes.Bytes() + keyBytes(keys))
-	if err := s.prewriter.admit(startTs, int(bytes), w.Final); err != nil {
+	if err := s.prewriter.admit(&w, int(bytes)); err != nil {
 		return WriteSet{}, err
 	}
 	defer s.proposingBytes.Add(-bytes)
@@ -158,9 +159,18 @@ func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, erro
 	}
 	if writeSet.Decision == nil { // otherwise the transaction has ended
 		recordUse(s, startTs)
+		if w.isMerge() {
+			recordUseUntil(s, startTs, time.Now().Add(mergePause))
+		}
 	}
 	return writeSet, nil
 }
+
+// mergePause is the time for which a merge may write to other groups before it counts as idle in this one.
+const mergePause = time.Minute
+
+// isMerge reports whether the prewrite belongs to a merge of another site's changes.
+func (w *PrewriteRequest) isMerge() bool { return w.SeenTs != 0 || w.format() == fsm.SiteFormat }
 
 // format returns the log format that the prewrite needs. 0 is the oldest format.
 func (w *PrewriteRequest) format() uint32 {
@@ -206,8 +216,13 @@ func (w *prewriter) waitFences(ctx context.Context, steps [][]graph.Edge) error 
 
 // admit refuses a prewrite of the given bytes if too many changes are pending. Large transactions that stay open may use half of
 // the limit. The other half is reserved for small transactions, and for those that end with the request.
-func (w *prewriter) admit(startTs graph.Timestamp, bytes int, isLast bool) error {
-	s := w.shard
+//
+// A merge is never refused: another site, which may have more memory, has committed its changes. Only one merge runs at a time.
+func (w *prewriter) admit(r *PrewriteRequest, bytes int) error {
+	if r.isMerge() {
+		return nil
+	}
+	s, startTs, isLast := w.shard, r.StartTs, r.Final
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	limit := s.cfg.PendingBytes

@@ -54,10 +54,15 @@ func setPending(s *Shard, startTs graph.Timestamp, old, next *txn) {
 }
 
 // recordUse records that a transaction is in use.
-func recordUse(s *Shard, startTs graph.Timestamp) {
+func recordUse(s *Shard, startTs graph.Timestamp) { recordUseUntil(s, startTs, time.Now()) }
+
+// recordUseUntil records that a transaction is in use at least until end.
+func recordUseUntil(s *Shard, startTs graph.Timestamp, end time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.lastUsed[startTs] = time.Now()
+	if end.After(s.lastUsed[startTs]) {
+		s.lastUsed[startTs] = end
+	}
 }
 
 // CloseTxn refuses further prewrites of a transaction, even if another replica becomes the leader. Otherwise later changes

@@ -236,6 +236,23 @@ func TestPendingBytesAreLimited(t *testing.T) {
 	}
 }
 
+// A merge is not refused if it exceeds the limit of pending changes, and not aborted while it writes to other groups.
+func TestMergeExceedsPendingBytes(t *testing.T) {
+	r := newRig(t, crashable(), "name: string .")
+	r.s.cfg.PendingBytes = 1000
+	startTs := r.begin()
+	for i := range 20 {
+		edges := r.edges(fmt.Sprint(i+1, " name ", strings.Repeat("x", 100)))
+		edges[0].Stamp = graph.Stamp{Ts: 1, Site: 2}
+		if _, err := r.s.Prewrite(t.Context(), PrewriteRequest{StartTs: startTs, Steps: [][]graph.Edge{edges}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if idle := r.s.IdleTxns(time.Now().Add(2*maxIdleUnderPressure), time.Hour); len(idle) > 0 {
+		t.Errorf("%v are idle", idle)
+	}
+}
+
 // A transaction that writes the same edges again and again has more and more conflict keys, which count toward the limit.
 func TestConflictKeysAreLimited(t *testing.T) {
 	r := newRig(t, crashable(), "friend: [uid] .")
