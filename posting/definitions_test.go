@@ -135,7 +135,7 @@ func runDefinitions(t *testing.T, rng *rand.Rand, definitions []*schema.Predicat
 		want := s.content()
 		op := []string{"set", "set", "set", "del", "star", "send", "send", "define", "define"}[rng.IntN(9)]
 		if op == "del" && changesTypeTwice(definitions) && !slices.Contains(want, value) {
-			continue // the record of such a deletion has no value, so it cannot follow two changes of the type
+			continue // sites may decide this conflict differently; see TestListsOfChangingTypesBecomeEqual in systest/sitesim
 		}
 		script = append(script, fmt.Sprintf("site %d (%s): %s %s", s.id, s.ps[0].AppendText(nil), op, value))
 		switch op {

@@ -239,6 +239,11 @@ func (b *applyBatch) setTablet(set *pb.TabletSet) error {
 	if err != nil {
 		return err
 	}
+	if retyped := t.retypedTs(b.next.tablet(t.def.Name)); retyped != set.Retyped {
+		set = proto.CloneOf(set)
+		set.Retyped = retyped
+		t.source = set
+	}
 	b.recordPredicate(t)
 	b.updateIncoming(t)
 	if graph.GroupID(set.Tablet.Group) != b.s.cfg.Group {
@@ -291,6 +296,17 @@ func newTablet(set *pb.TabletSet) (*tablet, error) {
 		return nil, fmt.Errorf("schema of predicate %s: %w", set.Tablet.Predicate, err)
 	}
 	return &tablet{source: set, def: def, usage: &usage{}}, nil
+}
+
+// retypedTs returns the value of pb.TabletSet.Retyped. old is the previous version of the tablet, or nil.
+func (t *tablet) retypedTs(old *tablet) uint64 {
+	switch {
+	case old == nil:
+		return 0
+	case old.def.Type != t.def.Type || old.def.List != t.def.List:
+		return t.source.Ts
+	}
+	return old.source.Retyped
 }
 
 // derivedSince returns the timestamp from which the tablet's derived keys (indexes, reverse edges and counts) are complete

@@ -94,6 +94,15 @@ func (st *State) TabletChangedAt(p graph.Predicate) graph.Timestamp {
 	return graph.Timestamp(t.source.Ts)
 }
 
+// RetypedAt returns the timestamp at which p last got another type or became a list, or 0 if it never did.
+func (st *State) RetypedAt(p graph.Predicate) graph.Timestamp {
+	t := st.tablet(p)
+	if t == nil {
+		return 0
+	}
+	return graph.Timestamp(t.source.Retyped)
+}
+
 // TabletInZero returns the tablet of p according to Zero. Any group may serve it.
 func (st *State) TabletInZero(p graph.Predicate) (*pb.Tablet, bool) {
 	t := st.tablet(p)

@@ -97,9 +97,9 @@ func (c *comparer) round(ctx context.Context) error {
 		if text := l.lastError(); text != "" {
 			return errors.New(text)
 		}
-		found, err := c.compare(ctx, name)
+		found, err := c.compare(ctx, name, false)
 		if err == nil && found != equalData { // a schema change that an operator makes at each site may be complete by now
-			found, err = c.compare(ctx, name)
+			found, err = c.compare(ctx, name, isReconciled(l.cfg.Shard.State(), name))
 		}
 		if err == nil {
 			err = c.record(ctx, name, found)
@@ -133,8 +133,8 @@ func (c *comparer) predicates(ctx context.Context) ([]string, error) {
 	return union(own.Predicates, theirs.Predicates), nil
 }
 
-// compare compares one predicate.
-func (c *comparer) compare(ctx context.Context, name string) (outcome, error) {
+// compare compares one predicate. If reconciles is set, it also begins to remove a difference; see reconcile.
+func (c *comparer) compare(ctx context.Context, name string, reconciles bool) (outcome, error) {
 	l, version := c.l, c.l.own.Topology.Version
 	own, err := c.data.snapshot(ctx, version, name)
 	if err != nil {
@@ -159,25 +159,32 @@ func (c *comparer) compare(ctx context.Context, name string) (outcome, error) {
 		return 0, err
 	}
 	request := func(at uint64) *pb.SiteDigestRequest {
-		return &pb.SiteDigestRequest{
+		r := &pb.SiteDigestRequest{
 			Site: l.own.Id, Topology: version, Predicate: name, At: at, Type: cmp.Or(own.Type, theirs.Type), Omitted: union(written, theirs.Written),
 		}
+		if reconciles {
+			r.Salt = own.At
+		}
+		return r
 	}
 	var here, there *pb.SiteDigest
-	both, ctx := errgroup.WithContext(ctx) // together, so that neither snapshot is discarded while the other one is read
+	both, bothCtx := errgroup.WithContext(ctx) // together, so that neither snapshot is discarded while the other one is read
 	both.Go(func() (err error) {
-		here, err = c.data.digest(ctx, request(own.At))
+		here, err = c.data.digest(bothCtx, request(own.At))
 		c.worked += time.Since(began)
 		return err
 	})
 	both.Go(func() (err error) {
-		there, err = c.client.Digest(ctx, request(theirs.At))
+		there, err = c.client.Digest(bothCtx, request(theirs.At))
 		return fault.FromPeer(err)
 	})
 	if err := both.Wait(); err != nil || proto.Equal(here, there) {
 		return equalData, err
 	}
-	l.lg.Debug("the digests of a predicate differ", "predicate", name, "local", here, "remote", there)
+	l.lg.Debug("the digests of a predicate differ", "predicate", name, "local", here.Elements, "remote", there.Elements)
+	if reconciles {
+		return otherData, c.reconcile(ctx, request(own.At), here, there)
+	}
 	return otherData, nil
 }
 
@@ -192,6 +199,9 @@ func (c *comparer) rest(ctx context.Context) error {
 func (c *comparer) record(ctx context.Context, name string, found outcome) error {
 	next := c.l.comparison()
 	switch {
+	case found == otherData && isReconciled(c.l.cfg.Shard.State(), name):
+		c.l.lg.Warn("a list differs from that of another site after a change of its type; each site writes the values again that the "+
+			"other one lacks", "predicate", name)
 	case found == otherData:
 		c.l.lg.Error("the data differs from that of another site; write the right values again at the site that has them, or remove the "+
 			"wrong site and add it again", "predicate", name)

@@ -121,9 +121,12 @@ func (d sharedData) digest(ctx context.Context, r *pb.SiteDigestRequest) (*pb.Si
 	if err := all.Wait(); err != nil {
 		return nil, err
 	}
-	sum := &pb.SiteDigest{}
+	sum := newDigest(r)
 	for _, p := range parts {
-		sum.Sum, sum.Elements = sum.Sum+p.Sum, sum.Elements+p.Elements
+		sum.Sum, sum.Elements, sum.Found = sum.Sum+p.Sum, sum.Elements+p.Elements, append(sum.Found, p.Found...)
+		for i := range min(len(sum.Buckets), len(p.Buckets)) {
+			sum.Buckets[i] += p.Buckets[i]
+		}
 	}
 	return sum, d.checkTopology(r.Topology)
 }
@@ -135,7 +138,8 @@ func (d sharedData) groupDigest(ctx context.Context, r *pb.SiteDigestRequest) (*
 		return nil, peers.ErrNotReady
 	}
 	defer d.cfg.Changes.StoreMu.RUnlock()
-	p, sum := &schema.Predicate{Name: graph.Pred(r.Predicate), Type: types.ID(r.Type)}, &pb.SiteDigest{}
+	p, sum := &schema.Predicate{Name: graph.Pred(r.Predicate), Type: types.ID(r.Type)}, newDigest(r)
+	foundBytes := 0
 	node, values := uint64(0), map[uint64]bool{} // earlier versions could store a value of a list twice
 	err := shard.ReadPredicate(ctx, d.cfg.Shard, graph.Timestamp(r.At), p.Name, func(batch []*pb.Change, _ []byte) error {
 		for _, c := range batch {
@@ -148,7 +152,7 @@ func (d sharedData) groupDigest(ctx context.Context, r *pb.SiteDigestRequest) (*
 				clear(values)
 			}
 			_, isOmitted := slices.BinarySearch(r.Omitted, c.Uid)
-			h := hashOf(p, c.Uid, &e)
+			h := hashOf(p, c.Uid, &e, r.Salt)
 			if isOmitted || values[h] || isOwnType(p, &e) {
 				continue
 			}
@@ -156,10 +160,30 @@ func (d sharedData) groupDigest(ctx context.Context, r *pb.SiteDigestRequest) (*
 				values[h] = true
 			}
 			sum.Sum, sum.Elements = sum.Sum+h, sum.Elements+1
+			if r.Salt != 0 {
+				sum.Buckets[h%digestBuckets] += h
+			}
+			if _, isWanted := slices.BinarySearch(r.Wanted, h); isWanted && foundBytes < maxFoundBytes {
+				c.Edge.Subject, c.Edge.Predicate = c.Uid, r.Predicate
+				sum.Found, foundBytes = append(sum.Found, c.Edge), foundBytes+proto.Size(c.Edge)
+			}
 		}
 		return nil
 	})
 	return sum, err
+}
+
+const (
+	digestBuckets = 4096    // number of buckets in a digest with a salt
+	maxFoundBytes = 1 << 20 // size from which a group returns no further wanted values and edges
+)
+
+// newDigest returns the digest of no data.
+func newDigest(r *pb.SiteDigestRequest) *pb.SiteDigest {
+	if r.Salt == 0 {
+		return &pb.SiteDigest{}
+	}
+	return &pb.SiteDigest{Buckets: make([]uint64, digestBuckets)}
 }
 
 // isOwnType reports whether e is the type of a graph node that belongs to one site, such as a user.
@@ -168,7 +192,7 @@ func isOwnType(p *schema.Predicate, e *graph.Edge) bool {
 }
 
 // hashOf returns the hash of a value or edge with its graph node, language and facets. Values count as queries of p return them.
-func hashOf(p *schema.Predicate, node uint64, e *graph.Edge) uint64 {
+func hashOf(p *schema.Predicate, node uint64, e *graph.Edge, salt uint64) uint64 {
 	element, facets := uint64(e.Object), uint64(0)
 	if e.Object == 0 {
 		element = posting.Identity(p, e.Value)
@@ -177,7 +201,7 @@ func hashOf(p *schema.Predicate, node uint64, e *graph.Edge) uint64 {
 		facets += farm.Fingerprint64(binary.LittleEndian.AppendUint64([]byte(f.Key), types.Fingerprint(f.Value)))
 	}
 	b := make([]byte, 0, 64)
-	for _, n := range [...]uint64{node, element, facets} {
+	for _, n := range [...]uint64{node, element, facets + salt} {
 		b = binary.LittleEndian.AppendUint64(b, n)
 	}
 	return farm.Fingerprint64(append(b, e.Lang...))

@@ -3492,7 +3492,9 @@ type TabletSet struct {
 	Ts     uint64                 `protobuf:"varint,2,opt,name=ts,proto3" json:"ts,omitempty"`
 	// Set by the group, not by Zero: indexes and other derived keys were built from the data at this timestamp, and lack older
 	// versions.
-	DerivedSince  uint64 `protobuf:"varint,3,opt,name=derived_since,json=derivedSince,proto3" json:"derived_since,omitempty"`
+	DerivedSince uint64 `protobuf:"varint,3,opt,name=derived_since,json=derivedSince,proto3" json:"derived_since,omitempty"`
+	// Set by the group, not by Zero: timestamp of the last change of the type, or from a single value to a list; 0 if there was none.
+	Retyped       uint64 `protobuf:"varint,4,opt,name=retyped,proto3" json:"retyped,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3544,6 +3546,13 @@ func (x *TabletSet) GetTs() uint64 {
 func (x *TabletSet) GetDerivedSince() uint64 {
 	if x != nil {
 		return x.DerivedSince
+	}
+	return 0
+}
+
+func (x *TabletSet) GetRetyped() uint64 {
+	if x != nil {
+		return x.Retyped
 	}
 	return 0
 }
@@ -10099,6 +10108,8 @@ type SiteDigestRequest struct {
 	Type          uint32                 `protobuf:"varint,5,opt,name=type,proto3" json:"type,omitempty"`              // type to which the values are converted
 	Omitted       []uint64               `protobuf:"varint,6,rep,packed,name=omitted,proto3" json:"omitted,omitempty"` // graph nodes that do not count, ascending
 	Group         uint32                 `protobuf:"varint,7,opt,name=group,proto3" json:"group,omitempty"`            // only within a site
+	Salt          uint64                 `protobuf:"varint,8,opt,name=salt,proto3" json:"salt,omitempty"`              // if it is not 0, it changes the hashes, and the digest has buckets
+	Wanted        []uint64               `protobuf:"fixed64,9,rep,packed,name=wanted,proto3" json:"wanted,omitempty"`  // only within a site: hashes of the values and edges to return, ascending
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10182,10 +10193,26 @@ func (x *SiteDigestRequest) GetGroup() uint32 {
 	return 0
 }
 
+func (x *SiteDigestRequest) GetSalt() uint64 {
+	if x != nil {
+		return x.Salt
+	}
+	return 0
+}
+
+func (x *SiteDigestRequest) GetWanted() []uint64 {
+	if x != nil {
+		return x.Wanted
+	}
+	return nil
+}
+
 type SiteDigest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Sum           uint64                 `protobuf:"fixed64,1,opt,name=sum,proto3" json:"sum,omitempty"`          // sum of the hashes of the values and edges
-	Elements      uint64                 `protobuf:"varint,2,opt,name=elements,proto3" json:"elements,omitempty"` // their number
+	Sum           uint64                 `protobuf:"fixed64,1,opt,name=sum,proto3" json:"sum,omitempty"`                // sum of the hashes of the values and edges
+	Elements      uint64                 `protobuf:"varint,2,opt,name=elements,proto3" json:"elements,omitempty"`       // their number
+	Buckets       []uint64               `protobuf:"fixed64,3,rep,packed,name=buckets,proto3" json:"buckets,omitempty"` // sums of the hashes that have the same remainder
+	Found         []*Edge                `protobuf:"bytes,4,rep,name=found,proto3" json:"found,omitempty"`              // wanted values and edges, as many as fit into a message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10232,6 +10259,20 @@ func (x *SiteDigest) GetElements() uint64 {
 		return x.Elements
 	}
 	return 0
+}
+
+func (x *SiteDigest) GetBuckets() []uint64 {
+	if x != nil {
+		return x.Buckets
+	}
+	return nil
+}
+
+func (x *SiteDigest) GetFound() []*Edge {
+	if x != nil {
+		return x.Found
+	}
+	return nil
 }
 
 type HomeLeaseRequest struct {
@@ -10647,11 +10688,12 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x01(\v2\x0e.dragg.OwnSiteR\x04site\"B\n" +
 	"\bDecision\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x1b\n" +
-	"\tcommit_ts\x18\x02 \x01(\x04R\bcommitTs\"g\n" +
+	"\tcommit_ts\x18\x02 \x01(\x04R\bcommitTs\"\x81\x01\n" +
 	"\tTabletSet\x12%\n" +
 	"\x06tablet\x18\x01 \x01(\v2\r.dragg.TabletR\x06tablet\x12\x0e\n" +
 	"\x02ts\x18\x02 \x01(\x04R\x02ts\x12#\n" +
-	"\rderived_since\x18\x03 \x01(\x04R\fderivedSince\"z\n" +
+	"\rderived_since\x18\x03 \x01(\x04R\fderivedSince\x12\x18\n" +
+	"\aretyped\x18\x04 \x01(\x04R\aretyped\"z\n" +
 	"\n" +
 	"TabletDrop\x12\x1c\n" +
 	"\tnamespace\x18\x01 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -11224,7 +11266,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04type\x18\x05 \x01(\rR\x04type\x12\x1e\n" +
 	"\n" +
 	"predicates\x18\x06 \x03(\tR\n" +
-	"predicates\"\xb5\x01\n" +
+	"predicates\"\xe1\x01\n" +
 	"\x11SiteDigestRequest\x12\x12\n" +
 	"\x04site\x18\x01 \x01(\rR\x04site\x12\x1a\n" +
 	"\btopology\x18\x02 \x01(\x04R\btopology\x12\x1c\n" +
@@ -11232,11 +11274,15 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x02at\x18\x04 \x01(\x04R\x02at\x12\x12\n" +
 	"\x04type\x18\x05 \x01(\rR\x04type\x12\x18\n" +
 	"\aomitted\x18\x06 \x03(\x04R\aomitted\x12\x14\n" +
-	"\x05group\x18\a \x01(\rR\x05group\":\n" +
+	"\x05group\x18\a \x01(\rR\x05group\x12\x12\n" +
+	"\x04salt\x18\b \x01(\x04R\x04salt\x12\x16\n" +
+	"\x06wanted\x18\t \x03(\x06R\x06wanted\"w\n" +
 	"\n" +
 	"SiteDigest\x12\x10\n" +
 	"\x03sum\x18\x01 \x01(\x06R\x03sum\x12\x1a\n" +
-	"\belements\x18\x02 \x01(\x04R\belements\"\x12\n" +
+	"\belements\x18\x02 \x01(\x04R\belements\x12\x18\n" +
+	"\abuckets\x18\x03 \x03(\x06R\abuckets\x12!\n" +
+	"\x05found\x18\x04 \x03(\v2\v.dragg.EdgeR\x05found\"\x12\n" +
 	"\x10HomeLeaseRequest\"9\n" +
 	"\tHomeLease\x12\x10\n" +
 	"\x03end\x18\x01 \x01(\x04R\x03end\x12\x1a\n" +
@@ -11628,96 +11674,97 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	94,  // 142: dragg.Window.definitions:type_name -> dragg.SchemaChange
 	120, // 143: dragg.Window.edges:type_name -> dragg.Edge
 	145, // 144: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	109, // 145: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 146: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	69,  // 147: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 148: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	71,  // 149: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	73,  // 150: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 151: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	75,  // 152: dragg.Zero.State:input_type -> dragg.StateRequest
-	76,  // 153: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 154: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 155: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 156: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 157: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 158: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 159: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 160: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 161: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	65,  // 162: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	67,  // 163: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	78,  // 164: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	80,  // 165: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	84,  // 166: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	82,  // 167: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	89,  // 168: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	90,  // 169: dragg.Backup.Write:input_type -> dragg.BackupPart
-	118, // 170: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	125, // 171: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	106, // 172: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	103, // 173: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	100, // 174: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	100, // 175: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	65,  // 176: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	98,  // 177: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	97,  // 178: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	98,  // 179: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	95,  // 180: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	126, // 181: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	127, // 182: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	129, // 183: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	130, // 184: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	132, // 185: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	134, // 186: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	132, // 187: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 188: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	70,  // 189: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 190: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	72,  // 191: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	74,  // 192: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 193: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 194: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 195: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	77,  // 196: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 197: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 198: dragg.Zero.Move:output_type -> dragg.MoveReply
-	77,  // 199: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 200: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 201: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	77,  // 202: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 203: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	66,  // 204: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	68,  // 205: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 206: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	81,  // 207: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	85,  // 208: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	83,  // 209: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	90,  // 210: dragg.Backup.Read:output_type -> dragg.BackupPart
-	93,  // 211: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	123, // 212: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	123, // 213: dragg.Peer.Close:output_type -> dragg.WriteReply
-	107, // 214: dragg.Peer.Run:output_type -> dragg.TaskReply
-	104, // 215: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	101, // 216: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	102, // 217: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	66,  // 218: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	99,  // 219: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	99,  // 220: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	99,  // 221: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	96,  // 222: dragg.Jobs.Find:output_type -> dragg.JobReply
-	126, // 223: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	128, // 224: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	128, // 225: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	131, // 226: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	133, // 227: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	135, // 228: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	133, // 229: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	188, // [188:230] is the sub-list for method output_type
-	146, // [146:188] is the sub-list for method input_type
-	146, // [146:146] is the sub-list for extension type_name
-	146, // [146:146] is the sub-list for extension extendee
-	0,   // [0:146] is the sub-list for field type_name
+	120, // 145: dragg.SiteDigest.found:type_name -> dragg.Edge
+	109, // 146: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 147: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	69,  // 148: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 149: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	71,  // 150: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	73,  // 151: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 152: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	75,  // 153: dragg.Zero.State:input_type -> dragg.StateRequest
+	76,  // 154: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 155: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 156: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 157: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 158: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 159: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 160: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 161: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 162: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	65,  // 163: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	67,  // 164: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	78,  // 165: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	80,  // 166: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	84,  // 167: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	82,  // 168: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	89,  // 169: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	90,  // 170: dragg.Backup.Write:input_type -> dragg.BackupPart
+	118, // 171: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	125, // 172: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	106, // 173: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	103, // 174: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	100, // 175: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	100, // 176: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	65,  // 177: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	98,  // 178: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	97,  // 179: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	98,  // 180: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	95,  // 181: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	126, // 182: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	127, // 183: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	129, // 184: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	130, // 185: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	132, // 186: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	134, // 187: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	132, // 188: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 189: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	70,  // 190: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 191: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	72,  // 192: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	74,  // 193: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 194: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 195: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 196: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	77,  // 197: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 198: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 199: dragg.Zero.Move:output_type -> dragg.MoveReply
+	77,  // 200: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 201: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 202: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	77,  // 203: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 204: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	66,  // 205: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	68,  // 206: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 207: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	81,  // 208: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	85,  // 209: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	83,  // 210: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	90,  // 211: dragg.Backup.Read:output_type -> dragg.BackupPart
+	93,  // 212: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	123, // 213: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	123, // 214: dragg.Peer.Close:output_type -> dragg.WriteReply
+	107, // 215: dragg.Peer.Run:output_type -> dragg.TaskReply
+	104, // 216: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	101, // 217: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	102, // 218: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	66,  // 219: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	99,  // 220: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	99,  // 221: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	99,  // 222: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	96,  // 223: dragg.Jobs.Find:output_type -> dragg.JobReply
+	126, // 224: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	128, // 225: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	128, // 226: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	131, // 227: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	133, // 228: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	135, // 229: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	133, // 230: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	189, // [189:231] is the sub-list for method output_type
+	147, // [147:189] is the sub-list for method input_type
+	147, // [147:147] is the sub-list for extension type_name
+	147, // [147:147] is the sub-list for extension extendee
+	0,   // [0:147] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
