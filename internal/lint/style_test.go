@@ -194,28 +194,3 @@ func TestNoLocalPaths(t *testing.T) {
 		}
 	}
 }
-
-// maxMethods is the maximum number of methods of a type. A type with more methods probably has several purposes.
-const maxMethods = 50
-
-func TestMethodCounts(t *testing.T) {
-	counts := map[string]int{}
-	for _, f := range source(t) {
-		for _, d := range f.syntax.Decls {
-			if fn, ok := d.(*ast.FuncDecl); ok && fn.Recv != nil && !f.test {
-				receiver := fn.Recv.List[0].Type
-				if p, ok := receiver.(*ast.StarExpr); ok {
-					receiver = p.X
-				}
-				if name, ok := receiver.(*ast.Ident); ok {
-					counts[f.pkg+"."+name.Name]++
-				}
-			}
-		}
-	}
-	for name, n := range counts {
-		if n > maxMethods {
-			t.Errorf("%s has %d methods, more than %d", name, n, maxMethods)
-		}
-	}
-}

@@ -1,0 +1,54 @@
+package lint
+
+import (
+	"go/ast"
+	"testing"
+)
+
+// maxFields is the maximum number of fields of a struct. The methods of a type share its fields, so a type with more of them probably has
+// several jobs. The number of methods has no limit.
+const maxFields = 20
+
+// largeStructs has the structs with more than maxFields fields, and their numbers. Do not add a struct, or raise a number.
+var largeStructs = map[string]int{
+	"alpha.Config":            33,
+	"alpha.Node":              26,
+	"alpha/server.Config":     25,
+	"alpha/shard.Shard":       41,
+	"alpha/shard.State":       21,
+	"alpha/txn.Executor":      28,
+	"alpha/txn.request":       25,
+	"cmd/command.alphaFlags":  25,
+	"query/plan.Node":         25,
+	"raftgroup.Group":         30,
+	"zero.Server":             34,
+	"zero/state.clusterState": 26,
+}
+
+// No struct of the product has too many fields.
+func TestFieldCounts(t *testing.T) {
+	counts := map[string]int{}
+	for _, f := range source(t) {
+		if !f.product() {
+			continue
+		}
+		ast.Inspect(f.syntax, func(n ast.Node) bool {
+			if spec, ok := n.(*ast.TypeSpec); ok {
+				if s, ok := spec.Type.(*ast.StructType); ok && s.Fields.NumFields() > maxFields {
+					counts[f.pkg+"."+spec.Name.Name] = s.Fields.NumFields()
+				}
+			}
+			return true
+		})
+	}
+	for name, n := range counts {
+		if limit := max(maxFields, largeStructs[name]); n > limit {
+			t.Errorf("%s has %d fields, more than %d: move some into a part with its own methods", name, n, limit)
+		}
+	}
+	for name, n := range largeStructs {
+		if counts[name] < n {
+			t.Errorf("%s has fewer than %d fields: lower its number in largeStructs, or remove it", name, n)
+		}
+	}
+}
