@@ -135,6 +135,7 @@ func BenchmarkSearch(b *testing.B) {
 					}
 					m.Reset()
 				}
+				b.ReportMetric(b.Elapsed().Seconds()*1000/float64(b.N), "mean-ms")
 			})
 		}
 	}

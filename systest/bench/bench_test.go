@@ -24,8 +24,8 @@ import (
 
 // window is the total time for which each throughput is measured. turns is the number of parts into which it is divided.
 const (
-	window = 3 * time.Second
-	turns  = 6
+	window = 2 * time.Second
+	turns  = 4
 )
 
 func start(b *testing.B, args ...string) *systest.Dragg {
@@ -63,12 +63,6 @@ func clients(b *testing.B, d *systest.Dragg, n int) []*systest.Client {
 
 // call is one request of a client. worker is the index of the client, and i the index of the request.
 type call func(c *systest.Client, worker, i int) error
-
-// throughput runs fn on all clients in parallel for the duration of window and returns the number of calls per second.
-func throughput(b *testing.B, cs []*systest.Client, fn call) float64 {
-	b.Helper()
-	return throughputs(b, cs, fn)[0]
-}
 
 // throughputs measures several kinds of calls. It runs them alternately on all clients in parallel, so that other load on the
 // machine affects all kinds equally. It returns the number of calls per second of each.
@@ -116,31 +110,31 @@ func query(text string) call {
 	}
 }
 
-// BenchmarkPointRead compares point reads with empty calls (CheckVersion) to the same server, with 8 clients.
+// peopleSchema defines the predicates that seed and commitThree write.
+const peopleSchema = "name: string .\nage: int .\nemail: string ."
+
+// BenchmarkPointRead measures point reads and empty calls (CheckVersion) in each layout, with 8 clients.
 func BenchmarkPointRead(b *testing.B) {
-	d := start(b)
-	cs := clients(b, d, 8)
-	ctx := context.Background()
-	must(b, cs[0].Alter(ctx, &api.Operation{Schema: "name: string @index(exact) .\nage: int ."}))
-	uids := seed(b, cs[0], 10_000)
-	for b.Loop() {
-		rates := throughputs(b, cs, checkVersion, func(c *systest.Client, w, i int) error {
-			return query(fmt.Sprintf(`{ q(func: uid(%s)) { name } }`, uids[(w*7919+i)%len(uids)]))(c, w, i)
-		}, func(c *systest.Client, w, i int) error {
-			return query(fmt.Sprintf(`{ q(func: eq(name, "value of %d")) { name } }`, (w*7919+i)%len(uids)))(c, w, i)
-		}, func(c *systest.Client, w, i int) error {
-			_, err := c.NewReadOnlyTxn().BestEffort().Query(ctx, fmt.Sprintf(`{ q(func: uid(%s)) { name } }`, uids[(w*7919+i)%len(uids)]))
-			return err
-		})
-		base, byUID, byIndex, bestEffort := rates[0], rates[1], rates[2], rates[3]
-		b.ReportMetric(0, "ns/op")
-		b.ReportMetric(base, "checkversion/s")
-		b.ReportMetric(byUID, "uid-read/s")
-		b.ReportMetric(100*byUID/base, "uid-read-%")
-		b.ReportMetric(byIndex, "index-read/s")
-		b.ReportMetric(100*byIndex/base, "index-read-%")
-		b.ReportMetric(bestEffort, "best-effort/s")
-	}
+	schema := strings.Replace(peopleSchema, "string .", "string @index(exact) .", 1)
+	onLayouts(b, schema, []layout{oneProcess, threeGroups, replicated}, func(b *testing.B, d deployment) {
+		cs := d.clients(b, 8)
+		uids := seed(b, cs[0], 10_000)
+		byUID := func(w, i int) string { return fmt.Sprintf(`{ q(func: uid(%s)) { name } }`, uids[(w*7919+i)%len(uids)]) }
+		for b.Loop() {
+			rates := throughputs(b, cs, checkVersion, func(c *systest.Client, w, i int) error {
+				return query(byUID(w, i))(c, w, i)
+			}, func(c *systest.Client, w, i int) error {
+				return query(fmt.Sprintf(`{ q(func: eq(name, "value of %d")) { name } }`, (w*7919+i)%len(uids)))(c, w, i)
+			}, func(c *systest.Client, w, i int) error {
+				_, err := c.NewReadOnlyTxn().BestEffort().Query(context.Background(), byUID(w, i))
+				return err
+			})
+			b.ReportMetric(0, "ns/op")
+			for i, unit := range []string{"empty-call/s", "uid-read/s", "index-read/s", "best-effort/s"} {
+				b.ReportMetric(rates[i], unit)
+			}
+		}
+	})
 }
 
 // seed creates n graph nodes with a name and an age, and returns their uids.
@@ -175,21 +169,20 @@ func commitThree(c *systest.Client, w, i int) error {
 	return err
 }
 
-// BenchmarkCommit compares commits with empty calls (CheckVersion), with 1 and 64 clients. Each commit writes three new values and
-// waits for fsync.
+// BenchmarkCommit measures commits in each layout, with 1 and 64 clients. Each commit writes three new values and waits for fsync. With
+// three groups, each value is in another group.
 func BenchmarkCommit(b *testing.B) {
-	d := start(b)
-	cs := clients(b, d, 64)
-	must(b, cs[0].Alter(context.Background(), &api.Operation{Schema: "name: string .\nage: int .\nemail: string ."}))
-	for b.Loop() {
-		one, all := throughputs(b, cs[:1], checkVersion, commitThree), throughputs(b, cs, checkVersion, commitThree)
-		b.ReportMetric(0, "ns/op")
-		b.ReportMetric(one[0], "checkversion-1/s")
-		b.ReportMetric(one[1], "commit-1/s")
-		b.ReportMetric(all[0], "checkversion-64/s")
-		b.ReportMetric(all[1], "commit-64/s")
-		b.ReportMetric(100*all[1]/all[0], "commit-64-%")
-	}
+	onLayouts(b, peopleSchema, []layout{oneProcess, threeGroups, replicated}, func(b *testing.B, d deployment) {
+		cs := d.clients(b, 64)
+		runTimed(b, cs, window/turns, commitThree) // opens the connections
+		for b.Loop() {
+			one, all := runTimed(b, cs[:1], window, commitThree), runTimed(b, cs, 2*window, commitThree)
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(percentileMs(one, 50), "commit-1-p50-ms")
+			b.ReportMetric(float64(len(all))/(2*window).Seconds(), "commit-64/s")
+			b.ReportMetric(percentileMs(all, 99), "commit-64-p99-ms")
+		}
+	})
 }
 
 // BenchmarkLiveFilm loads the film data with term, exact, fulltext, trigram, year, reverse and count indexes.
@@ -281,16 +274,27 @@ func runLive(b *testing.B, d *systest.Dragg, args ...string) float64 {
 // rss returns the resident memory of a process in MiB.
 func rss(b *testing.B, pid int) float64 {
 	b.Helper()
+	return memoryMiB(b, pid, "VmRSS:")
+}
+
+// peakRSS returns the highest resident memory of a process since its start, in MiB.
+func peakRSS(b *testing.B, pid int) float64 {
+	b.Helper()
+	return memoryMiB(b, pid, "VmHWM:")
+}
+
+func memoryMiB(b *testing.B, pid int, field string) float64 {
+	b.Helper()
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	must(b, err)
 	for line := range strings.Lines(string(text)) {
-		if f := strings.Fields(line); len(f) == 3 && f[0] == "VmRSS:" {
+		if f := strings.Fields(line); len(f) == 3 && f[0] == field {
 			kib, err := strconv.ParseFloat(f[1], 64)
 			must(b, err)
 			return kib / 1024
 		}
 	}
-	b.Fatal("no VmRSS")
+	b.Fatal("no field " + field)
 	return 0
 }
 

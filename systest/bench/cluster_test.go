@@ -24,8 +24,8 @@ import (
 )
 
 var (
-	kills    = flag.Int("kills", 50, "number of leaders that BenchmarkFailover kills")
-	joinMiB  = flag.Int("join-mib", 1024, "size of the data in the group of BenchmarkJoin, in MiB")
+	kills    = flag.Int("kills", 15, "number of leaders that BenchmarkFailover kills")
+	joinMiB  = flag.Int("join-mib", 256, "size of the data in the group of BenchmarkJoin, in MiB")
 	moveSize = flag.Int("move-edges", 1_000_000, "number of edges of the predicate in BenchmarkMove")
 )
 
@@ -41,34 +41,6 @@ func startCluster(b *testing.B, zeros, alphas, replicas int) *systest.Cluster {
 	defer cancel()
 	must(b, c.Run(ctx))
 	return c
-}
-
-// BenchmarkReplicas compares a group of three Alphas with a single Alpha. It measures commits with 1 and 64 clients, and reads
-// on all replicas.
-func BenchmarkReplicas(b *testing.B) {
-	for b.Loop() {
-		var commit1, commit64, reads [2]float64
-		for i, replicas := range []int{1, 3} {
-			c := startCluster(b, 1, replicas, replicas)
-			await(b, "the replicas are voters", func() bool { return voters(b, c) == replicas })
-			cs := spreadClients(b, c, 64)
-			must(b, cs[0].Alter(context.Background(), &api.Operation{Schema: "name: string @index(exact) .\nage: int .\nemail: string ."}))
-			uids := seed(b, cs[0], 10_000)
-			commit1[i], commit64[i] = throughput(b, cs[:1], commitThree), throughput(b, cs, commitThree)
-			reads[i] = throughput(b, cs[:16], func(cl *systest.Client, w, k int) error {
-				return query(fmt.Sprintf(`{ q(func: uid(%s)) { name } }`, uids[(w*7919+k)%len(uids)]))(cl, w, k)
-			})
-			must(b, c.Kill())
-		}
-		b.ReportMetric(0, "ns/op")
-		for i, name := range []string{"one", "three"} {
-			b.ReportMetric(commit1[i], name+"-commit-1/s")
-			b.ReportMetric(commit64[i], name+"-commit-64/s")
-			b.ReportMetric(reads[i], name+"-read-16/s")
-		}
-		b.ReportMetric(100*commit64[1]/commit64[0], "commit-64-%")
-		b.ReportMetric(100*reads[1]/reads[0], "read-%")
-	}
 }
 
 // spreadClients returns n clients that are distributed evenly among the Alphas.

@@ -3,7 +3,6 @@
 package bench
 
 import (
-	"bufio"
 	"context"
 	"flag"
 	"fmt"
@@ -32,9 +31,7 @@ func BenchmarkCompare(b *testing.B) {
 	}
 	bin, err := systest.Binary(2)
 	must(b, err)
-	dir := b.TempDir()
-	schema := write(b, dir, "social.schema", func(w *bufio.Writer) { fmt.Fprint(w, SocialSchema) })
-	data := write(b, dir, "social.rdf", func(w *bufio.Writer) { must(b, Social{People: *people}.Write(w)) })
+	schema, data := writeSocial(b, *people)
 	var servers [2]*systest.Dragg // the old program and this one
 	var cs [2][]*systest.Client
 	var worlds [2]World
@@ -46,16 +43,7 @@ func BenchmarkCompare(b *testing.B) {
 		worlds[i] = survey(b, cs[i][0])
 	}
 	b.Logf("loading: %.2f of the old rate", loaded[1]/loaded[0])
-	ask := func(s Shape) [2]call {
-		var out [2]call
-		for i := range out {
-			out[i] = func(c *systest.Client, worker, n int) error {
-				_, err := c.NewReadOnlyTxn().Query(context.Background(), s.Text(worlds[i], worker*1009+n))
-				return err
-			}
-		}
-		return out
-	}
+	ask := func(s Shape) [2]call { return [2]call{askShape(s, worlds[0]), askShape(s, worlds[1])} }
 	for _, s := range Shapes() {
 		b.Run(strings.ReplaceAll(s.Name, " ", "_"), func(b *testing.B) { compare(b, servers, cs, 8, ask(s)) })
 	}
@@ -69,6 +57,12 @@ func BenchmarkCompare(b *testing.B) {
 		b.ReportMetric(0, "ns/op")
 		b.ReportMetric(rss(b, servers[1].PID())/rss(b, servers[0].PID()), "memory-ratio")
 	})
+}
+
+// figures is the result of one measurement.
+type figures struct {
+	rate float64 // calls per second
+	cost float64 // CPU seconds of server and clients per call
 }
 
 // compare reports the throughput and the CPU time per call of servers[1] relative to servers[0], as medians.

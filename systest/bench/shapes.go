@@ -8,11 +8,9 @@ import (
 	"time"
 )
 
-// Shape is one kind of query with its performance goal.
+// Shape is one kind of query.
 type Shape struct {
 	Name string
-	// Aim is the minimum throughput, relative to the throughput of empty calls in the same run.
-	Aim float64
 	// Text returns the i-th query of this kind.
 	Text func(w World, i int) string
 }
@@ -59,29 +57,29 @@ func Shapes() []Shape {
 // points returns the shapes that start at a single graph node.
 func points() []Shape {
 	return []Shape{
-		{"one node by uid, three values", 0.60, func(w World, i int) string {
+		{"one node by uid, three values", func(w World, i int) string {
 			return fmt.Sprintf(`{ q(func: uid(%s)) { handle name age } }`, w.Person(i))
 		}},
-		{"eq on exact index, four values", 0.60, func(w World, i int) string {
+		{"eq on exact index, four values", func(w World, i int) string {
 			return fmt.Sprintf(`{ q(func: eq(handle, "user%d")) { handle name age born } }`, i*7919%len(w.People))
 		}},
-		{"1 hop (8 edges), two values each", 0.50, func(w World, i int) string {
+		{"1 hop (8 edges), two values each", func(w World, i int) string {
 			return fmt.Sprintf(`{ q(func: uid(%s)) { knows { name age } } }`, w.Person(i))
 		}},
-		{"2 hops (70 nodes), two values each", 0.25, func(w World, i int) string {
+		{"2 hops (70 nodes), two values each", func(w World, i int) string {
 			return fmt.Sprintf(`{ q(func: uid(%s)) { knows { name age knows { name age } } } }`, w.Person(i))
 		}},
-		{"3 hops, count of distinct nodes", 0.30, func(w World, i int) string {
+		{"3 hops, count of distinct nodes", func(w World, i int) string {
 			return fmt.Sprintf(`{ var(func: uid(%s)) { knows { knows { x as knows } } } q(func: uid(x)) { count(uid) } }`, w.Person(i))
 		}},
-		{"recurse depth 3", 0.12, func(w World, i int) string {
+		{"recurse depth 3", func(w World, i int) string {
 			return fmt.Sprintf(`{ q(func: uid(%s)) @recurse(depth: 3) { name knows } }`, w.Person(i))
 		}},
-		{"shortest path between two people", 0.10, func(w World, i int) string {
+		{"shortest path between two people", func(w World, i int) string {
 			p := w.Paths[i%len(w.Paths)]
 			return fmt.Sprintf(`{ p as shortest(from: %s, to: %s) { knows } q(func: uid(p)) { name } }`, p[0], p[1])
 		}},
-		{"edges filtered by facet", 0.50, func(w World, i int) string {
+		{"edges filtered by facet", func(w World, i int) string {
 			return fmt.Sprintf(`{ q(func: uid(%s)) { knows @facets(ge(weight, 0.5)) { name } } }`, w.Person(i))
 		}},
 	}
@@ -90,22 +88,22 @@ func points() []Shape {
 // sets returns the shapes that start with an index lookup.
 func sets() []Shape {
 	return []Shape{
-		{"eq on a 2,000-node name, filter by eq and ge(count)", 0.08, func(_ World, i int) string {
+		{"eq on a 2,000-node name, filter by eq and ge(count)", func(_ World, i int) string {
 			return fmt.Sprintf(`{ q(func: eq(first, %q)) @filter(eq(age, %d) and ge(count(knows), 8)) { name } }`, FirstName(i), i%100)
 		}},
-		{"a hub's reverse edges ordered by an int, first 5", 0.12, func(w World, _ int) string {
+		{"a hub's reverse edges ordered by an int, first 5", func(w World, _ int) string {
 			return fmt.Sprintf(`{ q(func: uid(%s)) { ~knows (orderdesc: karma, first: 5) { name karma } } }`, w.Hub)
 		}},
-		{"ge on an indexed int, ordered desc, first 20, one hop", 0.25, func(_ World, i int) string {
+		{"ge on an indexed int, ordered desc, first 20, one hop", func(_ World, i int) string {
 			return fmt.Sprintf(`{ q(func: ge(age, %d), orderdesc: age, first: 20) { name age knows { name } } }`, 60+i%20)
 		}},
-		{"alloftext of two words, first 10", 0.30, func(_ World, i int) string {
+		{"alloftext of two words, first 10", func(_ World, i int) string {
 			return fmt.Sprintf(`{ q(func: alloftext(text, "%s %s"), first: 10) { text } }`, Word(i%10), Word(10+i%40))
 		}},
-		{"anyofterms of two words with ge filter, first 20", 0.12, func(_ World, i int) string {
+		{"anyofterms of two words with ge filter, first 20", func(_ World, i int) string {
 			return fmt.Sprintf(`{ q(func: anyofterms(name, "%s %s"), first: 20) @filter(ge(age, 50)) { name age } }`, FirstName(i), LastName(i))
 		}},
-		{"a date range of 80 nodes by year index, one hop", 0.06, func(_ World, i int) string {
+		{"a date range of 80 nodes by year index, one hop", func(_ World, i int) string {
 			from := time.Date(1930+i%60, 3, 1, 0, 0, 0, 0, time.UTC)
 			return fmt.Sprintf(`{ q(func: between(born, %q, %q)) { name knows { name } } }`,
 				from.Format(time.DateOnly), from.AddDate(0, 0, 47).Format(time.DateOnly))
@@ -116,10 +114,10 @@ func sets() []Shape {
 // analytics returns the shapes that aggregate data.
 func analytics() []Shape {
 	return []Shape{
-		{"groupby over 2,000 nodes", 0.05, func(_ World, i int) string {
+		{"groupby over 2,000 nodes", func(_ World, i int) string {
 			return fmt.Sprintf(`{ q(func: eq(first, %q)) @groupby(city) { count(uid) avg(age) } }`, FirstName(i))
 		}},
-		{"200 nodes: two counts, math, order by val, avg and max", 0.06, func(_ World, i int) string {
+		{"200 nodes: two counts, math, order by val, avg and max", func(_ World, i int) string {
 			return fmt.Sprintf(`{
 				var(func: eq(last, %q)) { a as count(knows) b as count(~knows) m as math(a + b * 2) }
 				q(func: uid(m), orderdesc: val(m), first: 10) { name val(a) val(m) }

@@ -146,7 +146,7 @@ func BenchmarkSites(b *testing.B) {
 		seen.report(b, "delay")
 	})
 
-	const nodes = 100_000 // with three values each
+	const nodes = 100_000 // with two values each
 	b.Run("catching_up", func(b *testing.B) {
 		last := clients(b, r.sites[2], 1)[0]
 		before := count(b, last)
@@ -156,10 +156,10 @@ func BenchmarkSites(b *testing.B) {
 		r.connect(false)
 		began := time.Now()
 		await(b, "the last site", func() bool { return count(b, last) == target })
-		b.ReportMetric(float64(3*(target-before))/time.Since(began).Seconds(), "values/s")
+		b.ReportMetric(float64(2*(target-before))/time.Since(began).Seconds(), "values/s")
 	})
 	b.Run("joining", func(b *testing.B) {
-		values := 3 * count(b, cs[1][0])
+		values := 3*count(b, cs[1][0]) - nodes // commitThree writes three values for a graph node, and seed two
 		r.add()
 		began := time.Now()
 		r.apply()

@@ -24,81 +24,54 @@ import (
 var people = flag.Int("people", 50_000, "number of people in the social graph, with about 22 N-Quads each")
 
 const (
-	warmWindow   = 3 * time.Second // time to run a shape before the measurement, so that its lists are in memory
-	shapeWindow  = time.Second     // duration of one measurement
-	shapeWindows = 5               // number of measurements per shape
+	warmWindow  = time.Second             // time to run a shape before the measurement, so that its lists are in memory
+	shapeWindow = 1500 * time.Millisecond // duration of the measurement
 )
 
-// BenchmarkSocial compares each query shape with empty calls. It uses 8 clients over gRPC.
+// BenchmarkSocial loads the social graph with dragg live, and then measures each query shape with 8 clients over gRPC.
 func BenchmarkSocial(b *testing.B) {
-	d := start(b)
-	dir := b.TempDir()
-	schema := write(b, dir, "social.schema", func(w *bufio.Writer) { fmt.Fprint(w, SocialSchema) })
-	data := write(b, dir, "social.rdf", func(w *bufio.Writer) { must(b, Social{People: *people}.Write(w)) })
-	b.Logf("loaded %.0f quads/s", runLive(b, d, "-f", data, "-s", schema))
-	cs := clients(b, d, 8)
-	world := survey(b, cs[0])
-	for _, s := range Shapes() {
-		b.Run(strings.ReplaceAll(s.Name, " ", "_"), func(b *testing.B) {
-			for b.Loop() {
-				measure(b, d, cs, s, world)
-			}
-		})
-	}
-	b.Run("memory", func(b *testing.B) {
-		for b.Loop() {
+	_, data := writeSocial(b, *people)
+	onLayouts(b, SocialSchema, []layout{oneProcess, threeGroups}, func(b *testing.B, d deployment) {
+		rate := runLive(b, d.alphas[0], "-f", data)
+		b.Run("live", func(b *testing.B) {
 			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(rss(b, d.PID()), "server-MiB")
+			b.ReportMetric(rate, "quads/s")
+		})
+		cs := d.clients(b, 8)
+		world := survey(b, cs[0])
+		for _, s := range Shapes() {
+			b.Run(strings.ReplaceAll(s.Name, " ", "_"), func(b *testing.B) {
+				runTimed(b, cs, warmWindow, askShape(s, world))
+				for b.Loop() {
+					times := runTimed(b, cs, shapeWindow, askShape(s, world))
+					b.ReportMetric(0, "ns/op")
+					b.ReportMetric(float64(len(times))/shapeWindow.Seconds(), "queries/s")
+					b.ReportMetric(percentileMs(times, 99), "p99-ms")
+				}
+			})
 		}
 	})
 }
 
-// measure reports the throughput of a shape relative to the throughput of empty calls. It also reports the same ratio for the CPU
-// time per call of server and clients, which does not depend on other load on the machine. Both values are medians of short
-// measurements. Each is compared with measurements of empty calls immediately before and after it, because the speed of a shared
-// machine varies by 10% between seconds.
-func measure(b *testing.B, d *systest.Dragg, cs []*systest.Client, s Shape, world World) {
+// writeSocial writes the files of a social graph with n people, and returns their paths.
+func writeSocial(b *testing.B, n int) (schema, data string) {
 	b.Helper()
-	ask := func(c *systest.Client, worker, i int) error {
+	dir := b.TempDir()
+	schema = write(b, dir, "social.schema", func(w *bufio.Writer) { fmt.Fprint(w, SocialSchema) })
+	return schema, write(b, dir, "social.rdf", func(w *bufio.Writer) { must(b, Social{People: n}.Write(w)) })
+}
+
+// askShape returns a call that sends the queries of a shape.
+func askShape(s Shape, world World) call {
+	return func(c *systest.Client, worker, i int) error {
 		_, err := c.NewReadOnlyTxn().Query(context.Background(), s.Text(world, worker*1009+i))
 		return err
 	}
-	runTimed(b, cs, warmWindow, ask)
-	var ratios, cpuRatios []float64
-	var times []time.Duration
-	before, _ := measureWindow(b, d, cs, checkVersion)
-	for range shapeWindows {
-		shape, took := measureWindow(b, d, cs, ask)
-		after, _ := measureWindow(b, d, cs, checkVersion)
-		ratios = append(ratios, 2*shape.rate/(before.rate+after.rate))
-		cpuRatios = append(cpuRatios, (before.cost+after.cost)/(2*shape.cost))
-		times = append(times, took...)
-		before = after
-	}
-	slices.Sort(times)
-	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(float64(len(times))/(shapeWindows*shapeWindow.Seconds()), "queries/s")
-	b.ReportMetric(float64(times[len(times)/2].Microseconds()), "p50-µs")
-	b.ReportMetric(float64(times[len(times)*99/100].Microseconds()), "p99-µs")
-	b.ReportMetric(median(ratios), "ratio")
-	b.ReportMetric(median(cpuRatios), "cpu-ratio")
-	b.ReportMetric(s.Aim, "aim")
 }
 
-// figures is the result of one measurement.
-type figures struct {
-	rate float64 // calls per second
-	cost float64 // CPU seconds of server and clients per call
-}
-
-func measureWindow(
-	b *testing.B, d *systest.Dragg, cs []*systest.Client, fn func(c *systest.Client, worker, i int) error,
-) (figures, []time.Duration) {
-	b.Helper()
-	start := cpuTime(b, d)
-	times := runTimed(b, cs, shapeWindow, fn)
-	n := float64(len(times))
-	return figures{rate: n / shapeWindow.Seconds(), cost: (cpuTime(b, d) - start).Seconds() / n}, times
+// percentileMs returns a percentile of sorted durations in milliseconds.
+func percentileMs(sorted []time.Duration, percent int) float64 {
+	return float64(sorted[len(sorted)*percent/100].Microseconds()) / 1000
 }
 
 func median(list []float64) float64 {

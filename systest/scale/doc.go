@@ -3,5 +3,5 @@
 // copy a tablet.
 //
 // The test runs in a bubble of package testing/synctest, so that hours of the cluster take seconds. Only the processor time is real.
-// docs/scale.md contains the results.
+// docs/benchmarks.md contains the results.
 package scale

@@ -31,7 +31,7 @@ var (
 )
 
 // A new group receives its part of the tablets in any cluster, even if a node is down. The other measurements are logged;
-// docs/scale.md explains them.
+// docs/benchmarks.md explains them.
 func TestScale(t *testing.T) {
 	for _, size := range strings.Split(*sizes, ",") {
 		t.Run(size, func(t *testing.T) {
@@ -71,8 +71,8 @@ func measureCluster(t *testing.T, groups, tablets int) {
 			t.Fatal(err)
 		}
 		time.Sleep(50 * time.Millisecond)
-		t.Logf("%-24s %8.3f s of processor time, %11d bytes of events in %d messages", name, (cpuTime() - cpu).Seconds(),
-			c.streamBytes.Load()-bytes, c.streamBatches.Load()-batches)
+		t.Logf("%-24s %8.0f ms of processor time, %9.1f KB of events in %d messages", name, (cpuTime()-cpu).Seconds()*1000,
+			float64(c.streamBytes.Load()-bytes)/1000, c.streamBatches.Load()-batches)
 	}
 	measure("create groups", func() error { return c.addGroups(groups) })
 	measure("create tablets", func() error {
@@ -183,7 +183,8 @@ func measureState(t *testing.T, groups, tablets int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("zero.snapshot has %d bytes: save %v, load %v, apply a schema change %v", info.Size(), saved.Sub(started), loaded.Sub(saved), last)
+	t.Logf("zero.snapshot has %d KB: save %v, load %v, apply a schema change %v", info.Size()/1000,
+		saved.Sub(started), loaded.Sub(saved), last)
 }
 
 // acknowledgeAll returns acknowledgements of all events.
