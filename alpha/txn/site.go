@@ -55,15 +55,33 @@ func (s *siteRules) checkEdges(ctx context.Context, maxCommitTs graph.Timestamp,
 	case !hasRules(own):
 		return 0, nil
 	}
-	var predicates []graph.Predicate
+	return s.checkPredicates(ctx, own, predicatesWithHome(steps))
+}
+
+// belongsToSite reports whether a predicate describes users, permissions or the GraphQL API. Each site has its own, so they have no home.
+func belongsToSite(p graph.Predicate) bool {
+	return schema.IsReserved(p.Name) && p.Name != schema.TypePredicate && !schema.IsInternal(p.Name)
+}
+
+// predicatesWithHome returns the predicates of edges, without those that belong to the site, and without the types of their graph nodes.
+func predicatesWithHome(steps [][]graph.Edge) (predicates []graph.Predicate) {
+	ofSite := map[graph.UID]bool{}
 	for _, edges := range steps {
 		for i := range edges {
-			if p := edges[i].Predicate; !slices.Contains(predicates, p) {
+			if belongsToSite(edges[i].Predicate) {
+				ofSite[edges[i].Subject] = true
+			}
+		}
+	}
+	for _, edges := range steps {
+		for i := range edges {
+			p := edges[i].Predicate
+			if !belongsToSite(p) && (p.Name != schema.TypePredicate || !ofSite[edges[i].Subject]) && !slices.Contains(predicates, p) {
 				predicates = append(predicates, p)
 			}
 		}
 	}
-	return s.checkPredicates(ctx, own, predicates)
+	return predicates
 }
 
 // checkPending is like checkEdges, for the pending changes of a transaction. Since they were written, the home of a predicate may have
@@ -88,7 +106,11 @@ func (s *siteRules) checkPending(ctx context.Context, w peers.WriteSet) (graph.T
 		return 0, abortError(pb.AbortReason_STALE_TABLET)
 	}
 	// A merge predicate is only written together with its predicate, which determines the home.
-	predicates = slices.DeleteFunc(predicates, func(p graph.Predicate) bool { return schema.IsInternal(p.Name) })
+	// Types may be those of users; checkEdges has told them apart.
+	hasOwn := slices.ContainsFunc(predicates, belongsToSite)
+	predicates = slices.DeleteFunc(predicates, func(p graph.Predicate) bool {
+		return schema.IsInternal(p.Name) || belongsToSite(p) || hasOwn && p.Name == schema.TypePredicate
+	})
 	end, err := s.checkPredicates(ctx, st.Site(), predicates)
 	if err != nil {
 		return 0, fault.New(fault.Aborted, "%s: %w", err.Error(), ErrAborted)
