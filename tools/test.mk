@@ -36,6 +36,7 @@ test-race: ## the short tests of the packages with the most concurrency, with th
 # Most of these tests wait for elections and timeouts, so that four of them keep two processors busy.
 test-system: build released-programs ## the tests with real processes
 	$(TEST) -timeout $(TIMEOUT) -tags systest -count 1 -parallel 4 ./systest $(if $(CHAOS),-args -chaos $(CHAOS))
+	$(TEST) -timeout $(TIMEOUT) -tags systest -count 1 -run '^TestUpgradedLife$$' ./systest/sitesim
 
 TIMEOUT ?= 20m
 

@@ -18,6 +18,7 @@ import (
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/await"
+	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -200,7 +201,7 @@ func (l *life) compareSite(s *site) error {
 			return fmt.Errorf("predicate %s exists: %v, want %v", p, exists, want)
 		}
 	}
-	return l.comparePermissions(s, m)
+	return errors.Join(l.compareHomes(s), l.comparePermissions(s, m))
 }
 
 // comparePermissions checks the users, rules and namespaces of a site.
@@ -237,6 +238,9 @@ func (l *life) comparePermissions(s *site, m *model) error {
 
 // check compares all sites with their models. A single site must agree at once; several may need time for their exchange.
 func (l *life) check() error {
+	if l.drift != nil {
+		return nil
+	}
 	for _, s := range l.sites {
 		var err error
 		if len(l.sites) == 1 {
@@ -260,6 +264,25 @@ func (l *life) comparePast(at moment) error {
 		}
 		if err := l.compare(ctx, at.site, at.model, p, len(at.indexes[p]) > 0 && l.reindexed[p] < at.step); err != nil {
 			return fmt.Errorf("as of step %d: %w", at.step, err)
+		}
+	}
+	return l.comparePastOfUser(at)
+}
+
+// comparePastOfUser checks that the past shows a user with a rule no graph node that the rule hides now. The site may refuse the query.
+func (l *life) comparePastOfUser(at moment) error {
+	visible := l.permissions[at.site].visible
+	if visible == "" {
+		return nil
+	}
+	ctx := metadata.AppendToOutgoingContext(l.as(at.site, user{name: "rita"}), "as-of", fmt.Sprint(at.ts))
+	got, err := l.read(ctx, at.site, labelPredicate, definition{typ: "string"})
+	if c := fault.ClassOf(fault.FromGRPC(err)); err != nil && c != fault.Invalid && c != fault.Denied {
+		return err
+	}
+	for f := range got {
+		if f.uid != l.modelOf(at.site).find(visible) {
+			return fmt.Errorf("as of step %d, a user with the rule %q sees %v", at.step, visible, f)
 		}
 	}
 	return nil

@@ -128,6 +128,7 @@ func (l *life) restorePredicate(a arguments) error {
 	if err := l.dropPredicate(a); err != nil {
 		return err
 	}
+	s = l.writerOf(predicate, s)
 	cfg := backupConfig(s, l.backups.store)
 	cfg.Only = &backup.Selection{Predicates: []string{predicate}}
 	if _, err := backup.Restore(l.as(s, root), cfg, 0); err != nil {
@@ -139,6 +140,23 @@ func (l *life) restorePredicate(a arguments) error {
 		return err
 	}
 	return l.alterAll(l.typeText())
+}
+
+// restoreTenant restores a namespace of the last backup into a new one.
+func (l *life) restoreTenant(a arguments) error {
+	if l.backups == nil || len(l.backups.last.permissions.tenants) == 0 {
+		return nil
+	}
+	s, tenants := l.site(a), l.backups.last.permissions.tenants
+	from := slices.Min(slices.Collect(maps.Keys(tenants)))
+	into, err := l.createNamespace(s, tenants[from])
+	if err != nil || into == 0 {
+		return err
+	}
+	cfg := backupConfig(s, l.backups.store)
+	cfg.Only = &backup.Selection{Namespace: graph.Namespace(from), Into: graph.Namespace(into)}
+	_, err = backup.Restore(l.as(s, root), cfg, 0)
+	return err
 }
 
 // exportAndLoad replaces all sites by a new cluster that has loaded an export, as JSON for an odd number.

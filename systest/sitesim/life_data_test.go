@@ -23,8 +23,9 @@ func (l *life) apply(s *site, change func(*model)) {
 	}
 }
 
-// claim reports whether a site may write a predicate of a graph node, and records the write. During a cut, the later of two values
-// wins, which the model knows. What a deletion removes depends on what its site has seen, so deletions meet no write of the other side.
+// claim reports whether a site may write a predicate of a graph node, and records the write. During a cut, the later of two writes
+// or deletions of a value wins, which the model knows. What a CRDT keeps, and what a deletion of all values removes, depends on what the
+// site has seen, so these meet no write of the other side. In a drift, deletions of all values do.
 func (l *life) claim(s *site, uid, predicate string, deletes bool) bool {
 	if l.cut == nil {
 		return true
@@ -46,8 +47,8 @@ func (l *life) create(a arguments) error {
 	if l.model.find(label) != "" || l.modelOf(s).find(label) != "" || l.cut != nil && (l.cut.own.find(label) != "" || l.cut.others.find(label) != "") {
 		return nil
 	}
-	uids, err := l.mutate(s, fmt.Sprintf("_:n <label> %q .\n_:n <dgraph.type> \"Thing\" .", label), "")
-	if err != nil {
+	uids, ok, err := l.write(s, labelPredicate, fmt.Sprintf("_:n <label> %q .\n_:n <dgraph.type> \"Thing\" .", label), "")
+	if !ok {
 		return err
 	}
 	uid := uids["n"]
@@ -98,7 +99,7 @@ func (l *life) set(a arguments) error {
 	}
 	switch variant := a.number(4); {
 	case d.lang:
-		f.lang = []string{"", "de", "fr"}[variant%3]
+		f.lang = languages[variant%len(languages)]
 	case variant > 5 && d.crdt == "":
 		facet = strconv.Itoa(variant)
 	}
@@ -109,11 +110,13 @@ func (l *life) set(a arguments) error {
 	if facet != "" {
 		text += " (since=" + facet + ")"
 	}
-	_, err := l.mutate(s, text+" .", "")
+	_, ok, err := l.write(s, predicate, text+" .", "")
 	if f.value == longText && isRefusal(err) { // the site has an index for which it is too long
 		return nil
 	}
-	l.apply(s, func(m *model) { m.set(f, facet) })
+	if ok {
+		l.apply(s, func(m *model) { m.set(f, facet) })
+	}
 	return err
 }
 
@@ -122,14 +125,15 @@ func (l *life) deleteOne(a arguments) error {
 	s, predicate := l.site(a), a[2]
 	m := l.modelOf(s)
 	uid, d := m.find(a[1]), m.definitions[predicate]
-	all := slices.SortedFunc(maps.Keys(m.facts.of(predicate)), func(a, b fact) int { return strings.Compare(a.lang+a.value, b.lang+b.value) })
-	all = slices.DeleteFunc(all, func(f fact) bool { return f.uid != uid })
-	if len(all) == 0 || d.crdt == "gcounter" || !l.claim(s, uid, predicate, true) {
+	all := m.facts.of(predicate).sortedOf(uid)
+	if len(all) == 0 || d.crdt == "gcounter" || !l.claim(s, uid, predicate, false) {
 		return nil
 	}
 	f := all[a.number(3)%len(all)]
-	_, err := l.mutate(s, "", statement(f, d)+" .")
-	l.apply(s, func(m *model) { delete(m.facts, f) })
+	_, ok, err := l.write(s, predicate, "", statement(f, d)+" .")
+	if ok {
+		l.apply(s, func(m *model) { m.facts.unset(f, d) })
+	}
 	return err
 }
 
@@ -141,25 +145,32 @@ func (l *life) clear(a arguments) error {
 	if d, ok := m.definitions[predicate]; !ok || uid == "" || d.crdt == "gcounter" || !l.claim(s, uid, predicate, true) {
 		return nil
 	}
-	_, err := l.mutate(s, "", fmt.Sprintf("<%s> <%s> * .", uid, predicate))
-	l.apply(s, func(m *model) { m.facts.remove(uid, predicate) })
+	_, ok, err := l.write(s, predicate, "", fmt.Sprintf("<%s> <%s> * .", uid, predicate))
+	if ok {
+		l.apply(s, func(m *model) { m.facts.remove(uid, predicate) })
+	}
 	return err
 }
 
 func (l *life) deleteNode(a arguments) error {
 	s := l.site(a)
 	uid := l.modelOf(s).find(a[1])
-	if uid == "" {
+	if !l.claimNode(s, uid) {
 		return nil
-	}
-	for p := range l.model.definitions {
-		if !l.claim(s, uid, p, true) {
-			return nil
-		}
 	}
 	_, err := l.mutate(s, "", fmt.Sprintf("<%s> * * .", uid))
 	l.apply(s, func(m *model) { m.facts.remove(uid, "") })
 	return err
+}
+
+// claimNode is like claim, for the deletion of a graph node.
+func (l *life) claimNode(s *site, uid string) bool {
+	for p := range l.model.definitions {
+		if uid == "" || !l.mustAccept(s, p) || !l.claim(s, uid, p, true) {
+			return false
+		}
+	}
+	return true
 }
 
 // large writes more data than fits into a message, and deletes it with one small request. Backups before and after the deletion
@@ -168,7 +179,7 @@ func (l *life) large(a arguments) error {
 	if err := l.heal(); err != nil {
 		return err
 	}
-	s, text := l.site(a), strings.Repeat("x", 1<<20)
+	s, text := l.writerOf("large", l.site(a)), strings.Repeat("x", 1<<20)
 	for range 70 {
 		if _, err := l.mutate(s, `_:n <large> "`+text+`" .`, ""); err != nil {
 			return err
@@ -207,7 +218,7 @@ func (l *life) alterAll(text string) error {
 	return nil
 }
 
-// define creates a predicate if it does not exist.
+// define creates a predicate if it does not exist. One site receives the definition and the new field of the type, and passes them on.
 func (l *life) define(predicate string) error {
 	if _, ok := l.model.definitions[predicate]; ok {
 		return nil
@@ -217,7 +228,11 @@ func (l *life) define(predicate string) error {
 	}
 	d := firstDefinitions[predicate]
 	l.model.definitions[predicate], l.redefined[predicate] = d, l.step
-	return l.alterAll(d.text(predicate) + "\n" + l.typeText())
+	s := l.writerOf("marker", l.sites[l.step%len(l.sites)]) // awaitExchange waits for the sites that can write a marker
+	if err := l.alter(s, &api.Operation{Schema: d.text(predicate) + "\n" + l.typeText()}); err != nil {
+		return err
+	}
+	return l.awaitExchange()
 }
 
 // redefine changes a definition at every site. A site may refuse the change. If it does not, all values must remain as they are.
@@ -241,7 +256,7 @@ func (l *life) redefine(predicate string, change func(*definition)) error {
 func (l *life) changeType(a arguments) error {
 	return l.redefine(a[0], func(d *definition) {
 		if d.isPlain() {
-			d.typ = []string{"string", "int", "float"}[a.number(1)%3]
+			d.typ = plainTypes[a.number(1)%len(plainTypes)]
 		}
 	})
 }
@@ -308,8 +323,8 @@ func (l *life) dropPredicate(a arguments) error {
 	})
 }
 
-// dropData drops all data of a cluster without other sites.
-func (l *life) dropData(arguments) error {
+// dropData drops all data of a cluster without other sites and, for an odd number, its schema.
+func (l *life) dropData(a arguments) error {
 	if len(l.sites) > 1 || l.isSecure { // with access control, it also removes the users
 		return nil
 	}
@@ -317,5 +332,12 @@ func (l *life) dropData(arguments) error {
 	for p := range l.model.definitions {
 		l.redefined[p] = l.step
 	}
-	return l.alter(l.sites[0], &api.Operation{DropOp: api.Operation_DATA})
+	if a.number(0)%2 == 0 {
+		return l.alter(l.sites[0], &api.Operation{DropOp: api.Operation_DATA})
+	}
+	clear(l.model.definitions)
+	if err := l.alter(l.sites[0], &api.Operation{DropAll: true}); err != nil {
+		return err
+	}
+	return l.defineLabels()
 }

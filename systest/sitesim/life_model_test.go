@@ -51,8 +51,12 @@ func (d definition) text(predicate string, tokenizers ...string) string {
 	return predicate + ": " + text + " ."
 }
 
-// isPlain reports whether the values of the predicate are numbers or texts, which can change into one another.
-func (d definition) isPlain() bool { return d.typ == "string" || d.typ == "int" || d.typ == "float" }
+// plainTypes are the types of numbers and texts, which can change into one another.
+var plainTypes = []string{"string", "int", "float"}
+
+func (d definition) isPlain() bool { return slices.Contains(plainTypes, d.typ) }
+
+var languages = []string{"", "de", "fr"}
 
 // longText is too long for an exact index.
 var longText = strings.Repeat("long ", 14_000)
@@ -100,6 +104,24 @@ func (fs facts) remove(uid, predicate string) {
 	})
 }
 
+func (fs facts) has(f fact) bool {
+	_, ok := fs[f]
+	return ok
+}
+
+// sortedOf returns the facts of a graph node, in the order of their languages and values.
+func (fs facts) sortedOf(uid string) []fact {
+	all := slices.SortedFunc(maps.Keys(fs), func(a, b fact) int { return strings.Compare(a.lang+a.value, b.lang+b.value) })
+	return slices.DeleteFunc(all, func(f fact) bool { return f.uid != uid })
+}
+
+// unset deletes a fact of a list, or else any value in its place.
+func (fs facts) unset(f fact, d definition) {
+	maps.DeleteFunc(fs, func(o fact, _ string) bool {
+		return o == f || !d.list && o.uid == f.uid && o.predicate == f.predicate && o.lang == f.lang
+	})
+}
+
 // differ returns an error that lists the differences between fs and the expected facts, or nil if there are none.
 func (fs facts) differ(want facts) error {
 	var lines []string
@@ -132,9 +154,7 @@ func (m *model) clone() *model { return &model{maps.Clone(m.definitions), maps.C
 
 // set adds a fact. It replaces the old value, unless the predicate is a list.
 func (m *model) set(f fact, facet string) {
-	if !m.definitions[f.predicate].list {
-		maps.DeleteFunc(m.facts, func(o fact, _ string) bool { return o.uid == f.uid && o.predicate == f.predicate && o.lang == f.lang })
-	}
+	m.facts.unset(f, m.definitions[f.predicate])
 	m.facts[f] = facet
 }
 

@@ -2,6 +2,7 @@ package sitesim
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -22,7 +23,7 @@ func (l *life) beginMove(s *site, predicate string, splitAt uint64) {
 	for _, t := range slices.Backward(s.state().Tablets) {
 		if t.Namespace == 0 && schema.PredicateOf(t.Predicate) == predicate {
 			step := &pb.MoveStep{Predicate: t.Predicate, Kind: pb.MoveKind_MOVE_BEGIN, To: 3 - t.Group, SplitAt: splitAt}
-			if _, err := s.zero.Move(l.Context(), step); err == nil { // it may be moving already, or lack the uid
+			if _, err := s.control.Move(l.Context(), step); err == nil { // it may be moving already, or lack the uid
 				return
 			}
 		}
@@ -81,6 +82,15 @@ func (l *life) addSite(a arguments) error {
 	return nil
 }
 
+// growTo ends a cut, and adds sites until there are at least n.
+func (l *life) growTo(n int) error {
+	err := l.heal()
+	for err == nil && len(l.sites) < n {
+		err = l.addSite(nil)
+	}
+	return err
+}
+
 // awaitTopology waits until all sites have the same topology, in which no site is leaving.
 func (l *life) awaitTopology() {
 	await.Until(l.T, "the same topology at all sites", func() bool {
@@ -106,7 +116,8 @@ func (l *life) removeSite(a arguments) error {
 	} else {
 		defer s.stop()
 	}
-	l.changeTopology(l.sites[0], func(d *topology.Document) error { return d.Remove(s.name(), "", isLost) })
+	l.replaceHome(s, l.sites[0])
+	l.changeTopology(l.sites[0], func(d *topology.Document) error { return d.Remove(s.name(), l.sites[0].name(), isLost) })
 	l.awaitTopology()
 	return nil
 }
@@ -115,7 +126,7 @@ func (l *life) cutOff(a arguments) error {
 	if len(l.sites) == 1 || l.cut != nil {
 		return nil
 	}
-	l.cut = &cut{l.site(a), l.model.clone(), l.model.clone(), map[[2]string]bool{}, map[[2]string]bool{}}
+	l.cut = &cut{l.site(a), time.Now(), l.model.clone(), l.model.clone(), map[[2]string]bool{}, map[[2]string]bool{}}
 	for _, other := range l.sites {
 		l.net.setCut(l.cut.site.id, other.id, other != l.cut.site)
 	}
@@ -127,23 +138,46 @@ func (l *life) heal() error {
 	if l.cut == nil {
 		return nil
 	}
+	if time.Since(l.cut.began) > 3*time.Second { // a failover may have begun
+		if err := l.awaitHeir(); err != nil {
+			return err
+		}
+	}
 	l.cut = nil
 	l.net.heal()
-	for _, s := range l.sites { // a site can have the right values before it has all writes
-		if _, err := l.mutate(s, fmt.Sprintf(`_:m <marker> "%d" .`, l.step), ""); err != nil {
+	l.awaitTopology()
+	if err := l.awaitExchange(); err != nil {
+		return err
+	}
+	return l.check()
+}
+
+// awaitExchange waits until each site has all writes of the others. A site can have the right values before that.
+func (l *life) awaitExchange() error {
+	if len(l.sites) == 1 {
+		return nil
+	}
+	l.markers++
+	written := 0
+	for _, s := range l.sites {
+		_, ok, err := l.write(s, "marker", fmt.Sprintf(`_:m <marker> "%d" .`, l.markers), "")
+		if err != nil {
 			return err
+		}
+		if ok {
+			written++
 		}
 	}
 	for _, s := range l.sites {
 		err := await.Poll("the last writes at "+s.name(), func() bool {
-			blocks, _, _ := l.ask(l.as(s, root), s, fmt.Sprintf(`{ q(func: eq(marker, "%d")) { uid } }`, l.step)) // no blocks after an error
-			return len(blocks["q"]) >= len(l.sites)
+			blocks, _, _ := l.ask(l.as(s, root), s, fmt.Sprintf(`{ q(func: eq(marker, "%d")) { uid } }`, l.markers)) // no blocks after an error
+			return len(blocks["q"]) >= written
 		})
 		if err != nil {
 			return err
 		}
 	}
-	return l.check()
+	return nil
 }
 
 func (l *life) addUser(a arguments) error {
@@ -184,22 +218,45 @@ func (l *life) toggleRule(a arguments) error {
 
 // addTenant creates a namespace with one value.
 func (l *life) addTenant(a arguments) error {
-	s := l.site(a)
+	s, value := l.site(a), "tenant "+a[1]
+	namespace, err := l.createNamespace(s, value)
+	if err != nil || namespace == 0 {
+		return err
+	}
+	_, err = l.commit(l.as(s, user{root.name, namespace}), s, &api.Request{
+		Mutations: []*api.Mutation{{SetNquads: fmt.Appendf(nil, "_:n <a> %q .", value)}},
+	})
+	return err
+}
+
+// createNamespace creates a namespace, to which the caller must write the value. It returns 0 if the site can have no further one.
+func (l *life) createNamespace(s *site, value string) (uint64, error) {
 	p := l.permissions[s].clone()
 	if !s.hasAccessControl || len(p.tenants) == 2 {
-		return nil
+		return 0, nil
 	}
 	r, err := api.NewDgraphClient(s.client()).CreateNamespace(l.as(s, root), &api.CreateNamespaceRequest{})
 	if err != nil {
-		return err
+		return 0, err
 	}
 	if p.tenants == nil {
 		p.tenants = map[uint64]string{}
 	}
-	p.tenants[r.Namespace] = "tenant " + a[1]
-	l.permissions[s] = p
-	_, err = l.commit(l.as(s, user{root.name, r.Namespace}), s, &api.Request{
-		Mutations: []*api.Mutation{{SetNquads: fmt.Appendf(nil, "_:n <a> %q .", p.tenants[r.Namespace])}},
+	p.tenants[r.Namespace], l.permissions[s] = value, p
+	return r.Namespace, nil
+}
+
+// dropTenant removes the oldest further namespace.
+func (l *life) dropTenant(a arguments) error {
+	s := l.site(a)
+	tenants := l.permissions[s].tenants
+	if len(tenants) == 0 {
+		return nil
+	}
+	namespace := slices.Min(slices.Collect(maps.Keys(tenants)))
+	delete(tenants, namespace)
+	return l.call(func() error {
+		_, err := api.NewDgraphClient(s.client()).DropNamespace(l.as(s, root), &api.DropNamespaceRequest{Namespace: namespace})
+		return err
 	})
-	return err
 }

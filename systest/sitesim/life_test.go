@@ -3,6 +3,7 @@ package sitesim
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -18,11 +19,12 @@ import (
 )
 
 var (
-	lifeRuns   = flag.Int("lives", seed.Rounds(5, 40), "number of scripts of TestLife, beginning with that of -seed")
-	lifeTime   = flag.Duration("life-time", 0, "draw further scripts until this time has passed")
-	lifeSteps  = flag.Int("life-steps", 80, "number of steps in a script")
-	lifeScript = flag.String("script", "", "steps that TestLife runs instead of random ones, separated by semicolons")
-	lifeShrink = flag.Bool("shrink", true, "shorten the script of a failure")
+	lifeRuns    = flag.Int("lives", seed.Rounds(5, 40), "number of scripts of TestLife, beginning with that of -seed")
+	lifeTime    = flag.Duration("life-time", 0, "draw further scripts until this time has passed")
+	lifeSteps   = flag.Int("life-steps", 80, "number of steps in a script")
+	lifeScript  = flag.String("script", "", "steps that TestLife runs instead of random ones, separated by semicolons")
+	lifeWeights = flag.String("life-weights", "", "other weights for kinds of steps, such as drift=50,crash=0")
+	lifeShrink  = flag.Bool("shrink", true, "shorten the script of a failure")
 )
 
 // A cluster loses and invents nothing during its life. A seed draws a script of the things that users and operators do. After each
@@ -63,26 +65,38 @@ func runLife(t *testing.T, script []string) {
 	dir := t.TempDir()
 	simtime.Test(t, func(t *testing.T) {
 		l := newLife(t, dir, strings.TrimSpace(script[0]) == "secure")
-		for i, line := range script {
-			l.step = i + 1
-			verb, args, _ := strings.Cut(strings.TrimSpace(line), " ")
-			k := slices.IndexFunc(steps, func(s stepKind) bool { return s.verb == verb })
-			if k < 0 {
-				t.Fatalf("step %d: unknown verb in %q", l.step, line)
-			}
-			err := steps[k].run(l, strings.Fields(args))
-			if err == nil {
-				err = l.check()
-			}
-			if err != nil {
-				t.Fatalf("step %d failed at %s: %q: %v", l.step, verb, strings.TrimSpace(line), err)
-			}
-			time.Sleep(10 * time.Millisecond) // the next write is a later one at every site
+		for _, line := range script {
+			l.run(line)
+		}
+		if l.drift != nil {
+			l.run("agree")
 		}
 		if l.cut == nil {
 			l.awaitEqual()
 		}
 	})
+}
+
+// run runs a step, and compares the sites with the model.
+func (l *life) run(line string) {
+	l.step++
+	verb, args, _ := strings.Cut(strings.TrimSpace(line), " ")
+	must := func(verb string, err error) {
+		if err != nil {
+			l.Fatalf("step %d failed at %s: %q: %v", l.step, verb, strings.TrimSpace(line), err)
+		}
+	}
+	all := slices.Concat(driftSteps, steps)
+	k := slices.IndexFunc(all, func(s stepKind) bool { return s.verb == verb })
+	if k < 0 {
+		l.Fatalf("step %d: unknown verb in %q", l.step, line)
+	}
+	if k >= len(driftSteps) {
+		must("agree", l.endDrift())
+	}
+	must(verb, all[k].run(l, strings.Fields(args)))
+	must(verb, l.check())
+	time.Sleep(10 * time.Millisecond) // the next write is a later one at every site
 }
 
 // arguments are the words after the verb of a step.
@@ -115,6 +129,7 @@ var steps = []stepKind{
 	{"delete", "snpk", 14, (*life).deleteOne},
 	{"clear", "snp", 8, (*life).clear},
 	{"delete-node", "sn", 4, (*life).deleteNode},
+	{"graphql", "snk", 2, (*life).deleteByGraphQL},
 	{"large", "s", seed.Rounds(0, 1), (*life).large},
 
 	{"type", "pk", 10, (*life).changeType},
@@ -141,36 +156,74 @@ var steps = []stepKind{
 	{"cut", "s", 4, (*life).cutOff},
 	{"heal", "", 2, func(l *life, _ arguments) error { return l.heal() }},
 	{"leave", "sk", 2, (*life).removeSite},
+	{"home", "spk", 3, (*life).setHome},
+	{"failover", "spk", 1, (*life).failOver},
+	{"drift", "pk", 3, (*life).beginDrift},
+	{"agree", "", 0, func(*life, arguments) error { return nil }}, // only ends a drift
 
 	{"user", "s", 3, (*life).addUser},
 	{"rule", "sn", 3, (*life).toggleRule},
-	{"tenant", "sk", 1, (*life).addTenant},
+	{"tenant", "sk", 3, (*life).addTenant},
+	{"drop-tenant", "s", 1, (*life).dropTenant},
+	{"restore-tenant", "s", 2, (*life).restoreTenant},
 
 	{"mark", "s", 6, (*life).mark},
 	{"past", "k", 6, (*life).queryPast},
 	{"stream", "s", 4, func(l *life, a arguments) error { return l.compareStream(l.site(a)) }},
 }
 
+// driftSteps are the steps that do not end a drift.
+var driftSteps = []stepKind{
+	{"set-at", "skkk", 20, inDrift((*life).setAt)},
+	{"delete-at", "skk", 8, inDrift((*life).deleteAt)},
+	{"type-at", "sk", 6, inDrift((*life).changeTypeAt)},
+	{"list-at", "s", 3, inDrift((*life).makeListAt)},
+	{"lang-at", "s", 3, inDrift((*life).toggleLangAt)},
+	{"link", "sk", 5, inDrift((*life).setLink)},
+	{"pause", "k", 8, (*life).pause},
+	{"move", "sp", 1, (*life).move},
+	{"crash", "sk", 1, (*life).crash},
+}
+
+// driftLength is the number of steps that drawScript adds to a drift.
+const driftLength = 20
+
 // drawScript returns a random script. It uses few predicates and omits some kinds of steps, so that the others meet more often.
 func drawScript(rng *rand.Rand, n int) (script []string) {
 	if rng.IntN(4) == 0 {
 		script = append(script, "secure")
 	}
-	var predicates []string
-	for p := range firstDefinitions {
-		predicates = append(predicates, p)
+	predicates := drawPredicates(rng)
+	draw, drawInDrift := newUrn(rng, steps, predicates), newUrn(rng, driftSteps, predicates)
+	script = append(script, "create 0 n0", "create 0 n1")
+	for len(script) < n {
+		line := draw()
+		script = append(script, line)
+		for i := 0; i < driftLength && strings.HasPrefix(line, "drift "); i++ {
+			script = append(script, drawInDrift())
+		}
 	}
-	slices.Sort(predicates)
+	return script
+}
+
+func drawPredicates(rng *rand.Rand) []string {
+	predicates := slices.Sorted(maps.Keys(firstDefinitions))
 	rng.Shuffle(len(predicates), func(i, j int) { predicates[i], predicates[j] = predicates[j], predicates[i] })
-	predicates = append(predicates[:1+rng.IntN(4)], []string{"a", "b", "c"}[rng.IntN(3)])
+	return append(predicates[:1+rng.IntN(4)], []string{"a", "b", "c"}[rng.IntN(3)])
+}
+
+// newUrn returns a function that draws a step. It omits a quarter of the rare kinds.
+func newUrn(rng *rand.Rand, kinds []stepKind, predicates []string) func() string {
 	var urn []stepKind
-	for _, s := range steps {
-		if omit := rng.IntN(4) == 0; !omit || s.weight > 20 {
+	for _, s := range kinds {
+		if _, rest, ok := strings.Cut(","+*lifeWeights, ","+s.verb+"="); ok {
+			s.weight = arguments(strings.Split(rest, ",")).number(0)
+		}
+		if omit := rng.IntN(4) == 0; !omit || s.weight >= 20 || len(urn) == 0 && s.weight > 0 {
 			urn = append(urn, slices.Repeat([]stepKind{s}, s.weight)...)
 		}
 	}
-	script = append(script, "create 0 n0", "create 0 n1")
-	for len(script) < n {
+	return func() string {
 		s := urn[rng.IntN(len(urn))]
 		words := []string{s.verb}
 		for _, arg := range s.args {
@@ -179,9 +232,8 @@ func drawScript(rng *rand.Rand, n int) (script []string) {
 				'k': fmt.Sprint(rng.IntN(10)),
 			}[arg])
 		}
-		script = append(script, strings.Join(words, " "))
+		return strings.Join(words, " ")
 	}
-	return script
 }
 
 var failedStep = regexp.MustCompile(`step (\d+) failed at ([a-z-]+)`)
@@ -197,7 +249,7 @@ func shrink(t *testing.T, script []string) []string {
 		if m == nil { // a panic, or a failure outside of a check
 			return script, "unknown"
 		}
-		return script[:arguments{string(m[1])}.number(0)], string(m[2])
+		return script[:min(len(script), arguments{string(m[1])}.number(0))], string(m[2])
 	}
 	shortest, verb := try(script)
 	if shortest == nil {

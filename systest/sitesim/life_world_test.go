@@ -30,10 +30,13 @@ type life struct {
 	step        int
 	isSecure    bool
 	worlds      int // number of sets of sites so far
+	markers     int // number of calls of awaitExchange so far
 	baseDir     string
 
-	model       *model // the data after the sites have exchanged everything
-	cut         *cut   // nil if all sites are connected
+	model       *model           // the data after the sites have exchanged everything
+	cut         *cut             // nil if all sites are connected
+	drift       *drift           // nil if all sites have the same definitions
+	homes       map[string]*site // by predicate
 	permissions map[*site]permissions
 	used        map[string]bool // uids that must not be given to a new graph node
 	// redefined and reindexed contain the last step that has changed the definition of each predicate, and its indexes.
@@ -47,8 +50,9 @@ type life struct {
 // cut is the isolation of one site. Both sides have their own data until it ends.
 type cut struct {
 	site        *site
+	began       time.Time
 	own, others *model
-	// isolated and connected record, for each graph node and predicate that a side has written, whether it has deleted something.
+	// isolated and connected record, for each graph node and predicate that a side has written, whether it has deleted all values.
 	isolated, connected map[[2]string]bool
 }
 
@@ -63,16 +67,22 @@ type moment struct {
 }
 
 func newLife(t *testing.T, dir string, isSecure bool) *life {
-	l := &life{baseDir: dir, isSecure: isSecure, model: &model{map[string]definition{}, facts{}}}
-	if err := os.WriteFile(filepath.Join(dir, "password"), []byte(password), 0o600); err != nil {
+	l := &life{baseDir: dir, isSecure: isSecure}
+	l.beginFirst(t, nil)
+	return l
+}
+
+// beginFirst starts the first site. launch is that of all simulations of this life.
+func (l *life) beginFirst(t *testing.T, launch func(*site)) {
+	l.simulation, l.model = &simulation{launch: launch}, &model{map[string]definition{}, facts{}}
+	if err := os.WriteFile(filepath.Join(l.baseDir, "password"), []byte(password), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	l.begin(t, isSecure)
+	l.begin(t, l.isSecure)
 	t.Cleanup(func() { l.stop() })
 	if err := l.defineLabels(); err != nil {
 		t.Fatal(err)
 	}
-	return l
 }
 
 // begin starts one empty cluster as the only site. It does not stop the former sites.
@@ -80,13 +90,14 @@ func (l *life) begin(t *testing.T, hasAccessControl bool) {
 	l.worlds++
 	l.simulation = &simulation{
 		T: t, dir: filepath.Join(l.baseDir, fmt.Sprint(l.worlds)), net: newNetwork(), hasAccessControl: hasAccessControl, hasExactClocks: true,
-		configure: func(c *alpha.Config) {
+		launch: l.launch, configure: func(c *alpha.Config) {
 			c.History, c.RootPasswordFile = 24*time.Hour, filepath.Join(l.baseDir, "password")
 		},
 	}
 	l.rng = l.newRNG(0)
 	l.add()
 	l.permissions, l.tokens, l.used = map[*site]permissions{}, map[login]string{}, l.model.uids()
+	l.homes = map[string]*site{}
 	l.redefined, l.reindexed, l.moments, l.backups = map[string]int{}, map[string]int{}, nil, nil
 }
 

@@ -41,6 +41,7 @@ type simulation struct {
 	hasAccessControl bool                // new clusters have access control
 	hasExactClocks   bool                // the clocks of new clusters do not deviate
 	configure        func(*alpha.Config) // changes the settings of their Alphas, unless it is nil
+	launch           func(*site)         // starts the nodes of a site as other processes, unless it is nil
 	workers          sync.WaitGroup
 }
 
@@ -76,7 +77,9 @@ func (w *simulation) stop() {
 	for _, s := range w.sites {
 		s.stop()
 	}
-	time.Sleep(time.Minute) // until all goroutines have ended
+	if w.launch == nil {
+		time.Sleep(time.Minute) // until all goroutines have ended
+	}
 }
 
 func (w *simulation) newRNG(purpose uint64) *rand.Rand { return rand.New(rand.NewPCG(w.seed, purpose)) }
@@ -92,7 +95,11 @@ func (w *simulation) add() *site {
 	if w.hasExactClocks {
 		s.skew = 0
 	}
-	s.start()
+	if w.launch != nil {
+		w.launch(s)
+	} else {
+		s.start()
+	}
 	w.sites = append(w.sites, s)
 	return s
 }
@@ -112,7 +119,7 @@ func (w *simulation) changeTopology(at *site, change func(*topology.Document) er
 	w.Helper()
 	time.Sleep(time.Millisecond) // the version of a topology is its time, so two must not be from the same simulated instant
 	retry(w.T, "changing the topology", func() (any, error) {
-		st, err := at.zero.State(w.Context())
+		st, err := at.control.State(w.Context())
 		if err != nil {
 			return nil, err
 		}
@@ -138,7 +145,7 @@ func (w *simulation) changeTopology(at *site, change func(*topology.Document) er
 			r.Header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
 		}
 		out := httptest.NewRecorder()
-		at.zero.Handler().ServeHTTP(out, r)
+		at.control.Handler().ServeHTTP(out, r)
 		if out.Code != http.StatusOK {
 			return nil, errors.New(out.Body.String())
 		}
@@ -149,7 +156,7 @@ func (w *simulation) changeTopology(at *site, change func(*topology.Document) er
 func (w *simulation) awaitJoined(s *site) {
 	w.Helper()
 	retry(w.T, s.name()+" joins", func() (any, error) {
-		st, err := s.zero.State(w.Context())
+		st, err := s.control.State(w.Context())
 		if err == nil && st.Site.GetJoinedTs() == 0 {
 			err = errors.New("it has not joined")
 		}

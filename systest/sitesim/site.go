@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -41,6 +42,8 @@ type site struct {
 	hasAccessControl bool                // the cluster has access control
 	configure        func(*alpha.Config) // changes the settings of its Alphas, unless it is nil
 
+	addresses []string // of its Alphas for other sites, if they are other processes
+
 	mayDiffer atomic.Bool // the test has planted a difference between the sites
 	// hasConflicts makes Zero abort all merges of data, and other transactions that write several predicates.
 	hasConflicts atomic.Bool
@@ -48,6 +51,7 @@ type site struct {
 	mu       sync.Mutex
 	requests int // number of requests of clients; guarded by mu
 	zero     *zero.Server
+	control  zeroControl        // the Zero, also if it is another process
 	alphas   [groups]*alphaNode // nil while the node is down; guarded by mu
 
 	engines  [groups]*memkv.Engine
@@ -56,6 +60,13 @@ type site struct {
 }
 
 const groups = 2
+
+// zeroControl is what operators use of a Zero.
+type zeroControl interface {
+	State(context.Context) (*pb.ZeroState, error)
+	Move(context.Context, *pb.MoveStep) (*pb.MoveReply, error)
+	Handler() http.Handler
+}
 
 // alphaNode is a running Alpha.
 type alphaNode struct {
@@ -74,6 +85,9 @@ func (s *site) nodeAddress(group int) string {
 
 // address returns the address of an Alpha for other sites.
 func (s *site) address(group int) string {
+	if s.addresses != nil {
+		return s.addresses[group]
+	}
 	return fmt.Sprintf("alpha%d.%s.test:7080", group+1, s.name())
 }
 
@@ -96,7 +110,7 @@ func (s *site) startZero() {
 	ctx, cancel := context.WithCancel(s.Context())
 	done := make(chan error, 1)
 	go func() { done <- z.Run(ctx) }()
-	s.zero = z
+	s.zero, s.control = z, z
 	s.stops[0] = sync.OnceFunc(func() {
 		cancel()
 		if err := <-done; err != nil {
@@ -187,7 +201,7 @@ func (s *site) client() *grpc.ClientConn {
 
 // state returns the state of the Zero.
 func (s *site) state() *pb.ZeroState {
-	return retry(s.T, "the state of "+s.name(), func() (*pb.ZeroState, error) { return s.zero.State(s.Context()) })
+	return retry(s.T, "the state of "+s.name(), func() (*pb.ZeroState, error) { return s.control.State(s.Context()) })
 }
 
 func (s *site) setAlpha(group int, n *alphaNode) {
