@@ -29,26 +29,15 @@ func TestCloseWaitsForRequests(t *testing.T) {
 	if err := n.txns.AcquireSlot(); err != nil {
 		t.Fatal(err)
 	}
-	closed := make(chan struct{})
-	go func() { n.storeMu.Lock(); close(closed) }()
-	await.Until(t, "the other goroutine to wait for the lock", func() bool {
-		if err = n.txns.AcquireSlot(); err == nil {
-			n.txns.ReleaseSlot()
-		}
-		return err != nil
-	})
-	if fault.ClassOf(err) != fault.Unavailable {
-		t.Errorf("unexpected error %v", err)
-	}
-	select {
-	case <-closed:
+	if n.guard.Close(time.Millisecond) {
 		t.Fatal("the store was closed during a request")
-	default:
 	}
 	n.txns.ReleaseSlot()
-	<-closed
-	if _, err := n.txns.Execute(context.Background(), access.System(0), &api.Request{Query: "{ q(func: uid(1)) { uid } }"}, txn.Options{}); err == nil {
-		t.Error("a request was accepted after the store was closed")
+	if !n.guard.Close(drainTimeout) {
+		t.Fatal("the store was not closed after the request")
+	}
+	if err := n.txns.AcquireSlot(); fault.ClassOf(err) != fault.Unavailable {
+		t.Errorf("a request after the store was closed: %v", err)
 	}
 }
 

@@ -106,7 +106,7 @@ func TestRetryNeedsNewTimestamp(t *testing.T) {
 		if len(reserved) != 3 || reserved[0] == 0 || reserved[1] != reserved[0] || reserved[2] != reserved[0] {
 			t.Errorf("%d bytes were reserved", reserved)
 		}
-		start, err := txn.NewSnapshot(t.Context(), db.txns, access.System(0))
+		start, err := db.txns.NewSnapshot(t.Context(), access.System(0))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -101,9 +101,9 @@ func (n *Node) storeStats() (badgerkv.Stats, error) {
 	e, ok := n.engine.(interface {
 		Stats() (badgerkv.Stats, error)
 	})
-	if !ok || !n.storeMu.TryRLock() {
+	if !ok || !n.guard.Enter() {
 		return badgerkv.Stats{}, peers.ErrNotReady
 	}
-	defer n.storeMu.RUnlock()
+	defer n.guard.Leave()
 	return e.Stats()
 }

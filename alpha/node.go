@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -50,7 +49,7 @@ type Node struct {
 	group      graph.GroupID
 	keys       *keyring.Keyring // encrypts the files of the node; nil if they are not encrypted
 	engine     storage.Engine
-	storeMu    *sync.RWMutex // read-locked during each request, and locked to close the engine
+	guard      storage.Guard
 	shard      *shard.Shard
 	raft       *raftgroup.Group
 	raftSender *transport.Sender // nil for a node without connections to others
@@ -102,7 +101,7 @@ func newNode(ctx context.Context, cfg Config, zero cluster.Zero) *Node {
 	cfg.setDefaults()
 	life, stop := context.WithCancel(context.WithoutCancel(ctx))
 	return &Node{
-		cfg: cfg, lg: cfg.Logger.With("node", "alpha"), zero: zero, storeMu: new(sync.RWMutex), status: make(chan struct{}, 1),
+		cfg: cfg, lg: cfg.Logger.With("node", "alpha"), zero: zero, guard: storage.NewGuard(), status: make(chan struct{}, 1),
 		runCtx: life, stop: stop,
 	}
 }
@@ -130,14 +129,14 @@ func (n *Node) build() {
 	n.txns = txn.New(txn.Config{
 		Zero: n.zero, Shard: n.shard, Peers: n.peers, Alterer: n.alterer, Access: control, Timestamps: timestamps, Group: n.group,
 		Limits: n.cfg.Limits, MemoryBytes: n.cfg.MemoryBytes, MaxStaleness: n.cfg.MaxStaleness, TxnSecret: n.txnSecret,
-		TxnAbortAfter: n.cfg.TxnAbortAfter, StoreMu: n.storeMu, Context: n.runCtx, Logger: n.lg,
+		TxnAbortAfter: n.cfg.TxnAbortAfter, Guard: n.guard, Context: n.runCtx, Logger: n.lg,
 		Audit: n.cfg.Audit, AuditRequests: n.cfg.AuditRequests,
 		HomeLease: func(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error) {
 			return n.sites.HomeLease(ctx, own) // a function, because n.sites is set later
 		},
 	})
 	source := &changes.Source{
-		Peers: n.peers, Shard: n.shard, StoreMu: n.storeMu,
+		Peers: n.peers, Shard: n.shard, Guard: n.guard,
 		MaxBytes: int(min(32<<20, n.cfg.MemoryBytes/32)), // a quarter of what the requests of one client may reserve
 	}
 	n.feeds = feed.New(feed.Config{
@@ -166,7 +165,7 @@ func (n *Node) build() {
 		Jobs: n.jobs, ExportDir: n.cfg.ExportDir, EncryptionKey: n.cfg.EncryptionKey, ShutDown: n.cfg.ShutDown,
 		ID: n.id, Zero: n.zero, Shard: n.shard, Peers: n.peers, Executor: n.txns, Readiness: n.Readiness, Context: n.runCtx, Logger: n.lg,
 		Access: control, Audit: n.cfg.Audit, Changes: source,
-		StoreMu: n.storeMu, LogDir: n.walDir(), Keys: n.keys, Address: n.cfg.Address, AdminToken: n.cfg.AdminToken, GraphQL: n.cfg.GraphQL,
+		Guard: n.guard, LogDir: n.walDir(), Keys: n.keys, Address: n.cfg.Address, AdminToken: n.cfg.AdminToken, GraphQL: n.cfg.GraphQL,
 		Version: n.cfg.Version, RequestBytes: n.cfg.Limits.RequestBytes, Pool: n.cfg.Pool, Metrics: n.cfg.Metrics,
 	})
 }
@@ -349,14 +348,8 @@ const closeTimeout = 5 * time.Second
 // close waits for the last request and closes the engine, because requests read its memory-mapped files. After a failure, it
 // waits for the disk at most for closeTimeout. This loses nothing, because everything that was acknowledged is already durable.
 func (n *Node) close(afterFailure bool) error {
-	timeout, ticker := time.After(drainTimeout), time.NewTicker(time.Millisecond)
-	defer ticker.Stop()
-	for !n.storeMu.TryLock() { // a goroutine that waits for the lock would remain after the timeout
-		select {
-		case <-ticker.C:
-		case <-timeout:
-			return errors.New("requests in flight did not end, so the store was not closed; the next start will take longer")
-		}
+	if !n.guard.Close(drainTimeout) {
+		return errors.New("requests in flight did not end, so the store was not closed; the next start will take longer")
 	}
 	if !afterFailure {
 		return n.engine.Close()

@@ -26,11 +26,11 @@ func (n *Node) Readiness() admin.Readiness {
 	if n.peers.WasRemoved() {
 		r.AddReason("node %d was removed from the cluster", n.id.Node)
 	}
-	if !n.storeMu.TryRLock() {
+	if !n.guard.Enter() {
 		r.AddReason("the node is stopping")
 		return r
 	}
-	defer n.storeMu.RUnlock() // the store cannot be closed until the lock is released
+	defer n.guard.Leave()
 	if err := n.shard.CheckFreeSpace(0); err != nil {
 		r.AddReason("%v", err)
 	}

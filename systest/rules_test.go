@@ -17,7 +17,6 @@ import (
 
 	"dragg/alpha"
 	"dragg/alpha/access"
-	"dragg/alpha/txn"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
@@ -121,7 +120,7 @@ func TestRuleForOwnDepartment(t *testing.T) {
 		t.Errorf("a schema change that reveals a hidden title: %v", err)
 	}
 	md, _ := metadata.FromOutgoingContext(rita)
-	if p, err := txn.PreviewAlter(t.Context(), d.Executor(), access.Client(md.Get("accessJwt")[0]), "title: int ."); status.Code(fault.ToGRPC(err)) != codes.PermissionDenied {
+	if p, err := d.Executor().PreviewAlter(t.Context(), access.Client(md.Get("accessJwt")[0]), "title: int ."); status.Code(fault.ToGRPC(err)) != codes.PermissionDenied {
 		t.Errorf("a preview of this change: %+v, %v", p, err)
 	}
 	expect(loginAs(t, to, access.Root, "password"), titles, `{"q":[{"title":"claim"},{"title":"offer"}]}`)

@@ -8,7 +8,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
@@ -90,10 +89,10 @@ func sendTransactions(txns []*pb.Transaction, resume []byte, send func(*pb.Backu
 // backupContents sends all data as of the end of the range, one group after another. A resume point consists of the number of a
 // group and the last key that was sent.
 func (s *Source) backupContents(ctx context.Context, r BackupRange, send func(*pb.BackupPart) error) error {
-	if !s.Peers.Ready() || !s.StoreMu.TryRLock() {
-		return peers.ErrNotReady
+	if err := s.Enter(); err != nil {
+		return err
 	}
-	defer s.StoreMu.RUnlock()
+	defer s.Leave()
 	var firstGroup uint32
 	var from []byte
 	if len(r.Resume) >= 4 {

@@ -25,6 +25,7 @@ import (
 	"dragg/posting"
 	"dragg/protos/pb"
 	"dragg/schema"
+	"dragg/storage"
 )
 
 // Filter selects the changes of a stream. Changes of users, user groups, permissions and internal predicates are never selected.
@@ -43,7 +44,8 @@ func (f *Filter) matches(namespace uint64, predicate string) bool {
 type Source struct {
 	Peers *peers.Peers
 	Shard *shard.Shard
-	// StoreMu is read-locked while the history is read, and locked when the store is closed.
+	Guard storage.Guard // keeps the store open while the history is read
+	// Deprecated: Use Guard.
 	StoreMu *sync.RWMutex
 	// MaxBytes limits the changes that one interval holds in memory. Default 32 MiB.
 	MaxBytes int
@@ -134,6 +136,17 @@ func (s *Source) Follow(ctx context.Context, interval Interval, f Filter, send f
 	}
 }
 
+// Enter returns an error if the node is not ready or stops. Otherwise, the store stays open until the caller calls Leave.
+func (s *Source) Enter() error {
+	if !s.Peers.Ready() || !s.Guard.Or(s.StoreMu).Enter() {
+		return peers.ErrNotReady
+	}
+	return nil
+}
+
+// Leave ends a use of the store that Enter has permitted.
+func (s *Source) Leave() { s.Guard.Or(s.StoreMu).Leave() }
+
 func (s *Source) maxBytes() int { return cmp.Or(s.MaxBytes, 32<<20) }
 
 // reserve reserves memory for the next interval instead of the last one, and returns its maximum size. Only a stream that is behind needs
@@ -170,10 +183,10 @@ func (s *Source) reserveExcess(txns []*pb.Transaction, maxBytes int) error {
 func (s *Source) read(
 	ctx context.Context, sinceTs, maxTs graph.Timestamp, o shard.ChangeOptions,
 ) ([]*pb.Transaction, graph.Timestamp, error) {
-	if !s.Peers.Ready() || !s.StoreMu.TryRLock() {
-		return nil, 0, peers.ErrNotReady
+	if err := s.Enter(); err != nil {
+		return nil, 0, err
 	}
-	defer s.StoreMu.RUnlock()
+	defer s.Leave()
 	groups := s.Peers.AllGroups()
 	if err := s.Shard.State().CheckHistory(sinceTs, groups); err != nil {
 		return nil, 0, err

@@ -3,7 +3,6 @@ package changes
 import (
 	"context"
 	"log/slog"
-	"sync"
 	"testing"
 
 	"dragg/alpha/peers"
@@ -14,6 +13,7 @@ import (
 	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/raftlog"
 	"dragg/schema"
+	"dragg/storage"
 	"dragg/storage/memkv"
 )
 
@@ -53,7 +53,7 @@ func TestHistoryOfARemovedGroupIsLost(t *testing.T) {
 	}
 	p := peers.New(raftlog.Identity{Group: 1, Node: 1}, s, nil, nil, nil, slog.Default())
 	p.SetReady(true)
-	source := &Source{Peers: p, Shard: s, StoreMu: new(sync.RWMutex)}
+	source := &Source{Peers: p, Shard: s, Guard: storage.NewGuard()}
 	for _, c := range []struct {
 		BackupRange
 		lost bool

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"dragg/alpha/lookup"
-	"dragg/alpha/peers"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/query/task"
@@ -18,10 +17,10 @@ func (s *Source) withTypes(ctx context.Context, txns []*pb.Transaction, f *Filte
 	if len(f.Types) == 0 {
 		return txns, nil
 	}
-	if !s.StoreMu.TryRLock() {
-		return nil, peers.ErrNotReady
+	if err := s.Enter(); err != nil {
+		return nil, err
 	}
-	defer s.StoreMu.RUnlock()
+	defer s.Leave()
 	var uids []graph.UID
 	selected := map[graph.UID]bool{}
 	for _, t := range txns {

@@ -25,7 +25,7 @@ type database struct {
 
 // Begin implements gql.Database.
 func (d database) Begin(ctx context.Context) (gql.Txn, error) {
-	s, err := txn.NewSnapshot(ctx, d.txns, d.identity)
+	s, err := d.txns.NewSnapshot(ctx, d.identity)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ func (s *Service) Upload(ctx context.Context, identity access.Identity, text str
 }
 
 func (s *Service) upload(ctx context.Context, identity access.Identity, text string) error {
-	return txn.AlterGraphQL(ctx, s.txns, identity, func(ns graph.Namespace, current schema.Snapshot) (schema.Update, error) {
+	return s.txns.AlterGraphQL(ctx, identity, func(ns graph.Namespace, current schema.Snapshot) (schema.Update, error) {
 		api, errs := gql.Load(text)
 		for len(errs) == 0 {
 			complete := api.Model.WithCommonPredicates(ns, current)
@@ -61,7 +61,7 @@ func (s *Service) SchemaChanges() int { return s.apis.count() }
 
 // Open returns a session for the sender of a request to /graphql.
 func (s *Service) Open(ctx context.Context, identity access.Identity, header func(string) string) (*gql.Session, error) {
-	start, err := txn.NewSnapshot(ctx, s.txns, identity)
+	start, err := s.txns.NewSnapshot(ctx, identity)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (s *Service) Subscribe(session *gql.Session, op *request.Operation, r reque
 
 // getSchema returns the uploaded schema.
 func (c *call) getSchema() (any, error) {
-	start, err := txn.NewSnapshot(c.ctx, c.txns, c.identity)
+	start, err := c.txns.NewSnapshot(c.ctx, c.identity)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"strings"
 
-	"dragg/alpha/txn"
+	"dragg/alpha/internal/admission"
 	"dragg/cluster/rpc"
 	"dragg/internal/fault"
 )
@@ -18,7 +18,7 @@ var errRequestSize = fault.New(fault.Exhausted, "the request is larger than the 
 
 // readWithin returns all bytes of src. It reserves the memory for a large request before it allocates it. If src has more than limit
 // bytes, readWithin stops soon after the limit, and returns the bytes so far with an error.
-func readWithin(src io.Reader, limit int, r *txn.Reservation) ([]byte, error) {
+func readWithin(src io.Reader, limit int, r *admission.Reservation) ([]byte, error) {
 	buf := make([]byte, 0, 4<<10)
 	var tooLarge *http.MaxBytesError // the body of an HTTP request exceeds the limit, compressed or not
 	for {
@@ -35,7 +35,7 @@ func readWithin(src io.Reader, limit int, r *txn.Reservation) ([]byte, error) {
 			continue
 		}
 		size := min(2*cap(buf), limit+1) // one byte more than the limit, so that the largest body needs no further copy
-		if size > txn.SmallRequest {
+		if size > admission.SmallRequest {
 			if err := r.GrowTo(int64(size + cap(buf))); err != nil { // the old and the new buffer exist during the copy
 				return nil, err
 			}
@@ -45,7 +45,7 @@ func readWithin(src io.Reader, limit int, r *txn.Reservation) ([]byte, error) {
 }
 
 // readRequest checks the access token of a request, and then calls readBody. So a client without a valid token causes no load.
-func (s *Server) readRequest(r *http.Request) (body []byte, memory *txn.Reservation, err error) {
+func (s *Server) readRequest(r *http.Request) (body []byte, memory *admission.Reservation, err error) {
 	if err := s.txns.CheckToken(r.Context(), identityOf(r)); err != nil {
 		return nil, s.txns.RequestMemory().NewReservation(""), err
 	}
@@ -53,7 +53,7 @@ func (s *Server) readRequest(r *http.Request) (body []byte, memory *txn.Reservat
 }
 
 // readBody reads and decompresses the body of a request. The caller must release its memory.
-func (s *Server) readBody(r *http.Request) (body []byte, memory *txn.Reservation, err error) {
+func (s *Server) readBody(r *http.Request) (body []byte, memory *admission.Reservation, err error) {
 	memory = s.txns.RequestMemory().NewReservation(rpc.HostOf(r.RemoteAddr))
 	in := io.Reader(r.Body)
 	if strings.EqualFold(r.Header.Get("Content-Encoding"), "gzip") {
@@ -70,7 +70,7 @@ func (s *Server) readBody(r *http.Request) (body []byte, memory *txn.Reservation
 // gzipRequests decompresses gRPC requests within the memory budget of the node. It implements the deprecated interface
 // grpc.Decompressor, because a compressor that is registered for the whole process could not use the budget.
 type gzipRequests struct {
-	memory   *txn.RequestMemory
+	memory   *admission.RequestMemory
 	maxBytes int
 }
 

@@ -3,6 +3,6 @@
 // Both APIs are compatible with Dgraph. Existing clients expect its names, codes and many of its error texts
 // (docs/dql-facts.md). A Server only converts requests and responses; package txn executes them.
 //
-// The memory of large requests is reserved in the budget of txn.RequestMemory before it is allocated, also while a request is
+// The memory of large requests is reserved in the budget of admission.RequestMemory before it is allocated, also while a request is
 // decompressed. A Server is safe for concurrent use.
 package server

@@ -43,7 +43,7 @@ func (l Loader) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
 
 // ReserveUIDs implements live.UIDReserver.
 func (l Loader) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
-	return txn.ReserveUIDs(ctx, l.txns, 0, used)
+	return l.txns.ReserveUIDs(ctx, 0, used)
 }
 
 // exampleLoader loads the film example at the request of an operator.

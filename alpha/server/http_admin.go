@@ -96,7 +96,7 @@ func (s *Server) previewAlter(w http.ResponseWriter, r *http.Request, op *api.Op
 		refuse(w, errors.New("dryRun: only changes of the schema have a preview, and nothing was dropped"))
 		return
 	}
-	preview, err := txn.PreviewAlter(r.Context(), s.txns, identityOf(r), op.Schema)
+	preview, err := s.txns.PreviewAlter(r.Context(), identityOf(r), op.Schema)
 	if err != nil {
 		sendError(w, codeError, err, false)
 		return

@@ -19,10 +19,10 @@ func (s *Server) registerDebug(mux *http.ServeMux) {
 
 // debugList does not call AcquireSlot, because it must also work if the node is not ready.
 func (s *Server) debugList(ctx context.Context, out io.Writer, params url.Values) error {
-	if !s.cfg.StoreMu.TryRLock() {
+	if !s.cfg.Guard.Enter() {
 		return fault.New(fault.Unavailable, "this Alpha is stopping")
 	}
-	defer s.cfg.StoreMu.RUnlock()
+	defer s.cfg.Guard.Leave()
 	return shard.NewInspector(s.shard).Read(ctx, func(ctx context.Context, r storage.Reader) error {
 		return debug.List(ctx, out, params, s.shard.State(), r)
 	})

@@ -9,7 +9,7 @@ import (
 	"github.com/vektah/gqlparser/v2/ast"
 	"github.com/vektah/gqlparser/v2/gqlerror"
 
-	"dragg/alpha/txn"
+	"dragg/alpha/internal/admission"
 	"dragg/cluster/rpc"
 	gql "dragg/graphql"
 	"dragg/graphql/request"
@@ -68,7 +68,7 @@ func (s *Server) httpAdmin(w http.ResponseWriter, r *http.Request) {
 func isLink(r *http.Request) bool { return r.Method == http.MethodGet || r.Method == http.MethodHead }
 
 // readAdminRequest reads a request to /admin from the parameters of the URL or from the body. The caller must release its memory.
-func readAdminRequest(s *Server, r *http.Request) (in request.Request, memory *txn.Reservation, err error) {
+func readAdminRequest(s *Server, r *http.Request) (in request.Request, memory *admission.Reservation, err error) {
 	body, memory, err := s.readBody(r)
 	switch {
 	case err != nil:

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"dragg/alpha/txn"
+	"dragg/alpha/internal/admission"
 )
 
 // readWithin returns the content unchanged, and keeps its memory reserved until Release.
 func TestReadWithin(t *testing.T) {
 	const limit = 1 << 20
-	m := txn.NewRequestMemory(4 * limit)
-	for _, n := range []int{0, 1, 4 << 10, 4<<10 + 1, txn.SmallRequest, txn.SmallRequest + 1, limit - 1, limit} {
+	m := admission.NewRequestMemory(4 * limit)
+	for _, n := range []int{0, 1, 4 << 10, 4<<10 + 1, admission.SmallRequest, admission.SmallRequest + 1, limit - 1, limit} {
 		text := bytes.Repeat([]byte("x"), n)
 		for _, in := range []io.Reader{bytes.NewReader(text), iotest.HalfReader(bytes.NewReader(text)), iotest.DataErrReader(bytes.NewReader(text))} {
 			l := m.NewReservation("a")
@@ -24,7 +24,7 @@ func TestReadWithin(t *testing.T) {
 			if err != nil || !bytes.Equal(got, text) {
 				t.Errorf("%d bytes: %d, %v", n, len(got), err)
 			}
-			if n > txn.SmallRequest && l.Bytes() < int64(n) {
+			if n > admission.SmallRequest && l.Bytes() < int64(n) {
 				t.Errorf("%d bytes are reserved as %d", n, l.Bytes())
 			}
 			l.Release()
@@ -52,7 +52,7 @@ func TestDecompressedRequestsAreLimited(t *testing.T) {
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
-	d := gzipRequests{memory: txn.NewRequestMemory(8 << 20), maxBytes: 1 << 20}
+	d := gzipRequests{memory: admission.NewRequestMemory(8 << 20), maxBytes: 1 << 20}
 	if got, err := d.Do(bytes.NewReader(packed.Bytes())); err != nil || len(got) <= 1<<20 || len(got) > 2<<20 {
 		t.Errorf("got %d bytes and %v, want slightly more than 1 MiB", len(got), err)
 	}
@@ -64,7 +64,7 @@ func TestDecompressedRequestsAreLimited(t *testing.T) {
 	if err := held.Grow(4 << 20); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := d.Do(bytes.NewReader(packed.Bytes())); !errors.Is(err, txn.ErrRequestMemory) {
+	if _, err := d.Do(bytes.NewReader(packed.Bytes())); !errors.Is(err, admission.ErrRequestMemory) {
 		t.Errorf("a second large request: %v", err)
 	}
 }

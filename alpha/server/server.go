@@ -25,6 +25,7 @@ import (
 	"dragg/protos/pb"
 	"dragg/raftgroup/raftlog"
 	"dragg/schema"
+	"dragg/storage"
 	"dragg/storage/keyring"
 )
 
@@ -39,7 +40,7 @@ type Config struct {
 	Changes   *changes.Source
 	Readiness func() admin.Readiness
 	Context   context.Context  //nolint:containedctx // ends when the node stops
-	StoreMu   *sync.RWMutex    // read-locked during each request, and locked to close the store
+	Guard     storage.Guard    // keeps the store open during each request
 	LogDir    string           // directory of the Raft log
 	Keys      *keyring.Keyring // encrypts the Raft log; nil if the log is not encrypted
 	Audit     *audit.Log       // nil if there is no audit log
@@ -57,6 +58,9 @@ type Config struct {
 	ExportDir     string // directory for exports without a destination, and for those to a bucket until they are uploaded
 	EncryptionKey string // file with the key that also encrypts backups; "" for plain backups
 	ShutDown      func() // stops the process; nil if requests cannot stop it
+
+	// Deprecated: Use Guard.
+	StoreMu *sync.RWMutex
 }
 
 // Server serves clients over gRPC and HTTP.
@@ -83,6 +87,7 @@ type Server struct {
 
 // New returns a Server.
 func New(c Config) *Server {
+	c.Guard = c.Guard.Or(c.StoreMu)
 	authorizer := &admin.Authorizer{Access: func() *pb.Access { return c.Shard.State().Access() }}
 	auditor := admin.Auditor{Log: c.Audit, Logger: c.Logger}
 	operator := &operator{exampleLoader{loader: Loader{c.Executor, c.Zero}, runCtx: c.Context}, c.Executor, c.Access}

@@ -168,7 +168,7 @@ func reserveUIDs(ctx context.Context, s *Server, ends []string) error {
 		}
 		used.AddEnds(end)
 	}
-	return txn.ReserveUIDs(ctx, s.txns, namespaceOf(user), used)
+	return s.txns.ReserveUIDs(ctx, namespaceOf(user), used)
 }
 
 // allocate allocates n ids for a user, and returns the first.

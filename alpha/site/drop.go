@@ -72,6 +72,6 @@ func (x *Exchange) changeState(ctx context.Context, id graph.SiteID, change func
 		e, err := states[id].edge(id)
 		return []graph.Edge{e}, err
 	}
-	_, err := txn.Merge(ctx, x.cfg.Txns, txn.MergeOptions{}, build)
+	_, err := x.cfg.Txns.Merge(ctx, txn.MergeOptions{}, build)
 	return err
 }

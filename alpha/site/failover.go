@@ -133,7 +133,7 @@ func (x *Exchange) publishUnreachable(ctx context.Context, id graph.SiteID, site
 	}
 	e := graph.Edge{Subject: id.FirstUID(), Predicate: graph.Pred(schema.SiteUnreachable), Value: types.OfString(string(text))}
 	build := func(context.Context, graph.Timestamp, task.Runner) ([]graph.Edge, error) { return []graph.Edge{e}, nil }
-	_, err = txn.Merge(ctx, x.cfg.Txns, txn.MergeOptions{}, build)
+	_, err = x.cfg.Txns.Merge(ctx, txn.MergeOptions{}, build)
 	return err
 }
 

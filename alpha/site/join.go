@@ -54,7 +54,7 @@ func (x *Exchange) publish(ctx context.Context, own *pb.OwnSite) error {
 		e, err := next.edge(id)
 		return append(edges, e), err
 	}
-	_, err := txn.Merge(ctx, x.cfg.Txns, txn.MergeOptions{}, build)
+	_, err := x.cfg.Txns.Merge(ctx, txn.MergeOptions{}, build)
 	return err
 }
 
@@ -186,7 +186,7 @@ func (l *link) restoreTypes(ctx context.Context) error {
 		}
 		return edges, nil
 	}
-	_, err := txn.Merge(ctx, l.cfg.Txns, txn.MergeOptions{}, build)
+	_, err := l.cfg.Txns.Merge(ctx, txn.MergeOptions{}, build)
 	return err
 }
 
@@ -224,7 +224,7 @@ func (l *link) copy(ctx context.Context, client pb.SiteExchangeClient) (n int, e
 			}
 		}
 		n += len(edges)
-		_, err = txn.Merge(ctx, l.cfg.Txns, txn.MergeOptions{}, func(_ context.Context, ts graph.Timestamp, _ task.Runner) ([]graph.Edge, error) {
+		_, err = l.cfg.Txns.Merge(ctx, txn.MergeOptions{}, func(_ context.Context, ts graph.Timestamp, _ task.Runner) ([]graph.Edge, error) {
 			if part.Upto == 0 {
 				return edges, nil
 			}

@@ -285,7 +285,7 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 			return out, err
 		}
 		options := txn.MergeOptions{Newest: newest, Claim: attempt > 0, SeenTs: graph.Timestamp(w.Has[uint32(l.id)])}
-		lost, err := txn.Merge(ctx, l.cfg.Txns, options, build)
+		lost, err := l.cfg.Txns.Merge(ctx, options, build)
 		if err == nil {
 			l.note(graph.Timestamp(w.Upto), merged, len(lost))
 			l.conflicts.add(l.lg, l.own.Topology, lost)

@@ -47,7 +47,7 @@ func (c *comparer) reconcile(ctx context.Context, r *pb.SiteDigestRequest, here,
 	if err != nil || len(surplus.Found) == 0 {
 		return err
 	}
-	_, err = txn.Merge(ctx, c.l.cfg.Txns, txn.MergeOptions{}, func(ctx context.Context, _ graph.Timestamp, _ task.Runner) ([]graph.Edge, error) {
+	_, err = c.l.cfg.Txns.Merge(ctx, txn.MergeOptions{}, func(ctx context.Context, _ graph.Timestamp, _ task.Runner) ([]graph.Edge, error) {
 		// A deletion after the compared snapshot must stay. One after the start of this transaction conflicts with it.
 		st := c.l.cfg.Shard.State()
 		written, err := c.data.written(ctx, r.Predicate, graph.Timestamp(r.At), st.Watermark())

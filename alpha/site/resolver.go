@@ -92,7 +92,7 @@ func (x *Exchange) resolve(ctx context.Context, own *pb.OwnSite, l *posting.Lost
 		return []graph.Edge{e}, nil
 	}
 	for attempt := 0; ; attempt++ {
-		_, err := txn.Merge(ctx, x.cfg.Txns, txn.MergeOptions{Claim: attempt > 0}, decide)
+		_, err := x.cfg.Txns.Merge(ctx, txn.MergeOptions{Claim: attempt > 0}, decide)
 		if fault.ClassOf(err) != fault.Aborted || ctx.Err() != nil {
 			return err
 		}

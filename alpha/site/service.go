@@ -302,10 +302,10 @@ func (x *Exchange) readTexts(
 
 // withReader calls read with a reader of the snapshot at ts.
 func (x *Exchange) withReader(ts graph.Timestamp, read func(task.Runner) error) error {
-	if !x.cfg.Changes.StoreMu.TryRLock() {
-		return peers.ErrNotReady
+	if err := x.cfg.Changes.Enter(); err != nil {
+		return err
 	}
-	defer x.cfg.Changes.StoreMu.RUnlock()
+	defer x.cfg.Changes.Leave()
 	r := x.cfg.Peers.NewReader(ts, false, new(lookup.Scratch))
 	return read(&r)
 }

@@ -134,10 +134,10 @@ func (d sharedData) digest(ctx context.Context, r *pb.SiteDigestRequest) (*pb.Si
 // groupDigest returns the digest of the parts of a predicate in this group. It is a sum over the values and edges, so it does not depend on
 // their order, on splits or on groups.
 func (d sharedData) groupDigest(ctx context.Context, r *pb.SiteDigestRequest) (*pb.SiteDigest, error) {
-	if !d.cfg.Peers.Ready() || !d.cfg.Changes.StoreMu.TryRLock() {
-		return nil, peers.ErrNotReady
+	if err := d.cfg.Changes.Enter(); err != nil {
+		return nil, err
 	}
-	defer d.cfg.Changes.StoreMu.RUnlock()
+	defer d.cfg.Changes.Leave()
 	p, sum := &schema.Predicate{Name: graph.Pred(r.Predicate), Type: types.ID(r.Type)}, newDigest(r)
 	foundBytes := 0
 	node, values := uint64(0), map[uint64]bool{} // earlier versions could store a value of a list twice

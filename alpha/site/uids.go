@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"dragg/alpha/alter"
-	"dragg/alpha/txn"
 	"dragg/graph"
 )
 
@@ -21,5 +20,5 @@ func (l *link) reserveUIDs(ctx context.Context, used graph.UIDBounds) error {
 
 // moveUsers moves the users of a joining site into its own range. Until then, they have the uids of the first graph nodes of other sites.
 func (l *link) moveUsers(ctx context.Context) error {
-	return txn.MoveBuiltInNodes(ctx, l.cfg.Txns, 0, func(u graph.UID) bool { return u.Site() != l.id })
+	return l.cfg.Txns.MoveBuiltInNodes(ctx, 0, func(u graph.UID) bool { return u.Site() != l.id })
 }

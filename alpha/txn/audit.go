@@ -96,19 +96,13 @@ func (a *auditor) check() error {
 	return nil
 }
 
-// auditUsers executes a change of users, groups or permissions and adds it to the audit log. It refuses the change if the log cannot be
-// written.
-func (r *request) auditUsers(target string, execute func() error) error {
-	if err := r.exec.audit.check(); err != nil {
-		return err
-	}
+// auditUsers adds a change of users, groups or permissions to the audit log. err is its outcome.
+func (w *write) auditUsers(err error) {
 	action := "change users"
-	if !r.req.CommitNow {
+	if !w.req.CommitNow {
 		action = "change users in an open transaction"
 	}
-	err := execute()
-	r.exec.audit.recordAction(r.opts.session.Sender(), action, target, err)
-	return err
+	w.exec.audit.recordAction(w.opts.session.Sender(), action, w.changedUsers, err)
 }
 
 // usersIn returns the subjects and predicates of those edges that change users, groups or permissions, separated by spaces.

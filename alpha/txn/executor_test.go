@@ -17,12 +17,13 @@ import (
 // A transaction token contains the groups of its transaction, and is invalid for any other transaction or cluster. Without access
 // control, a malformed token is ignored.
 func TestTxnToken(t *testing.T) {
-	e := &Executor{txnSecret: []byte("01234567890123456789012345678901")}
-	other := &Executor{txnSecret: []byte("of another cluster, of 32 bytes.")}
+	e := &txnTokens{secret: []byte("01234567890123456789012345678901")}
+	other := &txnTokens{secret: []byte("of another cluster, of 32 bytes.")}
 	for _, user := range []*access.User{nil, {Name: "ann"}} {
 		for _, groups := range [][]uint32{nil, {1}, {1, 2, 1024}, {1, 2, 3, 4, 5, 6, 7}} {
-			token := e.txnToken(user, 77, groups)
-			got, known, err := e.writtenGroups(user, 77, token)
+			token := e.token(user, 77, groups)
+			w, err := e.verify(user, 77, token)
+			got, known := w.groups, w.isKnown
 			if err != nil || !known || !slices.Equal(got, groups) || len(token) != 64 {
 				t.Errorf("groups %v in token %q were decoded as %v %v %v", groups, token, got, known, err)
 			}
@@ -30,13 +31,14 @@ func TestTxnToken(t *testing.T) {
 				token     string
 				malformed bool
 			}{
-				"of another transaction": {e.txnToken(user, 78, groups), false},
-				"of another cluster":     {other.txnToken(user, 77, groups), false},
+				"of another transaction": {e.token(user, 78, groups), false},
+				"of another cluster":     {other.token(user, 77, groups), false},
 				"changed":                {"ff" + token[2:], false},
 				"cut off":                {token[:62], true},
 				"no number":              {strings.Repeat("x", 64), true},
 			} {
-				got, known, err := e.writtenGroups(user, 77, c.token)
+				w, err := e.verify(user, 77, c.token)
+				got, known := w.groups, w.isKnown
 				isRefused := fault.ClassOf(err) == fault.Invalid && strings.Contains(err.Error(), "hash mismatch")
 				if len(got) > 0 || known || isRefused != (user != nil || !c.malformed) || err != nil && !isRefused {
 					t.Errorf("user %v, token %s: %v %v %v", user, what, got, known, err)
@@ -44,28 +46,28 @@ func TestTxnToken(t *testing.T) {
 			}
 		}
 	}
-	if _, known, err := e.writtenGroups(nil, 77, e.txnToken(nil, 77, []uint32{1, 2, 3, 4, 5, 6, 7, 8})); known || err != nil {
-		t.Errorf("token of eight groups: %v %v", known, err)
+	if w, err := e.verify(nil, 77, e.token(nil, 77, []uint32{1, 2, 3, 4, 5, 6, 7, 8})); w.isKnown || err != nil {
+		t.Errorf("token of eight groups: %v %v", w, err)
 	}
 }
 
 // Without a limit, best-effort reads succeed at any age.
 func TestBestEffortWithoutALimit(t *testing.T) {
 	f := staleness{limit: -1, base: time.Now().Add(-time.Hour)}
-	if err := f.check(); err != nil || f.age() < time.Hour {
-		t.Errorf("error %v at an age of %v", err, f.age())
+	if err := f.CheckStaleness(); err != nil || f.Staleness() < time.Hour {
+		t.Errorf("error %v at an age of %v", err, f.Staleness())
 	}
 	f.limit = 2 * time.Hour
-	if err := f.check(); err != nil {
+	if err := f.CheckStaleness(); err != nil {
 		t.Error(err)
 	}
 	f.limit = time.Minute
-	if err := f.check(); err == nil {
+	if err := f.CheckStaleness(); err == nil {
 		t.Error("data of an hour ago passed a limit of one minute")
 	}
 	f.markCurrent(time.Now())
 	f.markCurrent(time.Now().Add(-time.Hour)) // a probe that began earlier and finishes later has no effect
-	if err := f.check(); err != nil {
+	if err := f.CheckStaleness(); err != nil {
 		t.Error(err)
 	}
 }
@@ -124,39 +126,6 @@ func (l *leaser) LeaseUIDs(_ context.Context, n uint64) (graph.UID, error) {
 	first := l.next
 	l.next += graph.UID(n)
 	return first, nil
-}
-
-// A single request always fits in the memory budget. Several requests of one client cannot use all of it.
-func TestRequestMemoryIsShared(t *testing.T) {
-	m := NewRequestMemory(100)
-	huge := m.NewReservation("a")
-	if err := huge.Grow(1000); err != nil {
-		t.Errorf("a single large request: %v", err)
-	}
-	huge.Release()
-	first, second, other := m.NewReservation("a"), m.NewReservation("a"), m.NewReservation("b")
-	for _, step := range []struct {
-		what  string
-		l     *Reservation
-		bytes int64
-		fits  bool
-	}{
-		{"the first of a client", first, 40, true},
-		{"its second", second, 20, false},
-		{"that of another client", other, 50, true},
-		{"more for that", other, 20, false},
-		{"a small second", second, 10, true},
-	} {
-		if err := step.l.Grow(step.bytes); (err == nil) != step.fits || err != nil && fault.ClassOf(err) != fault.Exhausted {
-			t.Errorf("%s: %v", step.what, err)
-		}
-	}
-	for _, l := range []*Reservation{first, second, other} {
-		l.Release()
-	}
-	if m.reservedBytes != 0 || len(m.clients) != 0 {
-		t.Errorf("%d bytes were not released: %v", m.reservedBytes, m.clients)
-	}
 }
 
 // BenchmarkObserve measures how long it takes to count a request in the metrics.

@@ -34,11 +34,11 @@ type MergeOptions struct {
 // Merge commits writes of other sites in one transaction. It returns the writes that lost a conflict. After Merge has returned,
 // snapshots at the watermark include the merged writes. An error of class fault.Aborted means that the merge conflicted with a
 // concurrent transaction or with the change of a tablet, and may be tried again.
-func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) ([]posting.LostWrite, error) {
-	if !e.storeMu.TryRLock() {
+func (e *Executor) Merge(ctx context.Context, m MergeOptions, build MergeEdges) ([]posting.LostWrite, error) {
+	if !e.guard.Enter() {
 		return nil, peers.ErrNotReady
 	}
-	defer e.storeMu.RUnlock()
+	defer e.guard.Leave()
 	start, err := e.now(ctx)
 	for err == nil && start.Ts <= m.Newest {
 		ahead := m.Newest.Time().Sub(start.Ts.Time())
@@ -64,11 +64,11 @@ func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) (
 	w := shard.PrewriteRequest{
 		StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: [][]graph.Edge{edges}, Claim: m.Claim, SeenTs: m.SeenTs,
 	}
-	now, commit := e.shard.State().Schema(), commitEdges
+	now, commit := e.shard.State().Schema(), e.commits.commitEdges
 	if slices.ContainsFunc(edges, func(e graph.Edge) bool { return mergedPredicate(now, e.Predicate) != nil }) {
-		commit = commitCRDTs
+		commit = e.commits.commitCRDTs
 	}
-	lost, commitTs, err := commit(ctx, e, w)
+	lost, commitTs, err := commit(ctx, w)
 	if err != nil {
 		return nil, err
 	}
@@ -76,41 +76,41 @@ func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) (
 }
 
 // commitCRDTs commits edges of merge predicates, together with the changes that follow for the predicates with a CRDT.
-func commitCRDTs(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
-	written, err := writeInPieces(ctx, e.peers, w)
+func (c *committer) commitCRDTs(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
+	written, err := writeInPieces(ctx, c.peers, w)
 	var derived []graph.Edge
 	if err == nil {
-		if err = e.peers.WaitReadIndex(ctx); err == nil { // the leader may have the changes earlier than this replica
-			reader := e.peers.NewReader(w.MaxCommitTs, true, new(lookup.Scratch))
-			derived, err = deriveCRDTs(ctx, e.shard.State().Schema(), &reader, w.StartTs, w.Steps[0])
+		if err = c.peers.WaitReadIndex(ctx); err == nil { // the leader may have the changes earlier than this replica
+			reader := c.peers.NewReader(w.MaxCommitTs, true, new(lookup.Scratch))
+			derived, err = deriveCRDTs(ctx, c.shard.State().Schema(), &reader, w.StartTs, w.Steps[0])
 		}
 	}
 	if err == nil && len(derived) > 0 {
 		var more peers.WriteSet
 		w.Steps = [][]graph.Edge{derived}
-		more, err = writeInPieces(ctx, e.peers, w)
+		more, err = writeInPieces(ctx, c.peers, w)
 		written.Add(more)
 		written.Lost = append(written.Lost, more.Lost...)
 	}
-	return decide(ctx, e, w.StartTs, written, err)
+	return c.decide(ctx, w.StartTs, written, err)
 }
 
 // commitEdges commits edges as they are, without the checks and conversions of a mutation.
-func commitEdges(ctx context.Context, e *Executor, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
+func (c *committer) commitEdges(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
 	w.Final = true
-	written, err := writeInPieces(ctx, e.peers, w)
-	return decide(ctx, e, w.StartTs, written, err)
+	written, err := writeInPieces(ctx, c.peers, w)
+	return c.decide(ctx, w.StartTs, written, err)
 }
 
 // decide commits a transaction, or aborts it if writing has failed with writeErr.
-func decide(
-	ctx context.Context, e *Executor, startTs graph.Timestamp, written peers.WriteSet, writeErr error,
+func (c *committer) decide(
+	ctx context.Context, startTs graph.Timestamp, written peers.WriteSet, writeErr error,
 ) ([]posting.LostWrite, graph.Timestamp, error) {
 	if writeErr != nil {
-		e.abortTxn(startTs)
+		c.abortTxn(startTs)
 		return nil, 0, writeErr
 	}
-	reply, err := e.requestDecision(ctx, written.CommitRequest(startTs))
+	reply, err := c.requestDecision(ctx, written.CommitRequest(startTs))
 	if err != nil {
 		return nil, 0, err
 	}

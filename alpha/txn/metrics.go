@@ -80,7 +80,7 @@ func (e *Executor) AddMetrics(s *metrics.Set) {
 		[]string{"kind", "class"}, e.instruments.failures)
 	s.Gauge("dragg_requests_in_flight", "Client requests in flight.", func() float64 { return float64(e.InFlight()) })
 	s.Counters("dragg_user_requests_refused_total", "Client requests that exceeded a limit of their user, by limit.",
-		[]string{"limit"}, e.usage.emitRefused)
+		[]string{"limit"}, e.requests.usage.EmitRefused)
 	s.Counter("dragg_query_edges_traversed_total", "Edges that queries traversed.", func() float64 {
 		return float64(e.instruments.edges.Load())
 	})

@@ -2,225 +2,263 @@ package txn
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/admission"
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/dql"
+	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/telemetry"
 	"dragg/mutation"
-	"dragg/mutation/nquad"
+	"dragg/protos/pb"
 	"dragg/query"
-	"dragg/schema"
 )
 
-// parsedMutation contains the parsed statements of one mutation.
-type parsedMutation mutation.Step
-
-// variables returns the variables that the mutation uses.
-func (q parsedMutation) variables() []string {
-	var out []string
-	for _, list := range [][]nquad.Quad{q.Set, q.Delete} {
-		for i := range list {
-			for _, node := range []nquad.Node{list[i].Subject, list[i].Object} {
-				if node.Kind == nquad.Variable {
-					out = append(out, node.Name)
-				}
-			}
-			if v := list[i].ValueOf; v != "" {
-				out = append(out, v)
-			}
-		}
-	}
-	return out
-}
-
-// locateIn converts an error about N-Quads or JSON, so that its position is the one in the whole document. origin maps positions
-// in the N-Quads or JSON to the document.
-func locateIn(origin dql.Origin, err error) error {
-	if e := (*nquad.Error)(nil); errors.As(err, &e) {
-		at := origin.Position(dql.Pos{Line: e.Line, Col: e.Column})
-		return &nquad.Error{Line: at.Line, Column: at.Col, Text: e.Text}
-	}
-	if e := (*nquad.JSONError)(nil); errors.As(err, &e) {
-		at := origin.Position(dql.Pos{Line: e.Line, Col: e.Column})
-		return &nquad.JSONError{Line: at.Line, Column: at.Col, Err: e.Err}
-	}
-	return err
-}
-
-// readMutation parses the statements of a mutation in all formats that the API allows.
-func (r *request) readMutation(i int) (q parsedMutation, err error) {
-	m := r.req.Mutations[i]
-	if q.Set, err = nquad.ReadRDF(m.SetNquads); err != nil {
-		return q, locateIn(r.origins(i).set, err)
-	}
-	if q.Delete, err = nquad.ReadRDF(m.DelNquads); err != nil {
-		return q, locateIn(r.origins(i).del, err)
-	}
-	add := func(dst *[]nquad.Quad, quads []nquad.Quad, err error) error {
-		*dst = append(*dst, quads...)
+// mutate executes the mutations whose @if conditions are true, in stages.
+func (r *request) mutate(ctx context.Context) (err error) {
+	w := write{request: r}
+	if err := w.build(ctx); err != nil {
 		return err
 	}
-	if len(m.SetJson) > 0 {
-		more, err := nquad.ReadJSON(m.SetJson, r.exec.newBlank)
-		if err := add(&q.Set, more, err); err != nil {
-			return q, locateIn(r.origins(i).set, err)
-		}
+	if err := w.authorize(ctx); err != nil {
+		return err
 	}
-	if len(m.DeleteJson) > 0 {
-		more, err := nquad.ReadJSONDelete(m.DeleteJson)
-		if err := add(&q.Delete, more, err); err != nil {
-			return q, locateIn(r.origins(i).del, err)
-		}
+	if w.changedUsers != "" {
+		defer func() { w.auditUsers(err) }()
 	}
-	more, err := fromWire(m.Set)
-	if err := add(&q.Set, more, err); err != nil {
-		return q, err
+	if err := w.expand(ctx); err != nil {
+		return err
 	}
-	more, err = fromWire(m.Del)
-	if err := add(&q.Delete, more, err); err != nil {
-		return q, err
+	if err := w.prewrite(ctx); err != nil {
+		return err
 	}
-	if len(q.Set)+len(q.Delete) > r.exec.limits.MutationEdges {
-		return q, fmt.Errorf("the mutation has %d N-Quads; the limit is %d", len(q.Set)+len(q.Delete), r.exec.limits.MutationEdges)
+	if err := w.commit(ctx); err != nil {
+		return err
 	}
-	if r.opts.session.Sender().IsSystem() {
-		return q, nil
-	}
-	for _, list := range [][]nquad.Quad{q.Set, q.Delete} {
-		for i := range list {
-			if p := list[i].Predicate; schema.ShowsGraphQL(p) {
-				return q, fmt.Errorf("Cannot mutate graphql reserved predicate %s", p)
-			}
-		}
-	}
-	return q, nil
+	w.respond()
+	return nil
+}
+
+// write has the results of the stages through which the mutations of a request pass.
+type write struct {
+	*request
+
+	built *mutation.Result // set by build
+
+	// Set by authorize.
+	leaseEnd     graph.Timestamp // last timestamp at which the transaction may commit, because it writes as a home; 0 for no limit
+	changedUsers string          // see usersIn
+
+	expanded [][]graph.Edge // set by expand
+	written  peers.WriteSet // set by prewrite
 }
 
 // maxBuildAttempts is the maximum number of times that the edges of a request are built. They are built again after new predicates were
 // created, because another request may have created one of them with a different schema.
 const maxBuildAttempts = 10
 
+// build converts the mutations to edges. It creates predicates on their first use.
+func (w *write) build(ctx context.Context) error {
+	steps, skipped, err := w.steps()
+	if err != nil {
+		return err
+	}
+	memory, reserved := w.opts.Memory, w.opts.Memory.Bytes()
+	b := &mutation.Builder{
+		Resolver: builderSource{w.request}, MaxEdges: w.exec.limits.MutationEdges, MaxBytes: w.exec.limits.MutationBytes,
+		Vars: w.variables(), Skipped: skipped,
+		Reserve: func(bytes int) error {
+			if total := reserved + int64(bytes); bytes > admission.SmallRequest && total > memory.Bytes() {
+				return memory.GrowTo(total)
+			}
+			return nil
+		},
+	}
+	for range maxBuildAttempts {
+		known := w.exec.shard.State()
+		b.Schema = w.user.View(known.Schema(), access.Write)
+		w.built, err = b.Build(ctx, steps)
+		if err != nil && known.Watermark() < w.newest.MaxCommitTs {
+			// Mutations do not wait for the newest commits. One of them may have changed the schema so that this mutation is valid.
+			if err := w.exec.shard.WaitTimestamp(ctx, w.newest.MaxCommitTs); err != nil {
+				return err
+			}
+			continue
+		}
+		if err != nil || len(w.built.NewPredicates) == 0 {
+			return err
+		}
+		if err := w.exec.alterer.CreatePredicates(ctx, w.built.NewPredicates); err != nil {
+			return err
+		}
+	}
+	return fault.New(fault.Unavailable, "the schema keeps changing under this mutation. Please retry")
+}
+
+// authorize returns an error unless this site and the user may write the edges. It refuses a change of users, groups or permissions if the
+// audit log cannot be written.
+func (w *write) authorize(ctx context.Context) (err error) {
+	edges := w.built.Steps
+	if w.leaseEnd, err = w.exec.commits.sites.checkEdges(ctx, w.newest.MaxCommitTs, edges); err != nil {
+		return err
+	}
+	if err := w.exec.access.CheckWrite(ctx, w.user, w.newest, edges); err != nil {
+		return err
+	}
+	if w.nodes == nil {
+		w.nodes = w.visibleNodes(&w.reader)
+	}
+	if w.nodes != nil {
+		if err := w.nodes.CheckWrite(ctx, w.start.Ts, edges); err != nil {
+			return err
+		}
+	}
+	if w.opts.predicates != nil {
+		w.opts.predicates.addEdges(edges)
+	}
+	if w.user != nil {
+		if w.changedUsers = usersIn(edges); w.changedUsers != "" {
+			return w.exec.audit.check()
+		}
+	}
+	return nil
+}
+
 // derivedFactor is the approximate ratio of the memory that derived changes need until they are replicated, to the size of the
 // written values.
 const derivedFactor = 3
 
-// mutate executes the mutations whose @if conditions are true.
-func (r *request) mutate(ctx context.Context) error {
-	steps, skipped, err := r.steps()
-	if err != nil {
+// expand adds the edges that follow from those of the client, which are the states of counters and sets. It first reserves the memory for
+// all derived changes, and checks the vectors of split predicates, because no single group can.
+func (w *write) expand(ctx context.Context) (err error) {
+	if w.built.Edges == 0 {
+		return nil
+	}
+	if w.built.Bytes > admission.SmallRequest {
+		if err := w.opts.Memory.Grow(derivedFactor * int64(w.built.Bytes)); err != nil {
+			return err
+		}
+	}
+	if err := w.exec.shard.State().CheckSplitVectors(ctx, w.start.Ts, &w.reader, w.built.Steps); err != nil {
 		return err
 	}
-	b := &mutation.Builder{
-		Resolver: builderSource{r}, MaxEdges: r.exec.limits.MutationEdges, MaxBytes: r.exec.limits.MutationBytes, Vars: r.variables(),
-		Skipped: skipped,
-	}
-	result, err := r.build(ctx, b, steps)
-	if err != nil {
-		return err
-	}
-	if r.leaseEnd, err = r.exec.sites.checkEdges(ctx, r.newest.MaxCommitTs, result.Steps); err != nil {
-		return err
-	}
-	if err := r.exec.access.CheckWrite(ctx, r.user, r.newest, result.Steps); err != nil {
-		return err
-	}
-	if r.nodes == nil {
-		r.nodes = r.visibleNodes(&r.reader)
-	}
-	if r.nodes != nil {
-		if err := r.nodes.CheckWrite(ctx, r.start.Ts, result.Steps); err != nil {
-			return err
-		}
-	}
-	if r.opts.predicates != nil {
-		r.opts.predicates.addEdges(result.Steps)
-	}
-	if r.user != nil {
-		if users := usersIn(result.Steps); users != "" {
-			return r.auditUsers(users, func() error { return r.write(ctx, result) })
-		}
-	}
-	return r.write(ctx, result)
-}
-
-// write writes the built edges, and commits them if CommitNow is set.
-func (r *request) write(ctx context.Context, result *mutation.Result) (err error) {
-	if result.Bytes > SmallRequest {
-		if err := r.opts.Memory.Grow(derivedFactor * int64(result.Bytes)); err != nil {
-			return err
-		}
-	}
-	written := peers.WriteSet{}
-	if result.Edges > 0 {
-		if err := r.exec.shard.State().CheckSplitVectors(ctx, r.start.Ts, &r.reader, result.Steps); err != nil {
-			return err
-		}
-		steps, err := addCRDTs(ctx, r.exec.shard.State(), r.exec.alterer, r.start.Ts, &r.reader, result.Steps)
-		if err != nil {
-			return err
-		}
-		w := shard.PrewriteRequest{StartTs: r.start.Ts, MaxCommitTs: r.start.MaxCommitTs, Steps: steps, Final: r.req.CommitNow}
-		// CommitAsync commits only the changes of this request, so the transaction must have no earlier changes. It leaves no time
-		// to check the changes against rules for graph nodes.
-		if r.req.CommitNow && r.req.StartTs == 0 && r.nodes == nil {
-			w.CommitAsync = r.exec.asyncCommit(r.start.Ts, r.leaseEnd)
-		}
-		if !r.req.CommitNow {
-			bytes := int64(result.Bytes + result.Edges*edgeBytes)
-			if err := r.exec.usage.addPending(r.user, r.start.Ts, bytes, time.Now()); err != nil {
-				return err
-			}
-		}
-		writing, end := telemetry.Span(ctx, "write", attribute.Int("edges", result.Edges))
-		written, err = r.exec.peers.Write(writing, w)
-		end(err)
-		if err != nil {
-			r.abort()
-			r.retryable = r.allocatesStartTs() && fault.ClassOf(err) == fault.Aborted
-			return r.writeError(err)
-		}
-		if err := r.checkWritten(ctx, result); err != nil {
-			r.abort()
-			return err
-		}
-	}
-	r.resp.Uids = make(map[string]string, len(result.UIDs))
-	for name, uid := range result.UIDs {
-		r.resp.Uids[name] = uid.String()
-	}
-	if r.resp.Metrics == nil {
-		r.resp.Metrics = &r.reply.metrics
-		r.resp.Metrics.NumUids = map[string]uint64{}
-	}
-	r.resp.Metrics.NumUids["mutation_cost"] = uint64(result.Edges)
-	if !r.req.CommitNow || r.opts.ReturnPredicates {
-		r.resp.Txn.Preds = r.exec.predsToWire(result.Steps)
-	}
-	if r.req.CommitNow {
-		defer r.exec.usage.endTxn(r.user, r.start.Ts)
-		return r.commitNow(ctx, written)
-	}
-	r.setToken(mergeGroups(r.earlierGroups, written.Groups))
-	r.resp.Txn.Keys = keysToWire(written.Keys)
-	return nil
+	w.expanded, err = addCRDTs(ctx, w.exec.shard.State(), w.exec.alterer, w.start.Ts, &w.reader, w.built.Steps)
+	return err
 }
 
 // edgeBytes is the approximate memory of an uncommitted edge without its value.
 const edgeBytes = 64
 
+// prewrite replicates the edges as pending changes in their groups. If this fails, or the user may not see the result, it aborts the
+// transaction.
+func (w *write) prewrite(ctx context.Context) (err error) {
+	if w.built.Edges == 0 {
+		return nil
+	}
+	request := shard.PrewriteRequest{StartTs: w.start.Ts, MaxCommitTs: w.start.MaxCommitTs, Steps: w.expanded, Final: w.req.CommitNow}
+	// CommitAsync commits only the changes of this request, so the transaction must have no earlier changes. It leaves no time
+	// to check the changes against rules for graph nodes.
+	if w.req.CommitNow && w.req.StartTs == 0 && w.nodes == nil {
+		request.CommitAsync = w.exec.commits.asyncCommit(w.start.Ts, w.leaseEnd)
+	}
+	if !w.req.CommitNow {
+		if err := w.exec.usage.AddPending(w.user, w.start.Ts, int64(w.built.Bytes+w.built.Edges*edgeBytes), time.Now()); err != nil {
+			return err
+		}
+	}
+	writing, end := telemetry.Span(ctx, "write", attribute.Int("edges", w.built.Edges))
+	w.written, err = w.exec.peers.Write(writing, request)
+	end(err)
+	switch {
+	case err == nil:
+		err = w.checkWritten(ctx, w.built)
+	case fault.ClassOf(err) == fault.Aborted:
+		if w.retryable = w.allocatesStartTs(); !w.req.CommitNow {
+			err = fault.New(fault.Conflict, "%w", err) // clients expect a failed precondition in gRPC
+		}
+	}
+	if err != nil {
+		w.abort()
+	}
+	return err
+}
+
+// commit commits the transaction if CommitNow is set. If the transaction began with an earlier request, commit adds its write sets in
+// other groups.
+func (w *write) commit(ctx context.Context) error {
+	if !w.req.CommitNow {
+		return nil
+	}
+	c := w.exec.commits
+	defer w.exec.usage.EndTxn(w.user, w.start.Ts)
+	var refusal error
+	if w.req.StartTs != 0 {
+		others := mergeGroups(w.earlier.groups, w.written.KnownGroups)
+		if !w.earlier.isKnown {
+			others = c.peers.AllGroups()
+		}
+		more, err := c.peers.CloseTxnIn(ctx, peers.Subtract(others, w.written.Groups), w.start.Ts, 0)
+		if err != nil {
+			return err
+		}
+		w.written.Add(more)
+		if err := checkPending(c.shard.State(), w.user, w.start.Ts, w.written); err != nil {
+			w.abort()
+			return err
+		}
+		if w.leaseEnd, refusal = c.sites.checkPending(ctx, w.written); refusal != nil {
+			w.written.Epochs = append(w.written.Epochs, endedEpoch) // see committer.commit
+		}
+	}
+	reply, err := c.decision(ctx, w.start.Ts, w.leaseEnd, &w.written)
+	switch {
+	case err != nil:
+		return err
+	case reply.CommitTs == 0 && refusal != nil:
+		return refusal
+	case reply.CommitTs == 0:
+		// Clients do not expect that a merge of another site's changes aborts a transaction of a single request, so the request is
+		// repeated.
+		isRepeatable := reply.Reason == pb.AbortReason_STALE_TABLET || reply.Reason == pb.AbortReason_CONFLICT && c.shard.State().Site() != nil
+		w.retryable = w.allocatesStartTs() && isRepeatable
+		return abortError(reply.Reason)
+	case reply.Repeated: // also if the first request was executed, but its response was lost
+		err = c.checkRepeated(ctx, w.written.CommitRequest(w.start.Ts), graph.Timestamp(reply.CommitTs))
+	}
+	w.resp.Txn.CommitTs = reply.CommitTs
+	return err
+}
+
+// respond adds the new uids and the state of the transaction to the response.
+func (w *write) respond() {
+	w.resp.Uids = make(map[string]string, len(w.built.UIDs))
+	for name, uid := range w.built.UIDs {
+		w.resp.Uids[name] = uid.String()
+	}
+	if w.resp.Metrics == nil {
+		w.resp.Metrics = &w.resp.metrics
+		w.resp.Metrics.NumUids = map[string]uint64{}
+	}
+	w.resp.Metrics.NumUids["mutation_cost"] = uint64(w.built.Edges)
+	if !w.req.CommitNow || w.opts.ReturnPredicates {
+		w.resp.Txn.Preds = predsToWire(w.exec.shard.State(), w.built.Steps)
+	}
+	if !w.req.CommitNow {
+		w.setToken(mergeGroups(w.earlier.groups, w.written.Groups))
+		w.resp.Txn.Keys = keysToWire(w.written.Keys)
+	}
+}
+
 // abort aborts the transaction after a failed write.
 func (r *request) abort() {
-	r.exec.abortTxn(r.start.Ts)
-	r.exec.usage.endTxn(r.user, r.start.Ts)
+	r.exec.commits.abortTxn(r.start.Ts)
+	r.exec.usage.EndTxn(r.user, r.start.Ts)
 }
 
 // checkWritten returns an error if the user may no longer see one of the graph nodes that the request has changed.
@@ -235,26 +273,17 @@ func (r *request) checkWritten(ctx context.Context, result *mutation.Result) err
 	return r.visibleNodes(&after).CheckWritten(ctx, r.start.Ts, result.Steps)
 }
 
-// writeError gives a write error the class that clients expect. For a request that does not commit, it changes Aborted to Conflict (a
-// failed precondition in gRPC).
-func (r *request) writeError(err error) error {
-	if fault.ClassOf(err) == fault.Aborted && !r.req.CommitNow {
-		return fault.New(fault.Conflict, "%w", err)
-	}
-	return err
-}
-
 // steps returns the mutations whose @if conditions are true, and the others as skipped.
 func (r *request) steps() (steps, skipped []mutation.Step, err error) {
-	for i, q := range r.quads {
-		holds, err := r.holds(r.conds[i])
+	for _, q := range r.quads {
+		holds, err := r.holds(q.cond)
 		if err != nil {
 			return nil, nil, err
 		}
 		if holds {
-			steps = append(steps, mutation.Step(q))
+			steps = append(steps, q.Step)
 		} else {
-			skipped = append(skipped, mutation.Step(q))
+			skipped = append(skipped, q.Step)
 		}
 	}
 	return steps, skipped, nil
@@ -268,39 +297,4 @@ func (r *request) holds(c *dql.Cond) (bool, error) {
 		return false, fmt.Errorf("a condition needs a query that defines its variables")
 	}
 	return query.Holds(c, r.result.Vars)
-}
-
-// build converts the mutations to edges. It creates predicates on their first use.
-func (r *request) build(ctx context.Context, b *mutation.Builder, steps []mutation.Step) (*mutation.Result, error) {
-	reserved := r.opts.Memory.Bytes()
-	b.Reserve = func(bytes int) error {
-		if total := reserved + int64(bytes); bytes > SmallRequest && total > r.opts.Memory.Bytes() {
-			return r.opts.Memory.GrowTo(total)
-		}
-		return nil
-	}
-	for range maxBuildAttempts {
-		known := r.exec.shard.State()
-		b.Schema = r.user.View(known.Schema(), access.Write)
-		result, err := b.Build(ctx, steps)
-		if err != nil && known.Watermark() < r.newest.MaxCommitTs {
-			// Mutations do not wait for the newest commits. One of them may have changed the schema so that this mutation is valid.
-			if err := r.exec.shard.WaitTimestamp(ctx, r.newest.MaxCommitTs); err != nil {
-				return nil, err
-			}
-			continue
-		}
-		if err != nil || len(result.NewPredicates) == 0 {
-			return result, err
-		}
-		if err := r.exec.alterer.CreatePredicates(ctx, result.NewPredicates); err != nil {
-			return nil, err
-		}
-	}
-	return nil, fault.New(fault.Unavailable, "the schema keeps changing under this mutation. Please retry")
-}
-
-func uniqueSorted(names []string) []string {
-	slices.Sort(names)
-	return slices.Compact(names)
 }

@@ -39,34 +39,11 @@ type Snapshot struct {
 	start  cluster.StartTimestamp
 }
 
-// NewSnapshot authenticates the sender of a request and waits until this node knows every change that was acknowledged before.
-func NewSnapshot(ctx context.Context, e *Executor, identity access.Identity) (s Snapshot, err error) {
-	err = e.withSlot(func() error {
-		session, err := e.access.Begin(ctx, identity)
-		if err != nil {
-			return err
-		}
-		if s.start, err = e.now(ctx); err != nil {
-			return err
-		}
-		if err := e.shard.WaitTimestamp(ctx, s.start.MaxCommitTs); err != nil {
-			return err
-		}
-		s.Schema = e.shard.State().Schema()
-		if s.User, err = e.access.User(ctx, session, s.start); s.User != nil {
-			s.Namespace = s.User.Namespace
-		}
-		return err
-	})
-	noteRefusal(e, identity, err)
-	return s, err
-}
-
 // use sets the syntax trees of the request.
 func (p *Program) use(r *request) {
 	r.doc = p.Document
 	for _, s := range p.Steps {
-		r.conds, r.quads = append(r.conds, &dql.Cond{}), append(r.quads, parsedMutation(s))
+		r.quads = append(r.quads, parsedMutation{Step: s, cond: &dql.Cond{}})
 	}
 }
 

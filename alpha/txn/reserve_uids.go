@@ -15,16 +15,16 @@ import (
 // ReserveUIDs prepares a namespace for data from another database, whose graph nodes keep their uids. Clients can then write these uids,
 // and no new graph node gets one. If the namespace has no data yet, its users and other built-in graph nodes leave these uids. Otherwise,
 // the new data may refer to them on purpose.
-func ReserveUIDs(ctx context.Context, e *Executor, ns graph.Namespace, used graph.UIDBounds) error {
+func (e *Executor) ReserveUIDs(ctx context.Context, ns graph.Namespace, used graph.UIDBounds) error {
 	if err := e.alterer.ReserveUIDRanges(ctx, used); err != nil {
 		return err
 	}
-	return MoveBuiltInNodes(ctx, e, ns, used.Contains)
+	return e.MoveBuiltInNodes(ctx, ns, used.Contains)
 }
 
 // MoveBuiltInNodes gives new uids to the users, user groups, permissions and other built-in graph nodes of a namespace, if isTaken reports
 // that other data needs their uids. It does nothing if the namespace has data of clients, which may have edges to these graph nodes.
-func MoveBuiltInNodes(ctx context.Context, e *Executor, ns graph.Namespace, isTaken func(graph.UID) bool) error {
+func (e *Executor) MoveBuiltInNodes(ctx context.Context, ns graph.Namespace, isTaken func(graph.UID) bool) error {
 	build := func(ctx context.Context, ts graph.Timestamp, snapshot task.Runner) ([]graph.Edge, error) {
 		old, err := readBuiltIn(ctx, ts, snapshot, e.shard.State().Schema(), ns)
 		moved := map[graph.UID]graph.UID{}
@@ -45,7 +45,7 @@ func MoveBuiltInNodes(ctx context.Context, e *Executor, ns graph.Namespace, isTa
 		}
 		return renumber(old, moved), nil
 	}
-	_, err := Merge(ctx, e, MergeOptions{}, build)
+	_, err := e.Merge(ctx, MergeOptions{}, build)
 	return err
 }
 

@@ -17,7 +17,7 @@ import (
 
 // Restore writes a part of a backup. CheckRestore describes the conditions for the first part. The part with the state of access
 // control must be the last, because afterwards the cluster refuses further parts.
-func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
+func (e *Executor) Restore(ctx context.Context, part *pb.BackupPart) error {
 	if e.shard.State().Access() != nil && !isPlainData(part) {
 		return errHasUsers
 	}
@@ -29,17 +29,17 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 		return err
 	}
 	if part.Begin != nil {
-		if err := CheckRestore(e, part.Begin); err != nil {
+		if err := e.CheckRestore(part.Begin); err != nil {
 			return err
 		}
-		if err := reserveRestored(ctx, e, part.Begin); err != nil {
+		if err := e.reserveRestored(ctx, part.Begin); err != nil {
 			return err
 		}
 	}
 	w := restoreBatch{schema: e.shard.State().Schema()}
 	for _, t := range part.Transactions {
 		if len(t.Schema) > 0 {
-			if err := writeEdges(ctx, e, w.take()); err != nil {
+			if err := e.writeEdges(ctx, w.take()); err != nil {
 				return err
 			}
 		}
@@ -53,7 +53,7 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 			w.add(c)
 		}
 	}
-	if err := writeEdges(ctx, e, w.take()); err != nil || part.Access == nil {
+	if err := e.writeEdges(ctx, w.take()); err != nil || part.Access == nil {
 		return err
 	}
 	return e.alterer.ChangeAccess(ctx, &pb.AccessChange{
@@ -62,7 +62,7 @@ func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
 }
 
 // reserveRestored reserves the uids of a backup.
-func reserveRestored(ctx context.Context, e *Executor, b *pb.BackupBegin) error {
+func (e *Executor) reserveRestored(ctx context.Context, b *pb.BackupBegin) error {
 	var used graph.UIDBounds
 	used.AddEnds(b.UidBound)
 	used.AddEnds(b.UidBounds...)
@@ -73,7 +73,7 @@ func reserveRestored(ctx context.Context, e *Executor, b *pb.BackupBegin) error 
 	if b.Cluster == st.ClusterId || b.After != 0 { // the uids of this cluster's users mean the same in the backup
 		return e.alterer.ReserveUIDRanges(ctx, used)
 	}
-	return ReserveUIDs(ctx, e, graph.Namespace(b.Namespace), used)
+	return e.ReserveUIDs(ctx, graph.Namespace(b.Namespace), used)
 }
 
 // isPlainData reports whether a part has only data and definitions of clients.
@@ -101,7 +101,7 @@ var errHasUsers = fault.New(fault.Invalid, "the cluster already has access contr
 
 // CheckRestore returns an error if the cluster has data or users. For a partial restore, it only checks that the restored predicates do
 // not exist. A backup of changes since a previous backup needs no check.
-func CheckRestore(e *Executor, b *pb.BackupBegin) error {
+func (e *Executor) CheckRestore(b *pb.BackupBegin) error {
 	st := e.shard.State()
 	if st.Access() != nil && !b.Partial {
 		return errHasUsers
@@ -217,7 +217,7 @@ const (
 
 // writeEdges commits edges as they are, without the checks and conversions of a mutation. It repeats failed attempts, because
 // writing the same edges again has no effect.
-func writeEdges(ctx context.Context, e *Executor, steps []*pb.WriteStep) error {
+func (e *Executor) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
 	if len(steps) == 0 {
 		return nil
 	}
@@ -226,7 +226,7 @@ func writeEdges(ctx context.Context, e *Executor, steps []*pb.WriteStep) error {
 		return err
 	}
 	for i := range maxRestoreAttempts {
-		if err = tryWriteEdges(ctx, e, edges); err == nil || ctx.Err() != nil {
+		if err = e.tryWriteEdges(ctx, edges); err == nil || ctx.Err() != nil {
 			return err
 		}
 		if c := fault.ClassOf(err); c != fault.Aborted && c != fault.Unknown && c != fault.Unavailable {
@@ -239,11 +239,11 @@ func writeEdges(ctx context.Context, e *Executor, steps []*pb.WriteStep) error {
 	return err
 }
 
-func tryWriteEdges(ctx context.Context, e *Executor, edges [][]graph.Edge) error {
+func (e *Executor) tryWriteEdges(ctx context.Context, edges [][]graph.Edge) error {
 	start, err := e.now(ctx)
 	if err != nil {
 		return err
 	}
-	_, _, err = commitEdges(ctx, e, shard.PrewriteRequest{StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: edges})
+	_, _, err = e.commits.commitEdges(ctx, shard.PrewriteRequest{StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: edges})
 	return err
 }

@@ -20,7 +20,7 @@ func (s builderSource) NewUIDs(ctx context.Context, n int) (graph.UID, error) {
 
 // CheckUID implements mutation.Resolver.
 func (s builderSource) CheckUID(ctx context.Context, u graph.UID) error {
-	return s.r.exec.checkUID(ctx, u)
+	return s.r.exec.uids.check(ctx, s.r.exec.replica, u)
 }
 
 // Read implements mutation.Resolver.

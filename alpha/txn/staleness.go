@@ -11,6 +11,7 @@ import (
 // staleness tracks the age of this replica's data. Best-effort reads use the replica without a call to other nodes, and fail if
 // the data may be too old.
 type staleness struct {
+	*replica
 	limit     time.Duration // maximum age; negative for no limit
 	base      time.Time
 	currentAt atomic.Int64 // the replica has every commit that was acknowledged before this time, in nanoseconds since base
@@ -23,14 +24,14 @@ func (s *staleness) markCurrent(requestTime time.Time) {
 	}
 }
 
-// age returns the time since this replica was last known to have every acknowledged commit.
-func (s *staleness) age() time.Duration {
+// Staleness returns the time since this replica was last known to have every acknowledged commit.
+func (s *staleness) Staleness() time.Duration {
 	return time.Since(s.base) - time.Duration(s.currentAt.Load())
 }
 
-// check returns an error of class fault.Unavailable if the data may be older than the limit.
-func (s *staleness) check() error {
-	age := s.age()
+// CheckStaleness returns an error of class fault.Unavailable if best-effort reads fail, because the data may be older than the limit.
+func (s *staleness) CheckStaleness() error {
+	age := s.Staleness()
 	if s.limit < 0 || age <= s.limit {
 		return nil
 	}
@@ -38,23 +39,17 @@ func (s *staleness) check() error {
 		"(--max-staleness); retry later or on another node", age.Round(100*time.Millisecond), s.limit)
 }
 
-// CheckStaleness returns an error if best-effort reads fail because the replica's data may be too old.
-func (e *Executor) CheckStaleness() error { return e.staleness.check() }
-
-// Staleness returns the time since this replica was last known to have every acknowledged commit.
-func (e *Executor) Staleness() time.Duration { return e.staleness.age() }
-
 // CatchUp waits until this replica has every commit that was acknowledged before the call.
-func (e *Executor) CatchUp(ctx context.Context) error {
+func (s *staleness) CatchUp(ctx context.Context) error {
 	requested := time.Now()
-	start, err := e.timestamps.Next(ctx)
+	start, err := s.timestamps.Next(ctx)
 	if err != nil {
 		return err
 	}
-	if err := e.shard.WaitTimestamp(ctx, start.MaxCommitTs); err != nil {
+	if err := s.shard.WaitTimestamp(ctx, start.MaxCommitTs); err != nil {
 		return err
 	}
-	e.staleness.markCurrent(requested)
+	s.markCurrent(requested)
 	return nil
 }
 
@@ -71,20 +66,20 @@ const (
 // WatchStaleness periodically measures whether this replica has every acknowledged commit. Like a strong read, it gets the
 // highest commit timestamp from a quorum of the Zeros and waits until the replica has applied that commit. So a replica that is
 // cut off from its leader or from Zero detects that its data is old. The replicas of an idle cluster stay current.
-func (e *Executor) WatchStaleness(ctx context.Context) error {
+func (s *staleness) WatchStaleness(ctx context.Context) error {
 	interval := maxProbeInterval
-	if e.staleness.limit > 0 {
-		interval = min(max(e.staleness.limit/probesPerBound, minProbeInterval), maxProbeInterval)
+	if s.limit > 0 {
+		interval = min(max(s.limit/probesPerBound, minProbeInterval), maxProbeInterval)
 	}
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
 	for refused := false; ; {
-		e.probeStaleness(ctx)
-		if err := e.staleness.check(); (err != nil) != refused && e.peers.Ready() && ctx.Err() == nil {
+		s.probeStaleness(ctx)
+		if err := s.CheckStaleness(); (err != nil) != refused && s.peers.Ready() && ctx.Err() == nil {
 			if refused = err != nil; refused {
-				e.lg.Warn("refusing best-effort reads", "reason", err)
+				s.lg.Warn("refusing best-effort reads", "reason", err)
 			} else {
-				e.lg.Info("serving best-effort reads again")
+				s.lg.Info("serving best-effort reads again")
 			}
 		}
 		select {
@@ -97,15 +92,15 @@ func (e *Executor) WatchStaleness(ctx context.Context) error {
 
 // probeStaleness makes one measurement. It does not share a timestamp request with client requests, because the short timeout of
 // the measurement would also cancel the client requests.
-func (e *Executor) probeStaleness(ctx context.Context) {
+func (s *staleness) probeStaleness(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	requested := time.Now()
-	_, maxCommitTs, err := e.zero.Timestamps(ctx, 1)
+	_, maxCommitTs, err := s.zero.Timestamps(ctx, 1)
 	if err == nil {
-		err = e.shard.WaitTimestamp(ctx, maxCommitTs)
+		err = s.shard.WaitTimestamp(ctx, maxCommitTs)
 	}
 	if err == nil {
-		e.staleness.markCurrent(requested)
+		s.markCurrent(requested)
 	}
 }

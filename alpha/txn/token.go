@@ -33,8 +33,20 @@ const txnSecretLen = 32
 
 var errForeignToken = fault.New(fault.Invalid, "hash mismatch the claimed startTs|namespace: this transaction was not begun by this client")
 
-// txnToken returns the token of a transaction that has written to the given groups. The groups must be ascending.
-func (e *Executor) txnToken(u *access.User, startTs graph.Timestamp, groups []uint32) string {
+// txnTokens creates and verifies transaction tokens.
+type txnTokens struct {
+	secret []byte
+	owners txnOwners
+}
+
+// writtenGroups are the groups to which a transaction has written.
+type writtenGroups struct {
+	groups  []uint32
+	isKnown bool // false if the client sent no token, or one that had no space for all groups
+}
+
+// token returns the token of a transaction that has written to the given groups. The groups must be ascending.
+func (k *txnTokens) token(u *access.User, startTs graph.Timestamp, groups []uint32) string {
 	var t [tokenLen]byte
 	t[0] = tooManyGroups
 	if len(groups) <= maxTokenGroups {
@@ -43,42 +55,42 @@ func (e *Executor) txnToken(u *access.User, startTs graph.Timestamp, groups []ui
 			binary.BigEndian.PutUint16(t[1+2*i:], uint16(g))
 		}
 	}
-	e.signToken(u, startTs, &t)
+	k.sign(u, startTs, &t)
 	return hex.EncodeToString(t[:])
 }
 
-// signToken sets the signature of a token.
-func (e *Executor) signToken(u *access.User, startTs graph.Timestamp, t *[tokenLen]byte) {
+// sign sets the signature of a token.
+func (k *txnTokens) sign(u *access.User, startTs graph.Timestamp, t *[tokenLen]byte) {
 	var signed [txnSecretLen + 8 + tokenGroupsLen]byte // fits in one block of SHA-256
-	copy(signed[:], u.Secret(e.txnSecret))
+	copy(signed[:], u.Secret(k.secret))
 	binary.BigEndian.PutUint64(signed[txnSecretLen:], uint64(startTs))
 	copy(signed[txnSecretLen+8:], t[:tokenGroupsLen])
 	sum := sha256.Sum256(signed[:])
 	copy(t[tokenGroupsLen:], sum[:])
 }
 
-// writtenGroups verifies a transaction token and returns the groups to which the transaction has written. known is false if
-// there is no token, or if it has no space for all groups. Without access control, malformed tokens are ignored.
-func (e *Executor) writtenGroups(u *access.User, startTs graph.Timestamp, token string) (groups []uint32, known bool, err error) {
+// verify verifies a transaction token and returns its groups. Without access control, malformed tokens are ignored.
+func (k *txnTokens) verify(u *access.User, startTs graph.Timestamp, token string) (w writtenGroups, err error) {
 	t, ok := decodeToken(token)
-	if !ok && (!u.NeedsTxnToken() || token == "" && e.owners.owns(u, startTs)) {
-		return nil, false, nil
+	if !ok && (!u.NeedsTxnToken() || token == "" && k.owners.owns(u, startTs)) {
+		return w, nil
 	}
 	if !ok {
-		return nil, false, errForeignToken
+		return w, errForeignToken
 	}
 	want := t
-	e.signToken(u, startTs, &want)
+	k.sign(u, startTs, &want)
 	if subtle.ConstantTimeCompare(t[:], want[:]) == 0 {
-		return nil, false, errForeignToken
+		return w, errForeignToken
 	}
 	if t[0] == tooManyGroups {
-		return nil, false, nil
+		return w, nil
 	}
 	for i := range int(t[0]) {
-		groups = append(groups, uint32(binary.BigEndian.Uint16(t[1+2*i:])))
+		w.groups = append(w.groups, uint32(binary.BigEndian.Uint16(t[1+2*i:])))
 	}
-	return groups, true, nil
+	w.isKnown = true
+	return w, nil
 }
 
 // decodeToken decodes a token without verifying it. ok is false if the token is malformed.

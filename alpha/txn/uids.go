@@ -43,21 +43,21 @@ func (p *uidPool) allocate(ctx context.Context, n int) (graph.UID, error) {
 	return first, nil
 }
 
-// checkUID returns an error for a uid that was never leased. Such a uid would later collide with a new graph node.
-func (e *Executor) checkUID(ctx context.Context, u graph.UID) error {
-	state := e.shard.State()
+// check returns an error for a uid that was never leased. Such a uid would later collide with a new graph node.
+func (p *uidPool) check(ctx context.Context, r *replica, u graph.UID) error {
+	state := r.shard.State()
 	if u < state.FirstUnleasedUID() || isUIDOfOtherSite(state.Site(), u) {
 		return nil
 	}
-	if known := e.uids.reserved.Load(); known != nil && known.Contains(u) {
+	if known := p.reserved.Load(); known != nil && known.Contains(u) {
 		return nil
 	}
-	st, err := e.zero.State(ctx)
+	st, err := r.zero.State(ctx)
 	if err != nil {
 		return err
 	}
 	reserved := graph.UIDBounds(st.UidBounds)
-	e.uids.reserved.Store(&reserved)
+	p.reserved.Store(&reserved)
 	if uint64(u) >= st.UidBound && !reserved.Contains(u) {
 		return fmt.Errorf("Uid: [%d] cannot be greater than lease: [%d]; lease more with /assign?what=uids",
 			uint64(u), st.UidBound-1)
@@ -72,9 +72,12 @@ func isUIDOfOtherSite(own *pb.OwnSite, u graph.UID) bool {
 }
 
 // blankNamer numbers the blank nodes of JSON objects without a uid.
-type blankNamer struct{ last atomic.Uint64 }
+type blankNamer struct {
+	node int64 // differs between nodes and their starts
+	last atomic.Uint64
+}
 
-// newBlank returns a name dg.<node>.<n> for a new blank node (docs/dql-facts.md, fact 102).
-func (e *Executor) newBlank() string {
-	return "dg." + strconv.FormatInt(e.started.UnixNano(), 10) + "." + strconv.FormatUint(e.blankNames.last.Add(1), 10)
+// next returns a name dg.<node>.<n> for a new blank node (docs/dql-facts.md, fact 102).
+func (b *blankNamer) next() string {
+	return "dg." + strconv.FormatInt(b.node, 10) + "." + strconv.FormatUint(b.last.Add(1), 10)
 }

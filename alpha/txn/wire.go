@@ -12,6 +12,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/twpayne/go-geom/encoding/wkb"
 
+	"dragg/alpha/shard"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
@@ -43,12 +44,12 @@ func keysFromWire(keys []string) ([]uint64, error) {
 }
 
 // predsToWire returns the predicates of the edges with the groups that serve them, in the format of the API.
-func (e *Executor) predsToWire(steps [][]graph.Edge) []string {
+func predsToWire(st *shard.State, steps [][]graph.Edge) []string {
 	seen := map[graph.Predicate]bool{}
 	out := []string{}
-	for _, edges := range e.shard.State().Locate(steps) {
+	for _, edges := range st.Locate(steps) {
 		for _, edge := range edges {
-			if group, ok := e.shard.State().Route(edge.Predicate, graph.MaxTimestamp); ok && !seen[edge.Predicate] {
+			if group, ok := st.Route(edge.Predicate, graph.MaxTimestamp); ok && !seen[edge.Predicate] {
 				seen[edge.Predicate] = true
 				out = append(out, fmt.Sprintf("%d-%d-%s", group, edge.Predicate.Namespace, edge.Predicate.Name))
 			}

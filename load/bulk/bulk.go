@@ -157,7 +157,7 @@ func (c *client) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
 
 // ReserveUIDs implements live.UIDReserver.
 func (c *client) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
-	return txn.ReserveUIDs(ctx, c.node.Executor(), 0, used)
+	return c.node.Executor().ReserveUIDs(ctx, 0, used)
 }
 
 // WriteQuads implements live.QuadWriter.

@@ -1,4 +1,4 @@
-package txn
+package admission
 
 import (
 	"sync"
@@ -11,19 +11,30 @@ import (
 	"dragg/internal/metrics"
 )
 
-// userUsage counts the requests and the uncommitted changes of each user on this node, and enforces the limits of the user's groups.
-type userUsage struct {
+// Usage counts the requests and the uncommitted changes of each user on this node, and enforces the limits of the user's groups.
+type Usage struct {
 	maxRequests int           // limit for every user; the user's groups may have a lower one
 	lifetime    time.Duration // time after which an idle transaction is aborted
 
 	refusals [2]atomic.Int64 // number of refused requests by userLimit
 
 	mu    sync.Mutex
-	users map[txnOwner]*usage // the map and its values are guarded by mu
+	users map[userID]*userUsage // the map and its values are guarded by mu
 }
 
-// usage is the usage of one user.
-type usage struct {
+// NewUsage returns a Usage for a node with the given maximum of requests in flight. lifetime is the time after which an idle transaction
+// is aborted.
+func NewUsage(maxInFlight int, lifetime time.Duration) *Usage {
+	return &Usage{maxRequests: max(maxInFlight/2, 1), lifetime: lifetime, users: map[userID]*userUsage{}}
+}
+
+type userID struct {
+	namespace graph.Namespace
+	name      string
+}
+
+// userUsage is the usage of one user.
+type userUsage struct {
 	requests int
 	pending  map[graph.Timestamp]pendingChanges // uncommitted changes of each transaction, by start timestamp
 }
@@ -44,33 +55,33 @@ const (
 
 func (l userLimit) String() string { return [...]string{"requests", "pending-bytes"}[l] }
 
-// refuse returns an error that starts with 429, because clients look for this number (docs/dql-facts.md, fact 132).
-func (u *userUsage) refuse(l userLimit, format string, args ...any) error {
+// refuse counts a refusal and returns its error.
+func (u *Usage) refuse(l userLimit, format string, args ...any) error {
 	u.refusals[l].Add(1)
 	return fault.New(fault.Exhausted, "429 Too Many Requests: "+format, args...)
 }
 
 // entryOf returns the usage entry of a user, and adds an entry if there is none. The caller holds mu.
-func (u *userUsage) entryOf(user txnOwner) *usage {
+func (u *Usage) entryOf(user userID) *userUsage {
 	if u.users[user] == nil {
-		u.users[user] = &usage{pending: map[graph.Timestamp]pendingChanges{}}
+		u.users[user] = &userUsage{pending: map[graph.Timestamp]pendingChanges{}}
 	}
 	return u.users[user]
 }
 
 // forgetUnused deletes the entry of a user without requests and changes. The caller holds mu.
-func (u *userUsage) forgetUnused(user txnOwner) {
+func (u *Usage) forgetUnused(user userID) {
 	if entry := u.users[user]; entry != nil && entry.requests == 0 && len(entry.pending) == 0 {
 		delete(u.users, user)
 	}
 }
 
-// begin counts a request of a user, or returns an error if the user has too many. The caller must call end after the request.
-func (u *userUsage) begin(user *access.User) (end func(), err error) {
+// Begin counts a request of a user, or returns an error if the user has too many. The caller must call end after the request.
+func (u *Usage) Begin(user *access.User) (end func(), err error) {
 	if !user.NeedsTxnToken() {
 		return func() {}, nil
 	}
-	limit, owner := access.Lowest(u.maxRequests, user.Limits.Requests), txnOwner{user.Namespace, user.Name}
+	limit, owner := access.Lowest(u.maxRequests, user.Limits.Requests), userID{user.Namespace, user.Name}
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	entry := u.entryOf(owner)
@@ -87,14 +98,14 @@ func (u *userUsage) begin(user *access.User) (end func(), err error) {
 	}, nil
 }
 
-// addPending counts changes that a transaction leaves uncommitted, or returns an error if the user has too many of them.
-func (u *userUsage) addPending(user *access.User, startTs graph.Timestamp, bytes int64, now time.Time) error {
+// AddPending counts changes that a transaction leaves uncommitted, or returns an error if the user has too many of them.
+func (u *Usage) AddPending(user *access.User, startTs graph.Timestamp, bytes int64, now time.Time) error {
 	if user == nil || user.Limits.PendingBytes == 0 {
 		return nil
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	entry, all := u.entryOf(txnOwner{user.Namespace, user.Name}), bytes
+	entry, all := u.entryOf(userID{user.Namespace, user.Name}), bytes
 	for ts, p := range entry.pending {
 		if now.Sub(p.lastChange) > u.lifetime {
 			delete(entry.pending, ts)
@@ -110,12 +121,12 @@ func (u *userUsage) addPending(user *access.User, startTs graph.Timestamp, bytes
 	return nil
 }
 
-// endTxn removes the changes of a transaction that was committed or aborted.
-func (u *userUsage) endTxn(user *access.User, startTs graph.Timestamp) {
+// EndTxn removes the changes of a transaction that was committed or aborted.
+func (u *Usage) EndTxn(user *access.User, startTs graph.Timestamp) {
 	if !user.NeedsTxnToken() {
 		return
 	}
-	owner := txnOwner{user.Namespace, user.Name}
+	owner := userID{user.Namespace, user.Name}
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if entry := u.users[owner]; entry != nil {
@@ -124,7 +135,8 @@ func (u *userUsage) endTxn(user *access.User, startTs graph.Timestamp) {
 	}
 }
 
-func (u *userUsage) emitRefused(emit metrics.Emit) {
+// EmitRefused emits the number of refused requests for each limit.
+func (u *Usage) EmitRefused(emit metrics.Emit) {
 	for l := range u.refusals {
 		emit(float64(u.refusals[l].Load()), userLimit(l).String())
 	}

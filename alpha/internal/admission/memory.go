@@ -1,4 +1,4 @@
-package txn
+package admission
 
 import (
 	"sync"
@@ -65,7 +65,7 @@ func (m *RequestMemory) Used() int64 {
 // SmallRequest is the maximum size in bytes of a request that RequestMemory does not count.
 const SmallRequest = 64 << 10
 
-// ErrRequestMemory starts with 429, because clients look for this number (docs/dql-facts.md, fact 132).
+// ErrRequestMemory reports that the budget has too little memory for a request.
 var ErrRequestMemory = fault.New(fault.Exhausted, "429 Too Many Requests: other large requests use all memory that is "+
 	"reserved for them. Please retry")
 
@@ -92,10 +92,10 @@ func (r *Reservation) Grow(bytes int64) error {
 }
 
 // Release releases all bytes.
-func (r *Reservation) Release() { r.shrinkTo(0) }
+func (r *Reservation) Release() { r.ShrinkTo(0) }
 
-// shrinkTo releases all but the given number of bytes.
-func (r *Reservation) shrinkTo(bytes int64) {
+// ShrinkTo releases all but the given number of bytes.
+func (r *Reservation) ShrinkTo(bytes int64) {
 	r.memory.release(r.client, r.bytes-bytes)
 	r.bytes = bytes
 }
@@ -103,8 +103,8 @@ func (r *Reservation) shrinkTo(bytes int64) {
 // decodedFactor is the approximate ratio of the memory of decoded N-Quads to the length of their text.
 const decodedFactor = 6
 
-// growFor reserves the memory to decode a request.
-func (r *Reservation) growFor(req *api.Request) error {
+// GrowFor reserves the memory to decode a request.
+func (r *Reservation) GrowFor(req *api.Request) error {
 	size := len(req.Query)
 	for _, m := range req.Mutations {
 		size += decodedFactor * (len(m.SetNquads) + len(m.DelNquads) + len(m.SetJson) + len(m.DeleteJson))

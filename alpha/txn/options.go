@@ -1,0 +1,55 @@
+package txn
+
+import (
+	"fmt"
+	"time"
+
+	"dragg/alpha/access"
+	"dragg/graph"
+)
+
+// Options are the parameters that a transport adds to a request.
+type Options struct {
+	// Debug adds the uid to every object.
+	Debug bool
+	// FloatFacets makes float facets differ from ints in a JSON response: 1.0 instead of 1. Exports need it to keep the types of facets.
+	FloatFacets bool
+	// Explain returns the plan of a query without running it. Profile runs the query and returns the plan with the cost of each
+	// step. See PlanHeader for the place of the plan in the response.
+	Explain, Profile bool
+	// AsOf is the timestamp of the past snapshot that a query reads; 0 for the newest one.
+	AsOf graph.Timestamp
+	// Limits are the limits that the client has set. They cannot exceed the server's limits.
+	Limits QueryLimits
+	// ReturnPredicates adds the written predicates to the response of a commit.
+	ReturnPredicates bool
+	// Document is the text from which the request was parsed, to locate errors in it. It may be nil.
+	Document Document
+	// Program contains the query and the mutations if the request has no texts. It may be nil.
+	Program *Program
+	// Memory is the memory that is reserved for the request. It may be nil.
+	Memory *Reservation
+	// session is the sender of the request, whose token was checked.
+	session access.Session
+	// predicates receives the predicates that the request reads and writes. It is nil unless the audit log contains all requests.
+	predicates *predicateSet
+}
+
+// FloatFacetsWord is the name of the gRPC metadata for Options.FloatFacets.
+const FloatFacetsWord = "float-facets"
+
+// AsOfWord is the name of the request parameter for Options.AsOf.
+const AsOfWord = "as-of"
+
+// ReadAsOf reads the request parameter for Options.AsOf.
+func ReadAsOf(param func(name string) string) (graph.Timestamp, error) {
+	text := param(AsOfWord)
+	if text == "" {
+		return 0, nil
+	}
+	ts, err := graph.ParseTimestamp(text, time.Now())
+	if err != nil {
+		return 0, fmt.Errorf("%s=%w", AsOfWord, err)
+	}
+	return ts, nil
+}
