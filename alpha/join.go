@@ -23,6 +23,13 @@ import (
 	"dragg/storage/keyring"
 )
 
+// joinResult is what a node learns from Zero when it starts.
+type joinResult struct {
+	txnSecret      []byte
+	foundsGroup    bool         // this node is the first member of its group
+	initialMembers []*pb.Member // the members of the cluster
+}
+
 // join sets the node's id and group. It reads them from the log, or, for a new node, requests them from Zero.
 func (n *Node) join(ctx context.Context) error {
 	id, exists, err := raftlog.ReadIdentity(n.walDir())
@@ -49,13 +56,13 @@ func (n *Node) join(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		n.txnSecret = reply.TxnSecret
+		n.joined.txnSecret = reply.TxnSecret
 		if !exists {
 			id = raftlog.Identity{Cluster: reply.ClusterId, Group: reply.Group, Node: reply.NodeId}
-			n.foundsGroup = reply.FoundsGroup
+			n.joined.foundsGroup = reply.FoundsGroup
 		}
 		st, err := n.zero.State(ctx)
-		n.initialMembers = st.GetMembers()
+		n.joined.initialMembers = st.GetMembers()
 		return err
 	})
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"dragg/alpha/alter"
 	"dragg/alpha/changes"
 	"dragg/alpha/feed"
+	"dragg/alpha/internal/backups"
 	"dragg/alpha/jobs"
 	"dragg/alpha/leader"
 	"dragg/alpha/lookup"
@@ -27,6 +28,7 @@ import (
 	"dragg/alpha/site"
 	"dragg/alpha/txn"
 	"dragg/cluster"
+	"dragg/cluster/admin"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/query/task"
@@ -62,12 +64,11 @@ type Node struct {
 	sites   *site.Exchange
 	server  *server.Server
 	jobs    *jobs.Queue
+	backups *backups.Service
 
-	txnSecret      []byte
-	foundsGroup    bool          // this node is the first member of its group
-	initialMembers []*pb.Member  // the members of the cluster when the node started
-	status         chan struct{} // capacity 1: receives a value when the group's status may have changed
-	term           atomic.Uint64 // the group's term, for log lines
+	joined joinResult
+	status chan struct{} // capacity 1: receives a value when the group's status may have changed
+	term   atomic.Uint64 // the group's term, for log lines
 
 	runCtx context.Context //nolint:containedctx // ends when the node stops
 	stop   context.CancelFunc
@@ -109,7 +110,7 @@ func newNode(ctx context.Context, cfg Config, zero cluster.Zero) *Node {
 // build creates the parts of the node that use the replica and the Raft group.
 func (n *Node) build() {
 	timestamps := cluster.NewTimestampBatcher(n.zero)
-	n.peers = peers.New(n.id, n.shard, n.raft, n.cfg.Pool, n.initialMembers, n.lg)
+	n.peers = peers.New(n.id, n.shard, n.raft, n.cfg.Pool, n.joined.initialMembers, n.lg)
 	n.alterer = alter.New(n.group, n.zero, n.shard, n.peers, timestamps, n.lg)
 	control := access.New(access.Config{
 		State: func() *pb.Access { return n.shard.State().Access() }, WaitTimestamp: n.shard.WaitTimestamp,
@@ -128,7 +129,7 @@ func (n *Node) build() {
 	})
 	n.txns = txn.New(txn.Config{
 		Zero: n.zero, Shard: n.shard, Peers: n.peers, Alterer: n.alterer, Access: control, Timestamps: timestamps, Group: n.group,
-		Limits: n.cfg.Limits, MemoryBytes: n.cfg.MemoryBytes, MaxStaleness: n.cfg.MaxStaleness, TxnSecret: n.txnSecret,
+		Limits: n.cfg.Limits, MemoryBytes: n.cfg.MemoryBytes, MaxStaleness: n.cfg.MaxStaleness, TxnSecret: n.joined.txnSecret,
 		TxnAbortAfter: n.cfg.TxnAbortAfter, Guard: n.guard, Context: n.runCtx, Logger: n.lg,
 		Audit: n.cfg.Audit, AuditRequests: n.cfg.AuditRequests,
 		HomeLease: func(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error) {
@@ -139,16 +140,16 @@ func (n *Node) build() {
 		Peers: n.peers, Shard: n.shard, Guard: n.guard,
 		MaxBytes: int(min(32<<20, n.cfg.MemoryBytes/32)), // a quarter of what the requests of one client may reserve
 	}
+	n.backups = &backups.Service{
+		ID: n.id, Zero: n.zero, Shard: n.shard, Peers: n.peers, Changes: source, Txns: n.txns, Context: n.runCtx,
+		Auditor: admin.Auditor{Log: n.cfg.Audit, Logger: n.lg}, Logger: n.lg,
+		LogDir: n.walDir(), ExportDir: n.cfg.ExportDir, KeyFile: n.cfg.EncryptionKey, IsEncrypted: n.keys != nil,
+	}
 	n.feeds = feed.New(feed.Config{
 		Cluster: n.id.Cluster, Zero: n.zero, Follow: source.Follow, Logger: n.lg,
-		Backup: func(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error {
-			return n.server.ScheduledBackup(ctx, r, onPart) // a function, because n.server is set later
-		},
-		CheckSpace: func(dir string, bytes int64) error { return server.CheckSpace(n.server, dir, bytes) },
-		Active: func() bool {
-			return n.shard.State().HasFollowers() && n.isInFirstGroup()
-		},
-		Schema: func() schema.Snapshot { return n.shard.State().Schema() }, Newest: n.shard.Watermark,
+		Backup: n.backups.ReadScheduled, CheckSpace: n.backups.CheckSpace,
+		Active: func() bool { return n.shard.State().HasFollowers() && n.isInFirstGroup() },
+		Schema: n.Schema, Newest: n.shard.Watermark,
 	})
 	n.sites = site.New(site.Config{
 		Cluster: n.id.Cluster, Zero: n.zero, Shard: n.shard, Peers: n.peers, Changes: source, Txns: n.txns, Alterer: n.alterer,
@@ -162,7 +163,7 @@ func (n *Node) build() {
 	})
 	n.jobs = jobs.NewQueue(n.id.Node, n.lg)
 	n.server = server.New(server.Config{
-		Jobs: n.jobs, ExportDir: n.cfg.ExportDir, EncryptionKey: n.cfg.EncryptionKey, ShutDown: n.cfg.ShutDown,
+		Backups: n.backups, Jobs: n.jobs, ShutDown: n.cfg.ShutDown,
 		ID: n.id, Zero: n.zero, Shard: n.shard, Peers: n.peers, Executor: n.txns, Readiness: n.Readiness, Context: n.runCtx, Logger: n.lg,
 		Access: control, Audit: n.cfg.Audit, Changes: source,
 		Guard: n.guard, LogDir: n.walDir(), Keys: n.keys, Address: n.cfg.Address, AdminToken: n.cfg.AdminToken, GraphQL: n.cfg.GraphQL,
@@ -238,7 +239,7 @@ func (n *Node) hasHistorySpace() bool {
 // openGroup opens the Raft group and its connections to the other members.
 func (n *Node) openGroup() (err error) {
 	group := raftgroup.Config{
-		Dir: n.walDir(), Identity: n.id, Join: !n.foundsGroup, TickInterval: n.cfg.TickInterval, OnStatus: n.signalStatus, Logger: n.lg,
+		Dir: n.walDir(), Identity: n.id, Join: !n.joined.foundsGroup, TickInterval: n.cfg.TickInterval, OnStatus: n.signalStatus, Logger: n.lg,
 		MaxDeferredLogBytes: n.cfg.MemoryBytes / 8, Keys: n.keys,
 	}
 	if n.cfg.Pool != nil {
@@ -277,7 +278,7 @@ func (n *Node) Run(ctx context.Context) error {
 	eg.Go(func() error { return n.discoverZeros(runCtx) })
 	eg.Go(func() error { return n.txns.WatchStaleness(runCtx) })
 	eg.Go(func() error {
-		if err := server.ReleaseExports(runCtx, n.server); err != nil && runCtx.Err() == nil {
+		if err := n.backups.ReleaseExports(runCtx); err != nil && runCtx.Err() == nil {
 			n.lg.Warn("the followers of interrupted exports could not be removed", "err", err)
 		}
 		return n.jobs.Run(runCtx)

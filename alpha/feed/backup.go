@@ -2,44 +2,16 @@ package feed
 
 import (
 	"context"
-	"time"
 
+	"dragg/alpha/internal/backups"
 	"dragg/cluster"
 	"dragg/graph"
-	"dragg/internal/sleep"
-	"dragg/load/backup"
 	"dragg/protos/pb"
 )
 
-// makeBackups makes backups at the interval of a schedule. It returns the first error.
+// makeBackups runs a schedule of backups. It returns the first error.
 func (r *Runner) makeBackups(ctx context.Context, f *task) error {
-	s := f.follower.Backup
-	store, err := backup.OpenStore(s.To)
-	if err != nil {
-		return err
-	}
-	complete, _, err := backup.Manifests(ctx, store)
-	if err != nil {
-		return err
-	}
-	every, keep := time.Duration(s.EveryMs)*time.Millisecond, time.Duration(s.KeepMs)*time.Millisecond
-	next := time.Now()
-	if n := len(complete); n > 0 {
-		next = complete[n-1].Upto.Time().Add(every)
-	}
-	cfg := backup.Config{
-		Store: backup.WithSpaceCheck(store, r.cfg.CheckSpace), Source: source{r, f}, Follower: f.follower.Name, KeyFile: s.KeyFile,
-		Logger: r.cfg.Logger.With("schedule", f.follower.Name),
-	}
-	for {
-		if err := sleep.For(ctx, time.Until(next)); err != nil {
-			return err
-		}
-		next = time.Now().Add(every)
-		if _, err := backup.RunAndPrune(ctx, cfg, keep); err != nil {
-			return err
-		}
-	}
+	return backups.RunSchedule(ctx, f.follower, source{r, f}, r.cfg.CheckSpace, r.cfg.Logger)
 }
 
 // source implements backup.Source for a scheduled backup. It reads the data of this cluster.

@@ -35,9 +35,9 @@ type Config struct {
 	Zero    Zero
 	// Follow reads the change stream. It is the method Follow of changes.Source.
 	Follow func(ctx context.Context, interval changes.Interval, f changes.Filter, send func(*pb.Transaction) error) error
-	// Backup reads the data for a backup. It is the method ScheduledBackup of server.Server.
+	// Backup reads the data for a backup.
 	Backup func(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error
-	// CheckSpace returns an error if a backup must not write a file of the given size to dir. See server.CheckSpace.
+	// CheckSpace returns an error if a backup must not write a file of the given size to dir.
 	CheckSpace func(dir string, bytes int64) error
 	// Active reports whether this node must run the feeds. It returns false if there can be none.
 	Active func() bool

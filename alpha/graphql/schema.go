@@ -56,6 +56,9 @@ func (s *Service) Settings() *model.Settings {
 	return nil
 }
 
+// API returns the API of the namespace of a snapshot; nil if it has no schema.
+func (s *Service) API(at txn.Snapshot) *gql.API { return s.apis.of(at.Schema, at.Namespace) }
+
 // SchemaChanges returns the number of GraphQL schemas that this node has loaded.
 func (s *Service) SchemaChanges() int { return s.apis.count() }
 
@@ -66,7 +69,7 @@ func (s *Service) Open(ctx context.Context, identity access.Identity, header fun
 		return nil, err
 	}
 	db := database{s.txns, &s.watchers, identity, start.Namespace}
-	api := s.apis.of(start.Schema, start.Namespace)
+	api := s.API(start)
 	return &gql.Session{
 		API: api, Database: db, Txn: &transaction{database: db, start: start}, Header: header, Remote: s.remote, Context: ctx,
 		Key: keyOf(start, identity), HideSchema: s.options.HideSchema, HideExtensions: s.options.HideExtensions,
@@ -85,39 +88,4 @@ func keyOf(s txn.Snapshot, identity access.Identity) string {
 // Subscribe begins a subscription.
 func (s *Service) Subscribe(session *gql.Session, op *request.Operation, r request.Request) (*gql.Receiver, error) {
 	return s.streams.Subscribe(session, op, r)
-}
-
-// getSchema returns the uploaded schema.
-func (c *call) getSchema() (any, error) {
-	start, err := c.txns.NewSnapshot(c.ctx, c.identity)
-	if err != nil {
-		return nil, err
-	}
-	if start.User != nil {
-		if err := start.User.RequireGuardian(); err != nil {
-			return nil, err
-		}
-	}
-	api := c.apis.of(start.Schema, start.Namespace)
-	if api == nil {
-		return nil, nil
-	}
-	return schemaObject(api), nil
-}
-
-func schemaObject(api *gql.API) object {
-	return object{"id": "schema", "schema": api.Model.Text, "generatedSchema": func(arguments) any { return api.SDL() }}
-}
-
-// updateSchema uploads a schema.
-func (c *call) updateSchema(args arguments) (any, error) {
-	text := args.input().nested("set").text("schema")
-	if err := c.Upload(c.ctx, c.identity, text); err != nil {
-		return nil, err
-	}
-	api, errs := gql.Load(text)
-	if len(errs) > 0 {
-		return nil, errs
-	}
-	return object{"gqlSchema": schemaObject(api)}, nil
 }

@@ -43,7 +43,7 @@ func (s *Server) follow(ctx context.Context, identity access.Identity, r *pb.Fol
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(s.runCtx, cancel)() // ends the stream when the node stops
+	defer context.AfterFunc(s.cfg.Context, cancel)() // ends the stream when the node stops
 	f := changes.Filter{Namespace: namespaceOf(user), Predicates: r.Predicates, Types: r.Types}
 	in := changes.Interval{After: graph.Timestamp(r.After), Once: r.Once, Upto: graph.Timestamp(r.Upto)}
 	if r.Follower != "" {
@@ -74,7 +74,7 @@ func (s *Server) follow(ctx context.Context, identity access.Identity, r *pb.Fol
 		}
 		return send(t)
 	})
-	if s.runCtx.Err() != nil {
+	if s.cfg.Context.Err() != nil {
 		return fault.New(fault.Unavailable, "this Alpha is stopping; continue the stream at another one")
 	}
 	return err

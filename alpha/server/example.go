@@ -23,7 +23,7 @@ type Loader struct {
 }
 
 // Loader returns the Loader of this node.
-func (s *Server) Loader() Loader { return Loader{s.txns, s.zero} }
+func (s *Server) Loader() Loader { return Loader{s.txns, s.cfg.Zero} }
 
 // Query implements live.Client.
 func (l Loader) Query(ctx context.Context, r *api.Request) (*api.Response, error) {

@@ -64,15 +64,27 @@ func (h *health) addBuilds(building []graph.Predicate, own []shard.IndexBuild, i
 	}
 }
 
+// healthReporter reports the state of this node and of the others.
+type healthReporter struct {
+	*permissions
+	cfg     *Config
+	started time.Time
+}
+
+// nodes returns the state of all nodes for a guardian.
+func (s *healthReporter) nodes(ctx context.Context, guardian *access.User) any {
+	return append([]health{s.ownHealth(visibleTo(guardian))}, s.healthOfOthers(ctx)...)
+}
+
 // visibleNamespaces returns a function that reports whether the sender of a request may see the names of predicates in a namespace.
 // With access control, guardians see those of their own namespace, and superadmins all. The function identifies the sender on its first
 // call, because this needs Zero.
-func (s *Server) visibleNamespaces(r *http.Request) func(graph.Namespace) bool {
+func (s *healthReporter) visibleNamespaces(r *http.Request) func(graph.Namespace) bool {
 	isVisible := sync.OnceValue(func() func(graph.Namespace) bool { return s.visibleToSender(r) })
 	return func(ns graph.Namespace) bool { return isVisible()(ns) }
 }
 
-func (s *Server) visibleToSender(r *http.Request) func(graph.Namespace) bool {
+func (s *healthReporter) visibleToSender(r *http.Request) func(graph.Namespace) bool {
 	none := func(graph.Namespace) bool { return false }
 	identity := identityOf(r)
 	switch {
@@ -96,12 +108,12 @@ func visibleTo(guardian *access.User) func(graph.Namespace) bool {
 	return func(ns graph.Namespace) bool { return isSuperadmin || ns == guardian.Namespace }
 }
 
-// httpHealth serves /health. It reports whether this node serves requests. With ?all, it reports the state of every node of the
+// serve serves /health. It reports whether this node serves requests. With ?all, it reports the state of every node of the
 // cluster; with ?live, only that the process runs.
-func (s *Server) httpHealth(w http.ResponseWriter, r *http.Request) {
+func (s *healthReporter) serve(w http.ResponseWriter, r *http.Request) {
 	params, nodes := r.URL.Query(), []health{s.ownHealth(s.visibleNamespaces(r))}
 	status := http.StatusOK
-	if !s.peers.Ready() && !params.Has("live") && !params.Has("all") {
+	if !s.cfg.Peers.Ready() && !params.Has("live") && !params.Has("all") {
 		status = http.StatusServiceUnavailable
 	}
 	if params.Has("all") {
@@ -126,13 +138,13 @@ func (s *Server) httpHealth(w http.ResponseWriter, r *http.Request) {
 }
 
 // ownHealth returns the state of this node. It omits the names of predicates in namespaces that isVisible excludes.
-func (s *Server) ownHealth(isVisible func(graph.Namespace) bool) health {
+func (s *healthReporter) ownHealth(isVisible func(graph.Namespace) bool) health {
 	now := time.Now()
 	h := health{
-		Instance: "alpha", Address: s.cfg.Address, Status: healthy, Group: strconv.Itoa(int(s.group)), Version: s.cfg.Version,
+		Instance: "alpha", Address: s.cfg.Address, Status: healthy, Group: strconv.Itoa(int(s.cfg.ID.Group)), Version: s.cfg.Version,
 		Uptime: int64(time.Since(s.started).Seconds()), LastEcho: now.Unix(), MaxTs: uint64(s.shard.State().Watermark()),
 	}
-	if !s.peers.Ready() {
+	if !s.cfg.Peers.Ready() {
 		h.Status = notReady
 	}
 	if s.shard.State().Access().GetEnabled() {
@@ -147,11 +159,11 @@ func (s *Server) ownHealth(isVisible func(graph.Namespace) bool) health {
 const healthTimeout = time.Second
 
 // healthOfOthers returns the state of every other node. It calls them concurrently.
-func (s *Server) healthOfOthers(ctx context.Context) []health {
+func (s *healthReporter) healthOfOthers(ctx context.Context) []health {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
 	members := slices.DeleteFunc(slices.Clone(s.shard.State().Members()), func(m *pb.Member) bool {
-		return m.Group == uint32(s.group) && m.Id == s.id.Node
+		return m.Group == s.cfg.ID.Group && m.Id == s.cfg.ID.Node
 	})
 	slices.SortFunc(members, func(a, b *pb.Member) int {
 		if a.Group != b.Group {
@@ -169,7 +181,7 @@ func (s *Server) healthOfOthers(ctx context.Context) []health {
 }
 
 // healthOf returns the state of another node.
-func (s *Server) healthOf(ctx context.Context, m *pb.Member) health {
+func (s *healthReporter) healthOf(ctx context.Context, m *pb.Member) health {
 	h := health{Instance: "alpha", Address: m.Address, Status: unhealthy, Group: strconv.Itoa(int(m.Group))}
 	if m.Group == 0 {
 		h.Instance = "zero"
@@ -187,9 +199,9 @@ func (s *Server) healthOf(ctx context.Context, m *pb.Member) health {
 
 // checkHealth requests the state of another node. If this node has no connections to others, the only other node is the Zero in the same
 // process.
-func (s *Server) checkHealth(ctx context.Context, m *pb.Member) (rpc.Health, error) {
+func (s *healthReporter) checkHealth(ctx context.Context, m *pb.Member) (rpc.Health, error) {
 	if s.cfg.Pool == nil {
-		_, err := s.zero.State(ctx)
+		_, err := s.cfg.Zero.State(ctx)
 		return rpc.Health{Ready: err == nil, Version: s.cfg.Version, Uptime: int64(time.Since(s.started).Seconds())}, err
 	}
 	conn, err := s.cfg.Pool.Conn(m.Address)

@@ -67,6 +67,7 @@ func (s *Server) Routes() []admin.Route {
 
 // routes returns the HTTP API. Every route is in this list, so that each has a level.
 func (s *Server) routes() []route {
+	const invalidToken = "Invalid X-Dgraph-AuthToken"
 	profiles := http.NewServeMux()
 	admin.RegisterProfiles(profiles)
 	stored := http.NewServeMux()
@@ -82,16 +83,16 @@ func (s *Server) routes() []route {
 		{"/alter", checked, postOnly(s.withAdminToken("", s.httpAlter))},
 		{"/alter/", everybody, invalid},
 		{"/login", everybody, postOnly(s.withAdminToken("", s.httpLogin))},
-		{"GET /admin", checked, s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpAdmin)},
-		{"/admin", checked, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpAdmin))},
-		{"/admin/schema", checked, withOKForGet(postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", s.httpGraphQLSchema)))},
+		{"GET /admin", checked, s.withAdminToken(invalidToken, s.httpAdmin)},
+		{"/admin", checked, postOnly(s.withAdminToken(invalidToken, s.httpAdmin))},
+		{"/admin/schema", checked, withOKForGet(postOnly(s.withAdminToken(invalidToken, s.httpGraphQLSchema)))},
 		{"/admin/schema/validate", checked, postOnly(s.httpCheckGraphQLSchema)},
 		// These handlers check the sender's permissions themselves, because the audit log must also contain refused requests.
-		{"/admin/shutdown", everybody, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", operationHandler(s, "shutdown")))},
-		{"/admin/draining", everybody, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", operationHandler(s, "draining")))},
-		{"/admin/config/cache_mb", everybody, postOnly(s.withAdminToken("Invalid X-Dgraph-AuthToken", operationHandler(s, "config")))},
-		{"/health", everybody, http.HandlerFunc(s.httpHealth)},
-		{"GET /ready", everybody, admin.ReadyHandler(s.readiness)},
+		{"/admin/shutdown", everybody, postOnly(s.withAdminToken(invalidToken, s.operationHandler("shutdown")))},
+		{"/admin/draining", everybody, postOnly(s.withAdminToken(invalidToken, s.operationHandler("draining")))},
+		{"/admin/config/cache_mb", everybody, postOnly(s.withAdminToken(invalidToken, s.operationHandler("config")))},
+		{"/health", everybody, http.HandlerFunc(s.health.serve)},
+		{"GET /ready", everybody, admin.ReadyHandler(s.cfg.Readiness)},
 		{"GET /changes", checked, http.HandlerFunc(s.httpChanges)},
 		{"/state", guardians, http.HandlerFunc(s.httpState)},
 		{"GET /metrics", everybody, metrics}, // contains only numbers; collectors cannot log in
@@ -208,18 +209,18 @@ func sendError(w http.ResponseWriter, code string, failure error, withData bool)
 func (s *Server) send(w http.ResponseWriter, body []byte) {
 	w.Header().Set("Content-Type", "application/json")
 	if _, err := w.Write(body); err != nil {
-		s.lg.Debug("the client disconnected before the response", "err", err)
+		s.cfg.Logger.Debug("the client disconnected before the response", "err", err)
 	}
 }
 
 // detachedContext returns a context that does not end when the client disconnects, but only when the node stops. Changes over
 // HTTP must be completed after a disconnect (docs/dql-facts.md, fact 135).
 func (s *Server) detachedContext(r *http.Request) (context.Context, context.CancelFunc) {
-	if !s.peers.Ready() {
+	if !s.cfg.Peers.Ready() {
 		return r.Context(), func() {} // the node is stopping, so the request will be refused
 	}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(r.Context()))
-	release := context.AfterFunc(s.runCtx, cancel)
+	release := context.AfterFunc(s.cfg.Context, cancel)
 	return ctx, func() { release(); cancel() }
 }
 
@@ -228,7 +229,7 @@ func (s *Server) httpState(w http.ResponseWriter, r *http.Request) {
 		invalidMethod(w, r)
 		return
 	}
-	st, err := s.zero.State(r.Context())
+	st, err := s.cfg.Zero.State(r.Context())
 	if err != nil {
 		sendError(w, codeError, err, false)
 		return

@@ -9,9 +9,11 @@ import (
 	"github.com/vektah/gqlparser/v2/ast"
 	"github.com/vektah/gqlparser/v2/gqlerror"
 
+	"dragg/alpha/internal/adminapi"
 	"dragg/alpha/internal/admission"
 	"dragg/cluster/rpc"
 	gql "dragg/graphql"
+	"dragg/graphql/reply"
 	"dragg/graphql/request"
 	"dragg/graphql/transport"
 	"dragg/internal/fault"
@@ -41,18 +43,18 @@ func (s *Server) graphQLHandler() http.Handler {
 
 // httpAdmin serves /admin: GraphQL for users, groups, namespaces, the GraphQL schema, and operations on nodes, predicates and backups.
 func (s *Server) httpAdmin(w http.ResponseWriter, r *http.Request) {
-	in, memory, err := readAdminRequest(s, r)
+	in, memory, err := s.readAdminRequest(r)
 	defer memory.Release()
 	if err != nil {
 		refuse(w, err)
 		return
 	}
-	op, errs := s.graphql.ParseAdmin(in)
+	op, errs := s.admin.Parse(in)
 	switch {
 	case len(errs) > 0:
 		s.sendJSON(w, gql.Refused(errs))
 		return
-	case op.Operation == ast.Mutation && isLink(r):
+	case op.Operation == ast.Mutation && adminapi.IsLink(r):
 		w.Header().Set("Allow", "POST")
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(http.StatusMethodNotAllowed)
@@ -61,19 +63,16 @@ func (s *Server) httpAdmin(w http.ResponseWriter, r *http.Request) {
 	}
 	ctx, stop := s.detachedContext(r)
 	defer stop()
-	s.sendJSON(w, s.graphql.ExecuteAdmin(ctx, identityOf(r), rpc.HostOf(r.RemoteAddr), operate(s, r), op))
+	s.sendJSON(w, s.admin.Execute(ctx, identityOf(r), rpc.HostOf(r.RemoteAddr), s.operations.For(r, identityOf(r)), op))
 }
 
-// isLink reports whether a browser can send the request because of a link, which must not change anything.
-func isLink(r *http.Request) bool { return r.Method == http.MethodGet || r.Method == http.MethodHead }
-
 // readAdminRequest reads a request to /admin from the parameters of the URL or from the body. The caller must release its memory.
-func readAdminRequest(s *Server, r *http.Request) (in request.Request, memory *admission.Reservation, err error) {
+func (s *Server) readAdminRequest(r *http.Request) (in request.Request, memory *admission.Reservation, err error) {
 	body, memory, err := s.readBody(r)
 	switch {
 	case err != nil:
 		return in, memory, err
-	case isLink(r):
+	case adminapi.IsLink(r):
 		if in, err = transport.ReadParameters(r); err == nil && !in.HasQuery {
 			err = errors.New("the request has no parameter query")
 		}
@@ -130,6 +129,25 @@ func (s *Server) httpCheckGraphQLSchema(w http.ResponseWriter, r *http.Request) 
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(http.StatusBadRequest)
 	if _, err := w.Write(text); err != nil {
-		s.lg.Debug("the client disconnected before the response", "err", err)
+		s.cfg.Logger.Debug("the client disconnected before the response", "err", err)
+	}
+}
+
+// operationHandler returns the handler for a path that executes one operation. The parameter enable has the name of the argument.
+func (s *Server) operationHandler(name string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		args := map[string]any{}
+		if p := (&urlParams{r: r}); r.URL.Query().Has("enable") {
+			if args["enable"] = p.flag("enable"); p.err != nil {
+				refuse(w, p.err)
+				return
+			}
+		}
+		value, err := s.operations.For(r, identityOf(r))(r.Context(), name, args)
+		if err != nil {
+			sendError(w, codeError, err, false)
+			return
+		}
+		s.sendJSON(w, value.(reply.Map)["response"])
 	}
 }

@@ -9,7 +9,7 @@ var oldParams = map[string]string{
 }
 
 // readQueryLimits is like txn.ReadQueryLimits, but also reads the earlier names of parameters. It logs the first use of each.
-func readQueryLimits(s *Server, param func(name string) string) (txn.QueryLimits, error) {
+func (s *Server) readQueryLimits(param func(name string) string) (txn.QueryLimits, error) {
 	return txn.ReadQueryLimits(func(name string) string {
 		value := param(name)
 		old, ok := oldParams[name]
@@ -18,7 +18,7 @@ func readQueryLimits(s *Server, param func(name string) string) (txn.QueryLimits
 		}
 		if value = param(old); value != "" {
 			if _, isWarned := s.warnedParams.LoadOrStore(old, true); !isWarned {
-				s.lg.Warn("deprecated name; use its successor", "name", old, "successor", name)
+				s.cfg.Logger.Warn("deprecated name; use its successor", "name", old, "successor", name)
 			}
 		}
 		return value

@@ -84,7 +84,7 @@ func TestReleaseExports(t *testing.T) {
 	if got := followers(); len(own) != 1 || !slices.Equal(got, append(own, "export-99")) {
 		t.Errorf("during the second export: %q", got)
 	}
-	if err := server.ReleaseExports(t.Context(), d.Server()); err != nil {
+	if err := server.BackupsOf(d.Server()).ReleaseExports(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if got := followers(); !slices.Equal(got, []string{"export-99"}) {

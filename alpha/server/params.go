@@ -21,7 +21,7 @@ func (p *urlParams) text(name string) string { return p.r.URL.Query().Get(name) 
 
 // options reads the txn.Options of a request from its URL parameters.
 func (p *urlParams) options(s *Server) txn.Options {
-	limits, err := readQueryLimits(s, p.text)
+	limits, err := s.readQueryLimits(p.text)
 	if err != nil && p.err == nil {
 		p.err = err
 	}

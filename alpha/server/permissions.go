@@ -12,6 +12,9 @@ import (
 	"google.golang.org/grpc/peer"
 
 	"dragg/alpha/access"
+	"dragg/alpha/shard"
+	"dragg/alpha/txn"
+	"dragg/cluster/admin"
 	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/fault"
@@ -93,29 +96,37 @@ func clientOf(token, authorization string) access.Identity {
 	return access.Client(token)
 }
 
+// permissions checks whether the sender of a request may use a method or route.
+type permissions struct {
+	adminToken string // "" if the node has none
+	authorizer *admin.Authorizer
+	shard      *shard.Shard
+	txns       *txn.Executor
+}
+
 // checkAdminToken returns an error if this node has an administrative token that differs from token.
-func (s *Server) checkAdminToken(token string) error {
+func (p *permissions) checkAdminToken(token string) error {
 	switch {
-	case s.cfg.AdminToken == "":
+	case p.adminToken == "":
 		return nil
 	case token == "":
 		return fault.New(fault.Denied, "No Auth Token found. Token needed for Admin operations.")
-	case subtle.ConstantTimeCompare([]byte(token), []byte(s.cfg.AdminToken)) == 0:
+	case subtle.ConstantTimeCompare([]byte(token), []byte(p.adminToken)) == 0:
 		return fault.New(fault.Denied, "Provided auth token does not match. Permission denied.")
 	}
 	return nil
 }
 
 // checkAdminMetadata calls checkAdminToken with the token in the metadata of a gRPC request.
-func (s *Server) checkAdminMetadata(ctx context.Context) error {
-	return s.checkAdminToken(strings.Join(metadata.ValueFromIncomingContext(ctx, "auth-token"), ""))
+func (p *permissions) checkAdminMetadata(ctx context.Context) error {
+	return p.checkAdminToken(strings.Join(metadata.ValueFromIncomingContext(ctx, "auth-token"), ""))
 }
 
 // withAdminToken returns a handler that refuses requests without the administrative token of this node. text is the message of
 // the refusal; if it is "", the message is the reason.
-func (s *Server) withAdminToken(text string, next http.HandlerFunc) http.HandlerFunc {
+func (p *permissions) withAdminToken(text string, next http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		if err := s.checkAdminToken(r.Header.Get("X-Dgraph-AuthToken")); err != nil {
+		if err := p.checkAdminToken(r.Header.Get("X-Dgraph-AuthToken")); err != nil {
 			if text != "" {
 				err = fault.New(fault.Denied, "%s", text)
 			}
@@ -127,8 +138,8 @@ func (s *Server) withAdminToken(text string, next http.HandlerFunc) http.Handler
 }
 
 // require returns the user of a request, or an error if the user does not have the level l.
-func (s *Server) require(ctx context.Context, identity access.Identity, l level) (*access.User, error) {
-	user, err := s.txns.Authenticate(ctx, identity)
+func (p *permissions) require(ctx context.Context, identity access.Identity, l level) (*access.User, error) {
+	user, err := p.txns.Authenticate(ctx, identity)
 	switch {
 	case err != nil:
 		return nil, err
@@ -144,12 +155,12 @@ func (s *Server) require(ctx context.Context, identity access.Identity, l level)
 
 // restrict returns the handler of a route, which refuses users without the route's level. Without access control, it only
 // checks the client's certificate.
-func (s *Server) restrict(r route) http.Handler {
+func (p *permissions) restrict(r route) http.Handler {
 	if r.access == everybody || r.access == checked {
 		return r.handler
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, in *http.Request) {
-		if err := s.permit(in, r.access); err != nil {
+		if err := p.permit(in, r.access); err != nil {
 			sendError(w, codeError, err, false)
 			return
 		}
@@ -158,13 +169,13 @@ func (s *Server) restrict(r route) http.Handler {
 }
 
 // permit returns an error unless the sender of a request has the level l, or is a superadmin with a token from dragg login.
-func (s *Server) permit(r *http.Request, l level) error {
+func (p *permissions) permit(r *http.Request, l level) error {
 	switch {
-	case s.authorizer.IsSuperadmin(r):
+	case p.authorizer.IsSuperadmin(r):
 		return nil
-	case s.shard.State().Access() != nil:
-		_, err := s.require(r.Context(), identityOf(r), l)
+	case p.shard.State().Access() != nil:
+		_, err := p.require(r.Context(), identityOf(r), l)
 		return err
 	}
-	return s.txns.CheckToken(r.Context(), identityOf(r))
+	return p.txns.CheckToken(r.Context(), identityOf(r))
 }

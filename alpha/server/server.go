@@ -12,6 +12,8 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/changes"
 	"dragg/alpha/graphql"
+	"dragg/alpha/internal/adminapi"
+	"dragg/alpha/internal/backups"
 	"dragg/alpha/jobs"
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
@@ -19,7 +21,6 @@ import (
 	"dragg/cluster"
 	"dragg/cluster/admin"
 	"dragg/cluster/rpc"
-	"dragg/graph"
 	"dragg/internal/audit"
 	"dragg/internal/metrics"
 	"dragg/protos/pb"
@@ -54,73 +55,70 @@ type Config struct {
 	Pool         *rpc.Pool
 	Metrics      *metrics.Registry
 
-	Jobs          *jobs.Queue
-	ExportDir     string // directory for exports without a destination, and for those to a bucket until they are uploaded
-	EncryptionKey string // file with the key that also encrypts backups; "" for plain backups
-	ShutDown      func() // stops the process; nil if requests cannot stop it
+	Backups  *backups.Service
+	Jobs     *jobs.Queue
+	ShutDown func() // stops the process; nil if requests cannot stop it
 
 	// Deprecated: Use Guard.
 	StoreMu *sync.RWMutex
+	// ExportDir and EncryptionKey are the directory for exports and the file with the key for backups if Backups is nil.
+	ExportDir, EncryptionKey string
 }
 
 // Server serves clients over gRPC and HTTP.
 type Server struct {
-	cfg        Config
-	id         raftlog.Identity
-	group      graph.GroupID
-	zero       cluster.Zero
-	zeros      admin.Operator
-	shard      *shard.Shard
-	peers      *peers.Peers
-	txns       *txn.Executor
-	graphql    *graphql.Service
-	authorizer *admin.Authorizer
-	auditor    admin.Auditor
-	v1         *admin.V1
-	readiness  func() admin.Readiness
-	runCtx     context.Context
-	lg         *slog.Logger
-	started    time.Time
+	*permissions
+	cfg     Config
+	auditor admin.Auditor
+
+	health     *healthReporter
+	graphql    *graphql.Service     // serves /graphql
+	admin      *adminapi.Service    // serves /admin
+	operations *adminapi.Operations // serves /admin
+	v1         *admin.V1            // serves /v1
 
 	warnedParams sync.Map // the earlier names of parameters that were logged
 }
 
 // New returns a Server.
 func New(c Config) *Server {
-	c.Guard = c.Guard.Or(c.StoreMu)
 	authorizer := &admin.Authorizer{Access: func() *pb.Access { return c.Shard.State().Access() }}
-	auditor := admin.Auditor{Log: c.Audit, Logger: c.Logger}
-	operator := &operator{exampleLoader{loader: Loader{c.Executor, c.Zero}, runCtx: c.Context}, c.Executor, c.Access}
 	zeros := admin.LeadingZero{Zero: func() cluster.Zero { return c.Zero }, Pool: c.Pool}
 	s := &Server{
-		zeros: zeros,
-		cfg:   c, id: c.ID, group: graph.GroupID(c.ID.Group), zero: c.Zero, shard: c.Shard, peers: c.Peers, txns: c.Executor,
-		authorizer: authorizer, auditor: auditor,
-		v1:        admin.NewV1(zeros, authorizer, auditor, operator),
-		readiness: c.Readiness, runCtx: c.Context, lg: c.Logger, started: time.Now(),
+		permissions: &permissions{adminToken: c.AdminToken, authorizer: authorizer, shard: c.Shard, txns: c.Executor},
+		cfg:         c.complete(), auditor: admin.Auditor{Log: c.Audit, Logger: c.Logger},
 	}
+	s.health = &healthReporter{permissions: s.permissions, cfg: &s.cfg, started: time.Now()}
 	s.graphql = graphql.New(graphql.Config{
-		Executor: c.Executor, Zero: c.Zero, Changes: c.Changes, Definitions: func() schema.Snapshot { return c.Shard.State().Schema() },
-		Context: c.Context, Logger: c.Logger, Options: c.GraphQL,
+		Executor: c.Executor, Changes: c.Changes, Context: c.Context, Logger: c.Logger, Options: c.GraphQL,
+		Definitions:      func() schema.Snapshot { return c.Shard.State().Schema() },
 		HasAccessControl: func() bool { return c.Shard.State().Access().GetEnabled() },
-		Nodes: func(ctx context.Context, user *access.User) any {
-			return append([]health{s.ownHealth(visibleTo(user))}, s.healthOfOthers(ctx)...)
-		},
-		Allocate: s.allocate,
 		Audit: func(identity access.Identity, action string, execute func() error) error {
-			event := c.Access.Event(identity)
-			event.What = action
-			return auditor.Do(event, func() ([]any, error) { return nil, execute() })
+			return s.audit(identity, action, "", execute)
 		},
 	})
+	s.admin = adminapi.New(adminapi.Config{
+		Txns: c.Executor, Zero: c.Zero, Schemas: s.graphql, Nodes: s.health.nodes, Allocate: c.Executor.Allocate,
+	})
+	s.operations = &adminapi.Operations{
+		ID: c.ID, Zero: c.Zero, Zeros: zeros, Shard: c.Shard, Txns: c.Executor, Access: c.Access, Authorizer: authorizer, Auditor: s.auditor,
+		Backups: s.cfg.Backups, Jobs: c.Jobs, Pool: c.Pool, ShutDown: c.ShutDown, HasAdminToken: c.AdminToken != "",
+	}
+	s.v1 = admin.NewV1(zeros, authorizer, s.auditor, &operator{exampleLoader{loader: s.Loader(), runCtx: c.Context}, c.Executor, c.Access})
 	return s
+}
+
+// audit executes an administrative request and records it in the audit log.
+func (s *Server) audit(identity access.Identity, action, subject string, execute func() error) error {
+	event := s.cfg.Access.Event(identity)
+	event.What, event.On = action, subject
+	return s.auditor.Do(event, func() ([]any, error) { return nil, execute() })
 }
 
 // alter executes a schema change and records it in the audit log.
 func (s *Server) alter(ctx context.Context, identity access.Identity, op *api.Operation) error {
-	event := s.cfg.Access.Event(identity)
-	event.What, event.On = alteration(op)
-	return s.auditor.Do(event, func() ([]any, error) { return nil, s.txns.Alter(ctx, identity, op) })
+	action, subject := alteration(op)
+	return s.audit(identity, action, subject, func() error { return s.txns.Alter(ctx, identity, op) })
 }
 
 // alteration returns the kind of a schema change and the name of the changed thing, for the audit log.

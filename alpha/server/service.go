@@ -66,7 +66,7 @@ func (s *service) Query(ctx context.Context, req *api.Request) (*api.Response, e
 
 // do executes a request. doc is the document from which it was parsed, or nil.
 func (s *service) do(ctx context.Context, req *api.Request, doc txn.Document) (*api.Response, error) {
-	opts, err := optionsOf(ctx, s.server)
+	opts, err := s.server.optionsOf(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *service) do(ctx context.Context, req *api.Request, doc txn.Document) (*
 }
 
 // optionsOf reads the options in the metadata of a request.
-func optionsOf(ctx context.Context, s *Server) (opts txn.Options, err error) {
+func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 	md, _ := metadata.FromIncomingContext(ctx)
 	first := func(name string) string {
 		if v := md[name]; len(v) > 0 {
@@ -88,7 +88,7 @@ func optionsOf(ctx context.Context, s *Server) (opts txn.Options, err error) {
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {
 		return opts, fault.Wrap(fault.Invalid, err)
 	}
-	opts.Limits, err = readQueryLimits(s, first)
+	opts.Limits, err = s.readQueryLimits(first)
 	return opts, fault.Wrap(fault.Invalid, err)
 }
 
@@ -114,7 +114,7 @@ const ClusterKey = "cluster"
 
 // CheckVersion implements api.DgraphServer.
 func (s *service) CheckVersion(ctx context.Context, _ *api.Check) (*api.Version, error) {
-	_ = grpc.SetHeader(ctx, metadata.Pairs(ClusterKey, s.server.id.Cluster)) // fails only if the request has ended
+	_ = grpc.SetHeader(ctx, metadata.Pairs(ClusterKey, s.server.cfg.ID.Cluster)) // fails only if the request has ended
 	return &api.Version{Tag: s.server.cfg.Version}, nil
 }
 
@@ -141,10 +141,10 @@ func (s *service) RunDQL(ctx context.Context, r *api.RunDQLRequest) (*api.Respon
 
 // AllocateIDs implements api.DgraphServer.
 func (s *service) AllocateIDs(ctx context.Context, r *api.AllocateIDsRequest) (*api.AllocateIDsResponse, error) {
-	if err := reserveUIDs(ctx, s.server, metadata.ValueFromIncomingContext(ctx, live.UsedUIDsKey)); err != nil {
+	if err := s.server.reserveUIDs(ctx, metadata.ValueFromIncomingContext(ctx, live.UsedUIDsKey)); err != nil {
 		return nil, fault.ToGRPC(err)
 	}
-	first, err := s.server.allocate(ctx, senderOf(ctx), r.LeaseType, r.HowMany)
+	first, err := s.server.txns.Allocate(ctx, senderOf(ctx), r.LeaseType, r.HowMany)
 	if err != nil {
 		return nil, fault.ToGRPC(err)
 	}
@@ -152,7 +152,7 @@ func (s *service) AllocateIDs(ctx context.Context, r *api.AllocateIDsRequest) (*
 }
 
 // reserveUIDs reserves the uids below the given ends for a load into the namespace of the sender.
-func reserveUIDs(ctx context.Context, s *Server, ends []string) error {
+func (s *Server) reserveUIDs(ctx context.Context, ends []string) error {
 	if len(ends) == 0 {
 		return nil
 	}
@@ -169,32 +169,6 @@ func reserveUIDs(ctx context.Context, s *Server, ends []string) error {
 		used.AddEnds(end)
 	}
 	return s.txns.ReserveUIDs(ctx, namespaceOf(user), used)
-}
-
-// allocate allocates n ids for a user, and returns the first.
-func (s *Server) allocate(ctx context.Context, identity access.Identity, kind api.LeaseType, n uint64) (uint64, error) {
-	allowed, most := superadmins, uint64(maxAllocate)
-	switch kind {
-	case api.LeaseType_UID:
-		allowed = guardians // programs that load files need uids in every namespace
-	case api.LeaseType_TS:
-		most = maxAllocateTimestamps
-	}
-	if _, err := s.require(ctx, identity, allowed); err != nil {
-		return 0, err
-	}
-	if n == 0 || n > most {
-		return 0, fault.New(fault.Invalid, "cannot allocate %d ids: the number must be from 1 to %d", n, most)
-	}
-	switch kind {
-	case api.LeaseType_UID:
-		uid, err := s.zero.LeaseUIDs(ctx, n)
-		return uint64(uid), err
-	case api.LeaseType_TS:
-		ts, _, err := s.zero.Timestamps(ctx, uint32(n))
-		return uint64(ts), err
-	}
-	return 0, fault.New(fault.Disabled, "ids of namespaces cannot be allocated in advance: create each namespace with CreateNamespace")
 }
 
 // OperatorKey is a metadata key. A login with this key requests a token for the administration of the cluster.
@@ -269,12 +243,6 @@ func isJSONObject(text string) bool {
 	inner, ok := strings.CutPrefix(strings.TrimSpace(text), "{")
 	return ok && strings.HasPrefix(strings.TrimSpace(inner), `"`)
 }
-
-// Maximum number of ids that one request can allocate.
-const (
-	maxAllocate           = 1 << 32
-	maxAllocateTimestamps = 1 << 16
-)
 
 // disabled returns the gRPC error for a feature that this server does not have.
 func disabled(feature string) error {

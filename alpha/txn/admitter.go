@@ -30,8 +30,8 @@ func (a *admitter) AcquireSlot() error {
 	if !a.peers.Ready() {
 		return peers.ErrNotReady
 	}
-	if isJoining(a.shard.State()) {
-		return errJoining
+	if err := admission.CheckJoined(a.shard.State().Site()); err != nil {
+		return err
 	}
 	if !a.guard.Enter() {
 		return peers.ErrNotReady

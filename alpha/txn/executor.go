@@ -91,6 +91,9 @@ func New(c Config) *Executor {
 	return e
 }
 
+// Alterer returns the part of the node that changes the schema, without checks of permissions.
+func (e *Executor) Alterer() *alter.Alterer { return e.alterer }
+
 // QueryMemory returns the memory of the running queries in bytes.
 func (e *Executor) QueryMemory() int64 { return e.requests.queryMemory.Used() }
 

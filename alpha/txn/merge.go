@@ -75,6 +75,17 @@ func (e *Executor) Merge(ctx context.Context, m MergeOptions, build MergeEdges) 
 	return lost, e.shard.WaitTimestamp(ctx, commitTs)
 }
 
+// CommitEdges commits edges in a new transaction as they are, without the checks and conversions of a mutation. The caller must have a
+// slot.
+func (e *Executor) CommitEdges(ctx context.Context, steps [][]graph.Edge) error {
+	start, err := e.now(ctx)
+	if err != nil {
+		return err
+	}
+	_, _, err = e.commits.commitEdges(ctx, shard.PrewriteRequest{StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: steps})
+	return err
+}
+
 // commitCRDTs commits edges of merge predicates, together with the changes that follow for the predicates with a CRDT.
 func (c *committer) commitCRDTs(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
 	written, err := writeInPieces(ctx, c.peers, w)

@@ -6,6 +6,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/alter"
 	"dragg/alpha/internal/admission"
+	"dragg/alpha/internal/backups"
 	"dragg/graph"
 	"dragg/posting"
 	"dragg/protos/pb"
@@ -56,9 +57,15 @@ func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) (
 }
 
 // Restore writes a part of a backup.
+//
+// Deprecated: Use the gRPC service pb.Backup of package server.
 func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
-	return e.Restore(ctx, part)
+	return (&backups.Service{Zero: e.zero, Shard: e.shard, Txns: e}).Write(ctx, part)
 }
 
 // CheckRestore returns an error if a backup cannot be restored into the cluster.
-func CheckRestore(e *Executor, b *pb.BackupBegin) error { return e.CheckRestore(b) }
+//
+// Deprecated: A restore makes this check itself.
+func CheckRestore(e *Executor, b *pb.BackupBegin) error {
+	return (&backups.Service{Shard: e.shard}).CheckRestore(b)
+}

@@ -16,16 +16,6 @@ import (
 	"dragg/schema"
 )
 
-// errJoining is returned to clients while this cluster copies the data of another site. Their writes would be lost.
-var errJoining = fault.New(fault.Unavailable, "this site is still copying the data of another one: try again later, or use another site; "+
-	"dragg site status shows the progress")
-
-// isJoining reports whether this cluster copies the data of another site.
-func isJoining(st *shard.State) bool {
-	own := st.Site()
-	return own != nil && own.JoinedTs == 0
-}
-
 // HomeLease returns the last timestamp at which this site may commit as a home under the topology of own, or an error if it has no lease.
 type HomeLease func(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error)
 

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"dragg/internal/fault"
+	"dragg/protos/pb"
 )
 
 // Slots limits the number of requests in flight.
@@ -27,3 +28,12 @@ func (s Slots) Release() { <-s.used }
 
 // Used returns the number of slots that are taken.
 func (s Slots) Used() int { return len(s.used) }
+
+// CheckJoined returns an error while the cluster copies the data of another site. The writes of clients would be lost. own may be nil.
+func CheckJoined(own *pb.OwnSite) error {
+	if own == nil || own.JoinedTs != 0 {
+		return nil
+	}
+	return fault.New(fault.Unavailable, "this site is still copying the data of another one: try again later, or use another site; "+
+		"dragg site status shows the progress")
+}

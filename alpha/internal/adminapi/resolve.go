@@ -1,4 +1,4 @@
-package graphql
+package adminapi
 
 import (
 	"encoding/json"
@@ -29,7 +29,7 @@ func (c *call) resolve(f *ast.Field) (any, error) {
 	case "export", "backup", "listBackups", "task", "restore", "restoreTenant", "shutdown", "draining", "config", "removeNode", "moveTablet":
 		return c.operate(c.ctx, f.Name, args)
 	}
-	user, err := c.txns.Authenticate(c.ctx, c.identity)
+	user, err := c.Txns.Authenticate(c.ctx, c.identity)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (c *call) resolve(f *ast.Field) (any, error) {
 }
 
 func (c *call) login(args arguments) (any, error) {
-	t, err := c.txns.Login(c.ctx, access.Credentials{
+	t, err := c.Txns.Login(c.ctx, access.Credentials{
 		User: args.text("userId"), Password: args.text("password"), Namespace: graph.Namespace(args.number("namespace")),
 		RefreshToken: args.text("refreshToken"), Host: c.host,
 	})
@@ -87,7 +87,7 @@ func (c *call) assign(input arguments) (any, error) {
 	if err != nil {
 		return nil, fault.New(fault.Invalid, "num: %w", err)
 	}
-	first, err := c.allocate(c.ctx, c.identity, kinds[input.text("what")], n)
+	first, err := c.Allocate(c.ctx, c.identity, kinds[input.text("what")], n)
 	return object{"response": object{"startId": first, "endId": first + n - 1}}, err
 }
 
@@ -96,7 +96,7 @@ func (c *call) health(user *access.User) (any, error) {
 	if err := user.RequireGuardian(); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(c.nodes(c.ctx, user))
+	text, err := json.Marshal(c.Nodes(c.ctx, user))
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func (c *call) state(user *access.User) (any, error) {
 	if user != nil {
 		own = uint64(user.Namespace)
 	}
-	st, err := c.zero.State(c.ctx)
+	st, err := c.Zero.State(c.ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -166,13 +166,13 @@ func (c *call) state(user *access.User) (any, error) {
 }
 
 func (c *call) addNamespace(args arguments) (any, error) {
-	ns, err := c.txns.CreateNamespace(c.ctx, c.identity, args.input().text("password"))
+	ns, err := c.Txns.CreateNamespace(c.ctx, c.identity, args.input().text("password"))
 	return object{"namespaceId": uint64(ns), "message": "Created namespace successfully"}, err
 }
 
 func (c *call) deleteNamespace(args arguments) (any, error) {
 	ns := graph.Namespace(args.input().number("namespaceId"))
-	existed, err := c.txns.DropNamespace(c.ctx, c.identity, ns)
+	existed, err := c.Txns.DropNamespace(c.ctx, c.identity, ns)
 	switch {
 	case existed && ns == 0:
 		return nil, fault.New(fault.Invalid, "Cannot delete default namespace.")

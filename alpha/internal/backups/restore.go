@@ -1,4 +1,4 @@
-package txn
+package backups
 
 import (
 	"context"
@@ -6,74 +6,108 @@ import (
 	"time"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/admission"
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
+	"dragg/load/backup"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
 
-// Restore writes a part of a backup. CheckRestore describes the conditions for the first part. The part with the state of access
+// RestoreRequest selects a backup, and the part of it that is restored.
+type RestoreRequest struct {
+	From    Location
+	Series  string            // "" for the newest
+	Number  int               // 0 for the newest
+	Only    *backup.Selection // nil for everything
+	KeyFile string            // "" for the key of the node
+}
+
+// NewRestore returns the job that restores a backup. The cluster must not have any of the restored predicates.
+func (s *Service) NewRestore(ctx context.Context, r RestoreRequest) (Job, error) {
+	store, err := r.From.Open()
+	if err != nil {
+		return nil, err
+	}
+	if err := s.CheckRestore(&pb.BackupBegin{Partial: r.Only != nil}); err != nil {
+		return nil, err
+	}
+	b, err := backup.Find(ctx, store, r.Series, r.Number)
+	if err != nil {
+		return nil, fault.Wrap(fault.NotFound, err)
+	}
+	cfg := backup.Config{Store: store, Target: s, Only: r.Only, KeyFile: r.KeyFile, Logger: s.Logger}
+	if b.IsEncrypted && cfg.KeyFile == "" {
+		cfg.KeyFile = s.KeyFile
+	}
+	return func(ctx context.Context) error {
+		_, err := backup.Restore(ctx, cfg, b.Upto)
+		return err
+	}, nil
+}
+
+// Write restores a part of a backup. CheckRestore describes the conditions for the first part. The part with the state of access
 // control must be the last, because afterwards the cluster refuses further parts.
-func (e *Executor) Restore(ctx context.Context, part *pb.BackupPart) error {
-	if e.shard.State().Access() != nil && !isPlainData(part) {
+func (s *Service) Write(ctx context.Context, part *pb.BackupPart) error {
+	if s.Shard.State().Access() != nil && !isPlainData(part) {
 		return errHasUsers
 	}
-	if err := e.AcquireSlot(); err != nil {
+	if err := s.Txns.AcquireSlot(); err != nil {
 		return err
 	}
-	defer e.ReleaseSlot()
-	if err := e.CatchUp(ctx); err != nil {
+	defer s.Txns.ReleaseSlot()
+	if err := s.Txns.CatchUp(ctx); err != nil {
 		return err
 	}
 	if part.Begin != nil {
-		if err := e.CheckRestore(part.Begin); err != nil {
+		if err := s.CheckRestore(part.Begin); err != nil {
 			return err
 		}
-		if err := e.reserveRestored(ctx, part.Begin); err != nil {
+		if err := s.reserveRestored(ctx, part.Begin); err != nil {
 			return err
 		}
 	}
-	w := restoreBatch{schema: e.shard.State().Schema()}
+	w := restoreBatch{schema: s.Shard.State().Schema()}
 	for _, t := range part.Transactions {
 		if len(t.Schema) > 0 {
-			if err := e.writeEdges(ctx, w.take()); err != nil {
+			if err := s.writeEdges(ctx, w.take()); err != nil {
 				return err
 			}
 		}
 		for _, c := range t.Schema {
-			if err := e.alterer.RestoreDefinition(ctx, c); err != nil {
+			if err := s.Txns.Alterer().RestoreDefinition(ctx, c); err != nil {
 				return err
 			}
-			w.schema = e.shard.State().Schema()
+			w.schema = s.Shard.State().Schema()
 		}
 		for _, c := range t.Changes {
 			w.add(c)
 		}
 	}
-	if err := e.writeEdges(ctx, w.take()); err != nil || part.Access == nil {
+	if err := s.writeEdges(ctx, w.take()); err != nil || part.Access == nil {
 		return err
 	}
-	return e.alterer.ChangeAccess(ctx, &pb.AccessChange{
+	return s.Txns.Alterer().ChangeAccess(ctx, &pb.AccessChange{
 		Enable: part.Access.Enabled, DefaultPassword: part.Access.DefaultPassword, Restore: part.Access,
 	})
 }
 
 // reserveRestored reserves the uids of a backup.
-func (e *Executor) reserveRestored(ctx context.Context, b *pb.BackupBegin) error {
+func (s *Service) reserveRestored(ctx context.Context, b *pb.BackupBegin) error {
 	var used graph.UIDBounds
 	used.AddEnds(b.UidBound)
 	used.AddEnds(b.UidBounds...)
-	st, err := e.zero.State(ctx)
+	st, err := s.Zero.State(ctx)
 	if err != nil {
 		return err
 	}
 	if b.Cluster == st.ClusterId || b.After != 0 { // the uids of this cluster's users mean the same in the backup
-		return e.alterer.ReserveUIDRanges(ctx, used)
+		return s.Txns.Alterer().ReserveUIDRanges(ctx, used)
 	}
-	return e.ReserveUIDs(ctx, graph.Namespace(b.Namespace), used)
+	return s.Txns.ReserveUIDs(ctx, graph.Namespace(b.Namespace), used)
 }
 
 // isPlainData reports whether a part has only data and definitions of clients.
@@ -101,8 +135,8 @@ var errHasUsers = fault.New(fault.Invalid, "the cluster already has access contr
 
 // CheckRestore returns an error if the cluster has data or users. For a partial restore, it only checks that the restored predicates do
 // not exist. A backup of changes since a previous backup needs no check.
-func (e *Executor) CheckRestore(b *pb.BackupBegin) error {
-	st := e.shard.State()
+func (s *Service) CheckRestore(b *pb.BackupBegin) error {
+	st := s.Shard.State()
 	if st.Access() != nil && !b.Partial {
 		return errHasUsers
 	}
@@ -129,10 +163,10 @@ func (e *Executor) CheckRestore(b *pb.BackupBegin) error {
 func checkRestoreAtSite(st *shard.State, b *pb.BackupBegin) error {
 	own := st.Site()
 	isOther := func(s *pb.Site) bool { return s.Id != own.Id && !s.Removed }
+	if err := admission.CheckJoined(own); err != nil || own == nil {
+		return err
+	}
 	switch {
-	case own == nil:
-	case isJoining(st):
-		return errJoining
 	case !b.Partial && slices.ContainsFunc(own.Topology.Sites, isOther):
 		return fault.New(fault.Invalid, "the cluster exchanges changes with other sites: restore into a new cluster and connect the sites "+
 			"afterwards, or restore only data with --namespace or --predicates")
@@ -217,7 +251,7 @@ const (
 
 // writeEdges commits edges as they are, without the checks and conversions of a mutation. It repeats failed attempts, because
 // writing the same edges again has no effect.
-func (e *Executor) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
+func (s *Service) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
 	if len(steps) == 0 {
 		return nil
 	}
@@ -226,7 +260,7 @@ func (e *Executor) writeEdges(ctx context.Context, steps []*pb.WriteStep) error 
 		return err
 	}
 	for i := range maxRestoreAttempts {
-		if err = e.tryWriteEdges(ctx, edges); err == nil || ctx.Err() != nil {
+		if err = s.Txns.CommitEdges(ctx, edges); err == nil || ctx.Err() != nil {
 			return err
 		}
 		if c := fault.ClassOf(err); c != fault.Aborted && c != fault.Unknown && c != fault.Unavailable {
@@ -236,14 +270,5 @@ func (e *Executor) writeEdges(ctx context.Context, steps []*pb.WriteStep) error 
 			return err
 		}
 	}
-	return err
-}
-
-func (e *Executor) tryWriteEdges(ctx context.Context, edges [][]graph.Edge) error {
-	start, err := e.now(ctx)
-	if err != nil {
-		return err
-	}
-	_, _, err = e.commits.commitEdges(ctx, shard.PrewriteRequest{StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: edges})
 	return err
 }

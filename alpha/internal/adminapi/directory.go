@@ -1,4 +1,4 @@
-package graphql
+package adminapi
 
 import (
 	"encoding/json"
@@ -79,7 +79,7 @@ func (d *directory) load() error {
 	if !d.user.IsGuardian() {
 		identity = access.SystemFor(identity, d.user.Namespace)
 	}
-	resp, err := d.txns.Execute(d.ctx, identity, &api.Request{Query: directoryQuery}, txn.Options{})
+	resp, err := d.Txns.Execute(d.ctx, identity, &api.Request{Query: directoryQuery}, txn.Options{})
 	if err != nil {
 		return err
 	}
@@ -114,7 +114,7 @@ func (d *directory) commit() error {
 	if !d.user.IsGuardian() {
 		identity = access.SystemFor(identity, d.user.Namespace) // the resolver has checked that the user may make the change
 	}
-	_, err := d.txns.Execute(d.ctx, identity, &api.Request{
+	_, err := d.Txns.Execute(d.ctx, identity, &api.Request{
 		StartTs: d.startTs, Hash: d.hash, CommitNow: true, Mutations: []*api.Mutation{{Set: d.set, Del: d.del}},
 	}, txn.Options{})
 	return err

@@ -1,4 +1,4 @@
-package jobs
+package backups
 
 import (
 	"context"
@@ -11,10 +11,50 @@ import (
 	"strings"
 	"time"
 
+	"dragg/alpha/access"
 	"dragg/graph"
+	"dragg/internal/fault"
 	"dragg/load/backup"
 	"dragg/load/convert"
 )
+
+// ExportRequest describes an export.
+type ExportRequest struct {
+	To         Location // without a text for Service.ExportDir
+	JSON       bool
+	Namespaces []graph.Namespace
+	Sender     access.Identity
+	Tenant     graph.Namespace // namespace of a sender who is no operator, otherwise 0
+}
+
+// NewExport returns the job that writes an export. It refuses to write plain files of encrypted data to a directory that the sender has not
+// chosen, and lets no tenant choose one.
+func (s *Service) NewExport(r ExportRequest) (Job, error) {
+	switch {
+	case r.Tenant != 0 && r.To.Text != "":
+		return nil, fault.New(fault.Denied, "destination: guardians of namespace %d can export only to the directory of the server: "+
+			"omit the destination", r.Tenant)
+	case r.Tenant != 0 && s.IsEncrypted:
+		return nil, fault.New(fault.Disabled, "this server encrypts its data, but exports are not encrypted: request the export from a "+
+			"guardian of namespace 0")
+	case s.IsEncrypted && !filepath.IsAbs(r.To.Text): // even an export to a bucket has files in ExportDir at first
+		return nil, fault.New(fault.Disabled, "destination: this server encrypts its data, but exports are not encrypted: "+
+			"specify the full path of a directory for plain files")
+	case r.Tenant != 0:
+		r.To.Text = filepath.Join(s.ExportDir, fmt.Sprintf("namespace-%d", r.Tenant)) // apart from the exports of operators
+	case r.To.Text == "":
+		r.To.Text = s.ExportDir
+	default:
+		if err := r.To.check(); err != nil {
+			return nil, err
+		}
+	}
+	e := &Export{
+		JSON: r.JSON, Namespaces: r.Namespaces, Destination: r.To.Text, Credentials: r.To.Credentials, Dir: s.ExportDir,
+		Node: fmt.Sprintf("%s-%d", s.ID.Cluster, s.ID.Node), Source: s.ExportSource(r.Sender), Logger: s.Logger,
+	}
+	return e.Run, nil
+}
 
 // Export writes one snapshot of the database to files. They have the same names as in an export of Dgraph.
 type Export struct {

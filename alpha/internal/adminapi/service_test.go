@@ -1,7 +1,6 @@
-package graphql
+package adminapi
 
 import (
-	"log/slog"
 	"strings"
 	"testing"
 
@@ -21,7 +20,7 @@ func FuzzOperation(f *testing.F) {
 	} {
 		f.Add(text, "zoe")
 	}
-	s := New(Config{Logger: slog.New(slog.DiscardHandler)})
+	s := New(Config{})
 	f.Fuzz(func(t *testing.T, text, name string) {
 		op, errs := s.parser.Parse(request.Request{Query: text, Variables: map[string]any{"n": name}})
 		if (op == nil) != (len(errs) > 0) {

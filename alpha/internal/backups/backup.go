@@ -1,0 +1,148 @@
+package backups
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"dragg/alpha/changes"
+	"dragg/graph"
+	"dragg/internal/audit"
+	"dragg/internal/fault"
+	"dragg/internal/sleep"
+	"dragg/load/backup"
+	"dragg/protos/pb"
+)
+
+// NewBackup returns the job that writes a backup. Like the backups of dragg, it is incremental if the destination has earlier ones, unless
+// isFull is set. event names the sender for the audit log.
+func (s *Service) NewBackup(to Location, isFull bool, event audit.Event) (Job, error) {
+	if a := s.Shard.State().Access(); a != nil && !a.Enabled {
+		return nil, fault.New(fault.Denied, "a backup contains the passwords of users, so it needs access control, which is disabled: "+
+			"enable it with dragg access enable")
+	}
+	store, err := to.Open()
+	if err != nil {
+		return nil, err
+	}
+	cfg := backup.Config{
+		Store: backup.WithSpaceCheck(store, s.CheckSpace), Source: backupSource{s, event}, KeyFile: s.KeyFile, Full: isFull, Logger: s.Logger,
+	}
+	return func(ctx context.Context) error {
+		_, err := backup.Run(ctx, cfg)
+		return err
+	}, nil
+}
+
+// Read sends a backup, and records event in the audit log.
+func (s *Service) Read(ctx context.Context, r *pb.BackupRequest, event audit.Event, send func(*pb.BackupPart) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(s.Context, cancel)() // ends the request when the node stops
+	if err := s.checkPrevious(ctx, r); err != nil {
+		return err
+	}
+	if r.Upto == 0 {
+		if err := s.Txns.CatchUp(ctx); err != nil {
+			return err
+		}
+	}
+	first, err := s.beginBackup(ctx, r, event)
+	if err == nil && first != nil {
+		err = send(first)
+	}
+	if err == nil {
+		interval := changes.BackupRange{After: graph.Timestamp(r.After), Upto: graph.Timestamp(r.Upto), Resume: r.Resume}
+		if !r.Fast {
+			send = withPauses(ctx, send)
+		}
+		err = s.Changes.Backup(ctx, interval, send)
+	}
+	if s.Context.Err() != nil {
+		return fault.New(fault.Unavailable, "this Alpha is stopping; continue the backup at another one")
+	}
+	return err
+}
+
+// ReadScheduled sends a backup for a schedule of the cluster. It registers no follower, because the schedule already has one.
+func (s *Service) ReadScheduled(ctx context.Context, r *pb.BackupRequest, send func(*pb.BackupPart) error) error {
+	event := audit.Event{By: "schedule", On: r.Follower, What: "read a backup"}
+	if err := s.checkPrevious(ctx, r); err != nil {
+		return err
+	}
+	r.Follower = ""
+	return s.Read(ctx, r, event, send)
+}
+
+// checkPrevious returns an error of class fault.Aborted if the follower of the request has not reached the end of the previous backup.
+// This is the case after a restore of older copies of all data directories, so the cluster may lack commits of that backup.
+func (s *Service) checkPrevious(ctx context.Context, r *pb.BackupRequest) error {
+	if r.After == 0 || r.Follower == "" {
+		return nil
+	}
+	// A change without a position returns the current one. Unlike State, it never returns that of a replica which lags.
+	known, err := s.Zero.SetFollower(ctx, &pb.FollowerChange{MustExist: true, Follower: &pb.Follower{Name: r.Follower}})
+	if err != nil && fault.ClassOf(err) != fault.NotFound || known.GetPosition() >= r.After {
+		return err
+	}
+	return fault.New(fault.Aborted, "the cluster has no record of the previous backup, which ended at %s: make a full backup",
+		graph.Timestamp(r.After).Time().UTC().Format(time.RFC3339))
+}
+
+// withPauses returns a function that calls send, and then waits three times as long as it took to read the part. This limits
+// the load of a backup.
+func withPauses(ctx context.Context, send func(*pb.BackupPart) error) func(*pb.BackupPart) error {
+	start := time.Now()
+	return func(p *pb.BackupPart) error {
+		elapsed := time.Since(start)
+		err := send(p)
+		if err == nil {
+			err = sleep.For(ctx, 3*elapsed)
+		}
+		start = time.Now()
+		return err
+	}
+}
+
+// beginBackup records the request in the audit log. If the request begins a new backup, beginBackup sets the end of the backup,
+// returns the first part, and registers the follower of the request. The cluster then keeps the history for the next backup.
+func (s *Service) beginBackup(ctx context.Context, r *pb.BackupRequest, event audit.Event) (first *pb.BackupPart, err error) {
+	err = s.Auditor.Do(event, func() ([]any, error) {
+		if r.Upto != 0 {
+			return nil, nil
+		}
+		first = s.Changes.BeginBackup(s.ID.Cluster, graph.Timestamp(r.After))
+		r.Upto = first.Begin.Upto
+		st, err := s.Zero.State(ctx)
+		if err != nil {
+			return nil, err
+		}
+		first.Begin.UidBounds = st.UidBounds
+		if r.Follower == "" {
+			return nil, nil
+		}
+		_, err = s.Zero.SetFollower(ctx, &pb.FollowerChange{
+			Follower: &pb.Follower{Name: r.Follower, Position: cmp.Or(r.After, r.Upto)},
+		})
+		return nil, err
+	})
+	return first, err
+}
+
+// backupSource implements backup.Source for a backup that a request has started.
+type backupSource struct {
+	service *Service
+	event   audit.Event
+}
+
+// Backup implements backup.Source.
+func (b backupSource) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error {
+	b.event.What, b.event.On = "read a backup", r.Follower
+	return b.service.Read(ctx, r, b.event, onPart)
+}
+
+// Confirm implements backup.Source.
+func (b backupSource) Confirm(ctx context.Context, follower string, position graph.Timestamp) error {
+	_, err := b.service.Zero.SetFollower(ctx, &pb.FollowerChange{Follower: &pb.Follower{Name: follower, Position: uint64(position)}})
+	return err
+}
