@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -127,14 +126,13 @@ func (n *Node) build() {
 			return &r
 		},
 	})
+	leases := site.NewLeases(n.shard, n.peers, timestamps)
 	n.txns = txn.New(txn.Config{
 		Zero: n.zero, Shard: n.shard, Peers: n.peers, Alterer: n.alterer, Access: control, Timestamps: timestamps, Group: n.group,
 		Limits: n.cfg.Limits, MemoryBytes: n.cfg.MemoryBytes, MaxStaleness: n.cfg.MaxStaleness, TxnSecret: n.joined.txnSecret,
 		TxnAbortAfter: n.cfg.TxnAbortAfter, Guard: n.guard, Context: n.runCtx, Logger: n.lg,
 		Audit: n.cfg.Audit, AuditRequests: n.cfg.AuditRequests,
-		HomeLease: func(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error) {
-			return n.sites.HomeLease(ctx, own) // a function, because n.sites is set later
-		},
+		HomeLease: leases.HomeLease,
 	})
 	source := &changes.Source{
 		Peers: n.peers, Shard: n.shard, Guard: n.guard,
@@ -148,13 +146,13 @@ func (n *Node) build() {
 	n.feeds = feed.New(feed.Config{
 		Cluster: n.id.Cluster, Zero: n.zero, Follow: source.Follow, Logger: n.lg,
 		Backup: n.backups.ReadScheduled, CheckSpace: n.backups.CheckSpace,
-		Active: func() bool { return n.shard.State().HasFollowers() && n.isInFirstGroup() },
+		Active: func() bool { return n.shard.State().HasFollowers() },
 		Schema: n.Schema, Newest: n.shard.Watermark,
 	})
 	n.sites = site.New(site.Config{
 		Cluster: n.id.Cluster, Zero: n.zero, Shard: n.shard, Peers: n.peers, Changes: source, Txns: n.txns, Alterer: n.alterer,
 		Group: n.group, Timestamps: timestamps, CompareInterval: n.cfg.CompareInterval,
-		Pool: n.cfg.SitePool, Logger: n.lg, Active: func() bool { return n.cfg.SitePool != nil && n.peers.Ready() && n.isInFirstGroup() },
+		Pool: n.cfg.SitePool, Logger: n.lg, Leases: leases,
 	})
 	n.leader = leader.New(leader.Config{
 		Feeds: n.feeds, Sites: n.sites,
@@ -170,9 +168,6 @@ func (n *Node) build() {
 		Version: n.cfg.Version, RequestBytes: n.cfg.Limits.RequestBytes, Pool: n.cfg.Pool, Metrics: n.cfg.Metrics,
 	})
 }
-
-// isInFirstGroup reports whether this node belongs to the group whose leader has the duties that exist once in a cluster.
-func (n *Node) isInFirstGroup() bool { return uint32(n.group) == slices.Min(n.peers.AllGroups()) }
 
 // StoreDir is the name of the directory of the posting lists.
 const StoreDir = "p"
@@ -245,7 +240,9 @@ func (n *Node) openGroup() (err error) {
 	if n.cfg.Pool != nil {
 		n.raftSender = transport.NewSender(transport.Config{
 			Cluster: n.id.Cluster, Group: uint32(n.group), Pool: n.cfg.Pool, Logger: n.lg,
-			Address:     func(id uint64) (string, bool) { return n.peers.Address(id) }, // a function, because n.peers is set later
+			Address: func(id uint64) (string, bool) {
+				return peers.AddressIn(n.group, id, n.shard.State().Members(), n.joined.initialMembers)
+			},
 			Unreachable: func(uint64) {},
 		})
 		group.Transport, group.Fetch = n.raftSender, n.raftSender.Fetch

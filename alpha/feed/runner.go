@@ -39,14 +39,14 @@ type Config struct {
 	Backup func(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error
 	// CheckSpace returns an error if a backup must not write a file of the given size to dir.
 	CheckSpace func(dir string, bytes int64) error
-	// Active reports whether this node must run the feeds. It returns false if there can be none.
+	// Active reports whether the cluster may have feeds. If not, the runner does not call Zero.
 	Active func() bool
 	Schema func() schema.Snapshot // returns the schema of all namespaces
 	Newest func() graph.Timestamp // returns the newest commit timestamp that this node has applied
 	Logger *slog.Logger
 }
 
-// Runner runs the feeds and scheduled backups of the cluster on this node, while Config.Active returns true.
+// Runner runs the feeds and scheduled backups of the cluster. Only one node of the cluster may run them.
 type Runner struct {
 	cfg Config
 

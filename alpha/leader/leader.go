@@ -104,8 +104,7 @@ func (l *Leader) leadTerm(ctx context.Context, term uint64) error {
 		duties.Go(func() error { return l.report(termCtx) })
 		duties.Go(func() error { return l.findMiddles(termCtx) })
 		duties.Go(func() error { return l.compareReplicas(termCtx) })
-		duties.Go(func() error { return l.cfg.Feeds.Run(termCtx) })
-		duties.Go(func() error { return l.cfg.Sites.Run(termCtx) })
+		duties.Go(func() error { return l.runClusterDuties(termCtx) })
 		return nil
 	})
 	err := duties.Wait()

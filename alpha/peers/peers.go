@@ -36,12 +36,17 @@ func New(id raftlog.Identity, s *shard.Shard, raft *raftgroup.Group, pool *rpc.P
 	return &Peers{id: id, group: graph.GroupID(id.Group), shard: s, raft: raft, pool: pool, initialMembers: initial, lg: lg}
 }
 
-// Address returns the address of another member of the group. Before the event stream has delivered the members, it uses the
-// initial ones.
+// Address returns the address of another member of the group.
 func (p *Peers) Address(id uint64) (string, bool) {
-	for _, list := range [][]*pb.Member{p.shard.State().Members(), p.initialMembers} {
+	return AddressIn(p.group, id, p.shard.State().Members(), p.initialMembers)
+}
+
+// AddressIn returns the address of a member of a group. Before the event stream has delivered the current members, it uses the initial
+// ones.
+func AddressIn(group graph.GroupID, id uint64, current, initial []*pb.Member) (string, bool) {
+	for _, list := range [][]*pb.Member{current, initial} {
 		for _, m := range list {
-			if m.Group == uint32(p.group) && m.Id == id {
+			if m.Group == uint32(group) && m.Id == id {
 				return m.Address, true
 			}
 		}

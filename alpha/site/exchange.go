@@ -1,11 +1,11 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/semaphore"
@@ -43,15 +43,16 @@ type Config struct {
 	Txns    *txn.Executor
 	Alterer *alter.Alterer
 	Pool    *rpc.Pool // connections to the other sites
-	// Active reports whether this node must run the links. It returns false if there are none.
+	// Active, if it is not nil, reports whether this node must run the links.
 	Active     func() bool
+	Leases     *Leases // receives the lease of a home; may be nil
 	Timestamps *cluster.TimestampBatcher
 	// CompareInterval is the pause between two comparisons of all data with a neighbor. If it is not positive, there are none.
 	CompareInterval time.Duration
 	Logger          *slog.Logger
 }
 
-// Exchange runs the links to other sites on this node while Config.Active returns true, and serves the requests of other sites.
+// Exchange runs the links to other sites, and serves their requests.
 type Exchange struct {
 	cfg Config
 
@@ -60,9 +61,6 @@ type Exchange struct {
 	conflicts conflictLog
 	// unresolved contains the conflicts that a resolver has to decide.
 	unresolved chan posting.LostWrite
-	// keeper obtains the lease while this node runs the links of a topology with homes; otherwise, it is nil.
-	keeper atomic.Pointer[leaseKeeper]
-	lease  atomic.Pointer[cachedLease] // last lease that this node has received; may be nil
 
 	mu    sync.Mutex
 	links []*link // running links; guarded by mu
@@ -70,6 +68,10 @@ type Exchange struct {
 
 // New returns an Exchange. It has no links until Run is called.
 func New(c Config) *Exchange {
+	c.Leases = cmp.Or(c.Leases, NewLeases(c.Shard, c.Peers, c.Timestamps))
+	if c.Active == nil {
+		c.Active = func() bool { return c.Pool != nil }
+	}
 	return &Exchange{cfg: c, merging: semaphore.NewWeighted(1), unresolved: make(chan posting.LostWrite, maxUnresolved)}
 }
 
@@ -82,7 +84,7 @@ const (
 	failuresBeforeWarning = 5
 )
 
-// Run runs the links until ctx ends. It restarts them when the topology changes.
+// Run runs the links until ctx ends. Only one node of the cluster may run them. It restarts them when the topology changes.
 func (x *Exchange) Run(ctx context.Context) error {
 	for {
 		own := x.cfg.Shard.State().Site()

@@ -36,8 +36,8 @@ func (x *Exchange) watchHomes(ctx context.Context, own *pb.OwnSite, links []*lin
 		return
 	}
 	k := newLeaseKeeper(x, own, links)
-	x.keeper.Store(k)
-	defer x.keeper.Store(nil)
+	x.cfg.Leases.keeper.Store(k)
+	defer x.cfg.Leases.keeper.Store(nil)
 	var running sync.WaitGroup
 	defer running.Wait()
 	running.Go(func() { k.run(ctx) })

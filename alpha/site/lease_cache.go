@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
 	"dragg/alpha/peers"
+	"dragg/alpha/shard"
+	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
@@ -23,6 +26,22 @@ const (
 	leaseCacheAge = 500 * time.Millisecond
 )
 
+// Leases gives the writes of this node the lease of the site as a home. It is safe for concurrent use.
+type Leases struct {
+	shard      *shard.Shard
+	peers      *peers.Peers
+	timestamps *cluster.TimestampBatcher
+
+	// keeper obtains the lease while this node runs the links of a topology with homes; otherwise, it is nil.
+	keeper atomic.Pointer[leaseKeeper]
+	last   atomic.Pointer[cachedLease] // last lease that this node has received; may be nil
+}
+
+// NewLeases returns the Leases of a node.
+func NewLeases(s *shard.Shard, p *peers.Peers, timestamps *cluster.TimestampBatcher) *Leases {
+	return &Leases{shard: s, peers: p, timestamps: timestamps}
+}
+
 // cachedLease is a lease that an Alpha has received from the leader of the first group.
 type cachedLease struct {
 	*pb.HomeLease
@@ -33,12 +52,12 @@ var errNoLease = errors.New("its home, this site, has no recent confirmation by 
 	"try again; dragg site status shows the connections")
 
 // HomeLease implements txn.HomeLease.
-func (x *Exchange) HomeLease(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error) {
+func (x *Leases) HomeLease(ctx context.Context, own *pb.OwnSite) (graph.Timestamp, error) {
 	isValid := func(l *cachedLease) bool {
 		return l != nil && l.Topology == own.Topology.Version && time.Since(l.requested) < leaseCacheAge &&
-			graph.Timestamp(l.End) > x.cfg.Timestamps.Newest()
+			graph.Timestamp(l.End) > x.timestamps.Newest()
 	}
-	if l := x.lease.Load(); isValid(l) {
+	if l := x.last.Load(); isValid(l) {
 		return graph.Timestamp(l.End), nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, leaseWait)
@@ -46,10 +65,10 @@ func (x *Exchange) HomeLease(ctx context.Context, own *pb.OwnSite) (graph.Timest
 	for {
 		lease, err := x.requestLease(ctx, own)
 		if l := (&cachedLease{lease, time.Now()}); err == nil && isValid(l) {
-			x.lease.Store(l)
+			x.last.Store(l)
 			return graph.Timestamp(l.End), nil
 		}
-		now := x.cfg.Shard.State().Site()
+		now := x.shard.State().Site()
 		if now.Isolated || now.Topology.Version != own.Topology.Version || sleep.For(ctx, leasePollInterval) != nil {
 			return 0, errNoLease
 		}
@@ -57,13 +76,13 @@ func (x *Exchange) HomeLease(ctx context.Context, own *pb.OwnSite) (graph.Timest
 }
 
 // requestLease returns the lease that the leader of the first group has.
-func (x *Exchange) requestLease(ctx context.Context, own *pb.OwnSite) (*pb.HomeLease, error) {
+func (x *Leases) requestLease(ctx context.Context, own *pb.OwnSite) (*pb.HomeLease, error) {
 	if k := x.keeper.Load(); k != nil {
 		return k.lease(), nil
 	}
-	first := graph.GroupID(slices.Min(x.cfg.Peers.AllGroups()))
-	hasOldMember, members, calls := false, len(x.cfg.Peers.MembersOf(first)), 0
-	return peers.CallSitePeer(ctx, x.cfg.Peers, first, func(ctx context.Context, c pb.SitePeerClient) (*pb.HomeLease, error) {
+	first := graph.GroupID(slices.Min(x.peers.AllGroups()))
+	hasOldMember, members, calls := false, len(x.peers.MembersOf(first)), 0
+	return peers.CallSitePeer(ctx, x.peers, first, func(ctx context.Context, c pb.SitePeerClient) (*pb.HomeLease, error) {
 		lease, err := c.Lease(ctx, &pb.HomeLeaseRequest{})
 		calls++
 		hasOldMember = hasOldMember || status.Code(err) == codes.Unimplemented
@@ -72,7 +91,7 @@ func (x *Exchange) requestLease(ctx context.Context, own *pb.OwnSite) (*pb.HomeL
 			return lease, nil
 		case calls < members:
 			return nil, peers.ErrNotReady
-		case hasOldMember && !x.cfg.Shard.State().Site().Isolated:
+		case hasOldMember && !x.shard.State().Site().Isolated:
 			// The leader runs a version without leases, which only reports whether the site is isolated.
 			return &pb.HomeLease{Topology: own.Topology.Version, End: uint64(graph.MaxTimestamp)}, nil
 		}

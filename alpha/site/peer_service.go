@@ -23,7 +23,7 @@ func (x *Exchange) RegisterPeer(r grpc.ServiceRegistrar) {
 
 // Lease implements pb.SitePeerServer.
 func (s *peerService) Lease(context.Context, *pb.HomeLeaseRequest) (*pb.HomeLease, error) {
-	if k := s.x.keeper.Load(); k != nil {
+	if k := s.x.cfg.Leases.keeper.Load(); k != nil {
 		return k.lease(), nil
 	}
 	if s.x.cfg.Peers.IsLeader() { // its links are starting
