@@ -1,18 +1,13 @@
 package alpha
 
 import (
-	"context"
 	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"github.com/dgraph-io/dgo/v250/protos/api"
-
-	"dragg/alpha/access"
 	"dragg/alpha/shard"
 	"dragg/alpha/txn"
-	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/storage"
 	"dragg/storage/memkv"

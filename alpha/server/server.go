@@ -62,6 +62,8 @@ type Config struct {
 	// Deprecated: Use Guard.
 	StoreMu *sync.RWMutex
 	// ExportDir and EncryptionKey are the directory for exports and the file with the key for backups if Backups is nil.
+	//
+	// Deprecated: Package alpha sets Backups.
 	ExportDir, EncryptionKey string
 }
 

@@ -189,7 +189,9 @@ func (c *committer) requestDecision(ctx context.Context, r *pb.CommitRequest) (*
 
 // resolveOutcome returns Zero's decision, given the reply or error of the commit request. If the response was lost, it requests
 // the outcome from Zero. It returns an error of class fault.Unknown only if Zero does not return the outcome.
-func (c *committer) resolveOutcome(ctx context.Context, startTs graph.Timestamp, reply *pb.CommitReply, err error) (*pb.CommitReply, error) {
+func (c *committer) resolveOutcome(
+	ctx context.Context, startTs graph.Timestamp, reply *pb.CommitReply, err error,
+) (*pb.CommitReply, error) {
 	if err == nil || fault.ClassOf(err) != fault.Unknown {
 		return reply, err
 	}

@@ -1,0 +1,75 @@
+package lint
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// layer is a set of top-level directories.
+type layer struct {
+	name        string
+	directories []string
+}
+
+// layers has the layers from the lowest to the highest. ARCHITECTURE.md describes them.
+var layers = []layer{
+	{"foundation", []string{"graph", "protos", "internal", "schema", "dql", "examples"}},
+	{"storage and replication", []string{"storage", "posting", "raftgroup"}},
+	{"languages and services", []string{"query", "mutation", "graphql", "cluster", "load", "adapter"}},
+	{"nodes", []string{"alpha", "zero"}},
+	{"programs", []string{"cmd", "console", "fsck", "debug", "deploy", "systest", "tools"}},
+}
+
+// upwardImports has the pairs of directories that still break the rule.
+var upwardImports = []string{"alpha debug", "zero debug", "cluster alpha", "cluster zero", "raftgroup cluster", "load alpha", "load zero", "load fsck"}
+
+// directoryOf returns the top-level directory of a package.
+func directoryOf(pkg string) string {
+	top, _, _ := strings.Cut(pkg, "/")
+	return top
+}
+
+// layerOf returns the index of a package's layer, or -1.
+func layerOf(pkg string) int {
+	return slices.IndexFunc(layers, func(l layer) bool { return slices.Contains(l.directories, directoryOf(pkg)) })
+}
+
+// A package imports no package of a higher layer, and no two top-level directories import each other. Tests may import anything.
+func TestImportsGoDown(t *testing.T) {
+	importer := map[[2]string]string{} // a file, by the directories of the file and of an import
+	for _, f := range source(t) {
+		if f.test || f.pkg == "." {
+			continue
+		}
+		if layerOf(f.pkg) < 0 {
+			t.Errorf("%s: the directory has no layer: add it to layers in internal/lint", f.path)
+			continue
+		}
+		for _, imp := range f.syntax.Imports {
+			pkg, isOurs := strings.CutPrefix(strings.Trim(imp.Path.Value, `"`), module+"/")
+			from, to := directoryOf(f.pkg), directoryOf(pkg)
+			if !isOurs || from == to || slices.Contains(upwardImports, from+" "+to) {
+				continue
+			}
+			importer[[2]string{from, to}] = f.path
+			if layerOf(pkg) > layerOf(f.pkg) {
+				t.Errorf("%s (%s) must not import %s (%s)", f.path, layers[layerOf(f.pkg)].name, pkg, layers[layerOf(pkg)].name)
+			} else if other := importer[[2]string{to, from}]; other != "" {
+				t.Errorf("%s and %s import each other: see %s and %s", from, to, f.path, other)
+			}
+		}
+	}
+}
+
+// No package has a name that does not describe its purpose, such as util.
+func TestPackageNames(t *testing.T) {
+	for _, f := range source(t) {
+		for _, part := range strings.Split(f.pkg, "/") {
+			switch part {
+			case "util", "utils", "common", "x", "base", "helper", "helpers", "misc", "lib":
+				t.Errorf("%s: the package name %s does not describe its purpose", f.path, part)
+			}
+		}
+	}
+}
