@@ -12,7 +12,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
-	"dragg/internal/sleep"
+	"dragg/internal/retry"
 )
 
 const (
@@ -206,13 +206,9 @@ func (b *Bridge) copyAll(ctx context.Context) (position string, err error) {
 
 // writeCopied commits N-Quads. It repeats the transaction until it succeeds, or until the error is permanent.
 func (b *Bridge) writeCopied(ctx context.Context, m *mutation) error {
-	for {
+	policy := retry.Policy{Delay: retryDelay / 10, If: retry.Classes(fault.Aborted, fault.Unavailable, fault.Unknown)}
+	return policy.Do(ctx, func(*retry.Attempt) error {
 		_, err := b.cfg.Client.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true})
-		if c := fault.ClassOf(err); c != fault.Aborted && c != fault.Unavailable && c != fault.Unknown {
-			return err
-		}
-		if err := sleep.For(ctx, retryDelay/10); err != nil {
-			return err
-		}
-	}
+		return err
+	})
 }

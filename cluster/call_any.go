@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/internal/sleep"
 )
 
@@ -67,7 +68,7 @@ func (u *NoResponseError) Unwrap() error { return u.Err }
 func CallAny[T any](
 	ctx context.Context, t *NodePicker, m CallPolicy, nodes func() []string, call func(ctx context.Context, node string) (T, error),
 ) (T, error) {
-	delays, until := newBackoff(m.InitialBackoff, m.MaxBackoff), time.Now().Add(m.Timeout)
+	delays, until := retry.Policy{Delay: m.InitialBackoff, MaxDelay: m.MaxBackoff}.Delays(), time.Now().Add(m.Timeout)
 	for maybe, tries := false, 1; ; tries++ {
 		known := nodes()
 		node := t.Pick(known)

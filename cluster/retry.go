@@ -6,10 +6,8 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
-
 	"dragg/internal/fault"
-	"dragg/internal/sleep"
+	"dragg/internal/retry"
 )
 
 // Retrier calls a peer until it responds. It logs only when the peer becomes unavailable and when it responds again, not every
@@ -31,37 +29,22 @@ func (p Retrier) Do(ctx context.Context, fn func(ctx context.Context) error) err
 // something from the peer, and may call it several times. If fn fails after that, a new outage begins: it is logged again, and
 // the delays start again at InitialBackoff.
 func (p Retrier) DoStream(ctx context.Context, fn func(ctx context.Context, connected func()) error) error {
-	delays, waiting := newBackoff(cmp.Or(p.InitialBackoff, 50*time.Millisecond), cmp.Or(p.MaxBackoff, 2*time.Second)), false
-	connected := func() {
-		if waiting {
-			p.Logger.Info("peer is available again", "peer", p.Peer)
+	policy, waiting := retry.Policy{Delay: cmp.Or(p.InitialBackoff, 50*time.Millisecond), MaxDelay: cmp.Or(p.MaxBackoff, 2*time.Second)}, false
+	policy.If = retry.Classes(fault.Unavailable, fault.Unknown)
+	return policy.Do(ctx, func(a *retry.Attempt) error {
+		connected := func() {
+			if waiting {
+				p.Logger.Info("peer is available again", "peer", p.Peer)
+			}
+			a.Failures, waiting = 0, false
 		}
-		delays.Reset()
-		waiting = false
-	}
-	for {
 		err := fn(ctx, connected)
 		if err == nil {
 			connected()
-			return nil
-		}
-		if c := fault.ClassOf(err); ctx.Err() != nil || c != fault.Unavailable && c != fault.Unknown {
-			return err
-		}
-		if !waiting {
+		} else if !waiting && ctx.Err() == nil && policy.If(err) {
 			p.Logger.Warn("waiting for a peer", "peer", p.Peer, "err", err)
 			waiting = true
 		}
-		if err := sleep.For(ctx, delays.NextBackOff()); err != nil {
-			return err
-		}
-	}
-}
-
-// newBackoff returns delays that double from first to maxDelay. They vary randomly by 20%, so that nodes that have lost the same
-// peer do not all call it at the same time.
-func newBackoff(first, maxDelay time.Duration) *backoff.ExponentialBackOff {
-	b := &backoff.ExponentialBackOff{InitialInterval: first, MaxInterval: maxDelay, Multiplier: 2, RandomizationFactor: 0.2}
-	b.Reset()
-	return b
+		return err
+	})
 }

@@ -17,6 +17,7 @@ import (
 	"dragg/alpha/changes"
 	"dragg/graph"
 	"dragg/internal/metrics"
+	"dragg/internal/retry"
 	"dragg/internal/sleep"
 	"dragg/internal/telemetry"
 	"dragg/protos/pb"
@@ -165,27 +166,22 @@ func (r *Runner) update(ctx context.Context, desired []*pb.Follower) {
 // keepRunning runs a feed or a schedule of backups until ctx ends. After a failure, it tries again with a growing delay.
 func (r *Runner) keepRunning(ctx context.Context, f *task) {
 	lg := r.cfg.Logger.With("name", f.follower.Name, "namespace", f.follower.Namespace)
-	for delay := time.Second; ; delay = min(2*delay, maxRetryDelay) {
+	run := r.run
+	if f.follower.Backup != nil {
+		run = r.makeBackups
+	}
+	_ = retry.Policy{Delay: time.Second, MaxDelay: maxRetryDelay}.Do(ctx, func(a *retry.Attempt) error { // fails only when ctx ends
 		start := time.Now()
-		run := r.run
-		if f.follower.Backup != nil {
-			run = r.makeBackups
-		}
 		err := run(ctx, f)
-		if ctx.Err() != nil {
-			return
-		}
 		if time.Since(start) > maxRetryDelay {
-			delay = time.Second
+			a.Failures = 0
 		}
-		if f.setError(err.Error()) {
+		if ctx.Err() == nil && f.setError(err.Error()) {
 			lg.Warn("a feed or scheduled backup failed and is tried again", "err", err)
 			_ = r.report(ctx, f) // it is repeated
 		}
-		if sleep.For(ctx, delay) != nil {
-			return
-		}
-	}
+		return err
+	})
 }
 
 // run runs a feed. It returns the first error.

@@ -4,12 +4,11 @@ import (
 	"context"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
-
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/protos/pb"
 )
 
@@ -71,8 +70,11 @@ func (p *Peers) CloseTxn(ctx context.Context, startTs, minTs graph.Timestamp) (s
 func onLeader[T any](
 	ctx context.Context, p *Peers, local func(ctx context.Context) (T, error),
 	remote func(ctx context.Context, c pb.PeerClient) (T, error),
-) (T, error) {
-	return backoff.Retry(ctx, func() (reply T, err error) {
+) (reply T, err error) {
+	policy := retry.Policy{Delay: leaderInterval, Timeout: leaderTimeout, If: func(err error) bool {
+		return p.pool != nil && fault.ClassOf(err) == fault.Unavailable
+	}}
+	err = policy.Do(ctx, func(*retry.Attempt) (err error) {
 		if p.pool == nil || p.IsLeader() {
 			reply, err = local(ctx)
 		} else if address, ok := p.leaderAddress(); ok {
@@ -80,11 +82,9 @@ func onLeader[T any](
 		} else {
 			err = fault.New(fault.Unavailable, "Unhealthy connection: the group has no leader. Please retry")
 		}
-		if err != nil && (p.pool == nil || fault.ClassOf(err) != fault.Unavailable) {
-			err = backoff.Permanent(err)
-		}
-		return reply, err
-	}, backoff.WithBackOff(backoff.NewConstantBackOff(leaderInterval)), backoff.WithMaxElapsedTime(leaderTimeout))
+		return err
+	})
+	return reply, err
 }
 
 // leaderAddress returns the address of the group's leader, and false if the leader is unknown or is this member.

@@ -56,11 +56,11 @@ type comparer struct {
 // compareRegularly compares the data with that of a neighbor until ctx ends.
 func compareRegularly(ctx context.Context, l *link, links int) {
 	if l.cfg.CompareInterval <= 0 { // earlier results would never be renewed
-		retry(ctx, l.lg, "removing the results of comparisons", func() error { return l.removeComparison(ctx) })
+		keepTrying(ctx, l.lg, "removing the results of comparisons", func() error { return l.removeComparison(ctx) })
 		return
 	}
 	peer, c := graph.SiteID(l.peer.Id), &comparer{l: l, data: sharedData{&l.cfg}, links: links}
-	retry(ctx, l.lg, "reading the results of comparisons", func() error {
+	keepTrying(ctx, l.lg, "reading the results of comparisons", func() error {
 		states, err := l.readStates(ctx, l.cfg.Shard.Watermark(), l.id)
 		if own := states[l.id]; own != nil {
 			l.setComparison(own.Compared[peer])

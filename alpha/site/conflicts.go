@@ -101,7 +101,7 @@ func (x *Exchange) publishConflicts(ctx context.Context, own *pb.OwnSite) {
 			continue
 		}
 		e := graph.Edge{Subject: id.FirstUID(), Predicate: graph.Pred(schema.SiteConflicts), Value: types.OfString(text)}
-		retry(ctx, x.cfg.Logger, "publishing conflicts", func() error {
+		keepTrying(ctx, x.cfg.Logger, "publishing conflicts", func() error {
 			_, err := x.cfg.Txns.Merge(ctx, txn.MergeOptions{}, func(context.Context, graph.Timestamp, task.Runner) ([]graph.Edge, error) {
 				return []graph.Edge{e}, nil
 			})

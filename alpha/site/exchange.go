@@ -20,6 +20,7 @@ import (
 	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/internal/sleep"
 	"dragg/posting"
 	"dragg/protos/pb"
@@ -125,7 +126,7 @@ func (x *Exchange) runLinks(ctx context.Context, own *pb.OwnSite) {
 		all.Go(func() { x.join(ctx, own, links) })
 		return
 	}
-	retry(ctx, x.cfg.Logger, "publishing the state of this site", func() error { return x.publish(ctx, own) })
+	keepTrying(ctx, x.cfg.Logger, "publishing the state of this site", func() error { return x.publish(ctx, own) })
 	for _, l := range links {
 		all.Go(func() { l.run(ctx) })
 		all.Go(func() { compareRegularly(ctx, l, len(links)) })
@@ -152,18 +153,15 @@ func (x *Exchange) repeat(ctx context.Context, interval time.Duration, what stri
 	}
 }
 
-// retry calls fn until it succeeds or ctx ends.
-func retry(ctx context.Context, lg *slog.Logger, what string, fn func() error) {
-	for failures := 1; ctx.Err() == nil; failures++ {
+// keepTrying calls fn until it succeeds or ctx ends.
+func keepTrying(ctx context.Context, lg *slog.Logger, what string, fn func() error) {
+	_ = retry.Policy{Delay: retryDelay}.Do(ctx, func(a *retry.Attempt) error { // fails only when ctx ends
 		err := fn()
-		if err == nil {
-			return
-		}
-		if ctx.Err() == nil && failures%failuresBeforeWarning == 0 {
+		if err != nil && ctx.Err() == nil && (a.Failures+1)%failuresBeforeWarning == 0 {
 			lg.Warn(what+" failed and is tried again", "err", err)
 		}
-		_ = sleep.For(ctx, retryDelay) // the loop checks ctx
-	}
+		return err
+	})
 }
 
 // reportPositions reports to Zero, for each other site, the timestamp up to which the site no longer needs the history of this

@@ -69,7 +69,7 @@ func (x *Exchange) createPredicates(ctx context.Context) error {
 
 // join copies the data of a neighbor, and then what it has committed in the meantime. After that, this site serves clients and other sites.
 func (x *Exchange) join(ctx context.Context, own *pb.OwnSite, links []*link) {
-	retry(ctx, x.cfg.Logger, "joining the other sites", func() error {
+	keepTrying(ctx, x.cfg.Logger, "joining the other sites", func() error {
 		if len(links) == 0 {
 			x.greetOthers(ctx, own)
 			return errors.New("this site has no neighbor in the topology")

@@ -21,6 +21,7 @@ import (
 	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/internal/sleep"
 	"dragg/internal/telemetry"
 	"dragg/protos/pb"
@@ -242,8 +243,8 @@ func receive(ctx context.Context, client pb.SiteExchangeClient, r *pb.PullReques
 	}
 }
 
-// mergeDelay is the delay between attempts of a merge that conflicts with local transactions. It grows with each attempt.
-const mergeDelay = time.Millisecond
+// The delay between attempts of a merge that conflicts with local transactions grows from mergeDelay to maxMergeDelay.
+const mergeDelay, maxMergeDelay = 250 * time.Microsecond, 20 * time.Millisecond
 
 // A merge fails after minMergeAttempts attempts that took at least mergeTimeout. The link then reports the error, other links get their
 // turn, and the window is pulled again.
@@ -274,7 +275,11 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 		return err
 	}
 	defer l.merging.Release(1)
-	for attempt, began := 0, time.Now(); ; attempt++ {
+	policy := retry.Policy{
+		Delay: mergeDelay, MaxDelay: maxMergeDelay, Attempts: minMergeAttempts, Timeout: mergeTimeout,
+		If: retry.Classes(fault.Aborted, fault.Unknown),
+	}
+	err := policy.Do(ctx, func(a *retry.Attempt) error {
 		merged := 0
 		build := func(ctx context.Context, ts graph.Timestamp, snapshot task.Runner) ([]graph.Edge, error) {
 			if err := checkDefined(l.cfg.Shard.State().Schema(), w); err != nil {
@@ -284,24 +289,19 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 			merged = max(len(out)-1, 0)
 			return out, err
 		}
-		options := txn.MergeOptions{Newest: newest, Claim: attempt > 0, SeenTs: graph.Timestamp(w.Has[uint32(l.id)])}
+		options := txn.MergeOptions{Newest: newest, Claim: a.Failures > 0, SeenTs: graph.Timestamp(w.Has[uint32(l.id)])}
 		lost, err := l.cfg.Txns.Merge(ctx, options, build)
 		if err == nil {
 			l.note(graph.Timestamp(w.Upto), merged, len(lost))
 			l.conflicts.add(l.lg, l.own.Topology, lost)
 			l.requestResolution(l.own.Topology, lost)
-			return nil
 		}
-		if c := fault.ClassOf(err); c != fault.Aborted && c != fault.Unknown || ctx.Err() != nil {
-			return err
-		}
-		if attempt+1 >= minMergeAttempts && time.Since(began) >= mergeTimeout {
-			return fmt.Errorf("the merge of its changes keeps failing: %w", err)
-		}
-		if err := sleep.For(ctx, time.Duration(min(attempt, 20))*mergeDelay); err != nil {
-			return err
-		}
+		return err
+	})
+	if ctx.Err() == nil && policy.If(err) {
+		return fmt.Errorf("the merge of its changes keeps failing: %w", err)
 	}
+	return err
 }
 
 // build returns the edges of a merge: the writes that have not arrived in another way, and the new state of this site. It returns none if

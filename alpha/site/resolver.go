@@ -9,7 +9,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
-	"dragg/internal/sleep"
+	"dragg/internal/retry"
 	"dragg/posting"
 	"dragg/protos/pb"
 	"dragg/protos/resolver"
@@ -91,15 +91,11 @@ func (x *Exchange) resolve(ctx context.Context, own *pb.OwnSite, l *posting.Lost
 		}
 		return []graph.Edge{e}, nil
 	}
-	for attempt := 0; ; attempt++ {
-		_, err := x.cfg.Txns.Merge(ctx, txn.MergeOptions{Claim: attempt > 0}, decide)
-		if fault.ClassOf(err) != fault.Aborted || ctx.Err() != nil {
-			return err
-		}
-		if err := sleep.For(ctx, time.Duration(min(attempt, 20))*mergeDelay); err != nil {
-			return err
-		}
-	}
+	policy := retry.Policy{Delay: mergeDelay, MaxDelay: maxMergeDelay, If: retry.Classes(fault.Aborted)}
+	return policy.Do(ctx, func(a *retry.Attempt) error {
+		_, err := x.cfg.Txns.Merge(ctx, txn.MergeOptions{Claim: a.Failures > 0}, decide)
+		return err
+	})
 }
 
 // readValue returns the value or edge that e has tried to replace.

@@ -15,7 +15,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
-	"dragg/internal/sleep"
+	"dragg/internal/retry"
 	"dragg/protos/pb"
 )
 
@@ -148,23 +148,18 @@ type writer struct {
 
 // run receives the backup. After an interruption, it continues at the last complete file.
 func (w *writer) run(ctx context.Context) error {
-	for failures := 0; ; failures++ {
+	policy := retry.Policy{Delay: time.Second, Attempts: maxInterruptions + 1, If: retry.Classes(fault.Unavailable)}
+	var last error
+	return policy.Do(ctx, func(a *retry.Attempt) error {
+		if a.Failures > 0 {
+			w.cfg.Logger.Warn("backup interrupted; continuing", "err", last)
+		}
 		files := len(w.m.Files)
-		err := w.receive(ctx)
-		if err == nil || ctx.Err() != nil || fault.ClassOf(err) != fault.Unavailable {
-			return err
+		if last = w.receive(ctx); len(w.m.Files) > files {
+			a.Failures = 0
 		}
-		if len(w.m.Files) > files {
-			failures = 0
-		}
-		if failures == maxInterruptions {
-			return err
-		}
-		w.cfg.Logger.Warn("backup interrupted; continuing", "err", err)
-		if err := sleep.For(ctx, time.Second); err != nil {
-			return err
-		}
-	}
+		return last
+	})
 }
 
 // errUnchanged means that there are no transactions since the previous backup.

@@ -12,7 +12,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
-	"dragg/internal/sleep"
+	"dragg/internal/retry"
 	"dragg/mutation/nquad"
 	"dragg/schema"
 )
@@ -69,17 +69,16 @@ const maxRetries = 30
 // withRetries returns a function that repeats a query while the server is unavailable. It also repeats the smallest queries, which have no
 // maxBytes, while the server is overloaded. Larger ones are not repeated, because they may exceed a limit, which has the same class.
 func withRetries(query QueryFunc) QueryFunc {
-	return func(ctx context.Context, text string, maxBytes int) ([]byte, error) {
-		for retries := 0; ; retries++ {
-			raw, err := query(ctx, text, maxBytes)
-			c := fault.ClassOf(err)
-			if mayRecover := c == fault.Unavailable || c == fault.Exhausted && maxBytes == 0; !mayRecover || retries == maxRetries {
-				return raw, err
-			}
-			if err := sleep.For(ctx, time.Second); err != nil {
-				return nil, err
-			}
+	return func(ctx context.Context, text string, maxBytes int) (raw []byte, err error) {
+		policy := retry.Policy{Delay: time.Second, Attempts: maxRetries + 1, If: retry.Classes(fault.Unavailable)}
+		if maxBytes == 0 {
+			policy.If = retry.Classes(fault.Unavailable, fault.Exhausted)
 		}
+		err = policy.Do(ctx, func(*retry.Attempt) error {
+			raw, err = query(ctx, text, maxBytes)
+			return err
+		})
+		return raw, err
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/mutation/nquad"
 )
 
@@ -140,24 +141,13 @@ func isRetryable(err error) bool {
 
 // retry calls fn until it succeeds or returns a permanent error. The delay between attempts doubles, up to two seconds.
 func (l *loader) retry(ctx context.Context, operation string, fn func() error) error {
-	pause := 10 * time.Millisecond
-	for waiting := false; ; waiting = true {
+	return retry.Policy{Delay: 10 * time.Millisecond, MaxDelay: 2 * time.Second, If: isRetryable}.Do(ctx, func(a *retry.Attempt) error {
 		err := fn()
-		if err == nil || ctx.Err() != nil || !isRetryable(err) {
-			return err
-		}
-		if c := fault.ClassOf(err); !waiting && c != fault.Aborted && c != fault.Conflict {
+		if c := fault.ClassOf(err); a.Failures == 0 && ctx.Err() == nil && isRetryable(err) && c != fault.Aborted && c != fault.Conflict {
 			l.cfg.Logger.Warn("request failed, retrying", "request", operation, "err", err)
 		}
-		t := time.NewTimer(pause)
-		select {
-		case <-ctx.Done():
-			t.Stop()
-			return ctx.Err()
-		case <-t.C:
-		}
-		pause = min(2*pause, 2*time.Second)
-	}
+		return err
+	})
 }
 
 // startTimeout is the time in which the server must respond to the first requests of a load. A restart takes less.

@@ -11,7 +11,7 @@ import (
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
-	"dragg/internal/sleep"
+	"dragg/internal/retry"
 	"dragg/load/backup"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -243,12 +243,6 @@ func (b *restoreBatch) take() []*pb.WriteStep {
 	return steps
 }
 
-const (
-	// maximum number of attempts to write a part, after conflicts with other transactions or while a group is unavailable
-	maxRestoreAttempts = 20
-	conflictBackoff    = 20 * time.Millisecond // the delay grows by this time with each attempt
-)
-
 // writeEdges commits edges as they are, without the checks and conversions of a mutation. It repeats failed attempts, because
 // writing the same edges again has no effect.
 func (s *Service) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
@@ -259,16 +253,9 @@ func (s *Service) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
 	if err != nil {
 		return err
 	}
-	for i := range maxRestoreAttempts {
-		if err = s.Txns.CommitEdges(ctx, edges); err == nil || ctx.Err() != nil {
-			return err
-		}
-		if c := fault.ClassOf(err); c != fault.Aborted && c != fault.Unknown && c != fault.Unavailable {
-			return err
-		}
-		if err := sleep.For(ctx, time.Duration(i)*conflictBackoff); err != nil {
-			return err
-		}
+	policy := retry.Policy{
+		Delay: 20 * time.Millisecond, MaxDelay: 400 * time.Millisecond, Attempts: 20,
+		If: retry.Classes(fault.Aborted, fault.Unknown, fault.Unavailable),
 	}
-	return err
+	return policy.Do(ctx, func(*retry.Attempt) error { return s.Txns.CommitEdges(ctx, edges) })
 }
