@@ -6,7 +6,7 @@ DATA ?= ./data
 OLD ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help build run bench compare proto proto-check dist docs manifests console console-lib console-check clean
+.PHONY: help build run bench compare proto proto-check dist docs commands manifests console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk
 
@@ -20,9 +20,8 @@ build: ## build bin/dragg, bin/zero and bin/alpha
 run: build ## start a database in ./data with the film example, and stay up until Ctrl-C
 	@exec bin/dragg up --data $(DATA) --example film --log-level warn
 
-bench: build ## the figures of docs/benchmarks.md, side by side in one run
-	$(GO) test -tags systest -timeout 30m -run '^$$' -bench . -benchtime 1x ./systest/bench
-	BENCH=1 $(GO) test -tags systest -count 1 -v -run '^TestConsole$$' -bench AdapterDelay -benchtime 1x ./systest
+bench: build ## run the commands of docs/benchmarks.md
+	grep '^go test' docs/benchmarks.md | bash -v
 
 compare: build ## speed and memory relative to an older program, OLD=dragg
 	$(GO) test -tags systest -timeout 30m -run '^$$' -bench Compare -benchtime 1x ./systest/bench -args -old "$(abspath $(OLD))" -people 20000
@@ -30,8 +29,11 @@ compare: build ## speed and memory relative to an older program, OLD=dragg
 dist: ## build the files of a release in dist/: archives, packages, images, chart and checksums
 	rm -rf dist && $(GO) build -C tools -o ../bin/make-dist ./dist && bin/make-dist
 
-docs: build ## build the documentation as a website in site/, which also works without a server
+docs: ## build the documentation as a website in site/, which also works without a server
 	$(GO) build -C tools -o ../bin/make-docs ./docs && bin/make-docs
+
+commands: ## generate docs/commands.md from the help texts
+	$(GO) test -vet=off -count 1 ./cmd/command -run PublicNamesAreDocumented -args -update
 
 manifests: ## render the Helm chart to deploy/kubernetes
 	helm template dragg deploy/helm/dragg > deploy/kubernetes/dragg.yaml

@@ -39,7 +39,7 @@ func TestDocsSearch(t *testing.T) {
 	}()
 	await.Until(t, "the example", func() bool { return strings.Contains(d.Log(), "Press Ctrl-C to stop.") })
 	for _, want := range []string{
-		`"title": "Replace a dead node"`, `"highlight(text)": [`, `"name": "docs/operations.md"`, `"passages": `,
+		`"title": "Replace a dead node"`, `"highlight(text)": [`, `"name": "docs/cluster.md"`, `"passages": `,
 	} {
 		if !strings.Contains(d.Log(), want) {
 			t.Errorf("%s is missing in\n%s", want, d.Log())

@@ -21,7 +21,7 @@ import (
 const lastFact = 148
 
 // factNumbers matches the numbers at the start of a comment such as `# 45, 53: …`.
-var factNumbers = regexp.MustCompile(`(?m)^# ([0-9]+(?:\.[0-9]+)?(?:, [0-9]+(?:\.[0-9]+)?)*):`)
+var factNumbers = regexp.MustCompile(`(?m)^# ([0-9]+(?:, [0-9]+)*):`)
 
 // Every fact in docs/dql-facts.md has a recorded request in testdata, or an entry in testdata/facts/elsewhere.list with the test
 // that covers it. That list must have no superfluous entries, and its tests must exist.

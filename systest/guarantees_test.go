@@ -14,9 +14,7 @@ func TestGuaranteesAreTested(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, list, _ := strings.Cut(string(page), "## Guarantees under failure")
-	list, _, _ = strings.Cut(list, "\n## ")
-	guarantees := strings.Split(list, "\n- **")[1:]
+	guarantees := strings.Split(string(page), "\n- **")[1:]
 	if len(guarantees) == 0 {
 		t.Fatal("the page lists no guarantees")
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-var updateNames = flag.Bool("update", false, "add new public names to the lists in testdata/names")
+var updateNames = flag.Bool("update", false, "add new public names to the lists in testdata/names, and write docs/commands.md")
 
 // names is a set of public names.
 type names map[string]bool

@@ -11,7 +11,8 @@ from huggingface_hub import hf_hub_download
 from tokenizers import Tokenizer
 
 HERE = Path(__file__).resolve().parent
-PAGES = "adapters changes console dql graphql import install mcp operations scale search security sites".split()
+PAGES = """adapters backup changes clients cluster console dql from-dgraph graphql import install limits mcp monitoring
+schema-and-mutations search security sites""".split()
 TOPICS = """alpha, backup, certificate, checkpoint, conflict, encryption, export, facet, feed, follower, graphql, index, kafka,
 kubernetes, leader, learner, memory, move, mutation, namespace, password, postgresql, quorum, replica, restore, schema, site,
 snapshot, tablet, token, transaction, upgrade, upsert, vector, zero""".replace(",", " ").split()

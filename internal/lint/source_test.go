@@ -84,7 +84,7 @@ func (f *file) lines() [][]byte { return bytes.Split(f.text, []byte{'\n'}) }
 
 func (f *file) line(p token.Pos) int { return fset.Position(p).Line }
 
-// product reports whether the file is a hand-written part of the programs, and neither a test nor a tool.
+// product reports whether the file is part of the programs, and neither generated, a test nor a tool.
 func (f *file) product() bool {
 	switch f.pkg {
 	case "internal/await", "internal/dataset", "internal/ports", "internal/seed", "internal/simtime":

@@ -62,8 +62,8 @@ func (c Config) memtable() int64 { return min(max(c.MemoryBytes/32, minMemtable)
 
 // newTables is the number of tables, each written from one memtable, that a compaction merges into the first sorted level. Every
 // compaction also rewrites the part of this level that the new tables overlap, which is nearly all of it. So the level may only
-// become as large as the new tables. With Badger's defaults of 5 tables and 10 MiB, a load rewrites three times as many entries;
-// see docs/benchmarks.md. A larger number would slow down readers, which check the filter of each new table.
+// become as large as the new tables. With Badger's defaults of 5 tables and 10 MiB, a load rewrites three times as many entries.
+// A larger number would slow down readers, which check the filter of each new table.
 const newTables = 16
 
 // table returns the configured size of a table in bytes. A compaction builds several tables concurrently.

@@ -59,25 +59,32 @@ func BenchmarkRules(b *testing.B) {
 	}
 	for _, shape := range points()[:5] {
 		b.Run(shape.Name, func(b *testing.B) {
-			const size = 200 // queries of a run
-			var elapsed, processor []float64
-			for run := 0; b.Loop(); run++ {
-				var took, cost [2]time.Duration
-				for _, i := range []int{run % 2, 1 - run%2} {
-					start, before := time.Now(), processorTime(b)
-					for j := range size {
-						if _, err := clients[i].NewReadOnlyTxn().BestEffort().Query(b.Context(), shape.Text(s.world, run*size+j)); err != nil {
-							b.Fatal(err)
+			const size, runs = 200, 20 // queries of a run, and runs of an iteration
+			var rates, ratios, processor []float64
+			for b.Loop() {
+				for run := range runs {
+					var took, cost [2]time.Duration
+					for _, i := range []int{run % 2, 1 - run%2} {
+						start, before := time.Now(), processorTime(b)
+						for j := range size {
+							if _, err := clients[i].NewReadOnlyTxn().BestEffort().Query(b.Context(), shape.Text(s.world, run*size+j)); err != nil {
+								b.Fatal(err)
+							}
 						}
+						took[i], cost[i] = time.Since(start), processorTime(b)-before
 					}
-					took[i], cost[i] = time.Since(start), processorTime(b)-before
+					rates, ratios = append(rates, size/took[1].Seconds()), append(ratios, float64(took[0])/float64(took[1]))
+					processor = append(processor, float64(cost[1])/float64(cost[0]))
 				}
-				elapsed, processor = append(elapsed, float64(took[1])/float64(took[0])), append(processor, float64(cost[1])/float64(cost[0]))
 			}
-			slices.Sort(elapsed)
-			slices.Sort(processor)
-			b.ReportMetric(elapsed[len(elapsed)/2], "time-ratio")
-			b.ReportMetric(processor[len(processor)/2], "cpu-ratio")
+			b.ReportMetric(median(rates), "calls/s")
+			b.ReportMetric(median(ratios), "rate-ratio")
+			b.ReportMetric(median(processor), "cpu-ratio")
 		})
 	}
+}
+
+func median(list []float64) float64 {
+	slices.Sort(list)
+	return list[len(list)/2]
 }

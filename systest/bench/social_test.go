@@ -74,11 +74,6 @@ func percentileMs(sorted []time.Duration, percent int) float64 {
 	return float64(sorted[len(sorted)*percent/100].Microseconds()) / 1000
 }
 
-func median(list []float64) float64 {
-	slices.Sort(list)
-	return list[len(list)/2]
-}
-
 // cpuTime returns the CPU time of the server and this process.
 func cpuTime(b *testing.B, d *systest.Dragg) time.Duration {
 	b.Helper()

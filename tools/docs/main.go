@@ -1,11 +1,10 @@
-// Command docs builds the documentation as a website that also works without a server, from the Markdown files of the project and
-// the help texts of the program. It fails if a link leads nowhere.
+// Command docs builds the documentation as a website that also works without a server, from the Markdown files of the project.
+// It fails if a link leads nowhere.
 //
-// docs [-out DIR] [-program FILE]
+// docs [-out DIR]
 package main
 
 import (
-	"context"
 	"flag"
 	"fmt"
 	"os"
@@ -13,9 +12,8 @@ import (
 
 func main() {
 	out := flag.String("out", "site", "directory for the pages")
-	program := flag.String("program", "bin/dragg", "the program whose commands are described")
 	flag.Parse()
-	if err := build(context.Background(), *out, *program); err != nil {
+	if err := build(*out); err != nil {
 		fmt.Fprintln(os.Stderr, "docs:", err)
 		os.Exit(1)
 	}
@@ -37,23 +35,20 @@ func chapters() []chapter {
 		}},
 		{"Operate", []string{"docs/cluster.md", "docs/backup.md", "docs/monitoring.md", "docs/security.md", "docs/sites.md"}},
 		{"Reference", []string{
-			commandsFile, "docs/guarantees.md", "docs/limits.md", "docs/benchmarks.md", "docs/scale.md", "docs/metrics.md",
+			"docs/commands.md", "docs/guarantees.md", "docs/limits.md", "docs/benchmarks.md", "docs/metrics.md",
 			"docs/dql-facts.md", "docs/glossary.md", "CHANGELOG.md",
 		}},
 		{"Design", []string{
-			"ARCHITECTURE.md", "CONTRIBUTING.md", "docs/test-data.md", "SECURITY.md", "docs/decisions/*.md", "docs/format/*.md",
+			"ARCHITECTURE.md", "CONTRIBUTING.md", "docs/test-data.md", "SECURITY.md",
+			"docs/decisions/README.md", "docs/decisions/0*.md", "docs/format/README.md", "docs/format/[a-z]*.md",
 		}},
 	}
 }
 
-func build(ctx context.Context, out, program string) error {
+func build(out string) error {
 	s := &site{pages: map[string]*page{}}
-	help, err := commands(ctx, program)
-	if err != nil {
-		return err
-	}
 	for _, c := range chapters() {
-		if err := s.read(c, help); err != nil {
+		if err := s.read(c); err != nil {
 			return err
 		}
 	}

@@ -74,26 +74,21 @@ type section struct {
 	Text    string `json:"text"`
 }
 
-// read reads the pages of a chapter. help is the page that describes the commands.
-func (s *site) read(c chapter, help []byte) error {
+// read reads the pages of a chapter.
+func (s *site) read(c chapter) error {
 	p := part{Title: c.title}
 	for _, pattern := range c.files {
 		names, err := filepath.Glob(pattern)
 		if err != nil {
 			return err
 		}
-		if pattern == commandsFile {
-			names = []string{pattern}
-		}
 		if len(names) == 0 {
 			return fmt.Errorf("there is no file %s", pattern)
 		}
 		for _, name := range names {
-			source := help
-			if name != commandsFile {
-				if source, err = os.ReadFile(name); err != nil {
-					return err
-				}
+			source, err := os.ReadFile(name)
+			if err != nil {
+				return err
 			}
 			one := &page{File: name, URL: addressOf(name), source: source, ids: map[string]bool{}}
 			s.pages[name] = one
@@ -224,6 +219,8 @@ func (s *site) resolve(p *page, destination string) (to *page, address string) {
 	if to == nil {
 		if _, err := os.Stat(file); err != nil {
 			s.broken = append(s.broken, fmt.Errorf("%s links to %s, which does not exist", p.File, file))
+		} else if strings.HasPrefix(file, "docs/") && path.Ext(file) == ".md" {
+			s.broken = append(s.broken, fmt.Errorf("%s links to %s, which is in no chapter: add it to tools/docs/main.go", p.File, file))
 		}
 		return nil, ""
 	}
