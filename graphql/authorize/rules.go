@@ -168,14 +168,15 @@ func (t *claimTest) holds(v any) bool {
 	if list, ok := v.([]any); ok {
 		return slices.ContainsFunc(list, t.holds)
 	}
-	text := textOf(v)
+	text := claimText(v)
 	if t.pattern != nil {
 		return t.pattern.MatchString(text)
 	}
 	return slices.Contains(t.values, text)
 }
 
-func textOf(v any) string {
+// claimText returns a claim of a token in the form in which rules compare it. Equal numbers have the same text.
+func claimText(v any) string {
 	switch v := v.(type) {
 	case string:
 		return v
@@ -358,7 +359,7 @@ func claimValue(t *ast.Type, v any) any {
 		return out
 	}
 	if t.NamedType == "String" || t.NamedType == "ID" {
-		return textOf(v)
+		return claimText(v)
 	}
 	if n, ok := v.(json.Number); ok {
 		return json.Number(numberText(string(n)))

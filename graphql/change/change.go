@@ -9,6 +9,7 @@ import (
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/graphql/compile"
 	"dragg/graphql/generate"
 	"dragg/graphql/model"
 	"dragg/mutation"
@@ -139,7 +140,7 @@ func (c *Change) collect(t *model.Type, in map[string]any, from *model.Field) (*
 		if v == nil {
 			continue
 		}
-		text := textOf(v)
+		text := compile.TextOf(v)
 		if text == "" {
 			return nil, fmt.Errorf("%s.%s identifies a node, so it must not be empty", t.Name, f.Name)
 		}
@@ -256,15 +257,6 @@ func (c *Change) Read(blocks []output.Block) {
 
 // find returns the nodes with an identifier.
 func (c *Change) find(x xid) []*stored { return c.byXID[x.xidSet].byValue[x.text] }
-
-// textOf returns an identifier as the text of its value.
-func textOf(v any) string {
-	if n, ok := v.(int64); ok {
-		return strconv.FormatInt(n, 10)
-	}
-	text, _ := v.(string)
-	return text
-}
 
 // Step returns the statements of the change. An error concerns the whole mutation.
 func (c *Change) Step() (mutation.Step, error) {

@@ -128,15 +128,16 @@ func selectivity(f *dql.Func) int {
 	return 0
 }
 
-// filter compiles a filter of the request. A nil result is true. The fields of a filter are joined by "and"; the list "or" contains
-// alternatives to all of them.
+// filter compiles a filter of the request. A nil result is true.
 func (c *Compiler) filter(t *model.Type, f map[string]any) (*dql.Filter, error) {
-	if len(f) == 0 {
-		return nil, nil
-	}
-	if t.IsUnion() {
+	if len(f) > 0 && t.IsUnion() {
 		return c.unionFilter(t, f)
 	}
+	return FilterTree(t.Name, f, func(f map[string]any) ([]*dql.Filter, error) { return c.conditions(t, f) })
+}
+
+// conditions compiles the fields of a filter, except for "and", "or" and "not".
+func (c *Compiler) conditions(t *model.Type, f map[string]any) ([]*dql.Filter, error) {
 	var all []*dql.Filter
 	add := func(part *dql.Filter, err error) error {
 		all = append(all, part)
@@ -160,26 +161,41 @@ func (c *Compiler) filter(t *model.Type, f map[string]any) (*dql.Filter, error) 
 			return nil, err
 		}
 	}
+	return all, nil
+}
+
+// FilterTree compiles a filter. A nil result is true. The fields of a filter are joined by "and"; the list "or" contains alternatives to
+// all of them. conditions compiles the other fields of the filter, and of each nested one. name is that of the type in errors, or "".
+func FilterTree(name string, f map[string]any, conditions func(map[string]any) ([]*dql.Filter, error)) (*dql.Filter, error) {
+	if len(f) == 0 {
+		return nil, nil
+	}
+	all, err := conditions(f)
+	if err != nil {
+		return nil, err
+	}
 	for _, x := range list(f["and"]) {
 		part, _ := x.(map[string]any)
-		if err := add(c.filter(t, part)); err != nil {
+		compiled, err := FilterTree(name, part, conditions)
+		if err != nil {
 			return nil, err
 		}
+		all = append(all, compiled)
 	}
 	if x, ok := f["not"].(map[string]any); ok {
-		part, err := c.filter(t, x)
+		part, err := FilterTree(name, x, conditions)
 		if err != nil {
 			return nil, err
 		}
 		if part == nil {
-			return nil, failField("the filter \"not\" of %s needs a condition", t.Name)
+			return nil, failField("the filter %s needs a condition", strings.TrimSuffix(`"not" of `+name, " of "))
 		}
 		all = append(all, not(part))
 	}
 	alternatives := []*dql.Filter{and(all...)}
 	for _, x := range list(f["or"]) {
 		part, _ := x.(map[string]any)
-		compiled, err := c.filter(t, part)
+		compiled, err := FilterTree(name, part, conditions)
 		if err != nil {
 			return nil, err
 		}

@@ -214,7 +214,7 @@ func errorsIn(v any) string {
 func address(template string, values map[string]any) (*url.URL, error) {
 	path, query, _ := strings.Cut(template, "?")
 	path = placeholder.ReplaceAllStringFunc(path, func(p string) string {
-		return strings.ReplaceAll(url.PathEscape(textOf(values[p[1:]])), "..", "%2E%2E")
+		return strings.ReplaceAll(url.PathEscape(urlText(values[p[1:]])), "..", "%2E%2E")
 	})
 	u, err := url.Parse(path)
 	if err != nil {
@@ -230,7 +230,7 @@ func address(template string, values map[string]any) (*url.URL, error) {
 			if _, ok := values[used[1:]]; !ok {
 				continue
 			}
-			value = placeholder.ReplaceAllStringFunc(value, func(p string) string { return url.QueryEscape(textOf(values[p[1:]])) })
+			value = placeholder.ReplaceAllStringFunc(value, func(p string) string { return url.QueryEscape(urlText(values[p[1:]])) })
 		}
 		if name != "" {
 			parts = append(parts, name+"="+value)

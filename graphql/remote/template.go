@@ -106,7 +106,8 @@ func fieldName(operation string) string {
 	return f.Alias
 }
 
-func textOf(v any) string {
+// urlText returns a value as a part of a URL: a text as it is, nothing for null, and any other value as JSON.
+func urlText(v any) string {
 	switch v := v.(type) {
 	case nil:
 		return ""

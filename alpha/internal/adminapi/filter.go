@@ -3,85 +3,46 @@ package adminapi
 import (
 	"slices"
 
+	"dragg/dql"
+	"dragg/graphql/compile"
 	"dragg/internal/fault"
 )
 
-// condition reports whether a user or group with the given name satisfies a part of a filter. A nil condition has no effect.
-type condition func(name string) bool
-
-// compileFilter returns the condition of a GraphQL filter, which is not nil. Filters have the same meaning as those of /graphql, which
-// package compile compiles.
-func compileFilter(f arguments) (condition, error) {
-	c, err := compilePart(f)
-	if c == nil {
-		c = func(string) bool { return true }
-	}
-	return c, err
+// compileFilter returns a function that reports whether a user or group with the given name satisfies a filter.
+func compileFilter(f arguments) (func(name string) bool, error) {
+	tree, err := compile.FilterTree("", f, nameConditions)
+	return func(name string) bool { return tree == nil || holds(tree, name) }, fault.Wrap(fault.Invalid, err)
 }
 
-// compilePart compiles a filter, which may be a part of another one. Its fields are joined by "and"; the list "or" contains alternatives to
-// all of them.
-func compilePart(f arguments) (condition, error) {
-	all, err := compileParts(f.list("and"))
-	if err != nil {
-		return nil, err
-	}
-	c, err := compileName(f.nested("name"))
-	if err != nil {
-		return nil, err
-	}
-	all = append(all, c)
-	if part := f.nested("not"); part != nil {
-		c, err := compilePart(part)
-		if err != nil {
-			return nil, err
-		}
-		if c == nil {
-			return nil, fault.New(fault.Invalid, "the filter \"not\" needs a condition")
-		}
-		all = append(all, func(name string) bool { return !c(name) })
-	}
-	alternatives, err := compileParts(f.list("or"))
-	if err != nil {
-		return nil, err
-	}
-	return joinConditions(append(alternatives, joinConditions(all, false)), true), nil
-}
-
-func compileParts(filters []any) ([]condition, error) {
-	var out []condition
-	for _, x := range filters {
-		part, _ := x.(map[string]any)
-		c, err := compilePart(part)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, c)
-	}
-	return out, nil
-}
-
-// compileName compiles the filter of the field name. Every user and group has a name, so none satisfies eq: null.
-func compileName(f arguments) (condition, error) {
+// nameConditions compiles the field name of a filter. Every user and group has a name, so none satisfies eq: null.
+func nameConditions(filter map[string]any) ([]*dql.Filter, error) {
+	f := arguments(filter).nested("name")
 	if len(f) > 1 {
 		return nil, fault.New(fault.Invalid, "the filter of name has %d functions: join several filters by \"and\"", len(f))
 	}
-	if want, ok := f["eq"]; ok {
-		return func(name string) bool { return want == any(name) }, nil
+	names, hasCondition := f["in"].([]any)
+	if name, ok := f["eq"]; ok {
+		names, hasCondition = []any{name}, true
 	}
-	if names, ok := f["in"].([]any); ok {
-		return func(name string) bool { return slices.Contains(names, any(name)) }, nil
+	if !hasCondition {
+		return nil, nil
 	}
-	return nil, nil
+	eq := &dql.Func{Name: "eq"}
+	for _, name := range names {
+		if text, ok := name.(string); ok {
+			eq.Args = append(eq.Args, dql.Arg{Kind: dql.TextArg, Text: text})
+		}
+	}
+	return []*dql.Filter{{Op: dql.FilterFunc, Func: eq}}, nil
 }
 
-// joinConditions joins conditions by "or" if isOr is true, and by "and" otherwise.
-func joinConditions(list []condition, isOr bool) condition {
-	list = slices.DeleteFunc(list, func(c condition) bool { return c == nil })
-	if len(list) == 0 {
-		return nil
+// holds reports whether a name satisfies a filter whose functions come from nameConditions.
+func holds(f *dql.Filter, name string) bool {
+	if f.Op == dql.FilterFunc {
+		return slices.ContainsFunc(f.Func.Args, func(a dql.Arg) bool { return a.Text == name })
 	}
-	return func(name string) bool {
-		return slices.ContainsFunc(list, func(c condition) bool { return c(name) == isOr }) == isOr
+	if f.Op == dql.FilterAnd {
+		return !slices.ContainsFunc(f.Children, func(c *dql.Filter) bool { return !holds(c, name) })
 	}
+	return slices.ContainsFunc(f.Children, func(c *dql.Filter) bool { return holds(c, name) }) == (f.Op == dql.FilterOr)
 }
