@@ -35,7 +35,7 @@ func Register(mux *http.ServeMux, sources map[string]Source) {
 			}
 			var b bytes.Buffer
 			if err := source(ctx, &b, r.URL.Query()); err != nil {
-				http.Error(w, fault.Truncate(err.Error()), statusOf(err))
+				http.Error(w, fault.Truncate(err.Error()), fault.HTTPStatus(err))
 				return
 			}
 			w.Header().Set("Content-Type", "text/plain; charset=utf-8")
@@ -43,18 +43,5 @@ func Register(mux *http.ServeMux, sources map[string]Source) {
 				return // the client has disconnected
 			}
 		}))
-	}
-}
-
-func statusOf(err error) int {
-	switch fault.ClassOf(err) {
-	case fault.Invalid:
-		return http.StatusBadRequest
-	case fault.NotFound:
-		return http.StatusNotFound
-	case fault.Unavailable:
-		return http.StatusServiceUnavailable
-	default:
-		return http.StatusInternalServerError
 	}
 }

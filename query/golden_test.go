@@ -31,8 +31,8 @@ var sharedScripts = map[string][]string{
 	"lang": {
 		"aggregate", "between", "cascade", "count", "deep-wide", "empty-results", "eq-forms", "errors-parse", "expand-args",
 		"facets-filter", "facets-select", "filters", "groupby-child", "groupby-root", "has", "inequality", "json-text", "lang",
-		"lists", "math", "normalize", "numbers", "order", "paging-child", "paging-root", "params", "rdf-response", "recurse",
-		"reflex-fragments", "shape", "shortest", "shortest-k", "type-expand", "uid-uidin", "uid-vars", "value-vars", "var-order",
+		"lists", "math", "normalize", "numbers", "order", "paging-child", "paging-root", "params", "password", "rdf-response", "recurse",
+		"reflex-fragments", "schema-query", "shape", "shortest", "shortest-k", "type-expand", "uid-uidin", "uid-vars", "value-vars", "var-order",
 	},
 }
 
@@ -42,13 +42,10 @@ var refusedByTablets = []string{
 	`{ q(func: between(note, "a", "b")) { item } }`,
 }
 
-// scripts returns the cases of the shared scripts and of those in testdata, by the name of their file.
+// scripts returns the cases of the shared scripts, by the name of their file.
 func scripts(t testing.TB) map[string][]golden.Case {
 	t.Helper()
-	files, err := filepath.Glob("testdata/*.txt")
-	if err != nil || len(files) == 0 {
-		t.Fatal("found no scripts:", err)
-	}
+	var files []string
 	for dir, names := range sharedScripts {
 		for _, name := range names {
 			files = append(files, filepath.Join("..", "systest", "testdata", dir, name+".txt"))

@@ -270,30 +270,5 @@ type Error struct {
 }
 
 func writeError(w http.ResponseWriter, err error) {
-	writeJSON(w, statusOf(fault.ClassOf(err)), Error{fault.CodeOf(err), fault.Truncate(err.Error())})
-}
-
-func statusOf(c fault.Class) int {
-	switch c {
-	case fault.Invalid:
-		return http.StatusBadRequest
-	case fault.Denied:
-		return http.StatusForbidden
-	case fault.NotFound:
-		return http.StatusNotFound
-	case fault.Aborted, fault.Conflict:
-		return http.StatusConflict
-	case fault.Exhausted:
-		return http.StatusTooManyRequests
-	case fault.Unavailable:
-		return http.StatusServiceUnavailable
-	case fault.Unknown:
-		return http.StatusGatewayTimeout
-	case fault.Disabled:
-		return http.StatusNotImplemented
-	case fault.Unauthenticated:
-		return http.StatusUnauthorized
-	case fault.Internal:
-	}
-	return http.StatusInternalServerError
+	writeJSON(w, fault.HTTPStatus(err), Error{fault.CodeOf(err), fault.Truncate(err.Error())})
 }

@@ -61,5 +61,7 @@ func (p Policy) Do(ctx context.Context, fn func(*Attempt) error) error {
 
 // Delays returns the sequence of the delays.
 func (p Policy) Delays() *backoff.ExponentialBackOff {
-	return &backoff.ExponentialBackOff{InitialInterval: p.Delay, MaxInterval: max(p.Delay, p.MaxDelay), Multiplier: 2, RandomizationFactor: 0.2}
+	return &backoff.ExponentialBackOff{
+		InitialInterval: p.Delay, MaxInterval: max(p.Delay, p.MaxDelay), Multiplier: 2, RandomizationFactor: 0.2,
+	}
 }
