@@ -155,7 +155,7 @@ func TestHistoryAfterEdgesBecomeValues(t *testing.T) {
 		}
 		for _, o := range []shard.ChangeOptions{{}, {Edges: true}, {Writes: true}} {
 			o.MaxBytes = 1 << 20
-			if _, _, err := shard.ReadChanges(t.Context(), n.shard, 0, n.shard.Watermark(), o); err != nil {
+			if _, _, err := n.shard.ReadChanges(t.Context(), 0, n.shard.Watermark(), o); err != nil {
 				t.Errorf("%s: reading the history with %+v: %v", step.schema, o, err)
 			}
 		}

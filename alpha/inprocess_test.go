@@ -119,7 +119,6 @@ func (p testConfig) open(ctx context.Context, z cluster.Zero) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n.shard.SetProposer(n.raft)
 	n.build()
 	return n, n.cfg.Metrics.Register(n.metrics(), n.raft.Metrics())
 }

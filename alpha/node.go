@@ -250,7 +250,6 @@ func (n *Node) openGroup() (err error) {
 	if n.raft, err = raftgroup.Open(group, n.shard); err != nil {
 		return err
 	}
-	n.shard.SetProposer(n.raft)
 	n.build()
 	if err := n.cfg.Metrics.Register(n.metrics(), n.raft.Metrics()); err != nil {
 		return errors.Join(err, n.raft.Close())

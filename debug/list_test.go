@@ -93,7 +93,7 @@ func list(t *testing.T, s *shard.Shard, query string) string {
 		t.Fatal(err)
 	}
 	var b strings.Builder
-	err = shard.NewInspector(s).Read(t.Context(), func(ctx context.Context, r storage.Reader) error { return List(ctx, &b, params, s.State(), r) })
+	err = s.Read(t.Context(), func(ctx context.Context, r storage.Reader) error { return List(ctx, &b, params, s.State(), r) })
 	if err != nil {
 		return fault.ClassOf(err).String() + ": " + err.Error()
 	}

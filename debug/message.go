@@ -36,7 +36,7 @@ const MaxEvents = 100
 
 // Shard prints the state of a replica, without its posting lists, as JSON.
 func Shard(ctx context.Context, out io.Writer, s *shard.Shard) error {
-	meta, err := shard.NewInspector(s).Record(ctx, maxPending)
+	meta, err := s.Record(ctx, maxPending)
 	if err != nil {
 		return err
 	}

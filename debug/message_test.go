@@ -14,7 +14,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"dragg/alpha/shard"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/keys"
@@ -247,7 +246,7 @@ func TestShard(t *testing.T) {
 	if _, err := s.Apply([]fsm.Command{{Index: 2, Term: 1, Data: cmd}}); err != nil {
 		t.Fatal(err)
 	}
-	meta, err := shard.NewInspector(s).Record(t.Context(), 1)
+	meta, err := s.Record(t.Context(), 1)
 	if err != nil || len(meta.Pending) != 1 || meta.Pending[0].StartTs != 21 || meta.Pending[0].Pending != nil {
 		t.Errorf("with a limit: %v %v", meta, err)
 	}

@@ -48,7 +48,7 @@ plain: string .
 type replica struct {
 	t      *testing.T
 	engine *memkv.Engine
-	shard  *shard.Shard
+	shard  *shard.Writer
 	index  uint64
 	seq    uint64
 	ts     graph.Timestamp
@@ -90,11 +90,11 @@ func newReplica(t *testing.T) *replica {
 
 func (r *replica) open() {
 	r.t.Helper()
-	var err error
-	if r.shard, err = shard.Open(shard.Config{Group: 1}, r.engine); err != nil {
+	s, err := shard.Open(shard.Config{Group: 1}, r.engine)
+	if err != nil {
 		r.t.Fatal(err)
 	}
-	r.shard.SetProposer(r)
+	r.shard = s.Writer(r)
 }
 
 func (r *replica) define(p *schema.Predicate, inc uint64) {
@@ -228,7 +228,7 @@ func (r *replica) check(cfg Config) (Summary, []string) {
 	r.t.Helper()
 	var lines []string
 	cfg.Report = func(f Finding) { lines = append(lines, f.String()) }
-	sum, err := Check(r.t.Context(), cfg, r.shard, r.engine)
+	sum, err := Check(r.t.Context(), cfg, r.shard.Shard, r.engine)
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -505,7 +505,7 @@ func TestZeroAndReplicaAgree(t *testing.T) {
 	findings := func() (lines []string) {
 		t.Helper()
 		cfg := Config{Report: func(f Finding) { lines = append(lines, f.String()) }}
-		if _, err := check(t.Context(), cfg, r.shard, r.engine, m, 1); err != nil {
+		if _, err := check(t.Context(), cfg, r.shard.Shard, r.engine, m, 1); err != nil {
 			t.Fatal(err)
 		}
 		return lines

@@ -39,9 +39,8 @@ func TestHistoryOfARemovedGroupIsLost(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.SetProposer(&soleReplica{Shard: s})
 	def := schema.Predicate{Name: graph.Pred("p")}
-	err = s.ProposeEvents(t.Context(), &pb.StreamBatch{Watermark: 300, Events: []*pb.Event{
+	err = s.Writer(&soleReplica{Shard: s}).ProposeEvents(t.Context(), &pb.StreamBatch{Watermark: 300, Events: []*pb.Event{
 		{Seq: 1, Member: &pb.Member{Group: 1, Id: 1}},
 		{Seq: 2, TabletSet: &pb.TabletSet{Ts: 200, Tablet: &pb.Tablet{
 			Predicate: "p", Group: 1, Incarnation: 20, Epoch: 21, Schema: def.AppendBinary(nil),

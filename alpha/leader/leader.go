@@ -43,7 +43,7 @@ type Leader struct {
 	id     raftlog.Identity
 	group  graph.GroupID
 	zero   cluster.Zero
-	shard  *shard.Shard
+	shard  *shard.Writer
 	raft   *raftgroup.Group
 	peers  *peers.Peers
 	status chan struct{}
@@ -58,8 +58,8 @@ type Leader struct {
 // New returns a Leader. It is inactive until Run is called.
 func New(c Config) *Leader {
 	return &Leader{
-		cfg: c, id: c.ID, group: graph.GroupID(c.ID.Group), zero: c.Zero, shard: c.Shard, raft: c.Raft, peers: c.Peers, status: c.Status,
-		lg: c.Logger, moveMetrics: newMoveMetrics(),
+		cfg: c, id: c.ID, group: graph.GroupID(c.ID.Group), zero: c.Zero, shard: c.Shard.Writer(c.Raft), raft: c.Raft,
+		peers: c.Peers, status: c.Status, lg: c.Logger, moveMetrics: newMoveMetrics(),
 	}
 }
 

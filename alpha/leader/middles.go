@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"dragg/alpha/shard"
 	"dragg/graph"
 	"dragg/internal/sleep"
 )
@@ -49,7 +48,7 @@ func (l *Leader) findMiddles(ctx context.Context) error {
 			}
 			m := l.middles.of(load.Incarnation)
 			if load.Bytes > m.bytes/2*3 {
-				node, err := shard.Middle(ctx, l.shard, load.Incarnation)
+				node, err := l.shard.Middle(ctx, load.Incarnation)
 				if err != nil {
 					l.lg.Debug("could not find the middle of a tablet", "predicate", load.Predicate.String(), "err", err)
 					continue // the next round tries again

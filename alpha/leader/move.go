@@ -11,7 +11,6 @@ import (
 
 	"dragg/alpha/move"
 	"dragg/alpha/shard"
-	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
@@ -31,7 +30,7 @@ func (l *Leader) receiveTablets(ctx context.Context) error {
 	limiter := rate.NewLimiter(rate.Limit(l.cfg.MoveBytesPerSecond), l.cfg.MoveBytesPerSecond)
 	cfg := move.Config{
 		Group: l.group, Destination: l.shard, Source: l.peers.NewTabletSource(), Zero: l.zero, Now: time.Now,
-		OldestSnapshot: func() graph.Timestamp { return shard.OldestSnapshot(l.shard) },
+		OldestSnapshot: l.shard.OldestSnapshot,
 		OnProgress:     l.updateMoveProgress, Logger: l.lg,
 		Throttle: func(ctx context.Context, bytes int) error { return limiter.WaitN(ctx, min(bytes, limiter.Burst())) },
 	}

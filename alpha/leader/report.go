@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"dragg/alpha/shard"
 	"dragg/protos/pb"
 )
 
@@ -23,7 +22,7 @@ func (l *Leader) report(ctx context.Context) error {
 		r := &pb.GroupReport{
 			Group: uint32(l.group), Leader: l.id.Node, Moves: l.moves.list(), Unresponsive: l.unresponsiveMembers(),
 			TxnAbortAfterMs: l.cfg.TxnAbortAfter.Milliseconds(), LogFormat: l.raft.LogFormat(),
-			OldestSnapshot: uint64(shard.OldestSnapshot(l.shard)), Voters: l.raft.Status().Members.GetVoters(),
+			OldestSnapshot: uint64(l.shard.OldestSnapshot()), Voters: l.raft.Status().Members.GetVoters(),
 		}
 		if round%reportsPerLoadReport == 0 {
 			for _, load := range l.shard.TabletLoads() {

@@ -23,7 +23,7 @@ func (p *Peers) Changes(
 	ctx context.Context, group graph.GroupID, sinceTs, maxTs graph.Timestamp, o shard.ChangeOptions,
 ) (all GroupChanges, err error) {
 	if group == p.group {
-		all.Changes, all.Upto, err = shard.ReadChanges(ctx, p.shard, sinceTs, maxTs, o)
+		all.Changes, all.Upto, err = p.shard.ReadChanges(ctx, sinceTs, maxTs, o)
 		return all, err
 	}
 	return callGroup(ctx, p, group, false, func(ctx context.Context, c pb.PeerClient) (all GroupChanges, err error) {
@@ -54,7 +54,7 @@ func (s *peerService) Changes(r *pb.GroupChangesRequest, out pb.Peer_ChangesServ
 	if r.Group != uint32(s.peers.group) || !s.peers.Ready() {
 		return fault.ToPeer(ErrNotReady)
 	}
-	all, maxTs, err := shard.ReadChanges(out.Context(), s.peers.shard, graph.Timestamp(r.After), graph.Timestamp(r.Upto),
+	all, maxTs, err := s.peers.shard.ReadChanges(out.Context(), graph.Timestamp(r.After), graph.Timestamp(r.Upto),
 		shard.ChangeOptions{MaxBytes: int(r.MaxBytes), Edges: r.Edges, Writes: r.Writes})
 	if err != nil {
 		return fault.ToPeer(err)
@@ -70,7 +70,7 @@ func (s *peerService) Changes(r *pb.GroupChangesRequest, out pb.Peer_ChangesServ
 // SchemaChanges returns the changes of predicates and types above sinceTs, up to maxTs. If this group is too new to have all of them,
 // it asks the oldest group.
 func (p *Peers) SchemaChanges(ctx context.Context, sinceTs, maxTs graph.Timestamp) ([]*pb.SchemaChange, error) {
-	list, err := shard.ReadSchemaChanges(ctx, p.shard, sinceTs, maxTs)
+	list, err := p.shard.ReadSchemaChanges(ctx, sinceTs, maxTs)
 	oldest := graph.GroupID(slices.Min(p.AllGroups()))
 	if fault.ClassOf(err) != fault.Aborted || oldest == p.group {
 		return list, err
@@ -97,7 +97,7 @@ func (s *peerService) SchemaChanges(r *pb.GroupChangesRequest, out pb.Peer_Schem
 	if r.Group != uint32(s.peers.group) || !s.peers.Ready() {
 		return fault.ToPeer(ErrNotReady)
 	}
-	all, err := shard.ReadSchemaChanges(out.Context(), s.peers.shard, graph.Timestamp(r.After), graph.Timestamp(r.Upto))
+	all, err := s.peers.shard.ReadSchemaChanges(out.Context(), graph.Timestamp(r.After), graph.Timestamp(r.Upto))
 	if err != nil {
 		return fault.ToPeer(err)
 	}
@@ -112,7 +112,7 @@ func (s *peerService) SchemaChanges(r *pb.GroupChangesRequest, out pb.Peer_Schem
 // Contents sends all data of a group's tablets as of a timestamp; see shard.ReadContents.
 func (p *Peers) Contents(ctx context.Context, group graph.GroupID, ts graph.Timestamp, from []byte, send shard.ContentsSender) error {
 	if group == p.group {
-		return shard.ReadContents(ctx, p.shard, ts, from, send)
+		return p.shard.ReadContents(ctx, ts, from, send)
 	}
 	var sendErr error // not returned to callGroup, which might repeat the call
 	_, err := callGroup(ctx, p, group, false, func(ctx context.Context, c pb.PeerClient) (struct{}, error) {
@@ -141,7 +141,7 @@ func (s *peerService) Contents(r *pb.ContentsRequest, out pb.Peer_ContentsServer
 	if r.Group != uint32(s.peers.group) || !s.peers.Ready() {
 		return fault.ToPeer(ErrNotReady)
 	}
-	err := shard.ReadContents(out.Context(), s.peers.shard, graph.Timestamp(r.At), r.From, func(list []*pb.Change, last []byte) error {
+	err := s.peers.shard.ReadContents(out.Context(), graph.Timestamp(r.At), r.From, func(list []*pb.Change, last []byte) error {
 		return out.Send(&pb.ChangeList{Changes: list, Last: last})
 	})
 	if err != nil {

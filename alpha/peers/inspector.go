@@ -3,7 +3,6 @@ package peers
 import (
 	"context"
 
-	"dragg/alpha/shard"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -64,7 +63,7 @@ func (i Inspector) Survey(ctx context.Context, def *schema.Predicate) (*pb.Surve
 	if err := i.peers.shard.WaitTimestamp(ctx, i.maxCommitTs); err != nil {
 		return nil, err
 	}
-	return shard.NewInspector(i.peers.shard).Survey(ctx, def)
+	return i.peers.shard.Survey(ctx, def)
 }
 
 func (i Inspector) inspectGroup(ctx context.Context, group graph.GroupID, r *pb.InspectRequest) (*pb.InspectReply, error) {

@@ -20,7 +20,7 @@ import (
 type Peers struct {
 	id             raftlog.Identity
 	group          graph.GroupID
-	shard          *shard.Shard
+	shard          *shard.Writer
 	raft           *raftgroup.Group
 	pool           *rpc.Pool    // nil for a node without peers
 	initialMembers []*pb.Member // the members of the cluster when the node started
@@ -33,7 +33,7 @@ type Peers struct {
 
 // New returns the peers of the replica s.
 func New(id raftlog.Identity, s *shard.Shard, raft *raftgroup.Group, pool *rpc.Pool, initial []*pb.Member, lg *slog.Logger) *Peers {
-	return &Peers{id: id, group: graph.GroupID(id.Group), shard: s, raft: raft, pool: pool, initialMembers: initial, lg: lg}
+	return &Peers{id: id, group: graph.GroupID(id.Group), shard: s.Writer(raft), raft: raft, pool: pool, initialMembers: initial, lg: lg}
 }
 
 // Address returns the address of another member of the group.

@@ -164,7 +164,7 @@ func (p *Peers) inspect(ctx context.Context, r *pb.InspectRequest) (*pb.InspectR
 			return nil, fault.Wrap(fault.Invalid, err)
 		}
 		if r.Survey {
-			survey, err := shard.NewInspector(p.shard).Survey(ctx, def)
+			survey, err := p.shard.Survey(ctx, def)
 			return &pb.InspectReply{Survey: survey}, err
 		}
 		return &pb.InspectReply{}, fault.Wrap(fault.Invalid, p.shard.CheckValues(ctx, def, graph.Timestamp(r.Since)))

@@ -151,7 +151,7 @@ func (s *healthReporter) ownHealth(isVisible func(graph.Namespace) bool) health 
 		h.Features = []string{"acl", "multi_tenancy"}
 	}
 	h.Features = append(h.Features, "backup_restore", "cdc")
-	h.addBuilds(s.shard.State().Schema().Building(), shard.NewInspector(s.shard).IndexBuilds(), isVisible)
+	h.addBuilds(s.shard.State().Schema().Building(), s.shard.IndexBuilds(), isVisible)
 	return h
 }
 

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"net/url"
 
-	"dragg/alpha/shard"
 	"dragg/debug"
 	"dragg/internal/fault"
 	"dragg/storage"
@@ -23,7 +22,7 @@ func (s *Server) debugList(ctx context.Context, out io.Writer, params url.Values
 		return fault.New(fault.Unavailable, "this Alpha is stopping")
 	}
 	defer s.cfg.Guard.Leave()
-	return shard.NewInspector(s.shard).Read(ctx, func(ctx context.Context, r storage.Reader) error {
+	return s.shard.Read(ctx, func(ctx context.Context, r storage.Reader) error {
 		return debug.List(ctx, out, params, s.shard.State(), r)
 	})
 }

@@ -30,8 +30,8 @@ var (
 
 // Apply implements fsm.Machine.
 func (s *Shard) Apply(cmds []fsm.Command) ([]any, error) {
-	s.applyMu.Lock()
-	defer s.applyMu.Unlock()
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
 	b := &applyBatch{
 		s: s, commits: s.store.NewCommitter(), next: *s.State(), predicates: map[graph.Predicate]bool{},
 		types: map[graph.Predicate]*schema.Type{},
@@ -64,28 +64,19 @@ func (s *Shard) Apply(cmds []fsm.Command) ([]any, error) {
 		return nil, err
 	}
 	b.queueRetired()
-	s.applied = cmds[len(cmds)-1].Index
+	s.log.applied = cmds[len(cmds)-1].Index
 	b.updateSchema()
 	if b.tabletsCopied || b.remoteCopied {
 		b.next.refresh()
 	}
-	s.publish(&b.next)
+	s.state.publish(&b.next)
 	if b.wakeWorkers {
 		s.wake()
 	}
 	return results, nil
 }
 
-// publish replaces the state that readers see, and wakes waiting callers.
-func (s *Shard) publish(next *State) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.state.Store(next)
-	close(s.stateChanged)
-	s.stateChanged = make(chan struct{})
-}
-
-// applyBatch applies one batch of log entries. It runs under Shard.applyMu.
+// applyBatch applies one batch of log entries. It runs under logState.mu.
 type applyBatch struct {
 	s             *Shard
 	commits       *posting.Committer
@@ -101,8 +92,8 @@ type applyBatch struct {
 // prewrite adds changes to the pending changes of a transaction.
 func (b *applyBatch) prewrite(p *pb.Prewrite) (any, error) {
 	s, startTs := b.s, graph.Timestamp(p.StartTs)
-	old := s.txn(startTs)
-	if old != nil && old.closed || s.ended.has(startTs) {
+	old := s.pending.get(startTs)
+	if old != nil && old.closed || s.log.ended.has(startTs) {
 		return errEnded, nil
 	}
 	if !b.next.epochsCurrent(p.Epochs) {
@@ -123,7 +114,7 @@ func (b *applyBatch) prewrite(p *pb.Prewrite) (any, error) {
 	if len(old.keys)+len(old.epochs) > 0 {
 		next.epochs, next.keys = union(old.epochs, p.Epochs), slices.Concat(old.keys, p.Keys)
 	}
-	setPending(s, startTs, old, next)
+	s.pending.set(startTs, next)
 	for _, e := range p.Epochs {
 		b.next.byEpoch[e].usage.writes.Add(1)
 	}
@@ -134,14 +125,14 @@ func (b *applyBatch) prewrite(p *pb.Prewrite) (any, error) {
 // is pending.
 func (b *applyBatch) closeTxn(startTs graph.Timestamp) any {
 	s := b.s
-	t := s.txn(startTs)
+	t := s.pending.get(startTs)
 	if t == nil {
-		s.ended.add(startTs)
+		s.log.ended.add(startTs)
 		return nil
 	}
 	next := *t
 	next.closed = true
-	setPending(s, startTs, t, &next)
+	s.pending.set(startTs, &next)
 	return next.writeSet()
 }
 
@@ -176,7 +167,7 @@ func (b *applyBatch) applyEvents(batch *pb.StreamBatch) (any, error) {
 	b.next.firstUnleasedUID = max(b.next.firstUnleasedUID, graph.UID(batch.MaxUid))
 	b.next.minUID = max(b.next.minUID, graph.UID(batch.MinUid))
 	b.next.minFollowerTs = graph.Timestamp(batch.Followed)
-	b.s.ended.setMinStart(graph.Timestamp(batch.MinStart))
+	b.s.log.ended.setMinStart(graph.Timestamp(batch.MinStart))
 	return nil, nil
 }
 
@@ -210,9 +201,9 @@ func (b *applyBatch) applyEvent(e *pb.Event) error {
 // or did not write to this group.
 func (b *applyBatch) applyDecision(startTs, commitTs graph.Timestamp) error {
 	s := b.s
-	t := s.txn(startTs)
-	setPending(s, startTs, t, nil)
-	s.ended.add(startTs)
+	t := s.pending.get(startTs)
+	s.pending.set(startTs, nil)
+	s.log.ended.add(startTs)
 	if t == nil || commitTs == 0 {
 		return nil
 	}
@@ -365,16 +356,14 @@ func (b *applyBatch) queueRetired() {
 	for _, d := range b.retired {
 		b.s.store.RetireCopy(graph.Incarnation(d.Incarnation))
 	}
-	b.s.mu.Lock()
-	b.s.retired = append(b.s.retired, b.retired...)
-	b.s.mu.Unlock()
+	b.s.captures.retire(b.retired...)
 	b.wakeWorkers = true
 }
 
 func (b *applyBatch) changeType(c *pb.TypeChange, ts uint64) error {
 	if len(c.Definition) == 0 {
 		b.recordSchemaChange(&pb.SchemaChange{Ts: ts, Namespace: c.Namespace, Type: c.Name})
-		delete(b.s.types, nameOf(c.Namespace, c.Name))
+		delete(b.s.log.types, nameOf(c.Namespace, c.Name))
 		b.types[nameOf(c.Namespace, c.Name)] = nil
 		return nil
 	}
@@ -384,7 +373,7 @@ func (b *applyBatch) changeType(c *pb.TypeChange, ts uint64) error {
 	}
 	t.Namespace = graph.Namespace(c.Namespace)
 	b.recordSchemaChange(&pb.SchemaChange{Ts: ts, Namespace: c.Namespace, Type: c.Name, Definition: string(t.AppendText(nil))})
-	b.s.types[nameOf(c.Namespace, c.Name)] = c
+	b.s.log.types[nameOf(c.Namespace, c.Name)] = c
 	b.types[nameOf(c.Namespace, c.Name)] = t
 	return nil
 }

@@ -21,6 +21,7 @@ type OnIndexBuilt func(ctx context.Context, t *pb.Tablet, def *schema.Predicate)
 type indexBuilder struct {
 	shard   *Shard
 	running atomic.Pointer[IndexBuild] // the current build; nil if there is none
+	wake    chan struct{}              // capacity 1; receives a value if there may be new work
 }
 
 // IndexBuild is an index build of this replica.
@@ -31,9 +32,9 @@ type IndexBuild struct {
 }
 
 // IndexBuilds returns the incomplete index builds of the tablets of this group, in the order of the predicates.
-func (i Inspector) IndexBuilds() (list []IndexBuild) {
-	running := i.shard.indexBuilder.running.Load()
-	for _, t := range i.shard.State().tablets {
+func (s *Shard) IndexBuilds() (list []IndexBuild) {
+	running := s.indexBuilder.running.Load()
+	for _, t := range s.State().tablets {
 		if len(t.def.Building) == 0 {
 			continue
 		}
@@ -91,7 +92,7 @@ func (b *indexBuilder) run(ctx context.Context, isLeader func() bool, onBuilt On
 		case <-ctx.Done():
 			return nil
 		case <-ticker.C:
-		case <-s.builderWake:
+		case <-b.wake:
 		}
 	}
 }
@@ -170,8 +171,8 @@ func (b *indexBuilder) buildNext(ctx context.Context, t *tablet) error {
 // false if o is no longer pending.
 func (b *indexBuilder) recordBuilt(t *tablet, o pendingBuild, names []string) bool {
 	s := b.shard
-	s.applyMu.Lock()
-	defer s.applyMu.Unlock()
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
 	next := *s.State()
 	current, ok := next.tablets[t.def.Name]
 	if !ok || current.incarnation() != t.incarnation() {
@@ -184,7 +185,7 @@ func (b *indexBuilder) recordBuilt(t *tablet, o pendingBuild, names []string) bo
 	next.copyTablets()
 	next.setTablet(done)
 	next.refresh()
-	s.publish(&next)
+	s.state.publish(&next)
 	return true
 }
 

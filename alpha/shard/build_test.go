@@ -139,14 +139,14 @@ func TestIndexBuilds(t *testing.T) {
 		r.do(fmt.Sprintf("%d name n%d; %d age %d", i+1, i, i+1, i))
 	}
 	r.addIndexes(t)
-	fn = func() { during = NewInspector(r.s).IndexBuilds() }
+	fn = func() { during = r.s.IndexBuilds() }
 	tablet := r.s.State().tablets[graph.Pred("name")]
 	if err := buildTablet(t.Context(), r.s, tablet, r.built); err != nil {
 		t.Fatal(err)
 	}
 	fn = nil
 	r.buildAll(t, nil)
-	if left := NewInspector(r.s).IndexBuilds(); len(left) > 0 {
+	if left := r.s.IndexBuilds(); len(left) > 0 {
 		t.Errorf("after all builds: %+v", left)
 	}
 	at := slices.IndexFunc(during, func(b IndexBuild) bool { return b.Predicate == graph.Pred("name") })
@@ -277,7 +277,7 @@ func TestTabletChangesDuringABuild(t *testing.T) {
 					return
 				}
 				change(r)
-				if err := deleteRetired(t.Context(), r.s); err != nil {
+				if err := r.s.deleteRetired(t.Context()); err != nil {
 					t.Error(err)
 				}
 			}

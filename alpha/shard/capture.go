@@ -13,6 +13,7 @@ import (
 	"dragg/graph"
 	"dragg/posting"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 )
 
 // descriptor identifies a Raft snapshot. Its horizon and watermark select the versions that belong to the snapshot.
@@ -65,7 +66,76 @@ type capture struct {
 	pending []pendingTxn
 	ended   *roaring64.Bitmap       // start timestamps of ended transactions
 	copies  []posting.ExportOptions // tablet copies, ordered by incarnation
-	streams int                     // guarded by Shard.mu: number of transfers of this capture in progress
+	streams int                     // guarded by captureSet.mu: number of transfers of this capture in progress
+}
+
+// capture captures the state between two batches. It also advances the timestamp below which versions may be discarded once the capture
+// is durable.
+func (s *Shard) capture() *capture {
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
+	s.horizon.discardBelow(s.discardableAt(s.State()))
+	return s.collect()
+}
+
+// collect returns a capture of the current state. The caller holds logState.mu.
+func (s *Shard) collect() *capture {
+	v, discardTs := s.State(), s.horizon.discardedBelow()
+	c := &capture{
+		descriptor: descriptor{s.cfg.Group, s.log.applied, discardTs, v.watermark},
+		meta: &pb.ShardMeta{
+			Version: openMetaVersion, Access: v.access, Applied: s.log.applied, Seq: v.seq, Watermark: uint64(v.watermark),
+			MaxUid:  uint64(v.firstUnleasedUID),
+			Retired: s.captures.retiredCopies(), Horizon: uint64(discardTs), Members: v.members, MinStart: uint64(s.log.ended.minStart),
+			SchemaChanges: v.schemaChanges, Followed: uint64(v.minFollowerTs), MinUid: uint64(v.minUID), Site: v.site,
+			SchemaSince: uint64(v.schemaSince),
+		},
+	}
+	switch fsm.AccessFormatOf(v.access) {
+	case fsm.AccessFormat:
+		c.meta.Version = accessMetaVersion
+	case fsm.NodeRuleFormat:
+		c.meta.Version = nodeRuleMetaVersion
+	}
+	if v.site != nil {
+		c.meta.Version = siteMetaVersion
+	}
+	for _, t := range v.tablets {
+		c.meta.Tablets = append(c.meta.Tablets, t.source)
+		if b := t.saveLocal(); b != nil {
+			c.meta.Builds = append(c.meta.Builds, b)
+		}
+		c.addCopy(t.incarnation(), graph.Timestamp(t.source.Tablet.Base), t.builtTs, t.earlierFloors()...)
+	}
+	for _, in := range v.incoming {
+		c.meta.Incoming = append(c.meta.Incoming, &pb.IncomingTablet{
+			Namespace: uint64(in.name.Namespace), Predicate: in.name.Name, CompleteTs: uint64(in.complete),
+			RoundTs: uint64(in.roundEnd), Next: in.next,
+		})
+		c.addCopy(in.incarnation(), in.base, 0)
+	}
+	for _, f := range v.movedAway {
+		c.meta.MovedCopies = append(c.meta.MovedCopies, &pb.TabletSet{
+			Tablet: f.source.Tablet, Ts: uint64(f.cutoverTs), DerivedSince: f.source.DerivedSince,
+		})
+		if b := f.saveLocal(); b != nil {
+			c.meta.Builds = append(c.meta.Builds, b)
+		}
+		c.addCopy(f.incarnation(), graph.Timestamp(f.source.Tablet.Base), f.builtTs, f.earlierFloors()...)
+	}
+	for _, t := range v.remote {
+		c.meta.Tablets = append(c.meta.Tablets, t.source)
+	}
+	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsSplit(t.Tablet) }) {
+		c.meta.Version = metaVersion
+	}
+	for _, t := range s.log.types {
+		c.meta.Types = append(c.meta.Types, t)
+	}
+	c.pending = s.pending.list()
+	c.ended = s.log.ended.starts.Clone()
+	c.sort()
+	return c
 }
 
 type pendingTxn struct {
@@ -125,5 +195,4 @@ func (c *capture) sort() {
 	slices.SortFunc(c.meta.Builds, func(a, b *pb.LocalBuild) int { return cmp.Compare(a.Incarnation, b.Incarnation) })
 	slices.SortFunc(c.copies, func(a, b posting.ExportOptions) int { return cmp.Compare(a.Incarnation, b.Incarnation) })
 	slices.SortFunc(c.meta.Types, func(a, b *pb.TypeChange) int { return cmp.Compare(a.Name, b.Name) })
-	slices.SortFunc(c.pending, func(a, b pendingTxn) int { return cmp.Compare(a.startTs, b.startTs) })
 }

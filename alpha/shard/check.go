@@ -17,17 +17,13 @@ import (
 	"dragg/storage"
 )
 
-// dataChecker checks the data of a predicate before a schema change.
-type dataChecker struct{ shard *Shard }
-
 // eachValue calls visit for every stored value of a tablet, until visit returns an error. The values of a graph node follow one another.
-func (c *dataChecker) eachValue(ctx context.Context, t *tablet, visit func(graph.UID, record.Posting) error) error {
-	return c.eachList(t, func(key []byte, list posting.List) error { return visitList(ctx, key, list, visit) })
+func (s *Shard) eachValue(ctx context.Context, t *tablet, visit func(graph.UID, record.Posting) error) error {
+	return s.eachList(t, func(key []byte, list posting.List) error { return visitList(ctx, key, list, visit) })
 }
 
 // eachList calls visit for the values or edges of every graph node in a tablet, until visit returns an error.
-func (c *dataChecker) eachList(t *tablet, visit func(key []byte, list posting.List) error) error {
-	s := c.shard
+func (s *Shard) eachList(t *tablet, visit func(key []byte, list posting.List) error) error {
 	view := s.store.View(s.Watermark(), nil)
 	defer view.Close()
 	prefix := keys.DataPrefix(t.incarnation())
@@ -45,10 +41,9 @@ func (c *dataChecker) eachList(t *tablet, visit func(key []byte, list posting.Li
 }
 
 // eachChanged calls visit for the values of the graph nodes that changed after sinceTs, until visit returns an error.
-func (c *dataChecker) eachChanged(
+func (s *Shard) eachChanged(
 	ctx context.Context, t *tablet, sinceTs graph.Timestamp, visit func(graph.UID, record.Posting) error,
 ) error {
-	s := c.shard
 	now := s.Watermark()
 	view := s.store.View(now, nil)
 	defer view.Close()
@@ -108,15 +103,15 @@ func (s *Shard) CheckValues(ctx context.Context, def *schema.Predicate, sinceTs 
 	whole := *def // errors name the predicate, not its part
 	whole.Name.Name, def = schema.PredicateOf(def.Name.Name), &whole
 	return s.withEngine(ctx, func(ctx context.Context) error {
-		visit, checked := s.checks.eachValue, false
+		visit, checked := s.eachValue, false
 		if sinceTs > 0 {
 			visit = func(ctx context.Context, t *tablet, visit func(graph.UID, record.Posting) error) error {
-				return s.checks.eachChanged(ctx, t, sinceTs, visit)
+				return s.eachChanged(ctx, t, sinceTs, visit)
 			}
 		}
 		length, err := 0, error(nil)
 		if def.Vector != nil && t.def.Vector == nil {
-			if length, err = s.checks.storedVectorLength(t); err != nil {
+			if length, err = s.storedVectorLength(t); err != nil {
 				return err
 			}
 		}
@@ -135,23 +130,23 @@ func (s *Shard) CheckValues(ctx context.Context, def *schema.Predicate, sinceTs 
 			return err
 		}
 		if sinceTs > 0 && findsValues(t.localDef, def.Type) {
-			return s.checks.checkChangedUnique(ctx, t, def, sinceTs)
+			return s.checkChangedUnique(ctx, t, def, sinceTs)
 		}
-		return s.checks.checkUnique(ctx, t, def)
+		return s.checkUnique(ctx, t, def)
 	})
 }
 
 // Survey counts the data of a predicate, and checks it like CheckValues. The result contains the reason if the data does not
 // permit the new definition.
-func (i Inspector) Survey(ctx context.Context, def *schema.Predicate) (*pb.Survey, error) {
-	s, out := i.shard, &pb.Survey{}
+func (s *Shard) Survey(ctx context.Context, def *schema.Predicate) (*pb.Survey, error) {
+	s, out := s, &pb.Survey{}
 	t, ok := s.State().tablets[def.Name]
 	if !ok {
 		return out, nil
 	}
 	start := time.Now()
 	err := s.withEngine(ctx, func(ctx context.Context) error {
-		return s.checks.eachList(t, func(_ []byte, list posting.List) error {
+		return s.eachList(t, func(_ []byte, list posting.List) error {
 			out.Values += uint64(list.Len())
 			return ctx.Err()
 		})

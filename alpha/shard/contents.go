@@ -27,18 +27,18 @@ const (
 // ReadContents sends the data of all tablets that the group served at a timestamp, as edges, in the order of the keys. from is the
 // key after which it begins. Predicates that were moved or dropped after the timestamp are included. An error of class
 // fault.Aborted means that the data as of that timestamp no longer exists.
-func ReadContents(ctx context.Context, s *Shard, ts graph.Timestamp, from []byte, send ContentsSender) error {
-	return readContents(ctx, s, ts, from, func(*tablet) bool { return true }, send)
+func (s *Shard) ReadContents(ctx context.Context, ts graph.Timestamp, from []byte, send ContentsSender) error {
+	return s.readContents(ctx, ts, from, func(*tablet) bool { return true }, send)
 }
 
 // ReadPredicate is like ReadContents, but sends only the data of one predicate, in all its parts.
-func ReadPredicate(ctx context.Context, s *Shard, ts graph.Timestamp, p graph.Predicate, send ContentsSender) error {
-	return readContents(ctx, s, ts, nil, func(t *tablet) bool {
+func (s *Shard) ReadPredicate(ctx context.Context, ts graph.Timestamp, p graph.Predicate, send ContentsSender) error {
+	return s.readContents(ctx, ts, nil, func(t *tablet) bool {
 		return t.def.Name.Namespace == p.Namespace && schema.PredicateOf(t.def.Name.Name) == p.Name
 	}, send)
 }
 
-func readContents(ctx context.Context, s *Shard, ts graph.Timestamp, from []byte, selects func(*tablet) bool, send ContentsSender) error {
+func (s *Shard) readContents(ctx context.Context, ts graph.Timestamp, from []byte, selects func(*tablet) bool, send ContentsSender) error {
 	return s.withEngine(ctx, func(ctx context.Context) error {
 		if err := s.WaitTimestamp(ctx, ts); err != nil {
 			return err

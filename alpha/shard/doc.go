@@ -1,6 +1,6 @@
 // Package shard implements the replicated state of a group on one replica: the group's tablets, their schema, the pending
 // transactions and the posting lists. Shard implements fsm.Machine for the group's Raft log, and Reader implements task.Runner
-// for queries.
+// for queries. A Writer proposes the entries of the log.
 //
 // # Log entries
 //
@@ -30,6 +30,7 @@
 // # Concurrency
 //
 // Apply and Restore run on one goroutine. Everything else may be called concurrently. Readers of the engine outside of Apply
-// pass the gate, which Restore closes while it replaces the store. Lock order: the transaction's lock in Shard.txnLocks,
-// Shard.recordMu, Shard.applyMu, Shard.mu. Readers never need applyMu, so a full disk, which delays Apply, does not delay them.
+// pass the gate, which Restore closes while it replaces the store. Lock order: the transaction's lock in pendingTxns.locks,
+// recorder.mu, logState.mu, and then one of the other locks. Readers never need logState.mu, so a full disk, which delays Apply, does not
+// delay them.
 package shard

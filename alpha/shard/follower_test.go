@@ -42,7 +42,7 @@ func TestFollowerKeepsHistory(t *testing.T) {
 		}
 	}
 	changes := func(sinceTs graph.Timestamp) (int, error) {
-		list, _, err := ReadChanges(t.Context(), r.s, sinceTs, r.s.Watermark(), ChangeOptions{MaxBytes: 1 << 20})
+		list, _, err := r.s.ReadChanges(t.Context(), sinceTs, r.s.Watermark(), ChangeOptions{MaxBytes: 1 << 20})
 		return len(list), err
 	}
 	limit := func(d time.Duration) {
@@ -127,7 +127,7 @@ func TestSchemaChangesBeforeTheGroup(t *testing.T) {
 		"after a restart":          {restarted, founded, 0},
 		"before it, after restart": {restarted, founded - 1, fault.Aborted},
 	} {
-		if _, err := ReadSchemaChanges(t.Context(), c.s, c.sinceTs, founded); err != nil && c.want == 0 || c.want != 0 && fault.ClassOf(err) != c.want {
+		if _, err := c.s.ReadSchemaChanges(t.Context(), c.sinceTs, founded); err != nil && c.want == 0 || c.want != 0 && fault.ClassOf(err) != c.want {
 			t.Errorf("%s: schema changes after %d of %d: error %v", name, c.sinceTs, founded, err)
 		}
 	}

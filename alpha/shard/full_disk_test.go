@@ -79,8 +79,8 @@ func TestFullDiskRefusesPrewrites(t *testing.T) {
 	if _, err := s.Prewrite(t.Context(), PrewriteRequest{StartTs: 6, Steps: big}); fault.ClassOf(err) != fault.Exhausted || !errors.Is(err, storage.ErrFull) {
 		t.Errorf("prewrite on a full disk: error %v, want class Exhausted and storage.ErrFull", err)
 	}
-	if n, _ := s.PendingStats(); n != 1 || s.proposingBytes.Load() != 0 {
-		t.Errorf("%d transactions pending, want 1; %d bytes being proposed, want 0", n, s.proposingBytes.Load())
+	if n, _ := s.PendingStats(); n != 1 || s.pending.proposingBytes.Load() != 0 {
+		t.Errorf("%d transactions pending, want 1; %d bytes being proposed, want 0", n, s.pending.proposingBytes.Load())
 	}
 	if last := requested[len(requested)-1]; last < 200+requested[1] {
 		t.Errorf("CheckFreeSpace was called with %v bytes, want the pending changes included", requested)

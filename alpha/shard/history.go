@@ -62,7 +62,7 @@ type ChangeOptions struct {
 // ReadChanges returns the changes that the commits above sinceTs, up to maxTs, made to the group's tablets, in commit order. If the
 // changes exceed o.MaxBytes, it returns only the oldest ones that fit. The result is complete up to the returned timestamp. An
 // error of class fault.Aborted means that some of these changes were already discarded.
-func ReadChanges(ctx context.Context, s *Shard, sinceTs, maxTs graph.Timestamp, o ChangeOptions) ([]*pb.Change, graph.Timestamp, error) {
+func (s *Shard) ReadChanges(ctx context.Context, sinceTs, maxTs graph.Timestamp, o ChangeOptions) ([]*pb.Change, graph.Timestamp, error) {
 	w := changeCollector{maxTs: maxTs, maxBytes: o.MaxBytes, convert: changeOf}
 	read := (*posting.Store).Changes
 	switch {
@@ -243,7 +243,7 @@ func (st *State) SchemaChanges(sinceTs, maxTs graph.Timestamp) (list []*pb.Schem
 }
 
 // ReadSchemaChanges is like State.SchemaChanges, but waits for the watermark. An incomplete result is an error of class fault.Aborted.
-func ReadSchemaChanges(ctx context.Context, s *Shard, sinceTs, maxTs graph.Timestamp) ([]*pb.SchemaChange, error) {
+func (s *Shard) ReadSchemaChanges(ctx context.Context, sinceTs, maxTs graph.Timestamp) ([]*pb.SchemaChange, error) {
 	if err := s.WaitTimestamp(ctx, maxTs); err != nil {
 		return nil, err
 	}

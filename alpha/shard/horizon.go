@@ -2,6 +2,7 @@ package shard
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"dragg/graph"
@@ -15,6 +16,10 @@ type horizon struct {
 	expired    graph.Timestamp         // newest watermark that is older than the time for which snapshots stay readable; guarded by mu
 	minReadTs  graph.Timestamp         // guarded by mu: readers below it are refused
 	reading    map[graph.Timestamp]int // guarded by mu: number of readers by timestamp
+	// discardTs is the horizon of the newest capture. It never decreases.
+	discardTs graph.Timestamp // guarded by mu
+
+	oldestReaderTs atomic.Uint64 // lowest timestamp that a reader uses, as of the last call of Shard.publishOldestReader
 }
 
 type timedWatermark struct {
@@ -45,11 +50,27 @@ func (h *horizon) leave(ts graph.Timestamp) {
 	}
 }
 
-// reset clears the history of the watermark and refuses readers below floor.
-func (h *horizon) reset(floor graph.Timestamp) {
+// reset clears the history of the watermark and refuses readers below floor. It returns the new result of discardedBelow.
+func (h *horizon) reset(floor graph.Timestamp) graph.Timestamp {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.watermarks, h.expired, h.minReadTs = nil, 0, max(h.minReadTs, floor)
+	h.discardTs = max(h.discardTs, floor)
+	h.watermarks, h.expired, h.minReadTs = nil, 0, max(h.minReadTs, h.discardTs)
+	return h.discardTs
+}
+
+// discardBelow raises the result of discardedBelow to ts.
+func (h *horizon) discardBelow(ts graph.Timestamp) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.discardTs = max(h.discardTs, ts)
+}
+
+// discardedBelow returns the timestamp below which versions may be discarded.
+func (h *horizon) discardedBelow() graph.Timestamp {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.discardTs
 }
 
 // advance records the current watermark. It raises minReadTs to the newest watermark that is older than retention, but at most to
@@ -69,7 +90,7 @@ func (h *horizon) advance(now time.Time, watermark graph.Timestamp, retention ti
 
 // historyStart returns the timestamp from which the history is kept for named followers. It returns graph.MaxTimestamp if there is
 // no follower, or if the disk lacks space.
-func historyStart(s *Shard, now time.Time) graph.Timestamp {
+func (s *Shard) historyStart(now time.Time) graph.Timestamp {
 	followed := s.State().minFollowerTs
 	if followed == 0 || s.cfg.MaxHistory == 0 || !s.cfg.HasHistorySpace() {
 		return graph.MaxTimestamp
@@ -81,7 +102,7 @@ func historyStart(s *Shard, now time.Time) graph.Timestamp {
 }
 
 // OldestSnapshot returns the timestamp below which readers are refused.
-func OldestSnapshot(s *Shard) graph.Timestamp { return s.horizon.oldestReadable() }
+func (s *Shard) OldestSnapshot() graph.Timestamp { return s.horizon.oldestReadable() }
 
 // oldestReadable returns the timestamp below which readers are refused. It never decreases.
 func (h *horizon) oldestReadable() graph.Timestamp {
@@ -103,16 +124,11 @@ func (h *horizon) active(limit graph.Timestamp) graph.Timestamp {
 // publishOldestReader publishes the lowest timestamp that a running query, an open transaction or an index build uses. Rollups
 // merge changes up to it. A later reader of an older snapshot still finds its versions on disk, because versions above the horizon
 // are not discarded.
-func publishOldestReader(s *Shard) {
+func (s *Shard) publishOldestReader() {
 	view := s.State()
 	low := s.horizon.active(view.watermark)
 	low = view.oldestBuildTs(low)
-	s.mu.Lock()
-	for ts := range s.pending {
-		low = min(low, ts)
-	}
-	s.mu.Unlock()
-	s.oldestReaderTs.Store(uint64(low))
+	s.horizon.oldestReaderTs.Store(uint64(s.pending.oldest(low)))
 }
 
 // oldestBuildTs returns the lowest timestamp that a pending index build needs, or limit if none is lower.
@@ -126,6 +142,6 @@ func (st *State) oldestBuildTs(limit graph.Timestamp) graph.Timestamp {
 }
 
 // discardableAt returns the timestamp below which versions may be discarded once the state v is durable.
-func discardableAt(s *Shard, v *State) graph.Timestamp {
-	return v.retainFrom(v.oldestBuildTs(min(v.watermark, s.horizon.oldestReadable(), graph.Timestamp(s.oldestReaderTs.Load()))))
+func (s *Shard) discardableAt(v *State) graph.Timestamp {
+	return v.retainFrom(v.oldestBuildTs(min(v.watermark, s.horizon.oldestReadable(), graph.Timestamp(s.horizon.oldestReaderTs.Load()))))
 }

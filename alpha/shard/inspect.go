@@ -41,10 +41,9 @@ func (st *State) Copies() []TabletCopy {
 
 // RetiredCopies returns the retired copies whose data is not deleted yet.
 func (s *Shard) RetiredCopies() []graph.Incarnation {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := make([]graph.Incarnation, len(s.retired))
-	for i, d := range s.retired {
+	retired := s.captures.retiredCopies()
+	out := make([]graph.Incarnation, len(retired))
+	for i, d := range retired {
 		out[i] = graph.Incarnation(d.Incarnation)
 	}
 	return out
@@ -65,18 +64,14 @@ func (st *State) MovingCopies() (incoming, moved []graph.Incarnation) {
 // UndecidedTxns returns the start timestamps of the transactions with pending changes, oldest first. ended contains the pending
 // transactions that this replica also records as ended. It is empty unless the state is inconsistent.
 func (s *Shard) UndecidedTxns() (pending, ended []graph.Timestamp) {
-	s.applyMu.Lock()
-	defer s.applyMu.Unlock()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for startTs := range s.pending {
-		pending = append(pending, startTs)
-		if s.ended.starts.Contains(uint64(startTs)) {
-			ended = append(ended, startTs)
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
+	for _, t := range s.pending.list() {
+		pending = append(pending, t.startTs)
+		if s.log.ended.starts.Contains(uint64(t.startTs)) {
+			ended = append(ended, t.startTs)
 		}
 	}
-	slices.Sort(pending)
-	slices.Sort(ended)
 	return pending, ended
 }
 
@@ -100,7 +95,7 @@ func (s *Shard) TabletLoads() []TabletLoad {
 }
 
 // Middle returns the graph node in the middle of a tablet copy; see posting.Store.Middle.
-func Middle(ctx context.Context, s *Shard, inc graph.Incarnation) (node graph.UID, err error) {
+func (s *Shard) Middle(ctx context.Context, inc graph.Incarnation) (node graph.UID, err error) {
 	err = s.withEngine(ctx, func(ctx context.Context) error {
 		node, err = s.store.Middle(ctx, inc)
 		return err

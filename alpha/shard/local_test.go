@@ -164,7 +164,7 @@ func TestCountAddedWithinABatch(t *testing.T) {
 	p.alter("friend: [uid] @count .", schema.BuildingCount)
 	p.do("1 friend 3")
 	var batch []fsm.Command
-	for i := int(p.follower.s.applied); i < len(p.log); i++ {
+	for i := int(p.follower.s.log.applied); i < len(p.log); i++ {
 		batch = append(batch, fsm.Command{Index: uint64(i + 1), Data: p.log[i]})
 	}
 	if _, err := p.follower.s.Apply(batch); err != nil {

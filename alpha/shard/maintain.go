@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -31,12 +30,12 @@ func (s *Shard) Maintain(ctx context.Context, isLeader func() bool, onBuilt OnIn
 	eg.Go(func() error { return s.store.RunRollups(ctx) })
 	eg.Go(func() error { return s.runJanitor(ctx) })
 	eg.Go(func() error { return s.indexBuilder.run(ctx, isLeader, onBuilt) })
-	eg.Go(func() error { return loadVectors(ctx, s) })
+	eg.Go(func() error { return s.loadVectors(ctx) })
 	return eg.Wait()
 }
 
 func (s *Shard) wake() {
-	for _, c := range []chan struct{}{s.janitorWake, s.builderWake} {
+	for _, c := range []chan struct{}{s.janitorWake, s.indexBuilder.wake} {
 		select {
 		case c <- struct{}{}:
 		default:
@@ -46,7 +45,7 @@ func (s *Shard) wake() {
 
 // loadVectors loads the vector indexes of all tablets into memory. Otherwise the first search would have to load them. Commits keep
 // them up to date.
-func loadVectors(ctx context.Context, s *Shard) error {
+func (s *Shard) loadVectors(ctx context.Context) error {
 	ticker := time.NewTicker(vectorInterval)
 	defer ticker.Stop()
 	for {
@@ -100,9 +99,9 @@ func (s *Shard) runJanitor(ctx context.Context) error {
 // MaintainOnce is one round of the janitor: it advances the horizon and deletes copies that have no readers. If the disk is full, the
 // next round retries the deletion.
 func (s *Shard) MaintainOnce(ctx context.Context, now time.Time) error {
-	publishOldestReader(s)
-	s.horizon.advance(now, s.Watermark(), s.cfg.Horizon, historyStart(s, now))
-	err := errors.Join(releaseMovedCopies(s), deleteRetired(ctx, s))
+	s.publishOldestReader()
+	s.horizon.advance(now, s.Watermark(), s.cfg.Horizon, s.historyStart(now))
+	err := errors.Join(s.releaseMovedCopies(), s.deleteRetired(ctx))
 	switch {
 	case errors.Is(err, storage.ErrFull):
 		s.lg.Warn("disk full, postponing the deletion of dropped data", "err", err)
@@ -115,9 +114,9 @@ func (s *Shard) MaintainOnce(ctx context.Context, now time.Time) error {
 
 // deleteRetired deletes the data of retired copies. After a crash the deletion is repeated. A copy that is being sent to
 // another replica is deleted after the transfer.
-func deleteRetired(ctx context.Context, s *Shard) error {
+func (s *Shard) deleteRetired(ctx context.Context) error {
 	for {
-		d := s.snapshots.deletable()
+		d := s.captures.deletable()
 		if d == nil {
 			return nil
 		}
@@ -130,11 +129,7 @@ func deleteRetired(ctx context.Context, s *Shard) error {
 		if err != nil {
 			return err
 		}
-		s.mu.Lock()
-		if i := slices.Index(s.retired, d); i >= 0 {
-			s.retired = slices.Delete(slices.Clone(s.retired), i, i+1)
-		}
-		s.mu.Unlock()
+		s.captures.deleted(d)
 	}
 }
 

@@ -8,16 +8,15 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
-	"time"
+	"sync"
+	"sync/atomic"
 
 	"google.golang.org/protobuf/proto"
 
 	"dragg/graph"
 	"dragg/internal/fault"
-	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/protos/pb"
-	"dragg/schema"
 	"dragg/storage"
 )
 
@@ -48,12 +47,22 @@ const (
 	metaTs     = graph.Timestamp(1) // the record has a single version, which is overwritten
 )
 
-// Durable implements fsm.Machine.
-func (s *Shard) Durable() uint64 {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.durable
+// recorder writes the replica's record.
+type recorder struct {
+	engine storage.Engine
+
+	// mu is held from the capture of the state until the record is durable, and while a Raft snapshot replaces the state.
+	mu       sync.Mutex
+	hash     []byte // guarded by mu: fingerprint of the newest durable record
+	slot     int    // guarded by mu: slot of the newest record; see encodeMeta
+	isSynced bool   // guarded by mu: whether the head of the newest record is durable
+
+	durable atomic.Uint64 // Raft index up to which the state is durable
+	horizon atomic.Uint64 // horizon of the newest durable record; readers below it are refused after a restart
 }
+
+// Durable implements fsm.Machine.
+func (s *Shard) Durable() uint64 { return s.record.durable.Load() }
 
 // Snapshot implements fsm.Machine. It makes a checkpoint and offers it to other replicas.
 func (s *Shard) Snapshot() ([]byte, error) {
@@ -61,57 +70,66 @@ func (s *Shard) Snapshot() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.store.SetDiscardTs(s.snapshots.offer(c))
-	s.snapshots.dropPartialTransfer(c.applied)
+	s.record.durable.Store(c.applied)
+	s.store.SetDiscardTs(s.captures.offer(c))
+	s.dropPartialTransfer(c.applied)
 	return c.appendBinary(nil), nil
 }
 
-// checkpoint makes the applied entries and the completed index builds durable, together with the chunks of the record, and then the head
+// checkpoint makes the applied entries and the completed index builds durable.
+func (s *Shard) checkpoint() (*capture, error) { return s.record.write(s.capture) }
+
+// write captures the state. It makes the earlier writes to the engine durable, together with the chunks of the record, and then the head
 // of the record.
-func (s *Shard) checkpoint() (*capture, error) {
-	s.recordMu.Lock()
-	defer s.recordMu.Unlock()
+func (r *recorder) write(newCapture func() *capture) (*capture, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	ctx := context.Background()
-	c := s.snapshots.capture()
-	if bytes.Equal(s.recordedHash, c.fingerprint()) {
+	c := newCapture()
+	if bytes.Equal(r.hash, c.fingerprint()) {
 		return c, nil
 	}
 	record, err := c.record()
 	if err != nil {
 		return nil, err
 	}
-	next := 1 - s.recordSlot
+	next := 1 - r.slot
 	batch, err := encodeMeta(record, next)
 	if err != nil {
 		return nil, err
 	}
-	if !s.recordSynced { // after a failed sync, the chunks in both slots may belong to the durable head
-		if err := s.engine.Sync(ctx); err != nil {
+	if !r.isSynced { // after a failed sync, the chunks in both slots may belong to the durable head
+		if err := r.engine.Sync(ctx); err != nil {
 			return nil, classifyFull(err)
 		}
-		s.recordSynced = true
+		r.isSynced = true
 	}
 	head := len(batch.Ops) - 1
-	if err := s.engine.Write(ctx, &storage.Batch{Ops: batch.Ops[:head], UseReserve: true}); err != nil {
+	if err := r.engine.Write(ctx, &storage.Batch{Ops: batch.Ops[:head], UseReserve: true}); err != nil {
 		return nil, classifyFull(err)
 	}
-	if err := s.engine.Sync(ctx); err != nil {
+	if err := r.engine.Sync(ctx); err != nil {
 		return nil, classifyFull(err)
 	}
-	if err := s.engine.Write(ctx, &storage.Batch{Ops: batch.Ops[head:], UseReserve: true}); err != nil {
+	if err := r.engine.Write(ctx, &storage.Batch{Ops: batch.Ops[head:], UseReserve: true}); err != nil {
 		return nil, classifyFull(err)
 	}
-	s.recordSlot, s.recordSynced = next, false
-	if err := s.engine.Sync(ctx); err != nil {
+	r.slot, r.isSynced = next, false
+	if err := r.engine.Sync(ctx); err != nil {
 		return nil, classifyFull(err)
 	}
-	s.recordSynced = true
-	s.recordedHash = c.fingerprint()
-	s.mu.Lock()
-	s.durable = max(s.durable, c.applied)
-	s.recordedHorizon = c.horizon
-	s.mu.Unlock()
+	r.isSynced = true
+	r.hash = c.fingerprint()
+	r.durable.Store(max(r.durable.Load(), c.applied))
+	r.horizon.Store(uint64(c.horizon))
 	return c, nil
+}
+
+// reset records that the engine contains meta in the given slot. The caller holds mu.
+func (r *recorder) reset(meta *pb.ShardMeta, slot int) {
+	r.hash, r.slot, r.isSynced = nil, slot, false
+	r.durable.Store(meta.Applied)
+	r.horizon.Store(meta.Horizon)
 }
 
 func classifyFull(err error) error {
@@ -149,136 +167,6 @@ func chunkKey(slot, n int) []byte {
 
 func checksum(b []byte) uint32 { return crc32.Checksum(b, crc32.MakeTable(crc32.Castagnoli)) }
 
-// restoredState is a replica's state, decoded from its record.
-type restoredState struct {
-	meta         *pb.ShardMeta
-	state        *State
-	types        map[graph.Predicate]*pb.TypeChange
-	pending      map[graph.Timestamp]*txn
-	pendingBytes int
-	ended        endedTxns
-}
-
-// decodeState decodes a record. It has no side effects.
-func decodeState(meta *pb.ShardMeta, group graph.GroupID) (*restoredState, error) {
-	l := &restoredState{
-		meta: meta, types: map[graph.Predicate]*pb.TypeChange{}, pending: map[graph.Timestamp]*txn{}, ended: newEndedTxns(),
-		state: &State{
-			tablets: map[graph.Predicate]*tablet{}, byEpoch: map[uint64]*tablet{}, byIncarnation: map[graph.Incarnation]*tablet{},
-			remote:    map[graph.Predicate]*tablet{},
-			watermark: graph.Timestamp(meta.Watermark), firstUnleasedUID: graph.UID(meta.MaxUid), seq: meta.Seq,
-			members: meta.Members, access: meta.Access, site: meta.Site, schemaChanges: meta.SchemaChanges,
-			schemaSince:   graph.Timestamp(meta.SchemaSince),
-			minFollowerTs: graph.Timestamp(meta.Followed), minUID: graph.UID(meta.MinUid), incoming: map[graph.Predicate]*incoming{},
-		},
-	}
-	local := map[uint64]*pb.LocalBuild{}
-	for _, b := range meta.Builds {
-		local[b.Incarnation] = b
-	}
-	var update schema.Update
-	for _, set := range meta.Tablets {
-		t, err := newTablet(set)
-		if err != nil {
-			return nil, err
-		}
-		update.Predicates = append(update.Predicates, t.def)
-		if graph.GroupID(set.Tablet.Group) != group {
-			l.state.remote[t.def.Name] = t
-			continue
-		}
-		if meta.Version == 1 { // version 1 is from groups with one replica: builds in progress according to Zero are not complete here
-			t.builtTs = graph.Timestamp(set.DerivedSince)
-			t.inheritBuilds(nil)
-		} else {
-			t.loadLocal(local[set.Tablet.Incarnation])
-		}
-		l.state.setTablet(t)
-	}
-	if err := l.loadMoves(meta, local); err != nil {
-		return nil, err
-	}
-	for _, c := range meta.Types {
-		t, err := schema.DecodeType(c.Definition)
-		if err != nil {
-			return nil, fmt.Errorf("type %s: %w", c.Name, err)
-		}
-		t.Namespace = graph.Namespace(c.Namespace)
-		l.types[nameOf(c.Namespace, c.Name)] = c
-		update.Types = append(update.Types, t)
-	}
-	for _, p := range meta.Pending {
-		changes, err := posting.DecodePending(p.Pending)
-		if err != nil {
-			return nil, fmt.Errorf("pending transaction %d: %w", p.StartTs, err)
-		}
-		t := &txn{pending: changes, epochs: p.Epochs, keys: p.Keys, groups: p.Groups, closed: p.Final}
-		l.pending[graph.Timestamp(p.StartTs)] = t
-		l.pendingBytes += t.bytes()
-	}
-	if err := l.loadEnded(meta); err != nil {
-		return nil, err
-	}
-	l.state.schema = l.state.schema.With(update)
-	l.state.refresh()
-	return l, nil
-}
-
-// loadEnded restores the set of ended transactions.
-func (l *restoredState) loadEnded(meta *pb.ShardMeta) error {
-	l.ended.minStart = graph.Timestamp(meta.MinStart)
-	for _, start := range meta.Ended {
-		l.ended.add(graph.Timestamp(start))
-	}
-	if len(meta.EndedStarts) == 0 {
-		return nil
-	}
-	if err := l.ended.starts.UnmarshalBinary(meta.EndedStarts); err != nil {
-		return fmt.Errorf("ended transactions: %w", err)
-	}
-	return nil
-}
-
-// loadMoves restores the incomplete copies of tablets that move to this group, and the old copies of tablets that have moved away.
-func (l *restoredState) loadMoves(meta *pb.ShardMeta, local map[uint64]*pb.LocalBuild) error {
-	for _, in := range meta.Incoming {
-		name := nameOf(in.Namespace, in.Predicate)
-		t, id := l.state.moving(name)
-		if t == nil {
-			return fmt.Errorf("predicate %s has a partial copy but no move in progress", name)
-		}
-		l.state.incoming[name] = &incoming{
-			name: name, tablet: t.def.Name, copyID: id, base: graph.Timestamp(t.source.Tablet.Move.Base),
-			complete: graph.Timestamp(in.CompleteTs), roundEnd: graph.Timestamp(in.RoundTs), next: in.Next,
-		}
-	}
-	for _, set := range meta.MovedCopies {
-		t, err := newTablet(set)
-		if err != nil {
-			return err
-		}
-		t.loadLocal(local[set.Tablet.Incarnation])
-		l.state.movedAway = append(l.state.movedAway, &movedCopy{t, graph.Timestamp(set.Ts)})
-	}
-	return nil
-}
-
-// setState replaces the replica's state by l. The caller holds applyMu and mu, or has the only reference to s.
-func (s *Shard) setState(l *restoredState) {
-	for _, d := range l.meta.Retired {
-		s.store.RetireCopy(graph.Incarnation(d.Incarnation))
-	}
-	s.types, s.pending, s.pendingBytes, s.ended = l.types, l.pending, l.pendingBytes, l.ended
-	s.lastUsed = map[graph.Timestamp]time.Time{}
-	s.applied, s.durable, s.retired = l.meta.Applied, l.meta.Applied, l.meta.Retired
-	s.discardTs = max(s.discardTs, graph.Timestamp(l.meta.Horizon))
-	s.recordedHorizon = graph.Timestamp(l.meta.Horizon)
-	s.horizon.reset(s.discardTs)
-	s.store.SetDiscardTs(s.discardTs) // the versions below it may be missing
-	s.newestCapture = nil
-	s.state.Store(l.state)
-}
-
 // loadMeta loads the replica's record. A new engine has none.
 func (s *Shard) loadMeta() error {
 	r := s.engine.ReaderAt(graph.MaxTimestamp)
@@ -287,12 +175,11 @@ func (s *Shard) loadMeta() error {
 	if err != nil {
 		return fmt.Errorf("the replica's record: %w", err)
 	}
-	s.recordSlot = slot
 	l, err := decodeState(meta, s.cfg.Group)
 	if err != nil {
 		return fmt.Errorf("the replica's record: %w", err)
 	}
-	s.setState(l)
+	s.setState(l, slot)
 	return nil
 }
 

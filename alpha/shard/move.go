@@ -83,7 +83,7 @@ type CopyRange struct {
 func (s *Shard) Copy(ctx context.Context, part CopyRange, send func(*pb.CopyChunk) error) error {
 	chunk := &pb.CopyChunk{}
 	var last []byte
-	err := exportTablet(ctx, s, part, func(op storage.Op) error {
+	err := s.exportTablet(ctx, part, func(op storage.Op) error {
 		if len(chunk.Changes) >= s.cfg.Sizes.ChunkBytes {
 			chunk.Next = bytes.Clone(keys.ListKey(op.Key))
 			if err := send(chunk); err != nil {
@@ -104,7 +104,7 @@ func (s *Shard) Copy(ctx context.Context, part CopyRange, send func(*pb.CopyChun
 
 // Digest returns the digest of a part of a moving tablet, as stored on this replica.
 func (s *Shard) Digest(ctx context.Context, part CopyRange) (d posting.Digest, err error) {
-	err = exportTablet(ctx, s, part, func(op storage.Op) error {
+	err = s.exportTablet(ctx, part, func(op storage.Op) error {
 		d.Add(op)
 		return nil
 	})
@@ -138,7 +138,7 @@ func (s *Shard) DigestAt(ctx context.Context, name graph.Predicate, ts graph.Tim
 
 // exportTablet visits a part of a moving tablet. The versions that it needs are kept until the move ends, see retainFrom. An error of class
 // fault.Conflict means that this move cannot succeed, because this replica does not have the tablet as of the move's base.
-func exportTablet(ctx context.Context, s *Shard, part CopyRange, visit func(storage.Op) error) error {
+func (s *Shard) exportTablet(ctx context.Context, part CopyRange, visit func(storage.Op) error) error {
 	return s.withEngine(ctx, func(ctx context.Context) error {
 		if err := s.WaitTimestamp(ctx, part.Upto); err != nil {
 			return err
@@ -147,7 +147,7 @@ func exportTablet(ctx context.Context, s *Shard, part CopyRange, visit func(stor
 		if err != nil {
 			return err
 		}
-		if opts.Floor < discardedBelow(s) {
+		if opts.Floor < s.horizon.discardedBelow() {
 			return fault.New(fault.Conflict, "the history of predicate %s since the move's base was discarded", part.Predicate)
 		}
 		if err := s.store.Export(ctx, opts, skipUndefined(def, visit)); err != nil {
@@ -243,7 +243,7 @@ func copyDefinition(t *tablet) *schema.Predicate {
 
 // ProposeChunk replicates a received chunk. An error of class fault.Aborted means that the chunk does not follow the previous
 // one, or that the move has ended.
-func (s *Shard) ProposeChunk(ctx context.Context, chunk *pb.TabletChunk) error {
+func (s *Writer) ProposeChunk(ctx context.Context, chunk *pb.TabletChunk) error {
 	if err := s.CheckFreeSpace(int64(len(chunk.Changes))); err != nil {
 		return err
 	}
@@ -362,14 +362,12 @@ func (b *applyBatch) retainMovedAway(t *tablet) {
 
 // releaseMovedCopies retires the moved copies that no reader can request: their snapshots are below the horizon. The horizon
 // must be in the replica's durable record, so that it also applies after a restart.
-func releaseMovedCopies(s *Shard) error {
+func (s *Shard) releaseMovedCopies() error {
 	left := s.State().movedAway
 	if len(left) == 0 {
 		return nil
 	}
-	s.mu.Lock()
-	floor := s.recordedHorizon
-	s.mu.Unlock()
+	floor := graph.Timestamp(s.record.horizon.Load())
 	allowed := s.horizon.oldestReadable()
 	if slices.ContainsFunc(left, func(f *movedCopy) bool { return f.cutoverTs <= allowed && f.cutoverTs > floor }) {
 		c, err := s.checkpoint()
@@ -379,8 +377,8 @@ func releaseMovedCopies(s *Shard) error {
 		floor = c.horizon
 	}
 	floor = s.horizon.active(floor)
-	s.applyMu.Lock()
-	defer s.applyMu.Unlock()
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
 	next := *s.State()
 	var out []*movedCopy
 	next.movedAway = slices.DeleteFunc(slices.Clone(next.movedAway), func(f *movedCopy) bool {
@@ -394,15 +392,11 @@ func releaseMovedCopies(s *Shard) error {
 		return nil
 	}
 	next.refresh()
-	s.publish(&next)
+	s.state.publish(&next)
 	for _, f := range out {
 		s.store.RetireCopy(f.incarnation())
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, f := range out {
 		tb := f.source.Tablet
-		s.retired = append(slices.Clone(s.retired), &pb.TabletDrop{
+		s.captures.retire(&pb.TabletDrop{
 			Namespace: tb.Namespace, Predicate: tb.Predicate, Incarnation: tb.Incarnation, Ts: uint64(f.cutoverTs),
 		})
 	}

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting"
@@ -88,27 +86,27 @@ type PrewriteRequest struct {
 //
 // An error of class fault.Aborted means that the schema has changed or the transaction has ended. After any error the caller
 // must abort the transaction, because a part of the changes may be pending.
-func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, error) {
+func (s *Writer) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, error) {
 	startTs := w.StartTs
 	if err := s.WaitTimestamp(ctx, w.TabletTs); err != nil {
 		return WriteSet{}, err
 	}
-	if err := s.prewriter.waitFences(ctx, w.Steps); err != nil {
+	if err := s.waitFences(ctx, w.Steps); err != nil {
 		return WriteSet{}, err
 	}
-	s.txnLocks.lock(startTs)
-	defer s.txnLocks.unlock(startTs)
+	s.pending.locks.lock(startTs)
+	defer s.pending.locks.unlock(startTs)
 	if err := s.horizon.enter(startTs); err != nil {
 		return WriteSet{}, err
 	}
 	defer s.horizon.leave(startTs)
-	if err := s.prewriter.admit(&w, 0); err != nil {
+	if err := s.pending.admit(&w, 0); err != nil {
 		return WriteSet{}, err
 	}
 	if err := s.CheckFreeSpace(0); err != nil {
 		return WriteSet{}, err
 	}
-	changes, writeSet, err := s.prewriter.derive(&w, func() error { return s.WaitTimestamp(ctx, w.MaxCommitTs) })
+	changes, writeSet, err := s.derive(&w, func() error { return s.WaitTimestamp(ctx, w.MaxCommitTs) })
 	if err != nil {
 		return WriteSet{}, err
 	}
@@ -119,11 +117,11 @@ func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, erro
 		return WriteSet{}, err
 	}
 	bytes := int64(changes.Bytes() + keyBytes(keys))
-	if err := s.prewriter.admit(&w, int(bytes)); err != nil {
+	if err := s.pending.admit(&w, int(bytes)); err != nil {
 		return WriteSet{}, err
 	}
-	defer s.proposingBytes.Add(-bytes)
-	s.proposingBytes.Add(bytes)
+	defer s.pending.proposingBytes.Add(-bytes)
+	s.pending.proposingBytes.Add(bytes)
 	if err := s.CheckFreeSpace(0); err != nil {
 		return WriteSet{}, err
 	}
@@ -148,7 +146,7 @@ func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, erro
 		if i == len(parts)-1 {
 			p.Final, requestCommit = w.Final, w.CommitAsync
 		}
-		all, err := s.prewriter.proposePrewrite(ctx, &pb.GroupEntry{Prewrite: p, Format: w.format()}, requestCommit)
+		all, err := s.proposePrewrite(ctx, &pb.GroupEntry{Prewrite: p, Format: w.format()}, requestCommit)
 		if err != nil {
 			return WriteSet{}, err
 		}
@@ -158,10 +156,11 @@ func (s *Shard) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, erro
 		}
 	}
 	if writeSet.Decision == nil { // otherwise the transaction has ended
-		recordUse(s, startTs)
+		end := time.Now()
 		if w.isMerge() {
-			recordUseUntil(s, startTs, time.Now().Add(mergePause))
+			end = end.Add(mergePause)
 		}
+		s.pending.useUntil(startTs, end)
 	}
 	return writeSet, nil
 }
@@ -182,15 +181,8 @@ func (w *PrewriteRequest) format() uint32 {
 	return 0
 }
 
-// prewriter derives the changes of transactions and proposes them.
-type prewriter struct{ shard *Shard }
-
-// largeTxn is the size of the pending changes, in bytes, above which admit treats an open transaction as large.
-const largeTxn = 1 << 20
-
 // waitFences waits until no predicate of the edges is fenced. A fence lasts a few seconds at most.
-func (w *prewriter) waitFences(ctx context.Context, steps [][]graph.Edge) error {
-	s := w.shard
+func (s *Shard) waitFences(ctx context.Context, steps [][]graph.Edge) error {
 	for _, edges := range steps {
 		var last graph.Predicate
 		for i := range edges {
@@ -214,41 +206,15 @@ func (w *prewriter) waitFences(ctx context.Context, steps [][]graph.Edge) error 
 	return nil
 }
 
-// admit refuses a prewrite of the given bytes if too many changes are pending. Large transactions that stay open may use half of
-// the limit. The other half is reserved for small transactions, and for those that end with the request.
-//
-// A merge is never refused: another site, which may have more memory, has committed its changes. Only one merge runs at a time.
-func (w *prewriter) admit(r *PrewriteRequest, bytes int) error {
-	if r.isMerge() {
-		return nil
-	}
-	s, startTs, isLast := w.shard, r.StartTs, r.Final
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	limit := s.cfg.PendingBytes
-	txnBytes := bytes
-	if t := s.pending[startTs]; t != nil {
-		txnBytes += t.bytes()
-	}
-	if txnBytes > largeTxn && !isLast {
-		limit /= 2
-	}
-	if s.pendingBytes+bytes > limit && s.pendingBytes > 0 {
-		return fault.New(fault.Exhausted, "open transactions hold %d MiB of changes, the most is %d MiB: commit or discard some. Please retry",
-			s.pendingBytes>>20, limit>>20)
-	}
-	return nil
-}
-
 // derive derives the changes of all steps. Each step sees the changes of the steps before it. It calls ready before it reads
 // stored data.
-func (w *prewriter) derive(r *PrewriteRequest, ready func() error) (*posting.Pending, WriteSet, error) {
-	s, startTs := w.shard, r.StartTs
+func (s *Shard) derive(r *PrewriteRequest, ready func() error) (*posting.Pending, WriteSet, error) {
+	startTs := r.StartTs
 	if err := s.gate.enter(); err != nil {
 		return nil, WriteSet{}, err
 	}
 	defer s.gate.leave()
-	ownChanges, state, err := readerState(w.shard, startTs)
+	ownChanges, state, err := s.readerState(startTs)
 	if err != nil {
 		return nil, WriteSet{}, err
 	}
@@ -256,7 +222,7 @@ func (w *prewriter) derive(r *PrewriteRequest, ready func() error) (*posting.Pen
 	for _, edges := range r.Steps {
 		view := s.store.View(startTs, ownChanges)
 		view.DeferReads(ready)
-		step, err := w.deriveStep(state, view, edges, r.SeenTs, &writeSet)
+		step, err := s.deriveStep(state, view, edges, r.SeenTs, &writeSet)
 		view.Close()
 		if err != nil {
 			return nil, WriteSet{}, err
@@ -294,7 +260,7 @@ func checkMergeable(txn *posting.Pending, maxBytes int) error {
 }
 
 // deriveStep derives the changes of one step, and adds its epochs and conflict keys to writeSet.
-func (w *prewriter) deriveStep(
+func (s *Shard) deriveStep(
 	state *State, view *posting.View, edges []graph.Edge, seenTs graph.Timestamp, writeSet *WriteSet,
 ) (*posting.Pending, error) {
 	parts, err := state.byTablet(edges, view.ReadTs())
@@ -339,12 +305,12 @@ func (w *prewriter) deriveStep(
 
 // proposePrewrite replicates a prewrite and returns the transaction's write set in this group. If requestCommit is not nil, it requests
 // the decision.
-func (w *prewriter) proposePrewrite(ctx context.Context, e *pb.GroupEntry, requestCommit CommitAsync) (WriteSet, error) {
+func (s *Writer) proposePrewrite(ctx context.Context, e *pb.GroupEntry, requestCommit CommitAsync) (WriteSet, error) {
 	var continuation func(result any, complete func(result any)) bool
 	if requestCommit != nil {
 		continuation = requestCommit.requestDecision
 	}
-	res, err := w.shard.proposeWithContinuation(ctx, e, continuation)
+	res, err := s.proposeWithContinuation(ctx, e, continuation)
 	if err != nil {
 		return WriteSet{}, err
 	}
@@ -354,10 +320,8 @@ func (w *prewriter) proposePrewrite(ctx context.Context, e *pb.GroupEntry, reque
 // CheckFreeSpace returns an error of class fault.Exhausted if the disk lacks space for bytes, in addition to the accepted
 // changes that are not stored yet.
 func (s *Shard) CheckFreeSpace(bytes int64) error {
-	s.mu.Lock()
-	bytes += int64(s.pendingBytes)
-	s.mu.Unlock()
-	if err := s.cfg.CheckFreeSpace(bytes + s.proposingBytes.Load()); err != nil {
+	_, pendingBytes := s.pending.size()
+	if err := s.cfg.CheckFreeSpace(bytes + int64(pendingBytes) + s.pending.proposingBytes.Load()); err != nil {
 		return fault.New(fault.Exhausted, "the disk of this server is full, free space before writing again: %w", err)
 	}
 	return nil
@@ -414,48 +378,4 @@ func (st *State) byTablet(edges []graph.Edge, ts graph.Timestamp) ([]part, error
 	}
 	slices.SortFunc(parts, func(a, b part) int { return cmp.Compare(a.t.incarnation(), b.t.incarnation()) })
 	return parts, nil
-}
-
-// propose replicates an entry and returns the result of Apply. If Apply refuses the entry, propose returns an error.
-func (s *Shard) propose(ctx context.Context, e *pb.GroupEntry) (any, error) {
-	return s.proposeWithContinuation(ctx, e, nil)
-}
-
-func (s *Shard) proposeWithContinuation(
-	ctx context.Context, e *pb.GroupEntry, continuation func(result any, complete func(result any)) bool,
-) (any, error) {
-	cmd, err := proto.Marshal(e)
-	if err != nil {
-		return nil, err
-	}
-	res, err := s.proposer.ProposeWithContinuation(ctx, cmd, continuation)
-	if err != nil {
-		return nil, err
-	}
-	if refused, ok := res.(error); ok {
-		return nil, refused
-	}
-	return res, nil
-}
-
-// Barrier waits until this replica has applied every earlier entry of the group's log.
-func (s *Shard) Barrier(ctx context.Context) error {
-	_, err := s.propose(ctx, &pb.GroupEntry{Barrier: true})
-	return err
-}
-
-// ProposeEvents replicates events of Zero's event stream to the group.
-func (s *Shard) ProposeEvents(ctx context.Context, b *pb.StreamBatch) error {
-	e := &pb.GroupEntry{Stream: b}
-	for _, event := range b.Events {
-		e.Format = max(e.Format, fsm.AccessFormatOf(event.Access))
-		if event.Site != nil {
-			e.Format = max(e.Format, fsm.SiteFormat)
-		}
-		if fsm.IsSplit(event.TabletSet.GetTablet()) {
-			e.Format = fsm.SplitFormat
-		}
-	}
-	_, err := s.propose(ctx, e)
-	return err
 }

@@ -50,7 +50,7 @@ func (r Reader) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 	ownChanges, state := (*posting.Pending)(nil), s.State()
 	if r.readOwnWrites {
 		var err error
-		if ownChanges, state, err = readerState(s, readTs); err != nil {
+		if ownChanges, state, err = s.readerState(readTs); err != nil {
 			return nil, err
 		}
 	}
@@ -146,8 +146,8 @@ func (st *State) settledAt(ts graph.Timestamp) bool {
 // readerState returns the pending changes of the transaction that started at ts, and the current state. It returns an error if
 // a tablet has changed since the transaction wrote to it. The pending changes may then lack index keys, so that queries would
 // miss them. Zero rejects such a transaction anyway.
-func readerState(s *Shard, ts graph.Timestamp) (ownChanges *posting.Pending, state *State, err error) {
-	t, state := s.txn(ts), s.State()
+func (s *Shard) readerState(ts graph.Timestamp) (ownChanges *posting.Pending, state *State, err error) {
+	t, state := s.pending.get(ts), s.State()
 	if t == nil {
 		return nil, state, nil
 	}

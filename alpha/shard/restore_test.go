@@ -269,7 +269,7 @@ func TestRestoreOnDisk(t *testing.T) {
 	next.follow(source.log[:100])
 	for range 2 {
 		next.restore(desc, stream)
-		publishOldestReader(next.s)
+		next.s.publishOldestReader()
 		next.rollup()
 		if err := next.engine.Close(); err != nil {
 			t.Fatal(err)

@@ -295,7 +295,7 @@ func (r *testShard) value(ts graph.Timestamp, pred string, uid graph.UID) string
 // recordOf returns the shard's current record.
 func recordOf(t testing.TB, s *Shard) *pb.ShardMeta {
 	t.Helper()
-	meta, err := s.snapshots.capture().record()
+	meta, err := s.capture().record()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -325,7 +325,7 @@ func dump(t testing.TB, s *Shard) []byte {
 		dropped = append(dropped, d.String())
 	}
 	out := fmt.Sprintf("seq %d watermark %d uid %d derived %d ended %v\ntablets\n%s\ntypes\n%s\npending\n%s\ndropped\n%s\n", meta.Seq, meta.Watermark,
-		meta.MaxUid, s.State().derivedSince, s.ended.starts.ToArray(), byText(tablets), byText(typesText), byText(pending), byText(dropped))
+		meta.MaxUid, s.State().derivedSince, s.log.ended.starts.ToArray(), byText(tablets), byText(typesText), byText(pending), byText(dropped))
 	r := s.engine.ReaderAt(graph.MaxTimestamp)
 	defer r.Close()
 	it := r.Scan(nil, nil)

@@ -14,13 +14,6 @@ import (
 	"dragg/storage"
 )
 
-// Proposer replicates a command to the group and returns the result of Apply. raftgroup.Group implements it.
-type Proposer interface {
-	// ProposeWithContinuation proposes cmd. Unless continuation is nil, the applying goroutine calls it with the result of Apply.
-	// If continuation returns true, the proposal completes later, with the value that is passed to complete.
-	ProposeWithContinuation(ctx context.Context, cmd []byte, continuation func(result any, complete func(result any)) bool) (any, error)
-}
-
 // Config configures a shard. Zero fields take the defaults.
 type Config struct {
 	Group graph.GroupID
@@ -44,64 +37,64 @@ type Config struct {
 	Logger          *slog.Logger
 }
 
-// Shard is the replicated state of a group on this replica.
+// Shard is the replicated state of a group on this replica. Each of its parts has its own lock.
 type Shard struct {
-	cfg      Config
-	lg       *slog.Logger
-	engine   storage.Engine
-	store    *posting.Store
-	proposer Proposer // set by SetProposer, before the first write
+	cfg    Config
+	lg     *slog.Logger
+	engine storage.Engine
+	store  *posting.Store
 
-	state atomic.Pointer[State]
-
+	state    publishedState
+	log      logState
+	pending  pendingTxns
+	claims   claims
+	record   recorder
+	captures captureSet
+	horizon  horizon
 	// gate admits users of the engine outside of Apply. It is closed while Restore replaces the engine's contents.
 	gate gate
 
-	// recordMu is held while the replica's record is written, from the capture of the state until the record is durable. Lock
-	// it before applyMu.
-	recordMu     sync.Mutex
-	recordedHash []byte // guarded by recordMu: fingerprint of the newest durable record
-	recordSlot   int    // guarded by recordMu: slot of the newest record; see encodeMeta
-	recordSynced bool   // guarded by recordMu: whether the head of the newest record is durable
-
-	// applyMu is held by Apply for a whole batch of entries, and by code that needs the state between two batches. Lock it before
-	// mu.
-	applyMu sync.Mutex
-	applied uint64                             // guarded by applyMu: Raft index of the last applied entry
-	types   map[graph.Predicate]*pb.TypeChange // guarded by applyMu
-	ended   endedTxns                          // guarded by applyMu
-
-	mu            sync.Mutex
-	stateChanged  chan struct{}                 // guarded by mu: closed and replaced when state changes
-	durable       uint64                        // guarded by mu: Raft index up to which the state is durable
-	pending       map[graph.Timestamp]*txn      // guarded by mu
-	pendingBytes  int                           // guarded by mu: bytes of all pending changes
-	lastUsed      map[graph.Timestamp]time.Time // time at which this replica last used each pending transaction; guarded by mu
-	retired       []*pb.TabletDrop              // guarded by mu: copies whose data are not deleted yet
-	newestCapture *capture                      // guarded by mu: capture that other replicas may request; nil if none
-	sending       map[*capture]bool             // guarded by mu: captures being sent to other replicas
-	// discardTs is the horizon of the newest capture. Readers below it are refused. It never decreases.
-	discardTs graph.Timestamp // guarded by mu
-	// recordedHorizon is the horizon of the newest durable record. Readers below it are refused after a restart.
-	recordedHorizon graph.Timestamp // guarded by mu
-
-	damage         atomic.Pointer[error]
-	oldestReaderTs atomic.Uint64 // lowest timestamp that a reader uses, as of the last call of publishOldestReader
-	proposingBytes atomic.Int64  // bytes of changes being proposed
-	stopOnce       sync.Once
-	stopped        chan struct{} // closed by Stop
-
 	indexBuilder *indexBuilder
-	checks       *dataChecker
-	snapshots    *snapshotTransfers
-	prewriter    *prewriter
+	janitorWake  chan struct{} // capacity 1; receives a value to wake the janitor
+	damage       atomic.Pointer[error]
+	stopOnce     sync.Once
+	stopped      chan struct{} // closed by Stop
 
-	txnLocks        keyedLocks
-	horizon         horizon
-	watermarkDemand chan struct{} // capacity 1; receives a value when a caller waits for a newer state
-	claims          claims
-	janitorWake     chan struct{} // capacity 1; receives a value to wake the janitor
-	builderWake     chan struct{} // capacity 1; receives a value to wake the index builder
+	defaultWriter *Writer // for the deprecated methods; see SetProposer
+}
+
+// logState is the replicated state that readers do not need.
+type logState struct {
+	// mu is held by Apply for a whole batch of entries, and by code that needs the state between two batches.
+	mu      sync.Mutex
+	applied uint64                             // guarded by mu: Raft index of the last applied entry
+	types   map[graph.Predicate]*pb.TypeChange // guarded by mu
+	ended   endedTxns                          // guarded by mu
+}
+
+// publishedState is the State that readers see.
+type publishedState struct {
+	atomic.Pointer[State]
+	demand chan struct{} // capacity 1; receives a value when a caller waits for a newer state
+
+	mu      sync.Mutex
+	changed chan struct{} // guarded by mu: closed and replaced when the state changes
+}
+
+// publish replaces the state, and wakes waiting callers.
+func (p *publishedState) publish(next *State) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.Store(next)
+	close(p.changed)
+	p.changed = make(chan struct{})
+}
+
+// nextChange returns a channel that is closed when the state changes.
+func (p *publishedState) nextChange() <-chan struct{} {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.changed
 }
 
 // Open opens the shard that is stored in engine. A new engine is empty. The caller closes the engine.
@@ -127,19 +120,15 @@ func Open(cfg Config, engine storage.Engine) (*Shard, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	s := &Shard{
-		cfg: cfg, lg: cfg.Logger, engine: engine, stateChanged: make(chan struct{}),
-		types: map[graph.Predicate]*pb.TypeChange{}, pending: map[graph.Timestamp]*txn{}, lastUsed: map[graph.Timestamp]time.Time{},
-		stopped: make(chan struct{}), sending: map[*capture]bool{}, ended: newEndedTxns(),
-		watermarkDemand: make(chan struct{}, 1), janitorWake: make(chan struct{}, 1), builderWake: make(chan struct{}, 1),
+		cfg: cfg, lg: cfg.Logger, engine: engine, stopped: make(chan struct{}), janitorWake: make(chan struct{}, 1),
+		state:   publishedState{demand: make(chan struct{}, 1), changed: make(chan struct{})},
+		pending: pendingTxns{maxBytes: cfg.PendingBytes}, record: recorder{engine: engine}, captures: captureSet{sending: map[*capture]bool{}},
 	}
 	s.store = posting.NewStore(engine, posting.Config{
 		CacheBytes: cfg.CacheBytes, SplitBytes: cfg.Sizes.ListBytes, Logger: cfg.Logger,
-		OldestReader: func() graph.Timestamp { return graph.Timestamp(s.oldestReaderTs.Load()) },
+		OldestReader: func() graph.Timestamp { return graph.Timestamp(s.horizon.oldestReaderTs.Load()) },
 	})
-	s.indexBuilder = &indexBuilder{shard: s}
-	s.checks = &dataChecker{shard: s}
-	s.snapshots = &snapshotTransfers{shard: s}
-	s.prewriter = &prewriter{shard: s}
+	s.indexBuilder = &indexBuilder{shard: s, wake: make(chan struct{}, 1)}
 	if err := s.loadMeta(); err != nil {
 		return nil, err
 	}
@@ -149,9 +138,6 @@ func Open(cfg Config, engine storage.Engine) (*Shard, error) {
 // Stop ends every wait: for the watermark, and in Apply for free disk space. Call it when the process stops. Entries that are
 // not applied remain in the log.
 func (s *Shard) Stop() { s.stopOnce.Do(func() { close(s.stopped) }) }
-
-// SetProposer sets the group that replicates the shard's writes. Call it once, before the first write.
-func (s *Shard) SetProposer(g Proposer) { s.proposer = g }
 
 // State returns the current tablets, schema and watermark.
 func (s *Shard) State() *State { return s.state.Load() }
@@ -176,7 +162,7 @@ func (s *Shard) WaitForDemand(ctx context.Context, d time.Duration) error {
 	defer t.Stop()
 	select {
 	case <-t.C:
-	case <-s.watermarkDemand:
+	case <-s.state.demand:
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -194,14 +180,12 @@ var errStopping = fault.New(fault.Unavailable, "this Alpha is stopping")
 // waitUntil waits until condition returns true. It calls condition after every change of the state.
 func (s *Shard) waitUntil(ctx context.Context, condition func() bool) error {
 	for {
-		s.mu.Lock()
-		moved := s.stateChanged
-		s.mu.Unlock()
+		moved := s.state.nextChange()
 		if condition() {
 			return nil
 		}
 		select {
-		case s.watermarkDemand <- struct{}{}:
+		case s.state.demand <- struct{}{}:
 		default:
 		}
 		select {
@@ -213,48 +197,5 @@ func (s *Shard) waitUntil(ctx context.Context, condition func() bool) error {
 		case <-ctx.Done():
 			return fault.New(fault.Unavailable, "this replica did not catch up in time: %w", ctx.Err())
 		}
-	}
-}
-
-// keyedLocks holds one lock per transaction, so that the prewrites of a transaction are derived one after the other.
-type keyedLocks struct {
-	mu    sync.Mutex
-	locks map[graph.Timestamp]*keyedLock // guarded by mu
-	free  []*keyedLock                   // guarded by mu: unused locks, for reuse
-}
-
-type keyedLock struct {
-	sync.Mutex
-	users int // guarded by keyedLocks.mu
-}
-
-// lock locks the transaction that started at ts.
-func (k *keyedLocks) lock(ts graph.Timestamp) {
-	k.mu.Lock()
-	l := k.locks[ts]
-	if l == nil {
-		if k.locks == nil {
-			k.locks = map[graph.Timestamp]*keyedLock{}
-		}
-		if n := len(k.free); n > 0 {
-			l, k.free = k.free[n-1], k.free[:n-1]
-		} else {
-			l = &keyedLock{}
-		}
-		k.locks[ts] = l
-	}
-	l.users++
-	k.mu.Unlock()
-	l.Lock()
-}
-
-func (k *keyedLocks) unlock(ts graph.Timestamp) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	l := k.locks[ts]
-	l.Unlock()
-	if l.users--; l.users == 0 {
-		delete(k.locks, ts)
-		k.free = append(k.free, l)
 	}
 }

@@ -342,7 +342,7 @@ func TestHorizon(t *testing.T) {
 	}
 	r.s.horizon.advance(now, r.s.Watermark(), time.Minute, graph.MaxTimestamp)
 	r.s.horizon.advance(now.Add(2*time.Minute), r.s.Watermark(), time.Minute, graph.MaxTimestamp)
-	publishOldestReader(r.s)
+	r.s.publishOldestReader()
 	if _, err := r.runTask(old, task.Task{Kind: task.Values, Predicate: graph.Pred("name"), Frontier: []graph.UID{1}}); err == nil {
 		t.Error("a read below the horizon succeeded")
 	} else {
@@ -413,11 +413,11 @@ func TestMergeNeedsDiscardedVersions(t *testing.T) {
 	now := time.Now()
 	r.s.horizon.advance(now, r.s.Watermark(), time.Minute, graph.MaxTimestamp)
 	r.s.horizon.advance(now.Add(2*time.Minute), r.s.Watermark(), time.Minute, graph.MaxTimestamp)
-	publishOldestReader(r.s)
+	r.s.publishOldestReader()
 	if _, err := r.s.Snapshot(); err != nil {
 		t.Fatal(err)
 	}
-	if got := discardedBelow(r.s); got <= deleted {
+	if got := r.s.horizon.discardedBelow(); got <= deleted {
 		t.Fatalf("versions below %d were discarded, but the value was deleted at %d", got, deleted)
 	}
 	for _, when := range []string{"before", "after"} {

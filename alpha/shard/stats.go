@@ -21,8 +21,7 @@ func (s *Shard) Stats() Stats {
 			w.Building++
 		}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	w.Transactions, w.PendingBytes, w.Retired = len(s.pending), s.pendingBytes, len(s.retired)
+	w.Transactions, w.PendingBytes = s.pending.size()
+	w.Retired = len(s.captures.retiredCopies())
 	return w
 }

@@ -12,170 +12,10 @@ import (
 
 	"dragg/graph"
 	"dragg/posting/keys"
-	"dragg/protos/pb"
-	"dragg/raftgroup/fsm"
 	"dragg/storage"
 )
 
-// snapshotTransfers sends Raft snapshots to other replicas, and receives Raft snapshots from them.
-type snapshotTransfers struct{ shard *Shard }
-
-// capture captures the state between two batches. It also advances discardTs: versions below it may be discarded once the
-// capture is durable.
-func (sn *snapshotTransfers) capture() *capture {
-	s := sn.shard
-	s.applyMu.Lock()
-	defer s.applyMu.Unlock()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.discardTs = max(s.discardTs, discardableAt(s, s.State()))
-	return sn.collect()
-}
-
-// discardedBelow returns the timestamp below which versions may be discarded.
-func discardedBelow(s *Shard) graph.Timestamp {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.discardTs
-}
-
-// collect returns a capture of the current state. The caller holds Shard.applyMu and Shard.mu.
-func (sn *snapshotTransfers) collect() *capture {
-	s, v := sn.shard, sn.shard.State()
-	c := &capture{
-		descriptor: descriptor{s.cfg.Group, s.applied, s.discardTs, v.watermark},
-		meta: &pb.ShardMeta{
-			Version: openMetaVersion, Access: v.access, Applied: s.applied, Seq: v.seq, Watermark: uint64(v.watermark),
-			MaxUid:  uint64(v.firstUnleasedUID),
-			Retired: slices.Clone(s.retired), Horizon: uint64(s.discardTs), Members: v.members, MinStart: uint64(s.ended.minStart),
-			SchemaChanges: v.schemaChanges, Followed: uint64(v.minFollowerTs), MinUid: uint64(v.minUID), Site: v.site,
-			SchemaSince: uint64(v.schemaSince),
-		},
-	}
-	switch fsm.AccessFormatOf(v.access) {
-	case fsm.AccessFormat:
-		c.meta.Version = accessMetaVersion
-	case fsm.NodeRuleFormat:
-		c.meta.Version = nodeRuleMetaVersion
-	}
-	if v.site != nil {
-		c.meta.Version = siteMetaVersion
-	}
-	for _, t := range v.tablets {
-		c.meta.Tablets = append(c.meta.Tablets, t.source)
-		if b := t.saveLocal(); b != nil {
-			c.meta.Builds = append(c.meta.Builds, b)
-		}
-		c.addCopy(t.incarnation(), graph.Timestamp(t.source.Tablet.Base), t.builtTs, t.earlierFloors()...)
-	}
-	for _, in := range v.incoming {
-		c.meta.Incoming = append(c.meta.Incoming, &pb.IncomingTablet{
-			Namespace: uint64(in.name.Namespace), Predicate: in.name.Name, CompleteTs: uint64(in.complete),
-			RoundTs: uint64(in.roundEnd), Next: in.next,
-		})
-		c.addCopy(in.incarnation(), in.base, 0)
-	}
-	for _, f := range v.movedAway {
-		c.meta.MovedCopies = append(c.meta.MovedCopies, &pb.TabletSet{
-			Tablet: f.source.Tablet, Ts: uint64(f.cutoverTs), DerivedSince: f.source.DerivedSince,
-		})
-		if b := f.saveLocal(); b != nil {
-			c.meta.Builds = append(c.meta.Builds, b)
-		}
-		c.addCopy(f.incarnation(), graph.Timestamp(f.source.Tablet.Base), f.builtTs, f.earlierFloors()...)
-	}
-	for _, t := range v.remote {
-		c.meta.Tablets = append(c.meta.Tablets, t.source)
-	}
-	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsSplit(t.Tablet) }) {
-		c.meta.Version = metaVersion
-	}
-	for _, t := range s.types {
-		c.meta.Types = append(c.meta.Types, t)
-	}
-	for startTs, t := range s.pending {
-		c.pending = append(c.pending, pendingTxn{startTs, t})
-	}
-	c.ended = s.ended.starts.Clone()
-	c.sort()
-	return c
-}
-
-// acquireCapture returns the capture that desc describes. Until release is called, its versions and tablet copies are kept.
-func (sn *snapshotTransfers) acquireCapture(desc []byte) (c *capture, release func(), err error) {
-	s := sn.shard
-	expected, err := decodeDescriptor(desc)
-	if err != nil {
-		return nil, nil, err
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.newestCapture != nil && s.newestCapture.descriptor == expected {
-		c = s.newestCapture
-	}
-	for other := range s.sending {
-		if other.descriptor == expected {
-			c = other
-		}
-	}
-	if c == nil {
-		return nil, nil, fmt.Errorf("snapshot of group %d at entry %d: %w", expected.group, expected.applied, fsm.ErrSnapshotDiscarded)
-	}
-	c.streams++
-	s.sending[c] = true
-	return c, func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if c.streams--; c.streams == 0 {
-			delete(s.sending, c)
-		}
-	}, nil
-}
-
-// offer makes c available to other replicas, and returns the timestamp below which versions may be discarded.
-func (sn *snapshotTransfers) offer(c *capture) graph.Timestamp {
-	s := sn.shard
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.durable, s.newestCapture = c.applied, c
-	return sn.discardableTs()
-}
-
-// discardableTs returns the timestamp below which versions may be discarded. It is the lowest horizon of the newest capture and
-// the captures being sent. The caller holds Shard.mu.
-func (sn *snapshotTransfers) discardableTs() graph.Timestamp {
-	s := sn.shard
-	low := s.newestCapture.horizon
-	for c := range s.sending {
-		low = min(low, c.horizon)
-	}
-	return low
-}
-
-// deletable returns a retired copy that is not being sent to another replica, or nil. If the newest capture contains the copy,
-// that capture is no longer offered to other replicas.
-func (sn *snapshotTransfers) deletable() *pb.TabletDrop {
-	s := sn.shard
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, d := range s.retired {
-		inc := graph.Incarnation(d.Incarnation)
-		held := false
-		for c := range s.sending {
-			held = held || c.holds(inc)
-		}
-		if held {
-			continue
-		}
-		if s.newestCapture != nil && s.newestCapture.holds(inc) {
-			s.newestCapture = nil
-		}
-		return d
-	}
-	return nil
-}
-
-func (sn *snapshotTransfers) write(ctx context.Context, c *capture, point []byte, w io.Writer) error {
+func (s *Shard) writeCapture(ctx context.Context, c *capture, point []byte, w io.Writer) error {
 	desc := c.appendBinary(nil)
 	meta, err := c.record()
 	if err != nil {
@@ -204,15 +44,14 @@ func (sn *snapshotTransfers) write(ctx context.Context, c *capture, point []byte
 			return err
 		}
 	}
-	if err := sn.writeLists(ctx, c, id, start, f); err != nil {
+	if err := s.writeLists(ctx, c, id, start, f); err != nil {
 		return err
 	}
 	return f.writeEnd()
 }
 
 // writeLists writes the posting lists after the resume point start, and further resume points between them.
-func (sn *snapshotTransfers) writeLists(ctx context.Context, c *capture, id captureID, start resumePoint, f *frameWriter) error {
-	s := sn.shard
+func (s *Shard) writeLists(ctx context.Context, c *capture, id captureID, start resumePoint, f *frameWriter) error {
 	var list []byte // key of the list being written
 	visit := func(op storage.Op) error {
 		if !bytes.Equal(op.Key, list) && keys.KindOf(op.Key) != keys.KindPart {
@@ -247,10 +86,9 @@ func (sn *snapshotTransfers) writeLists(ctx context.Context, c *capture, id capt
 	return nil
 }
 
-// receive reads the frames before the lists. It checks that the stream belongs to the requested snapshot, and that a resumed
+// receiveCapture reads the frames before the lists. It checks that the stream belongs to the requested snapshot, and that a resumed
 // stream continues the received data.
-func (sn *snapshotTransfers) receive(desc []byte, expected descriptor, r io.Reader) (*snapshotLoader, error) {
-	s := sn.shard
+func (s *Shard) receiveCapture(desc []byte, expected descriptor, r io.Reader) (*snapshotLoader, error) {
 	f := &frameReader{r: r}
 	head, err := f.next()
 	if err != nil {
@@ -281,36 +119,32 @@ func (sn *snapshotTransfers) receive(desc []byte, expected descriptor, r io.Read
 	return l, nil
 }
 
-// replace loads a snapshot and replaces the engine's contents by it. It closes the gate before the replacement.
-func (sn *snapshotTransfers) replace(ctx context.Context, l *snapshotLoader) error {
-	s := sn.shard
+// replaceCapture loads a snapshot and replaces the engine's contents by it. It closes the gate before the replacement.
+func (s *Shard) replaceCapture(ctx context.Context, l *snapshotLoader) error {
 	var note []byte
 	if l.from.key != nil {
 		note = l.stagingNote(l.from)
 	}
 	return s.store.Replace(ctx, note, func(e storage.Staging) error {
-		if err := sn.loadSnapshot(ctx, l, e); err != nil {
+		if err := s.loadSnapshot(ctx, l, e); err != nil {
 			return err
 		}
 		if err := s.gate.close(ctx); err != nil {
 			return err
 		}
 		// Readers below this horizon are refused, so the value is low enough until maintain.go stores the exact one.
-		s.oldestReaderTs.Store(min(s.oldestReaderTs.Load(), uint64(l.expected.horizon)))
+		s.horizon.oldestReaderTs.Store(min(s.horizon.oldestReaderTs.Load(), uint64(l.expected.horizon)))
 		return nil
 	})
 }
 
 // loadSnapshot writes the received state and its record to e.
-func (sn *snapshotTransfers) loadSnapshot(ctx context.Context, l *snapshotLoader, e storage.Staging) error {
-	s := sn.shard
+func (s *Shard) loadSnapshot(ctx context.Context, l *snapshotLoader, e storage.Staging) error {
 	if err := l.load(ctx, e); err != nil {
 		return err
 	}
 	next := l.state
-	s.mu.Lock()
-	discarded := uint64(s.discardTs) // the engine discards versions below it even after the replacement
-	s.mu.Unlock()
+	discarded := uint64(s.horizon.discardedBelow()) // the engine discards versions below it even after the replacement
 	next.meta.Horizon = max(next.meta.Horizon, discarded)
 	batch, err := encodeMeta(next.meta, 0)
 	if err != nil {
@@ -321,17 +155,16 @@ func (sn *snapshotTransfers) loadSnapshot(ctx context.Context, l *snapshotLoader
 
 // discardTransfer deletes the received data after an error, unless the transfer was merely interrupted or canceled. A full disk needs
 // the space, and malformed data would fail again.
-func (sn *snapshotTransfers) discardTransfer(ctx context.Context, err error) error {
+func (s *Shard) discardTransfer(ctx context.Context, err error) error {
 	if errors.Is(err, errStreamBroken) || ctx.Err() != nil {
 		return nil
 	}
-	return sn.shard.engine.DiscardStaged()
+	return s.engine.DiscardStaged()
 }
 
 // dropPartialTransfer deletes a partial snapshot that is no longer needed, because this replica's own state is durable up to
 // the same entry.
-func (sn *snapshotTransfers) dropPartialTransfer(durable uint64) {
-	s := sn.shard
+func (s *Shard) dropPartialTransfer(durable uint64) {
 	note := s.engine.StagedNote()
 	if len(note) == 0 {
 		return
@@ -356,12 +189,12 @@ func (s *Shard) WriteSnapshot(ctx context.Context, desc, point []byte, w io.Writ
 		return err
 	}
 	defer out()
-	c, release, err := s.snapshots.acquireCapture(desc)
+	c, release, err := s.captures.acquire(desc)
 	if err != nil {
 		return err
 	}
 	defer release()
-	if err := s.snapshots.write(ctx, c, point, w); err != nil {
+	if err := s.writeCapture(ctx, c, point, w); err != nil {
 		return fmt.Errorf("sending the snapshot of group %d at entry %d: %w", c.group, c.applied, errors.Join(err, context.Cause(ctx)))
 	}
 	return nil
@@ -375,26 +208,21 @@ func (s *Shard) Restore(ctx context.Context, desc []byte, r io.Reader) error {
 	if err != nil {
 		return err
 	}
-	s.recordMu.Lock()
-	defer s.recordMu.Unlock()
-	l, err := s.snapshots.receive(desc, expected, r)
+	s.record.mu.Lock()
+	defer s.record.mu.Unlock()
+	l, err := s.receiveCapture(desc, expected, r)
 	if err == nil {
 		defer s.gate.open()
-		err = s.snapshots.replace(ctx, l)
+		err = s.replaceCapture(ctx, l)
 	}
 	if err != nil {
 		return fmt.Errorf("restoring the snapshot of group %d at entry %d: %w", expected.group, expected.applied,
-			errors.Join(classifyFull(err), s.snapshots.discardTransfer(ctx, err)))
+			errors.Join(classifyFull(err), s.discardTransfer(ctx, err)))
 	}
 	next := l.state
-	s.applyMu.Lock()
-	defer s.applyMu.Unlock()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.setState(next)
-	s.recordedHash, s.recordSlot, s.recordSynced = nil, 0, false
-	close(s.stateChanged)
-	s.stateChanged = make(chan struct{})
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
+	s.setState(next, 0)
 	s.wake()
 	s.lg.Info("restored a snapshot from another replica", "applied", expected.applied, "watermark", expected.watermark,
 		"tablets", len(next.state.tablets),

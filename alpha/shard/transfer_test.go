@@ -37,7 +37,7 @@ func replica(t testing.TB, e storage.Engine) *testShard {
 // follow applies the entries of log that the replica has not applied.
 func (r *testShard) follow(log [][]byte) {
 	r.t.Helper()
-	for i := int(r.s.applied); i < len(log); i++ {
+	for i := int(r.s.log.applied); i < len(log); i++ {
 		if _, err := r.s.Apply([]fsm.Command{{Index: uint64(i + 1), Data: log[i]}}); err != nil {
 			r.t.Fatal(err)
 		}
@@ -86,7 +86,7 @@ func (r *testShard) restore(desc, stream []byte) {
 // splitSmallLists gives the shard a posting store that splits small lists.
 func (r *testShard) splitSmallLists() {
 	r.s.store = posting.NewStore(r.engine, posting.Config{
-		SplitBytes: 24, OldestReader: func() graph.Timestamp { return graph.Timestamp(r.s.oldestReaderTs.Load()) },
+		SplitBytes: 24, OldestReader: func() graph.Timestamp { return graph.Timestamp(r.s.horizon.oldestReaderTs.Load()) },
 	})
 }
 
@@ -110,7 +110,7 @@ func (r *testShard) rollup() {
 // age advances the time. After several calls, the current watermark becomes the horizon.
 func (r *testShard) age(now *time.Time) {
 	*now = now.Add(time.Second)
-	publishOldestReader(r.s)
+	r.s.publishOldestReader()
 	r.s.horizon.advance(*now, r.s.Watermark(), 3*time.Second, graph.MaxTimestamp)
 }
 
@@ -187,7 +187,7 @@ func TestSnapshotDuringAllChanges(t *testing.T) {
 		straight.follow(r.log)
 		next := replica(t, other.engine)
 		next.s = other.s
-		floor := max(d.horizon, other.s.discardTs)
+		floor := max(d.horizon, other.s.horizon.discardedBelow())
 		next.splitSmallLists()
 		for uid := range graph.UID(7) { // fill the cache with the old state
 			next.value(next.s.Watermark(), "name", uid)
@@ -213,10 +213,10 @@ func TestSnapshotDuringAllChanges(t *testing.T) {
 			fault.ClassOf(err) != fault.Aborted {
 			t.Errorf("seed %d: reader below the horizon: error %v, want class Aborted", seed, err)
 		}
-		publishOldestReader(next.s)
+		next.s.publishOldestReader()
 		next.rollup()
 		check("after a rollup", floor, r.ts)
-		if got, want := recordOf(t, next.s).String(), recordOf(t, r.s); len(want.Pending) != len(next.s.pending) {
+		if got, want := recordOf(t, next.s).String(), recordOf(t, r.s); len(want.Pending) != len(next.s.pending.txns) {
 			t.Errorf("seed %d: wrong number of pending transactions; record %s", seed, got)
 		}
 	}
@@ -228,7 +228,7 @@ func TestSnapshotDuringAllChanges(t *testing.T) {
 // TestExportResumes checks that an export that begins at any list returns the same changes as the rest of a complete export.
 func TestExportResumes(t *testing.T) {
 	r := randomLog(t, 5, 120)
-	c := r.s.snapshots.capture()
+	c := r.s.capture()
 	for _, e := range c.copies {
 		var all []storage.Op
 		collect := func(into *[]storage.Op) func(storage.Op) error {
@@ -265,7 +265,7 @@ func TestDropWhileSending(t *testing.T) {
 		if _, ok := r.s.State().TabletInZero(graph.Pred("name")); ok {
 			r.change(&pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "name", Force: true}}})
 		}
-		if err := deleteRetired(t.Context(), r.s); err != nil {
+		if err := r.s.deleteRetired(t.Context()); err != nil {
 			t.Error(err)
 		}
 	})
@@ -281,7 +281,7 @@ func TestDropWhileSending(t *testing.T) {
 	if len(r.s.RetiredCopies()) != 1 {
 		t.Fatal("a copy was deleted while it was being sent")
 	}
-	if err := deleteRetired(t.Context(), r.s); err != nil {
+	if err := r.s.deleteRetired(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if err := r.s.WriteSnapshot(t.Context(), desc, nil, new(bytes.Buffer)); !errors.Is(err, fsm.ErrSnapshotDiscarded) {

@@ -133,13 +133,13 @@ func TestPrewriteUnderAnOldEpochIsRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t, crashable(), "name: string .")
 			startTs := r.begin()
-			changes, w, err := r.s.prewriter.derive(
+			changes, w, err := r.s.derive(
 				&PrewriteRequest{StartTs: startTs, Steps: [][]graph.Edge{r.edges("1 name x")}}, func() error { return nil })
 			if err != nil {
 				t.Fatal(err)
 			}
 			change(r)
-			_, err = r.s.prewriter.proposePrewrite(t.Context(), &pb.GroupEntry{Prewrite: &pb.Prewrite{
+			_, err = r.s.defaultWriter.proposePrewrite(t.Context(), &pb.GroupEntry{Prewrite: &pb.Prewrite{
 				StartTs: uint64(startTs), Pending: changes.AppendBinary(nil), Epochs: w.Epochs, Keys: w.Keys,
 			}}, nil)
 			aborted(t, "the write", err)
@@ -219,7 +219,7 @@ func TestClosedTransactionRefusesPrewrites(t *testing.T) {
 
 func TestPendingBytesAreLimited(t *testing.T) {
 	r := newRig(t, crashable(), "name: string .")
-	r.s.cfg.PendingBytes = 1000
+	r.s.pending.maxBytes = 1000
 	var err error
 	n := 0
 	for ; err == nil && n < 100; n++ {
@@ -239,7 +239,7 @@ func TestPendingBytesAreLimited(t *testing.T) {
 // A merge is not refused if it exceeds the limit of pending changes, and not aborted while it writes to other groups.
 func TestMergeExceedsPendingBytes(t *testing.T) {
 	r := newRig(t, crashable(), "name: string .")
-	r.s.cfg.PendingBytes = 1000
+	r.s.pending.maxBytes = 1000
 	startTs := r.begin()
 	for i := range 20 {
 		edges := r.edges(fmt.Sprint(i+1, " name ", strings.Repeat("x", 100)))
@@ -256,7 +256,7 @@ func TestMergeExceedsPendingBytes(t *testing.T) {
 // A transaction that writes the same edges again and again has more and more conflict keys, which count toward the limit.
 func TestConflictKeysAreLimited(t *testing.T) {
 	r := newRig(t, crashable(), "friend: [uid] .")
-	r.s.cfg.PendingBytes = 1000
+	r.s.pending.maxBytes = 1000
 	startTs := r.begin()
 	var err error
 	for range 1000 {
@@ -312,9 +312,7 @@ func TestIdle(t *testing.T) {
 	if got := r.s.IdleTxns(now.Add(2*time.Minute), time.Minute); !slices.Equal(got, []graph.Timestamp{a, b}) {
 		t.Errorf("idle after two minutes: %v", got)
 	}
-	r.s.mu.Lock()
-	r.s.lastUsed[b] = now.Add(90 * time.Second)
-	r.s.mu.Unlock()
+	r.s.pending.useUntil(b, now.Add(90*time.Second))
 	if got := r.s.IdleTxns(now.Add(2*time.Minute), time.Minute); !slices.Equal(got, []graph.Timestamp{a}) {
 		t.Errorf("idle after recent use of one transaction: %v", got)
 	}

@@ -35,8 +35,8 @@ func newUniqueSearch(def *schema.Predicate, most int) *uniqueSearch {
 }
 
 // checkUnique returns an error with an example if two graph nodes have the same value under definition def.
-func (c *dataChecker) checkUnique(ctx context.Context, t *tablet, def *schema.Predicate) error {
-	return c.search(ctx, t, newUniqueSearch(def, int(max(c.shard.cfg.CacheBytes/8, 1<<20))/seenEntryBytes))
+func (s *Shard) checkUnique(ctx context.Context, t *tablet, def *schema.Predicate) error {
+	return s.searchDuplicates(ctx, t, newUniqueSearch(def, int(max(s.cfg.CacheBytes/8, 1<<20))/seenEntryBytes))
 }
 
 // findsValues reports whether an index of p finds the graph nodes with a value of type id.
@@ -47,11 +47,11 @@ func findsValues(p *schema.Predicate, id types.ID) bool {
 }
 
 // checkChangedUnique is like checkUnique, but searches only for the values of graph nodes that changed after sinceTs. It needs an index.
-func (c *dataChecker) checkChangedUnique(ctx context.Context, t *tablet, def *schema.Predicate, sinceTs graph.Timestamp) error {
-	s, memory := c.shard, new(lookup.Scratch)
+func (s *Shard) checkChangedUnique(ctx context.Context, t *tablet, def *schema.Predicate, sinceTs graph.Timestamp) error {
+	memory := new(lookup.Scratch)
 	state, view := s.State(), memory.View(s.store, s.Watermark(), nil)
 	defer view.Close()
-	return c.eachChanged(ctx, t, sinceTs, func(node graph.UID, p record.Posting) error {
+	return s.eachChanged(ctx, t, sinceTs, func(node graph.UID, p record.Posting) error {
 		defer memory.Reset()
 		converted, err := types.Convert(p.Value, def.Type)
 		if err != nil {
@@ -77,10 +77,10 @@ func (c *dataChecker) checkChangedUnique(ctx context.Context, t *tablet, def *sc
 	})
 }
 
-func (c *dataChecker) search(ctx context.Context, t *tablet, u *uniqueSearch) error {
+func (s *Shard) searchDuplicates(ctx context.Context, t *tablet, u *uniqueSearch) error {
 	for ; u.part < u.parts; u.part++ {
 		u.seen = map[[2]uint64]graph.UID{}
-		err := c.eachValue(ctx, t, func(node graph.UID, p record.Posting) error { return u.add(node, p.Value, p.Lang) })
+		err := s.eachValue(ctx, t, func(node graph.UID, p record.Posting) error { return u.add(node, p.Value, p.Lang) })
 		if err != nil {
 			return err
 		}

@@ -32,7 +32,7 @@ func TestDuplicatesAreFound(t *testing.T) {
 	def := parse("name: string @index(exact) @unique .")
 	search := func(most int) error {
 		s := newUniqueSearch(def, most)
-		err := r.s.checks.search(t.Context(), r.s.State().tablets[def.Name], s)
+		err := r.s.searchDuplicates(t.Context(), r.s.State().tablets[def.Name], s)
 		if many := most < 1000; many != (s.parts > 1) {
 			t.Errorf("%d passes with memory for %d hashes", s.parts, most)
 		}

@@ -89,8 +89,8 @@ func checkVectorLength(def *schema.Predicate, node graph.UID, v types.Value, len
 }
 
 // storedVectorLength is like vectorLength, for the current data.
-func (c *dataChecker) storedVectorLength(t *tablet) (int, error) {
-	view := c.shard.store.View(c.shard.Watermark(), nil)
+func (s *Shard) storedVectorLength(t *tablet) (int, error) {
+	view := s.store.View(s.Watermark(), nil)
 	defer view.Close()
 	n, err := vectorLength(view, t)
 	if err != nil {

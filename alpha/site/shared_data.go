@@ -11,7 +11,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha/peers"
-	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -141,7 +140,7 @@ func (d sharedData) groupDigest(ctx context.Context, r *pb.SiteDigestRequest) (*
 	p, sum := &schema.Predicate{Name: graph.Pred(r.Predicate), Type: types.ID(r.Type)}, newDigest(r)
 	foundBytes := 0
 	node, values := uint64(0), map[uint64]bool{} // earlier versions could store a value of a list twice
-	err := shard.ReadPredicate(ctx, d.cfg.Shard, graph.Timestamp(r.At), p.Name, func(batch []*pb.Change, _ []byte) error {
+	err := d.cfg.Shard.ReadPredicate(ctx, graph.Timestamp(r.At), p.Name, func(batch []*pb.Change, _ []byte) error {
 		for _, c := range batch {
 			e, err := wire.DecodeEdge(c.Edge)
 			if err != nil {

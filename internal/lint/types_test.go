@@ -15,7 +15,6 @@ var largeStructs = map[string]int{
 	"alpha.Config":            33,
 	"alpha.Node":              25,
 	"alpha/server.Config":     24,
-	"alpha/shard.Shard":       41,
 	"alpha/shard.State":       21,
 	"cmd/command.alphaFlags":  25,
 	"query/plan.Node":         25,

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"dragg/alpha/changes"
-	"dragg/alpha/shard"
 	"dragg/fsck"
 	"dragg/graph"
 	"dragg/protos/pb"
@@ -200,7 +199,7 @@ func (c *Cluster) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*
 	}
 	for _, g := range c.groups {
 		isCurrent := c.currentPredicates(g)
-		err := shard.ReadContents(ctx, g.shard, min(at, g.watermark()), nil, func(list []*pb.Change, _ []byte) error {
+		err := g.shard.ReadContents(ctx, min(at, g.watermark()), nil, func(list []*pb.Change, _ []byte) error {
 			list = slices.DeleteFunc(list, func(c *pb.Change) bool {
 				return g.watermark() < at && !isCurrent[graph.Predicate{Namespace: graph.Namespace(c.Namespace), Name: c.Predicate}]
 			})

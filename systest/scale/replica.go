@@ -16,7 +16,7 @@ import (
 // commands.
 type replica struct {
 	group graph.GroupID
-	shard *shard.Shard
+	shard *shard.Writer
 	index uint64
 }
 
@@ -25,8 +25,8 @@ func newReplica(group graph.GroupID) (*replica, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &replica{group: group, shard: s}
-	s.SetProposer(r)
+	r := &replica{group: group}
+	r.shard = s.Writer(r)
 	return r, nil
 }
 

@@ -21,7 +21,7 @@ import (
 
 // alpha is the state of an Alpha process: a shard and an engine that can lose unsynced data.
 type alpha struct {
-	*shard.Shard
+	*shard.Writer
 	group  graph.GroupID
 	engine *memkv.Engine
 	skew   time.Duration // deviation of its clock
@@ -40,7 +40,7 @@ func (p proposer) ProposeWithContinuation(_ context.Context, cmd []byte, _ func(
 
 func (c *cluster) openAlpha(n *node) error {
 	a := n.alpha
-	if a.Shard != nil {
+	if a.Writer != nil {
 		loss := []memkv.Loss{memkv.LoseNothing, memkv.LoseSuffix, memkv.LoseAny, memkv.LoseAll}[c.w.rng.IntN(4)]
 		a.engine = a.engine.Crash(loss, c.w.rng.Uint64())
 	}
@@ -50,8 +50,7 @@ func (c *cluster) openAlpha(n *node) error {
 	if err != nil {
 		return err
 	}
-	s.SetProposer(proposer{n.g, n})
-	a.Shard, n.machine = s, s
+	a.Writer, n.machine = s.Writer(proposer{n.g, n}), s
 	return nil
 }
 
@@ -114,7 +113,7 @@ func withoutDecision(b *pb.StreamBatch) *pb.StreamBatch {
 func (c *cluster) receive(t *fiber, n *node, isLeader func() bool) {
 	cfg := move.Config{
 		Group: n.alpha.group, Destination: destination{n.alpha, t, isLeader}, Source: source{c, n, t}, Zero: zeroClient{c, n, t},
-		OldestSnapshot: func() graph.Timestamp { return shard.OldestSnapshot(n.alpha.Shard) },
+		OldestSnapshot: n.alpha.OldestSnapshot,
 		Throttle:       func(context.Context, int) error { return nil },
 		Now:            func() time.Time { return time.Unix(0, int64(c.w.now)) },
 		OnProgress:     func(move.Progress) {}, Logger: slog.New(slog.DiscardHandler),
