@@ -21,7 +21,7 @@ run: build ## start a database in ./data with the film example, and stay up unti
 	@exec bin/dragg up --data $(DATA) --example film --log-level warn
 
 bench: build ## run the commands of docs/benchmarks.md
-	grep '^go test' docs/benchmarks.md | bash -v
+	grep '^go test' docs/benchmarks.md | xargs -d '\n' -n 1 -t bash -c
 
 compare: build ## speed and memory relative to an older program, OLD=dragg
 	$(GO) test -tags systest -timeout 30m -run '^$$' -bench Compare -benchtime 1x ./systest/bench -args -old "$(abspath $(OLD))" -people 20000

@@ -88,7 +88,7 @@ func runTutorial(t *testing.T, d *Dragg) {
 	t.Helper()
 	term := newTerminal(t, d.offset, d.Data)
 	query, _ := readmeBlocks(t)
-	term.check(t, query[1], `{…"films": 11…}`)
+	term.check(t, query[1], `{…"count(director.film)": 11…}`)
 	term.checkPage(t, "docs/tutorial.md", 8)
 }
 
@@ -140,6 +140,9 @@ func (term terminal) checkProgram(t *testing.T, language, file, prepare, run str
 // shownAs returns a pattern for an output in a page. Timestamps, uids and durations may differ, and … stands for any text.
 func shownAs(text string) *regexp.Regexp {
 	pattern := regexp.QuoteMeta(strings.TrimSpace(text))
+	if rest, ok := strings.CutPrefix(pattern, omitted+"\n"); ok { // a first line of … also stands for no line
+		pattern = omitted + rest
+	}
 	for varies, by := range map[string]string{
 		`0x[0-9a-f]+`:                   `0x[0-9a-f]+`,
 		`(_ts":\s?)\d+`:                 `$1\d+`,
