@@ -53,7 +53,7 @@ func TestOperationsPrintCommands(t *testing.T) {
 	}
 	quoted := regexp.MustCompile(`'[^']*'|"[^"]*"`)
 	for _, c := range commands {
-		text, _, _ := strings.Cut(strings.ReplaceAll(c[1], "\\\n", ""), " #") // removes the comment
+		text, _, _ := strings.Cut(strings.ReplaceAll(c[1], "\\\n", ""), " #")       // removes the comment
 		words := strings.Fields(quoted.ReplaceAllString(text, "user=a;password=b")) // every flag accepts this text
 		cmd, rest, err := command.Root().Find(words)
 		if err == nil {
