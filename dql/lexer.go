@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"dragg/internal/fault"
 )
 
 // lexer splits a text into tokens. It also checks that strings are closed, and that brackets and braces match.
@@ -25,9 +27,9 @@ type lexer struct {
 }
 
 // lex appends the tokens of text to toks, with tEOF at the end. It returns the slice also with an error, so that its memory can
-// be reused.
-func lex(toks []token, text string) ([]token, error) {
-	l := &lexer{text: text, line: 1, mathAt: -1, toks: slices.Grow(toks, len(text)/4+8)}
+// be reused. It stops early in a text that is nested far deeper than maxDepth; the parser applies the exact limit.
+func lex(toks []token, text string, maxDepth int) ([]token, error) {
+	l := &lexer{text: text, line: 1, mathAt: -1, toks: slices.Grow(toks, min(len(text)/4+8, 1<<16))}
 	for {
 		l.skipSpace()
 		if l.off >= len(text) {
@@ -35,6 +37,9 @@ func lex(toks []token, text string) ([]token, error) {
 		}
 		if err := l.next(); err != nil {
 			return l.toks, err
+		}
+		if (l.parens+l.braces-8)/4 > maxDepth {
+			return l.toks, fault.Limit(maxDepth, "the query is too large: more than %d levels of nesting")
 		}
 	}
 	if l.parens > 0 {

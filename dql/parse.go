@@ -94,7 +94,7 @@ func newParser(text string, opts Options) (*parser, error) {
 	p := parserPool.Get().(*parser)
 	p.opts = opts
 	var err error
-	if p.toks, err = lex(p.toks, text); err != nil {
+	if p.toks, err = lex(p.toks, text, opts.Depth); err != nil {
 		p.release()
 		return nil, err
 	}

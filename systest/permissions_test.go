@@ -62,6 +62,7 @@ func httpPermissions() map[string]string {
 	table := map[string]string{
 		"alpha /query": clients, "alpha /mutate": clients, "alpha /commit": clients, "alpha /alter": clients, "alpha /admin": clients, "alpha GET /admin": clients,
 		"alpha /query/": everybody, "alpha /mutate/": everybody, "alpha /commit/": everybody, "alpha /alter/": everybody, // these only return errors
+		"alpha POST /import":  clients,
 		"alpha /admin/schema": "tenant root", "alpha /admin/schema/validate": clients, "alpha /graphql": clients,
 		"alpha /admin/shutdown": "login root admin", "alpha /admin/draining": "login root operator admin",
 		"alpha /admin/config/cache_mb": "login root admin", // only returns an error

@@ -7,6 +7,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/alpha/access"
+	"dragg/alpha/graphql"
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/cluster/admin"
@@ -18,12 +19,13 @@ import (
 
 // Loader is a live.Client that loads data into namespace 0 through this node, with all permissions.
 type Loader struct {
-	txns *txn.Executor
-	zero cluster.Zero
+	txns    *txn.Executor
+	zero    cluster.Zero
+	graphql *graphql.Service
 }
 
 // Loader returns the Loader of this node.
-func (s *Server) Loader() Loader { return Loader{s.txns, s.cfg.Zero} }
+func (s *Server) Loader() Loader { return Loader{s.txns, s.cfg.Zero, s.graphql} }
 
 // Query implements live.Client.
 func (l Loader) Query(ctx context.Context, r *api.Request) (*api.Response, error) {
@@ -33,6 +35,11 @@ func (l Loader) Query(ctx context.Context, r *api.Request) (*api.Response, error
 // Alter implements live.Client.
 func (l Loader) Alter(ctx context.Context, op *api.Operation) error {
 	return l.txns.Alter(ctx, access.System(0), op)
+}
+
+// UploadGraphQL implements live.GraphQLUploader.
+func (l Loader) UploadGraphQL(ctx context.Context, text string) error {
+	return l.graphql.Upload(ctx, access.System(0), text)
 }
 
 // LeaseUIDs implements live.Client.

@@ -78,6 +78,7 @@ func (s *Server) routes() []route {
 		{"/query/", everybody, invalid},
 		{"/mutate", checked, postOnly(s.httpMutate)},
 		{"/mutate/", everybody, invalid},
+		{"POST /import", checked, http.HandlerFunc(s.httpImport)},
 		{"/commit", checked, postOnly(s.httpCommit)},
 		{"/commit/", everybody, invalid},
 		{"/alter", checked, postOnly(s.withAdminToken("", s.httpAlter))},

@@ -94,6 +94,13 @@ func (s *Server) httpGraphQLSchema(w http.ResponseWriter, r *http.Request) {
 	}
 	ctx, stop := s.detachedContext(r)
 	defer stop()
+	var exported []struct{ Schema string } // an export of Dgraph has a list with the schema of each namespace
+	if json.Unmarshal(body, &exported) == nil && len(exported) == 1 {
+		body = []byte(exported[0].Schema)
+	} else if len(exported) > 1 {
+		refuse(w, errors.New("the file is an export with the schemas of several namespaces: load its directory with dragg live --namespaces"))
+		return
+	}
 	if err := s.graphql.Upload(ctx, identityOf(r), string(body)); err != nil {
 		sendError(w, codeError, err, false)
 		return

@@ -94,10 +94,17 @@ func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 
 // Alter implements api.DgraphServer.
 func (s *service) Alter(ctx context.Context, op *api.Operation) (*api.Payload, error) {
-	if err := s.server.checkAdminMetadata(ctx); err != nil {
-		return nil, fault.ToGRPC(err)
+	err := s.server.checkAdminMetadata(ctx)
+	switch mode := strings.Join(metadata.ValueFromIncomingContext(ctx, live.SchemaModeKey), ""); {
+	case mode == live.SchemaModeDefine:
+		err = s.server.define(ctx, senderOf(ctx), op.Schema, err == nil)
+	case err != nil:
+	case mode == live.SchemaModeGraphQL:
+		err = s.server.graphql.Upload(ctx, senderOf(ctx), op.Schema)
+	default:
+		err = s.server.alter(ctx, senderOf(ctx), op)
 	}
-	if err := s.server.alter(ctx, senderOf(ctx), op); err != nil {
+	if err != nil {
 		return nil, fault.ToGRPC(err)
 	}
 	return &api.Payload{Data: []byte("Done")}, nil
@@ -114,7 +121,8 @@ const ClusterKey = "cluster"
 
 // CheckVersion implements api.DgraphServer.
 func (s *service) CheckVersion(ctx context.Context, _ *api.Check) (*api.Version, error) {
-	_ = grpc.SetHeader(ctx, metadata.Pairs(ClusterKey, s.server.cfg.ID.Cluster)) // fails only if the request has ended
+	header := metadata.Pairs(ClusterKey, s.server.cfg.ID.Cluster, live.RequestBytesKey, strconv.Itoa(s.server.cfg.RequestBytes))
+	_ = grpc.SetHeader(ctx, header) // fails only if the request has ended
 	return &api.Version{Tag: s.server.cfg.Version}, nil
 }
 

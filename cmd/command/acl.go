@@ -42,7 +42,7 @@ type aclCommand struct {
 // add adds the flags that all acl commands share.
 func (a *aclCommand) add(cmd *cobra.Command, run func(ctx context.Context) error) *cobra.Command {
 	f := cmd.Flags()
-	f.StringVarP(&a.at.alpha, "alpha", "a", "localhost", "host or host:port of an Alpha's gRPC service (port 9080)")
+	f.StringVarP(&a.at.alpha, "alpha", "a", "localhost", "host or host:port of an Alpha's gRPC service (port 9080); several with commas")
 	f.Var(&a.at.creds, "guardian-creds", `login of a guardian: "user=NAME;password=PASSWORD;namespace=NUMBER"`)
 	f.Lookup("guardian-creds").Annotations = map[string][]string{envKey: {"creds"}}
 	f.StringVarP(&a.user, "user", "u", "", "name of the user")

@@ -22,7 +22,7 @@ func Bulk() *cobra.Command {
 	f.add(defaults, "data")
 	a.add(defaults)
 	cmd := &cobra.Command{
-		Use: "bulk", Short: "Load RDF or JSON into a new database, before it is started", Args: cobra.NoArgs,
+		Use: "bulk", Short: "Load files into a new database, before it is started", Args: cobra.NoArgs,
 		Long: "Load files into an empty data directory, many times faster than dragg live. Then start the database with dragg up. For a\n" +
 			"cluster, start dragg zero with the directory zero in it, and dragg alpha with the directory alpha; further nodes receive the\n" +
 			"data when they join.",
@@ -37,8 +37,14 @@ func Bulk() *cobra.Command {
 			} else if len(entries) > 0 {
 				return fmt.Errorf("--data: %s is not empty; use dragg live to load files into a running database", f.data)
 			}
-			if err := loads.set(&cfg); err != nil {
+			if err := loads.set(cmd, &cfg); err != nil {
 				return err
+			}
+			if cfg.DryRun {
+				if f.data, err = os.MkdirTemp("", "dragg-bulk-"); err != nil {
+					return err
+				}
+				defer func() { err = errors.Join(err, os.RemoveAll(f.data)) }()
 			}
 			lg, err := f.log.logger(cmd.ErrOrStderr())
 			if err != nil {
@@ -59,11 +65,14 @@ func Bulk() *cobra.Command {
 				return err
 			}
 			memory := limitMemory(cmd.Context(), f.memory)
-			cfg.Logger, cfg.Progress = lg, cmd.OutOrStdout()
+			cfg.Logger = lg
 			err = bulk.Run(cmd.Context(), bulk.Config{
 				Live: cfg, Zero: f.zero(zeroDir, lg), Alpha: a.config(f, alphaDir, memory, lg),
 				TempDir: temp, Workers: runtime.GOMAXPROCS(0),
 			})
+			if cfg.DryRun {
+				return err
+			}
 			if err != nil {
 				return errors.Join(err, fmt.Errorf("the load is incomplete: delete %s before you repeat it", f.data))
 			}

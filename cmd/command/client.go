@@ -21,12 +21,15 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/resolver"
+	"google.golang.org/grpc/resolver/manual"
 
 	"dragg/alpha/server"
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/textfile"
 	"dragg/load/convert"
 	"dragg/load/live"
 )
@@ -39,16 +42,28 @@ type client struct {
 	conn   *grpc.ClientConn
 	dgraph api.DgraphClient
 	// leases requests uids from Zero. If it is nil, the client requests them from the Alpha.
-	leases *cluster.Client
+	leases   *cluster.Client
+	hasLogin bool
 }
 
-// dial returns a connection to a server, with TLS unless secure is nil.
+// dial returns a connection to a server, with TLS unless secure is nil. Of several addresses with commas, it uses the first that responds,
+// and another one when this one fails.
 func dial(address string, secure *tls.Config, opts ...grpc.DialOption) (*grpc.ClientConn, error) {
 	transport := insecure.NewCredentials()
 	if secure != nil {
 		transport = credentials.NewTLS(secure)
 	}
-	conn, err := grpc.NewClient(address, append(opts, grpc.WithTransportCredentials(transport),
+	name := address
+	if strings.Contains(address, ",") {
+		var all resolver.State
+		for one := range strings.SplitSeq(address, ",") {
+			all.Addresses = append(all.Addresses, resolver.Address{Addr: one, ServerName: one})
+		}
+		servers := manual.NewBuilderWithScheme("servers")
+		servers.InitialState(all)
+		name, opts = "servers:///", append(opts, grpc.WithResolvers(servers))
+	}
+	conn, err := grpc.NewClient(name, append(opts, grpc.WithTransportCredentials(transport),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: time.Second},
 			MinConnectTimeout: reachTimeout,
@@ -113,11 +128,35 @@ func (c *client) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
 	return err
 }
 
-// clusterID returns the id of the cluster, or "" if the server does not report it, such as a server of Dgraph.
-func (c *client) clusterID(ctx context.Context) (string, error) {
+// Define implements live.Definer.
+func (c *client) Define(ctx context.Context, text string) error {
+	return c.Alter(metadata.AppendToOutgoingContext(ctx, live.SchemaModeKey, live.SchemaModeDefine), &api.Operation{Schema: text})
+}
+
+// UploadGraphQL implements live.GraphQLUploader.
+func (c *client) UploadGraphQL(ctx context.Context, text string) error {
+	return c.Alter(metadata.AppendToOutgoingContext(ctx, live.SchemaModeKey, live.SchemaModeGraphQL), &api.Operation{Schema: text})
+}
+
+// InNamespace implements live.NamespaceSelector. A server without access control would ignore the selection.
+func (c *client) InNamespace(ctx context.Context, ns graph.Namespace) (context.Context, error) {
+	if !c.hasLogin && ns != 0 {
+		return nil, fmt.Errorf("--namespaces: to load into namespace %d, enable access control, create the namespace, "+
+			"and log in as a superadmin with --creds", ns)
+	}
+	return metadata.AppendToOutgoingContext(ctx, "galaxy-operation", "true", "force-namespace", strconv.FormatUint(uint64(ns), 10)), nil
+}
+
+// describeServer sets the id of the cluster and the limit of requests, unless the server does not report them, such as one of Dgraph.
+func (c *client) describeServer(ctx context.Context, cfg *live.Config) error {
 	var header metadata.MD
 	_, err := c.dgraph.CheckVersion(ctx, &api.Check{}, grpc.Header(&header))
-	return strings.Join(header.Get(server.ClusterKey), ""), fault.FromGRPC(err)
+	cfg.Cluster = strings.Join(header.Get(server.ClusterKey), "")
+	cfg.RequestBytes, _ = strconv.Atoi(strings.Join(header.Get(live.RequestBytesKey), ""))
+	if cfg.XIDDir == "" { // only the progress needs the id
+		return nil
+	}
+	return fault.FromGRPC(err)
 }
 
 // reachTimeout is the time to wait until a server accepts a connection.
@@ -136,7 +175,7 @@ func withClient(ctx context.Context, dst *target, wait bool, fn func(c *client) 
 	if err != nil {
 		return fmt.Errorf("--alpha: %w", err)
 	}
-	c := &client{conn: conn, dgraph: api.NewDgraphClient(conn)}
+	c := &client{conn: conn, dgraph: api.NewDgraphClient(conn), hasLogin: dst.creds.user != ""}
 	if !isReachable(ctx, conn, wait) {
 		if ctx.Err() != nil {
 			return errors.Join(ctx.Err(), c.close())
@@ -176,12 +215,18 @@ func input(cmd *cobra.Command, args []string, file string) (string, error) {
 		return "", errors.New("specify either the text or --file, not both")
 	case file != "" && file != "-":
 		b, err := os.ReadFile(file)
-		return string(b), err
+		if err != nil {
+			return "", err
+		}
+		text, err := textfile.ReadAll(bytes.NewReader(b))
+		if err != nil {
+			return "", fmt.Errorf("%s: %w", file, err)
+		}
+		return text, nil
 	case len(args) > 0 && args[0] != "-":
 		return args[0], nil
 	}
-	b, err := io.ReadAll(cmd.InOrStdin())
-	return string(b), err
+	return textfile.ReadAll(cmd.InOrStdin())
 }
 
 // printJSON prints indented JSON.

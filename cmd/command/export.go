@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -46,6 +48,9 @@ func Export() *cobra.Command {
 				if err != nil {
 					return err
 				}
+				for _, name := range slices.Sorted(maps.Keys(o.Omitted)) {
+					_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "left out the passwords in %s, which only a backup contains\n", name)
+				}
 				_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote %d %s; load them with: dragg live -s %s -f %s\n", o.Quads, unitOf(o), schema, data)
 				return errors.Join(err, exportGraphQL(cmd, query, filepath.Join(dir, "export.graphql")))
 			})
@@ -76,7 +81,6 @@ func exportGraphQL(cmd *cobra.Command, query convert.QueryFunc, name string) err
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote the GraphQL schema; after the load, upload it with: "+
-		"curl localhost:8080/admin/schema --data-binary @%s\n", name)
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote the GraphQL schema to %s; the load uploads it\n", name)
 	return err
 }

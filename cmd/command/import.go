@@ -18,16 +18,19 @@ import (
 
 // importer converts the data of another database and loads it.
 type importer struct {
-	at  target
-	out string // directory for the converted data; "" to load the data into the cluster
-	log logFlags
-	cfg live.Config
+	at    target
+	out   string // directory for the converted data; "" to load the data into the cluster
+	log   logFlags
+	cfg   live.Config
+	loads loadFlags
+	// graphQL is the GraphQL schema of the source; "" if it has none.
+	graphQL string
 }
 
 // Import returns the commands that load data from other databases.
 func Import() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "import", Short: "Load data from Dgraph, PostgreSQL, Neo4j or CSV files", Args: cobra.NoArgs, RunE: showHelp,
+		Use: "import", Short: "Load data from Dgraph, PostgreSQL, Neo4j, CSV or GraphML", Args: cobra.NoArgs, RunE: showHelp,
 		Long: "Convert the data and schema of another database, and load them into a running cluster. With --out, the converted\n" +
 			"data is written to files for dragg live instead.",
 		Example: "  dragg import dgraph old-server:9080\n" +
@@ -36,7 +39,7 @@ func Import() *cobra.Command {
 			"  dragg import csv people.csv companies.csv --mapping mapping.yaml",
 		FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
 	}
-	cmd.AddCommand(importDgraph(), importPostgres(), importNeo4j(), importCSV())
+	cmd.AddCommand(importDgraph(), importPostgres(), importNeo4j(), importCSV(), importGraphML())
 	return cmd
 }
 
@@ -44,6 +47,7 @@ func (i *importer) add(cmd *cobra.Command) *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&i.out, "out", "", "directory for the converted data, instead of loading it")
 	f.IntVarP(&i.cfg.Concurrency, "conc", "c", 4, "number of concurrent transactions")
+	i.loads.addCommon(f, &i.cfg)
 	i.log.add(f)
 	i.at.addAlpha(f)
 	i.at.addOffset(f)
@@ -59,8 +63,12 @@ func importDgraph() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			from.alpha = args[0]
 			return withClient(cmd.Context(), &from, true, func(c *client) error {
-				return i.run(cmd, func(ctx context.Context, o *convert.Output) (string, error) {
-					return convert.Dgraph(ctx, c.snapshot(), o)
+				return i.run(cmd, func(ctx context.Context, o *convert.Output) (_ string, err error) {
+					query := c.snapshot()
+					if i.graphQL, err = convert.GraphQLSchema(ctx, query); err != nil {
+						return "", err
+					}
+					return convert.Dgraph(ctx, query, o)
 				})
 			})
 		},
@@ -85,57 +93,59 @@ func importPostgres() *cobra.Command {
 }
 
 func importNeo4j() *cobra.Command {
-	i := &importer{}
-	return i.add(&cobra.Command{
-		Use: "neo4j FILE", Short: "Load an export of Neo4j, with labels as types and relationships as edges", Args: cobra.ExactArgs(1),
-		Long: "Load the file that Neo4j writes with: CALL apoc.export.json.all('export.json')",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return i.run(cmd, func(_ context.Context, o *convert.Output) (_ string, err error) {
-				f, err := os.Open(args[0])
-				if err != nil {
-					return "", err
-				}
-				defer func() { err = errors.Join(err, f.Close()) }()
-				return "", convert.Neo4j(f, o)
-			})
-		},
+	return importFiles("neo4j", &cobra.Command{
+		Use: "neo4j FILE...", Short: "Load an export of Neo4j, with labels as types and relationships as edges",
+		Long: "Load the file that Neo4j writes with: CALL apoc.export.json.all('export.json')\n" +
+			"For the CSV files of neo4j-admin import and of APOC, use dragg import csv.",
 	})
 }
 
 func importCSV() *cobra.Command {
-	i, mapping := &importer{}, ""
-	cmd := &cobra.Command{
-		Use: "csv FILE...", Short: "Load CSV files, with their columns as predicates", Args: cobra.MinimumNArgs(1),
-		Long: "Load files whose first lines contain the names of the columns. The file name becomes the type, and the first column\n" +
-			"identifies a row. A mapping changes this, and turns columns into edges to the rows of other files: see docs/import.md.",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return i.run(cmd, func(_ context.Context, o *convert.Output) (string, error) {
-				var m convert.Mapping
-				if mapping != "" {
-					var err error
-					if m, err = convert.ReadMapping(mapping); err != nil {
-						return "", err
-					}
-				}
-				for _, file := range args {
-					if err := convert.CSV(file, m, o); err != nil {
-						return "", err
-					}
-				}
-				return "", nil
-			})
-		},
+	return importFiles("csv", &cobra.Command{
+		Use: "csv FILE...", Short: "Load tables and edge lists, with their columns as predicates",
+		Long: "Load tables whose first lines contain the names of the columns. The file name becomes the type, and each row a node.\n" +
+			"A mapping changes this, and turns columns and whole tables into edges: see docs/import.md.",
+	})
+}
+
+func importGraphML() *cobra.Command {
+	return importFiles("graphml", &cobra.Command{Use: "graphml FILE...", Short: "Load GraphML, with the attributes of edges as facets"})
+}
+
+// importFiles completes a command that loads files of one format.
+func importFiles(format string, cmd *cobra.Command) *cobra.Command {
+	i := &importer{cfg: live.Config{Reading: live.Reading{Format: format}}}
+	cmd.Args = cobra.MinimumNArgs(1)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if i.cfg.Paths = args; i.out == "" {
+			return i.load(cmd)
+		}
+		files := convert.FileConfig{Paths: args, Format: format, Encoding: i.cfg.Encoding, Mapping: i.cfg.Mapping, Table: i.cfg.Table}
+		return i.run(cmd, func(ctx context.Context, o *convert.Output) (string, error) { return "", convert.Files(ctx, files, o) })
 	}
-	cmd.Flags().StringVarP(&mapping, "mapping", "m", "", "YAML file that describes the columns")
+	if addEncoding(cmd.Flags(), &i.cfg); format == "csv" {
+		i.loads.addTables(cmd.Flags(), &i.cfg)
+	}
 	return i.add(cmd)
+}
+
+// load loads the files of the importer, without changing a definition.
+func (i *importer) load(cmd *cobra.Command) (err error) {
+	if i.cfg.Logger, err = i.log.logger(cmd.ErrOrStderr()); err != nil {
+		return err
+	}
+	if err := i.loads.set(cmd, &i.cfg); err != nil {
+		return err
+	}
+	i.cfg.KeepDefinitions = true
+	return withClient(cmd.Context(), &i.at, true, func(c *client) error { return runLive(cmd.Context(), c, nil, i.cfg) })
 }
 
 // run converts data to files and loads them, unless the user requested only the files. source writes the data to the Output, and may
 // return schema text. If it returns "", the schema is derived from the data.
 func (i *importer) run(cmd *cobra.Command, source func(context.Context, *convert.Output) (schema string, err error)) (err error) {
-	lg, err := i.log.logger(cmd.ErrOrStderr())
-	if err != nil {
-		return err
+	if i.out != "" && (i.cfg.DryRun || i.cfg.UpsertPredicate != "" || i.loads.onError != "stop" || i.loads.mappingTo != "") {
+		return errors.New("--out only converts, so it excludes --dry-run, --upsert-predicate, --on-error and --write-mapping")
 	}
 	dir := i.out
 	if dir == "" {
@@ -151,6 +161,14 @@ func (i *importer) run(cmd *cobra.Command, source func(context.Context, *convert
 	if err != nil {
 		return err
 	}
+	if i.graphQL != "" {
+		if err := os.WriteFile(filepath.Join(dir, "import.graphql"), []byte(i.graphQL), 0o600); err != nil {
+			return err
+		}
+	}
+	if err := (&live.Plan{Notes: o.Notes()}).Print(cmd.OutOrStdout(), true); err != nil {
+		return err
+	}
 	for _, name := range slices.Sorted(maps.Keys(o.Omitted)) {
 		if _, err := fmt.Fprintf(cmd.ErrOrStderr(), "left out %d values of %s, which have no equivalent\n", o.Omitted[name], name); err != nil {
 			return err
@@ -161,8 +179,7 @@ func (i *importer) run(cmd *cobra.Command, source func(context.Context, *convert
 			o.Quads, i.cfg.Schema, i.cfg.Paths[0])
 		return err
 	}
-	i.cfg.Logger, i.cfg.Progress = lg, cmd.OutOrStdout()
-	return withClient(cmd.Context(), &i.at, true, func(c *client) error { return runLive(cmd.Context(), c, nil, i.cfg) })
+	return i.load(cmd)
 }
 
 // convertTo is convert.WriteFiles, and prints the progress.

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"dragg/cluster"
 	"dragg/cluster/rpc"
@@ -20,7 +19,7 @@ func Live() *cobra.Command {
 	dst, loads := &target{}, loadFlags{}
 	var log logFlags
 	cmd := &cobra.Command{
-		Use: "live", Short: "Load RDF or JSON into a running cluster", Args: cobra.NoArgs,
+		Use: "live", Short: "Load files into a running cluster", Args: cobra.NoArgs,
 		Example: "  dragg live --files film.rdf.gz --schema film.schema\n" +
 			"  dragg live -f data/ --xidmap ids --on-error skip",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -28,10 +27,10 @@ func Live() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := loads.set(&cfg); err != nil {
+			if err := loads.set(cmd, &cfg); err != nil {
 				return err
 			}
-			cfg.Logger, cfg.Progress = lg, cmd.OutOrStdout()
+			cfg.Logger = lg
 			return withClient(cmd.Context(), dst, true, func(c *client) error {
 				return runLive(cmd.Context(), c, dst.zeroAddresses(), cfg)
 			})
@@ -48,30 +47,9 @@ func Live() *cobra.Command {
 	return configurable(cmd)
 }
 
-// loadFlags are the flags of all commands that load files.
-type loadFlags struct{ onError string }
-
-func (l *loadFlags) add(f *pflag.FlagSet, cfg *live.Config, xidUse string) {
-	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files and directories to load: .rdf, .nq, .nt or .json, optionally with .gz")
-	f.StringVarP(&cfg.Schema, "schema", "s", "", "file with schema text, applied before the data")
-	f.StringVarP(&cfg.XIDDir, "xidmap", "x", "", xidUse)
-	f.StringVar(&l.onError, "on-error", "stop", "action for a line that cannot be loaded: stop or skip")
-	f.StringVar(&cfg.SkippedTo, "skipped-file", "skipped.txt", "file for the lines that --on-error skip omits")
-}
-
-// set sets cfg.SkipErrors according to --on-error.
-func (l *loadFlags) set(cfg *live.Config) error {
-	if cfg.SkipErrors = l.onError == "skip"; !cfg.SkipErrors && l.onError != "stop" {
-		return fmt.Errorf("--on-error must be stop or skip, not %q", l.onError)
-	}
-	return nil
-}
-
 func runLive(ctx context.Context, c *client, zeros []string, cfg live.Config) (err error) {
-	if cfg.XIDDir != "" {
-		if cfg.Cluster, err = c.clusterID(ctx); err != nil {
-			return err
-		}
+	if err := c.describeServer(ctx, &cfg); err != nil {
+		return err
 	}
 	if len(zeros) == 0 {
 		_, err := live.Run(ctx, cfg, c)

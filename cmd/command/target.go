@@ -31,7 +31,7 @@ func (t *target) addOffset(f *pflag.FlagSet) {
 }
 
 func (t *target) addAlpha(f *pflag.FlagSet) {
-	f.StringVarP(&t.alpha, "alpha", "a", "localhost", "host or host:port of an Alpha's gRPC service (port 9080)")
+	f.StringVarP(&t.alpha, "alpha", "a", "localhost", "host or host:port of an Alpha's gRPC service (port 9080); several with commas")
 	f.Var(&t.creds, "creds", `login for access control: "user=NAME;password=PASSWORD;namespace=NUMBER"`)
 }
 
@@ -51,8 +51,14 @@ func (t *target) tls() (*tls.Config, error) {
 	return store.DialServer(), nil
 }
 
-// alphaAddress returns the address of the Alpha's gRPC service.
-func (t *target) alphaAddress() string { return withPort(t.alpha, alphaGRPCPort+t.offset) }
+// alphaAddress returns the addresses of the Alphas' gRPC services, with commas.
+func (t *target) alphaAddress() string {
+	var all []string
+	for one := range strings.SplitSeq(strings.Trim(t.alpha, ", "), ",") {
+		all = append(all, withPort(strings.TrimSpace(one), alphaGRPCPort+t.offset))
+	}
+	return strings.Join(all, ",")
+}
 
 // zeroAddresses returns the addresses of the Zeros' gRPC services.
 func (t *target) zeroAddresses() (addresses []string) {

@@ -48,7 +48,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	loader := posting.NewBulkLoader(cfg.TempDir, cfg.Alpha.MemoryBytes/3)
 	defer func() { err = errors.Join(err, loader.Close()) }()
 	ts, sum, err := read(ctx, cfg, loader)
-	if err != nil {
+	if err != nil || cfg.Live.DryRun {
 		return err
 	}
 	print := func(format string, args ...any) { _, _ = fmt.Fprintf(cfg.Live.Progress, format+"\n", args...) }
@@ -147,6 +147,11 @@ func (c *client) Query(ctx context.Context, r *api.Request) (*api.Response, erro
 // Alter implements live.Client.
 func (c *client) Alter(ctx context.Context, op *api.Operation) error {
 	return c.node.Executor().Alter(ctx, access.System(0), op)
+}
+
+// UploadGraphQL implements live.GraphQLUploader.
+func (c *client) UploadGraphQL(ctx context.Context, text string) error {
+	return c.node.Server().Loader().UploadGraphQL(ctx, text)
 }
 
 // LeaseUIDs implements live.Client.

@@ -49,9 +49,9 @@ func TestNeo4j(t *testing.T) {
 			}
 			check(t, o, &quads, `<node/0> <dgraph.type> "User" .
 <node/0> <age> "42" .
-<node/0> <born> "2015-07-04T19:32:24" .
-<node/0> <kids> "Sam" .
-<node/0> <kids> "Anna" .
+<node/0> <born> "2015-07-04T19:32:24Z" .
+<node/0> <kids> "Sam" (index=0) .
+<node/0> <kids> "Anna" (index=1) .
 <node/0> <male> "true" .
 <node/0> <name> "Adam" .
 <node/0> <place> "{\"type\":\"Point\",\"coordinates\":[13.1,33.46]}" .
@@ -67,6 +67,7 @@ func TestNeo4j(t *testing.T) {
 <name>: string .
 <place>: geo .
 type <User> {
+  <KNOWS>
   <age>
   <born>
   <kids>
@@ -105,10 +106,8 @@ people.csv:
 	}
 	var quads bytes.Buffer
 	o := NewOutput(&quads)
-	for _, path := range []string{people, companies} {
-		if err := CSV(path, m, o); err != nil {
-			t.Fatal(err)
-		}
+	if err := Files(t.Context(), FileConfig{Paths: []string{people, companies}, Mapping: filepath.Join(dir, "mapping.yaml")}, o); err != nil {
+		t.Fatal(err)
 	}
 	check(t, o, &quads, `<people/1> <dgraph.type> "Person" .
 <people/1> <id> "1" .
@@ -123,7 +122,7 @@ people.csv:
 <people/2> <zip> "5" .
 <companies/ACME%20Inc> <dgraph.type> "companies" .
 <companies/ACME%20Inc> <name> "ACME Inc" .
-<companies/ACME%20Inc> <founded> "1999-01-02" .
+<companies/ACME%20Inc> <founded> "1999-01-02T00:00:00Z" .
 `, `<founded>: datetime .
 <id>: int .
 <name>: string @index(exact) .

@@ -11,7 +11,8 @@ import (
 	"dragg/adapter/postgres"
 	"dragg/graph"
 	"dragg/graph/types"
-	"dragg/schema"
+	"dragg/load/internal/record"
+	"dragg/mutation/nquad"
 )
 
 // Postgres converts all tables of a PostgreSQL database in one snapshot, with the mapping that an adapter proposes. Rows become graph
@@ -29,7 +30,15 @@ func Postgres(ctx context.Context, url string, o *Output) (err error) {
 		if t.mapping.Edge != "" {
 			convert = t.edge
 		}
-		if err := db.Rows(ctx, t.table, convert); err != nil {
+		err := db.Rows(ctx, t.table, func(row *postgres.SnapshotRow) error {
+			r := &record.Record{IsConverted: true}
+			convert(row, r)
+			if err := o.survey.Add(r); err != nil {
+				return err
+			}
+			return o.writeRecord(r)
+		})
+		if err != nil {
 			return fmt.Errorf("table %s: %w", t.table.Name, err)
 		}
 	}
@@ -44,68 +53,61 @@ type mappedTable struct {
 }
 
 // node converts a row to a graph node.
-func (t mappedTable) node(r *postgres.SnapshotRow) error {
-	o, typ, subject := t.out, t.mapping.Type, id(t.table.Name, r.Key)
-	if err := o.node(subject, typ); err != nil {
-		return err
-	}
+func (t mappedTable) node(row *postgres.SnapshotRow, r *record.Record) {
+	subject, of := record.Keyed(t.table.Name, row.Key), []string{t.mapping.Type}
+	r.AddTypes(subject, of)
 	for i, e := range t.mapping.Edges { // one for each reference, because all tables have a key
-		if r.Targets[i] == "" {
-			continue
+		if row.Targets[i] != "" {
+			r.AddEdge(subject, of, e.Predicate, record.Keyed(e.Table, row.Targets[i]), nil).Origin = nquad.FromObject
 		}
-		if err := o.edge(subject, e.Predicate, id(e.Table, r.Targets[i]), true); err != nil {
-			return err
-		}
-		o.field(typ, e.Predicate)
 	}
-	for _, column := range r.Omitted {
-		o.Omitted[t.mapping.Columns[column]]++
+	for _, column := range row.Omitted {
+		t.out.Omitted[t.mapping.Columns[column]]++
 	}
 	for _, c := range t.table.Columns {
-		v, ok := r.Values[c.Name]
-		name := t.mapping.Columns[c.Name]
+		value, ok := row.Values[c.Name]
+		name, from := t.mapping.Columns[c.Name], len(r.Statements)
 		if !ok || name == "" {
 			continue
 		}
-		var err error
-		if valueType, _ := types.ParseID(c.Type); c.List {
-			err = o.list(subject, name, v.List, valueType)
-		} else {
-			err = o.value(subject, name, v.Text, valueType)
+		if !c.List {
+			value.List = []string{value.Text}
 		}
-		if err != nil {
-			return err
+		typ, _ := types.ParseID(c.Type)
+		for _, text := range value.List {
+			if v, err := types.Parse(text, typ); err != nil {
+				t.out.Omitted[name]++
+			} else {
+				r.AddValue(subject, of, name, v, text)
+			}
 		}
-		if o.predicates[name] != nil {
-			o.field(typ, name)
+		if c.List {
+			r.MakeSequence(from)
 		}
 	}
-	return nil
 }
 
 // edge converts a row to an edge from the first referenced table to the second one. A facet cannot be a list, so a list becomes JSON.
-func (t mappedTable) edge(r *postgres.SnapshotRow) error {
-	for _, column := range r.Omitted {
+func (t mappedTable) edge(row *postgres.SnapshotRow, r *record.Record) {
+	for _, column := range row.Omitted {
 		t.out.Omitted[t.mapping.Edge+"|"+column]++
 	}
 	var facets []graph.Facet
 	for _, c := range t.table.Columns {
-		value, ok := r.Values[c.Name]
+		value, ok := row.Values[c.Name]
 		if !ok || slices.Contains(t.table.Key, c.Name) {
 			continue
 		}
 		typ, _ := types.ParseID(c.Type)
 		f := graph.Facet{Key: t.mapping.Facets[c.Name], Value: types.OfString(value.Text)}
 		if c.List {
-			text, err := json.Marshal(value.List)
-			if err != nil {
-				return err
-			}
-			f = graph.Facet{Key: schema.NameFrom(c.Name), Value: types.OfString(string(text))}
+			text, _ := json.Marshal(value.List) // texts have no errors
+			f = graph.Facet{Key: record.Name(c.Name), Value: types.OfString(string(text))}
 		} else if v, err := types.Parse(value.Text, typ); err == nil && typ != types.BigFloat {
 			f.Value = v
 		}
 		facets = append(facets, f)
 	}
-	return t.out.edge(id(t.mapping.From.Table, r.Targets[0]), t.mapping.Edge, id(t.mapping.To.Table, r.Targets[1]), false, facets...)
+	from, to := record.Keyed(t.mapping.From.Table, row.Targets[0]), record.Keyed(t.mapping.To.Table, row.Targets[1])
+	r.AddEdge(from, nil, t.mapping.Edge, to, facets)
 }

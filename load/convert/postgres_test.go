@@ -57,11 +57,11 @@ func TestPostgres(t *testing.T) {
 <film/1> <film.id> "1" .
 <film/1> <film.title> "One" .
 <film/1> <film.price> "4.99" .
-<film/1> <film.big> "12345678901234567890" .
-<film/1> <film.released> "2001-02-03" .
+<film/1> <film.big> "1.234567890123456789e+19" .
+<film/1> <film.released> "2001-02-03T00:00:00Z" .
 <film/1> <film.shown> "2001-02-03T04:05:06.5Z" .
-<film/1> <film.tags> "a" .
-<film/1> <film.tags> "b c" .
+<film/1> <film.tags> "a" (index=0) .
+<film/1> <film.tags> "b c" (index=1) .
 <film/2> <dgraph.type> "film" .
 <film/2> <film.sequel_of> <film/1> .
 <film/2> <film.id> "2" .
@@ -82,7 +82,7 @@ func TestPostgres(t *testing.T) {
 <part/1> <part.id> "1" .
 <film/1> <plays> <crew.actor/Ann%2CLee> (role="Eve", since=2000-01-01T00:00:00Z) .
 <row3> <dgraph.type> "visit" .
-<row3> <visit.days> "2001-02-03" .
+<row3> <visit.days> "2001-02-03T00:00:00Z" (index=0) .
 <row3> <visit.part_id> "1" .
 `, `<crew.actor.first>: string .
 <crew.actor.last>: string .

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/graph"
+	"dragg/load/internal/table"
 	"dragg/mutation/nquad"
 )
 
@@ -29,14 +32,50 @@ type QuadWriter interface {
 	WriteQuads(ctx context.Context, quads []nquad.Quad) error
 }
 
+// Definer is a Client that can add definitions to the schema without changing any, even if another client has just created them.
+type Definer interface {
+	Define(ctx context.Context, schemaText string) error
+}
+
+// GraphQLUploader is a Client that can upload the GraphQL schema of an export.
+type GraphQLUploader interface {
+	UploadGraphQL(ctx context.Context, text string) error
+}
+
+// NamespaceSelector is a Client that can write to several namespaces.
+type NamespaceSelector interface {
+	// InNamespace returns a context whose requests use a namespace.
+	InNamespace(ctx context.Context, ns graph.Namespace) (context.Context, error)
+}
+
+// Metadata with which a client implements these interfaces over gRPC.
+const (
+	// SchemaModeKey is the name of the metadata that makes Alter define names, or upload a GraphQL schema.
+	SchemaModeKey     = "schema-mode"
+	SchemaModeDefine  = "define"
+	SchemaModeGraphQL = "graphql"
+	// RequestBytesKey is the name of Config.RequestBytes in the header of a CheckVersion response.
+	RequestBytesKey = "request-bytes"
+)
+
+// Table describes a table: CSV, or an edge list.
+type Table = table.Table
+
 // Config configures a load. Zero values select the defaults.
 type Config struct {
-	// Paths lists files and directories. Files are loaded if their names end in .rdf, .nq, .nt or .json, optionally with .gz.
+	// Paths lists files and directories. In a directory, the files with the extension of a known format are
+	// loaded, and the schemas of an export are applied.
 	Paths []string
-	// Files contains Paths and Schema, such as embedded files; nil for the files of the operating system.
+	// Files contains Paths, Schema and Mapping, such as embedded files; nil for the files of the operating system.
 	Files fs.FS
 	// Schema is a file with schema text that is applied before the data; "" if there is none.
 	Schema string
+	// KeepDefinitions omits the definitions in Schema whose predicates or types exist.
+	KeepDefinitions bool
+	Reading
+	Hooks
+	// DryRun ends the load before it changes anything.
+	DryRun bool
 	// Batch is the number of N-Quads per transaction. Default 1000.
 	Batch int
 	// Concurrency is the number of concurrent transactions. Default 4.
@@ -45,13 +84,50 @@ type Config struct {
 	XIDDir string
 	// Cluster is the id of the cluster. Progress in another cluster has no effect.
 	Cluster string
-	// SkipErrors makes the load write invalid statements to SkippedTo and continue, instead of stopping.
+	// RequestBytes is the size of the largest request that the server accepts; 0 if it is unknown.
+	RequestBytes int
+	// SkipErrors makes the load continue after an invalid record. It writes the record to SkippedTo, or passes it to OnSkip.
 	SkipErrors bool
 	SkippedTo  string
 	// Progress receives a line per ProgressInterval, and the summary; nil to print nothing. The default interval is 1 s.
 	Progress         io.Writer
 	ProgressInterval time.Duration
 	Logger           *slog.Logger
+}
+
+// Reading specifies how the files of a load are read.
+type Reading struct {
+	// Input is the content of the path -, such as the standard input. It may be nil.
+	Input io.Reader
+	// Format is rdf, turtle, json, neo4j, graphml or csv, and Encoding a name such as windows-1250. By default, both are detected.
+	Format, Encoding string
+	// Mapping is a YAML file that describes tables; "" if there is none. Table describes all tables, as far as the mapping does not.
+	Mapping string
+	Table   Table
+	// UpsertPredicate identifies graph nodes, so that the load updates those that exist. If the files lack this predicate, it stores the
+	// names that the nodes have in the files.
+	UpsertPredicate string
+	// IRIPredicate stores the IRIs of RDF, which also identify graph nodes. Default iri; - to store none.
+	IRIPredicate string
+	// Namespaces selects from an export with several namespaces: "2" loads this one into the namespace of the client, "0=0,2=1" loads each
+	// into another one, and "all" each into the one with its number.
+	Namespaces string
+	// MaxFileBytes is the maximum size of a file after its decompression; 0 if there is no limit.
+	MaxFileBytes int64
+}
+
+// Hooks are the functions that a load calls. Each may be nil.
+type Hooks struct {
+	// OnSkip receives the records that Config.SkipErrors omits, instead of the file.
+	OnSkip func(*BadLine)
+	// OnPlan receives the choices of the load before it changes anything. If it is nil, the notes are logged.
+	OnPlan func(*Plan) error
+	// OnNote receives the notes that arise after the plan. If it is nil, Progress receives them.
+	OnNote func(text string)
+	// OnProgress is called in each ProgressInterval while the load writes.
+	OnProgress func(Summary)
+	// ReserveMemory is called with the approximate memory that the load needs, whenever that has grown.
+	ReserveMemory func(bytes int64) error
 }
 
 func (c *Config) setDefaults() error {
@@ -70,6 +146,9 @@ func (c *Config) setDefaults() error {
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
+	if c.IRIPredicate = cmp.Or(c.IRIPredicate, "iri"); c.IRIPredicate == "-" {
+		c.IRIPredicate = ""
+	}
 	var errs []error
 	if c.Batch < 0 || c.Concurrency < 0 {
 		errs = append(errs, fmt.Errorf("batch size %d and concurrency %d must be positive", c.Batch, c.Concurrency))
@@ -77,17 +156,17 @@ func (c *Config) setDefaults() error {
 	if len(c.Paths) == 0 && c.Schema == "" {
 		errs = append(errs, errors.New("nothing to load: specify files, directories or a schema"))
 	}
-	if c.SkipErrors && c.SkippedTo == "" {
+	if c.SkipErrors && c.SkippedTo == "" && c.OnSkip == nil {
 		errs = append(errs, errors.New("skipping errors requires a file for the skipped statements"))
 	}
 	return errors.Join(errs...)
 }
 
-// BadLine is the error of a statement that cannot be loaded.
+// BadLine is the error of a record that cannot be loaded.
 type BadLine struct {
 	File string
 	Line int
-	Text string // statement as in the file
+	Text string // record as in the file
 	Err  error
 }
 
@@ -97,26 +176,33 @@ func (e *BadLine) Error() string { return fmt.Sprintf("%s:%d: %v", e.File, e.Lin
 // Unwrap returns the error without the position.
 func (e *BadLine) Unwrap() error { return e.Err }
 
-// Summary contains the statistics of a load.
+// Summary contains the statistics of a load. A record is a line of RDF, a JSON object, a row of a table, or a similar part of a file.
+// After a complete load, Records is the sum of Loaded, Skipped and Resumed.
 type Summary struct {
 	Quads    int64 // loaded N-Quads
 	Nodes    int64 // graph nodes that were assigned a uid
+	Matched  int64 // graph nodes that were found by their key
 	Aborts   int64 // failed attempts that were repeated
-	Skipped  int64 // statements that could not be loaded
-	Resumed  int64 // statements that an earlier run had loaded
+	Records  int64 // records that were read
+	Loaded   int64 // records that were loaded
+	Skipped  int64 // records that could not be loaded, or are no data
+	Resumed  int64 // records that an earlier run had loaded
 	Duration time.Duration
 }
 
 // String formats the summary as one line.
 func (s Summary) String() string {
 	rate := float64(s.Quads) / max(s.Duration.Seconds(), 1e-9)
-	text := fmt.Sprintf("loaded %d N-Quads in %s (%.0f/s), %d new nodes, %d aborts", s.Quads, s.Duration.Round(time.Millisecond),
-		rate, s.Nodes, s.Aborts)
-	if s.Resumed > 0 {
-		text += fmt.Sprintf(", %d already loaded", s.Resumed)
+	text := fmt.Sprintf("loaded %d N-Quads in %s (%.0f/s), %d new nodes, ", s.Quads, s.Duration.Round(time.Millisecond), rate, s.Nodes)
+	if s.Matched > 0 {
+		text += fmt.Sprintf("%d existing nodes, ", s.Matched)
 	}
-	if s.Skipped > 0 {
-		text += fmt.Sprintf(", %d skipped", s.Skipped)
+	text += fmt.Sprintf("%d aborts; %d records read = %d loaded + %d skipped", s.Aborts, s.Records, s.Loaded, s.Skipped)
+	if s.Resumed > 0 {
+		text += fmt.Sprintf(" + %d already loaded", s.Resumed)
+	}
+	if rest := s.Records - s.Loaded - s.Skipped - s.Resumed; rest > 0 {
+		text += fmt.Sprintf(" + %d unfinished", rest)
 	}
 	return text
 }

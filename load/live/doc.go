@@ -1,6 +1,9 @@
-// Package live loads RDF and JSON into a running cluster through the client API.
+// Package live loads files into a running cluster through the client API. All loads of files use it: commands, the console and tests.
 //
-// One goroutine reads and parses the input, maps external ids to leased uids, and assigns each statement to a worker by its
+// A load reads its files twice. The first pass changes nothing: it checks all records, and chooses the definitions of new predicates from
+// all of their values (see Plan). Then the load applies the schema, writes the keys of graph nodes, and reads the files again.
+//
+// In the second pass, one goroutine maps external ids to leased uids, and assigns each statement to a worker by its
 // subject. Each worker sends its batches one after the other, each in its own transaction. All statements of a subject go to
 // the same worker, so concurrent batches never write the same value or edge, and do not conflict without @upsert. Batches that
 // fail with a transient error are retried until they succeed.
@@ -9,6 +12,6 @@
 // each file is loaded is saved as batches commit. An interrupted load therefore resumes at that position and never creates a
 // graph node twice.
 //
-// A line that is unreadable or rejected by the server is reported with its file and number. A rejected batch is halved until
-// the statement is found. The load then stops or, with Config.SkipErrors, saves the statement and continues.
+// A record that is unreadable or rejected by the server is reported with its file and line. A rejected batch is halved until
+// the statement is found. The load then stops or, with Config.SkipErrors, saves the record and continues.
 package live

@@ -15,16 +15,17 @@ import (
 
 	"dragg/internal/fault"
 	"dragg/mutation/nquad"
+	"dragg/schema"
 )
 
 // database simulates a server and stores the written triples.
 type database struct {
 	mu      sync.Mutex
-	triples map[string]bool // guarded by mu
-	known   map[string]bool // existing predicates; guarded by mu
-	alters  []string        // guarded by mu
-	next    uint64          // next uid; guarded by mu
-	commits int             // guarded by mu
+	triples map[string]bool              // guarded by mu
+	known   map[string]*schema.Predicate // existing predicates; guarded by mu
+	alters  []string                     // guarded by mu
+	next    uint64                       // next uid; guarded by mu
+	commits int                          // guarded by mu
 	// reject returns an error for a statement that the server rejects.
 	reject func(q *nquad.Quad) error
 	// beforeCommit and afterCommit, if not nil, are called before and after each commit. An error becomes the response.
@@ -32,7 +33,7 @@ type database struct {
 }
 
 func newDatabase() *database {
-	return &database{triples: map[string]bool{}, known: map[string]bool{}, next: 1}
+	return &database{triples: map[string]bool{}, known: map[string]*schema.Predicate{}, next: 1}
 }
 
 // Query implements Client.
@@ -44,8 +45,8 @@ func (d *database) Query(ctx context.Context, r *api.Request) (*api.Response, er
 	defer d.mu.Unlock()
 	if r.Query != "" {
 		var entries []string
-		for p := range d.known {
-			entries = append(entries, fmt.Sprintf(`{"predicate":%q}`, p))
+		for _, p := range d.known {
+			entries = append(entries, fmt.Sprintf(`{"predicate":%q,"type":%q,"list":%t}`, p.Name.Name, p.Type, p.List))
 		}
 		return &api.Response{Json: []byte(`{"schema":[` + strings.Join(entries, ",") + `]}`)}, nil
 	}
@@ -73,7 +74,6 @@ func (d *database) Query(ctx context.Context, r *api.Request) (*api.Response, er
 			object = q.Value.Text()
 		}
 		d.triples[q.Subject.Name+" "+q.Predicate+" "+object] = true
-		d.known[q.Predicate] = true
 	}
 	if d.afterCommit != nil {
 		if err := d.afterCommit(d.commits); err != nil {
@@ -91,8 +91,11 @@ func (d *database) Alter(_ context.Context, op *api.Operation) error {
 		return fault.New(fault.Invalid, "this schema is refused")
 	}
 	d.alters = append(d.alters, strings.TrimSpace(op.Schema))
-	d.known[strings.SplitN(op.Schema, ":", 2)[0]] = true
-	return nil
+	update, err := schema.Parse(op.Schema)
+	for _, p := range update.Predicates {
+		d.known[p.Name.Name] = p
+	}
+	return err
 }
 
 // LeaseUIDs implements Client.

@@ -76,11 +76,11 @@ func TestUnreadableInput(t *testing.T) {
 		want  string
 	}{
 		"no such file":     {paths: []string{"gone.rdf"}, want: "gone.rdf"},
-		"unknown form":     {texts: map[string]string{"d.csv": "1,2"}, paths: []string{"d.csv"}, want: "d.csv: unknown file type"},
+		"unknown form":     {texts: map[string]string{"d.gml": "graph [\n]"}, paths: []string{"d.gml"}, want: "d.gml: the file is GML"},
 		"cut gzip":         {texts: map[string]string{"d.rdf": "\x1f\x8b\x08"}, paths: []string{"d.rdf"}, want: "d.rdf"},
 		"cut array":        {texts: map[string]string{"d.json": `[{"name":"x"},`}, paths: []string{"d.json"}, want: "d.json"},
-		"json that is not": {texts: map[string]string{"d.json": `{"name":"x"} nonsense`}, paths: []string{"d.json"}, want: "d.json: object 2"},
-		"after an array":   {texts: map[string]string{"d.json": `[{"name":"x"}] nonsense`}, paths: []string{"d.json"}, want: "d.json: object 2"},
+		"json that is not": {texts: map[string]string{"d.json": `{"name":"x"} nonsense`}, paths: []string{"d.json"}, want: "d.json:1: object 2"},
+		"after an array":   {texts: map[string]string{"d.json": `[{"name":"x"}] nonsense`}, paths: []string{"d.json"}, want: "d.json:1: object 2"},
 		"nothing":          {want: "nothing to load"},
 	} {
 		dir, cfg := t.TempDir(), Config{}
@@ -135,12 +135,8 @@ func TestPredicatesOfJSON(t *testing.T) {
 	dir, d := t.TempDir(), newDatabase()
 	files(t, dir, map[string]string{"d.json": `[{"name":"x","nick":["a"],"boss":{"name":"y"},"pals":[{"name":"z"}]},{"nick":["b","c"]}]`})
 	run(t, Config{Paths: []string{dir}}, d)
-	slices.Sort(d.alters)
-	if len(d.alters) != 4 || !strings.Contains(d.alters[0], "boss: uid") && !strings.Contains(d.alters[0], "<boss>: uid") {
+	if want := []string{"boss: uid .\nname: string .\nnick: [string] .\npals: [uid] ."}; !slices.Equal(d.alters, want) {
 		t.Errorf("made %q", d.alters)
-	}
-	if text := strings.Join(d.alters, " "); strings.Count(text, "[") != 2 {
-		t.Errorf("made %q: nick and pals are lists", d.alters)
 	}
 }
 
@@ -350,7 +346,7 @@ func TestSkip(t *testing.T) {
 	lines[50] = `_:n25 <name> "refused" .`
 	lines[60] = `_:n30 * * .`
 	files(t, dir, map[string]string{
-		"d.rdf": strings.Join(lines, "\n"), "e.json": `{"name":"fine"} {"name":"refused"} {"uid":[]} {"refused":"x"} {"name":"last"}`,
+		"d.rdf": strings.Join(lines, "\n"), "e.json": strings.ReplaceAll(`{"name":"fine"} {"name":"refused"} {"uid":[]} {"refused":"x"} {"name":"last"}`, " ", "\n"),
 	})
 	d.reject = func(q *nquad.Quad) error {
 		if q.HasValue() && q.Value.Text() == "refused" {

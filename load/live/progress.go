@@ -9,26 +9,55 @@ import (
 
 // counters holds the statistics of a running load.
 type counters struct {
-	began     time.Time
-	total     int64        // size of all files
-	readBytes atomic.Int64 // bytes read so far
-	quads     atomic.Int64
-	aborts    atomic.Int64
-	skipped   atomic.Int64
-	resumed   atomic.Int64
+	began   time.Time
+	writing time.Time // when the load began to write
+	total   int64     // records of all files; set before writing
+
+	checked                           atomic.Int64 // records read before writing
+	quads, nodes, matched, aborts     atomic.Int64
+	records, loaded, skipped, resumed atomic.Int64
 }
 
-// line returns the progress line. last is the number of N-Quads at the previous line, and ago the time since then.
-func (t *counters) line(now time.Time, last int64, ago time.Duration) string {
-	quads, read := t.quads.Load(), t.readBytes.Load()
-	rate := float64(quads-last) / max(ago.Seconds(), 1e-9)
-	left := "?"
-	if elapsed := now.Sub(t.began); read > 0 && read <= t.total {
-		left = time.Duration(float64(elapsed) * float64(t.total-read) / float64(read)).Round(time.Second).String()
+func (t *counters) summary() Summary {
+	return Summary{
+		Quads: t.quads.Load(), Nodes: t.nodes.Load(), Matched: t.matched.Load(), Aborts: t.aborts.Load(), Loaded: t.loaded.Load(),
+		Skipped: t.skipped.Load(), Resumed: t.resumed.Load(), Records: t.records.Load(), Duration: time.Since(t.began),
 	}
-	return fmt.Sprintf("%8s  %d N-Quads  %.0f/s  %.0f%% read  %s left  %d aborts  %d skipped",
-		now.Sub(t.began).Round(time.Second), quads, rate, 100*float64(read)/float64(max(t.total, 1)), left,
-		t.aborts.Load(), t.skipped.Load())
+}
+
+// line returns the progress line. last is the number of N-Quads at the previous line, and ago the time since then. It counts finished
+// records, because the position in a compressed file is far ahead of them.
+func (t *counters) line(now time.Time, last int64, ago time.Duration) string {
+	s := t.summary()
+	rate, done := float64(s.Quads-last)/max(ago.Seconds(), 1e-9), s.Loaded+s.Skipped
+	left := "?"
+	if done > 0 {
+		left = time.Duration(float64(now.Sub(t.writing)) * float64(t.total-s.Resumed-done) / float64(done)).Round(time.Second).String()
+	}
+	return fmt.Sprintf("%8s  %d N-Quads  %.0f/s  %d%% read  %s left  %d aborts  %d skipped",
+		now.Sub(t.began).Round(time.Second), s.Quads, rate, 100*(done+s.Resumed)/max(t.total, 1), left, s.Aborts, s.Skipped)
+}
+
+// every calls fn in intervals until stop is called.
+func every(interval time.Duration, fn func(now time.Time)) (stop func()) {
+	done := make(chan struct{})
+	var running sync.WaitGroup
+	running.Go(func() {
+		ticker := time.NewTicker(interval)
+		defer ticker.Stop()
+		for {
+			select {
+			case <-done:
+				return
+			case now := <-ticker.C:
+				fn(now)
+			}
+		}
+	})
+	return func() {
+		close(done)
+		running.Wait()
+	}
 }
 
 // tracker records up to which line each file is loaded. Lines are read in order, but committed in any order. A nil

@@ -3,9 +3,6 @@ package live
 import (
 	"context"
 	"fmt"
-	"regexp"
-	"strconv"
-	"sync/atomic"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/codes"
@@ -22,8 +19,6 @@ const (
 	maxReservedUID = 1 << 40
 	// maxLeased is the maximum number of uids in one lease.
 	maxLeased = 1 << 32
-	// logScanBytes is the total file size above which the additional pass over the data is logged.
-	logScanBytes = 256 << 20
 )
 
 // UIDReserver is a Client that can reserve uids in the ranges of all sites, and those that servers have leased already.
@@ -52,26 +47,11 @@ func ReserveUIDs(ctx context.Context, c api.DgraphClient, used graph.UIDBounds) 
 // IsReservable reports whether a load may reserve u.
 func IsReservable(u graph.UID) bool { return u-u.Site().FirstUID() <= maxReservedUID }
 
-// The patterns also match other text that looks like a uid. Then the load leases more uids than necessary, which is harmless.
-var (
-	rdfUID  = regexp.MustCompile(`<([0-9][0-9a-fA-FxX]*)>`)
-	jsonUID = regexp.MustCompile(`"uid"\s*:\s*"?([0-9][0-9a-fA-FxX]*)`)
-)
-
 // reserveUIDs reserves all uids up to the highest one of each site in the data.
 // Otherwise a new graph node, of this or a later load, could be
 // assigned a uid that the data uses for another graph node. The same applies to the uids of known external ids, which a new database
 // has not leased. A running database must have leased them, or they belong to another one.
-func (l *loader) reserveUIDs(ctx context.Context) error {
-	if l.counters.total > logScanBytes {
-		l.cfg.Logger.Info("searching the data for uids")
-	}
-	var used graph.UIDBounds
-	for _, s := range l.sources {
-		if err := s.eachUID(ctx, func(u uint64) { used.Add(graph.UID(u)) }); err != nil {
-			return err
-		}
-	}
+func (l *loader) reserveUIDs(ctx context.Context, used graph.UIDBounds) error {
 	if len(used) == 0 && len(l.xids.uids) == 0 {
 		return nil
 	}
@@ -104,32 +84,4 @@ func (l *loader) reserveUIDs(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// eachUID calls fn with every uid in the file up to maxReservedUID. It ignores invalid input, which the load itself reports.
-func (s source) eachUID(ctx context.Context, fn func(u uint64)) error {
-	var read atomic.Int64
-	in, closer, err := s.open(&read)
-	if err != nil {
-		return err
-	}
-	find := func(pattern *regexp.Regexp) func(int, []byte) error {
-		return func(_ int, text []byte) error {
-			for _, m := range pattern.FindAllSubmatch(text, -1) {
-				if u, err := strconv.ParseUint(string(m[1]), 0, 64); err == nil && IsReservable(graph.UID(u)) {
-					fn(u)
-				}
-			}
-			return ctx.Err()
-		}
-	}
-	if s.json {
-		_ = eachObject(in, find(jsonUID))
-	} else {
-		_ = eachLine(in, find(rdfUID))
-	}
-	if err := closer.Close(); err != nil {
-		return err
-	}
-	return ctx.Err()
 }

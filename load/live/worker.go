@@ -14,10 +14,8 @@ import (
 
 // statement is one N-Quad to be sent.
 type statement struct {
-	file string
-	line int
-	quad nquad.Quad // the statement with uids instead of external ids
-	raw  string     // statement as in the file
+	quad nquad.Quad     // the statement with uids instead of external ids
+	of   *pendingRecord // nil for the key of a graph node
 }
 
 // worker sends the statements of its subjects, one batch at a time.
@@ -41,9 +39,11 @@ func (n *worker) send(ctx context.Context, batch []statement) error {
 	err := n.commit(ctx, batch)
 	switch {
 	case err == nil:
-		n.l.counters.quads.Add(int64(len(batch)))
-		for _, s := range batch {
-			n.l.tracker.end(s.file, s.line)
+		if batch[0].of != nil {
+			n.l.counters.quads.Add(int64(len(batch)))
+			for i := range batch {
+				n.l.finishStatement(batch[i].of)
+			}
 		}
 		return nil
 	case fault.ClassOf(err) != fault.Invalid:
@@ -55,11 +55,16 @@ func (n *worker) send(ctx context.Context, batch []statement) error {
 		}
 		return n.send(ctx, batch[half:])
 	}
-	s := batch[0]
-	if err := n.l.skipOrFail(&BadLine{File: s.file, Line: s.line, Text: s.raw, Err: err}); err != nil {
-		return err
+	s := &batch[0]
+	if s.of == nil {
+		return fmt.Errorf("cannot store the key %.100q in %s: %w", s.quad.Value.Text(), s.quad.Predicate, err)
 	}
-	n.l.tracker.end(s.file, s.line)
+	if !s.of.hasFailed.Swap(true) {
+		if err := n.l.skipOrFail(badLine(s.of.file, s.of.record, err)); err != nil {
+			return err
+		}
+	}
+	n.l.finishStatement(s.of)
 	return nil
 }
 
@@ -67,7 +72,7 @@ func (n *worker) send(ctx context.Context, batch []statement) error {
 // unknown outcome can be repeated. If the client is a QuadWriter, commit passes the batch to it instead.
 //
 // A batch that is too large fails with class Invalid, so that the caller halves it. A server also refuses requests when it is overloaded,
-// with the same class as those above its limit. Therefore a large statement fails only if the server refuses it for startTimeout.
+// with the same class as those above its limit. If the limit is unknown, a large statement therefore fails only after startTimeout.
 func (n *worker) commit(ctx context.Context, batch []statement) error {
 	if w, ok := n.l.client.(QuadWriter); ok {
 		quads := make([]nquad.Quad, len(batch))
@@ -82,6 +87,10 @@ func (n *worker) commit(ctx context.Context, batch []statement) error {
 	}
 	if len(batch) > 1 && len(nquads) > maxBatchBytes {
 		return fault.New(fault.Invalid, "the batch has %d bytes", len(nquads))
+	}
+	if limit := n.l.cfg.RequestBytes; limit > 0 && len(nquads)+envelopeBytes > limit {
+		return fault.New(fault.Invalid, "the statement has %d bytes; the limit is %d, which --limit-request-size of the server sets",
+			len(nquads), limit)
 	}
 	req := &api.Request{Mutations: []*api.Mutation{{SetNquads: nquads}}, CommitNow: true}
 	if ctx.Err() != nil {
@@ -105,6 +114,8 @@ func (n *worker) commit(ctx context.Context, batch []statement) error {
 const (
 	// maxBatchBytes is the maximum size of a request with more than one statement. Servers accept larger ones by default.
 	maxBatchBytes = 8 << 20
+	// envelopeBytes is the maximum size of a request without its N-Quads.
+	envelopeBytes = 16
 	// largeBytes is the size above which a request may exceed the limit of a server, which is at least 1 MiB.
 	largeBytes = 1 << 19
 )

@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"dragg/graph"
@@ -27,8 +28,8 @@ type xids struct {
 	lease    func(ctx context.Context, n uint64) (uint64, error)
 	uids     map[string]uint64
 	next     uint64
-	leaseEnd uint64 // end of the leased uids, exclusive
-	made     int64
+	leaseEnd uint64        // end of the leased uids, exclusive
+	made     *atomic.Int64 // counts the allocated uids
 
 	dir   string
 	log   *os.File
@@ -45,11 +46,14 @@ type position struct {
 	Line     int       `json:"line"` // all lines up to this one are loaded
 }
 
+// maxBlockBytes is the maximum size of a block.
+const maxBlockBytes = 128 << 20
+
 // leaseBlock is the number of uids per lease.
 const leaseBlock = 10_000
 
 func openXIDs(dir string, lease func(ctx context.Context, n uint64) (uint64, error)) (*xids, error) {
-	x := &xids{lease: lease, uids: map[string]uint64{}, dir: dir, progress: map[string]position{}}
+	x := &xids{lease: lease, uids: map[string]uint64{}, dir: dir, made: new(atomic.Int64), progress: map[string]position{}}
 	if dir == "" {
 		return x, nil
 	}
@@ -98,7 +102,7 @@ func (x *xids) readBlocks(r *bufio.Reader) (validBytes int64, err error) {
 			return validBytes, ignoreTornTail(err)
 		}
 		n := binary.BigEndian.Uint32(head[:])
-		if n > maxLineBytes {
+		if n > maxBlockBytes {
 			return validBytes, nil
 		}
 		block := make([]byte, n)
@@ -161,14 +165,19 @@ func (x *xids) uid(ctx context.Context, id []byte) (uint64, error) {
 	}
 	u := x.next
 	x.next++
-	x.made++
+	x.made.Add(1)
+	x.set(id, u)
+	return u, nil
+}
+
+// set sets the uid of an external id.
+func (x *xids) set(id []byte, u uint64) {
 	x.uids[string(id)] = u
 	if x.log != nil {
 		x.block = binary.AppendUvarint(x.block, uint64(len(id)))
 		x.block = append(x.block, id...)
 		x.block = binary.AppendUvarint(x.block, u)
 	}
-	return u, nil
 }
 
 // flush writes the new ids to the log, so that a later run finds them.

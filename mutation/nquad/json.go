@@ -119,7 +119,10 @@ func (r *jsonReader) node(o *jsonObject, predicate string) (Node, error) {
 	bare := true
 	for i, key := range o.keys {
 		bare = bare && key == "uid"
-		if key == "uid" || strings.Contains(key, "|") {
+		if name, _, isFacet := strings.Cut(key, "|"); isFacet || key == "uid" {
+			if _, hasValue := o.values[name]; r.textOnly && !hasValue && name != predicate && o.values[key] != nil {
+				return Node{}, withOffset(o.keysAt[i], fmt.Errorf("%q is a facet of %q, which the object lacks: rename the key", key, name))
+			}
 			continue
 		}
 		if err := r.field(subject, o, key); err != nil {
@@ -195,6 +198,9 @@ func (r *jsonReader) field(subject Node, o *jsonObject, key string) error {
 		q.Predicate, q.Lang = name, lang
 	}
 	v := o.values[key]
+	if r.textOnly {
+		moveFacets(o, key)
+	}
 	switch v := v.(type) {
 	case []any:
 		return r.list(q, o, key, v)
@@ -211,6 +217,30 @@ func (r *jsonReader) field(subject Node, o *jsonObject, key string) error {
 		q.Facets = facets
 	}
 	return r.value(q, key, v)
+}
+
+// moveFacets moves the facets of a single edge or element to the place where mutations have them. Files also have them next to the key.
+func moveFacets(o *jsonObject, key string) {
+	one := o.values[key]
+	list, isList := one.([]any)
+	if isList && len(list) == 1 {
+		one = list[0]
+	} else if !isNode(one) {
+		return
+	}
+	for i, k := range o.keys {
+		v := o.values[k]
+		if _, isMap := v.(*jsonObject); isMap || v == nil || len(k) <= len(key) || k[len(key)] != '|' || k[:len(key)] != key {
+			continue
+		}
+		to, name := &jsonObject{values: map[string]any{}}, "0"
+		if o.values[k] = to; isNode(one) {
+			to, name, o.values[k] = one.(*jsonObject), k, nil
+		}
+		if to.put(name, o.keysAt[i], v); o.escaped[k] {
+			to.markEscaped(name)
+		}
+	}
 }
 
 // isNode reports whether v is a nested graph node.

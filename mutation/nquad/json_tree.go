@@ -30,108 +30,138 @@ func (o *jsonObject) put(key string, offset int, v any) {
 	o.values[key] = v
 }
 
-// treeReader decodes one JSON text.
-type treeReader struct {
-	text []byte
-	*json.Decoder
-}
-
-// ahead returns the offset of the next token, or the length of the text.
-func (d *treeReader) ahead() int {
-	at := int(d.InputOffset())
-	for at < len(d.text) && strings.IndexByte(" \t\r\n,:", d.text[at]) >= 0 {
-		at++
+func (o *jsonObject) markEscaped(key string) {
+	if o.escaped == nil {
+		o.escaped = map[string]bool{}
 	}
-	return at
+	o.escaped[key] = true
 }
-
-// fail returns an error at the next token.
-func (d *treeReader) fail(err error) error { return &offsetError{offset: d.ahead(), err: err} }
 
 // readTree decodes one JSON text to nil, bool, string, json.Number, *jsonObject or []any.
 func readTree(text []byte) (any, error) {
 	if !utf8.Valid(text) {
 		return nil, errors.New("the JSON is not valid UTF-8")
 	}
-	d := &treeReader{text, json.NewDecoder(bytes.NewReader(text))}
+	if !json.Valid(text) {
+		return nil, findError(text)
+	}
+	r := treeReader{text: text}
+	return r.value(0)
+}
+
+var errDepth = fmt.Errorf("invalid JSON: nested deeper than %d", maxDepth)
+
+// findError returns the first error of an invalid text, with the offset of its token.
+func findError(text []byte) error {
+	d, r := json.NewDecoder(bytes.NewReader(text)), treeReader{text: text}
 	d.UseNumber()
-	v, err := readValue(d, 0)
-	if err != nil {
-		return nil, d.fail(fmt.Errorf("invalid JSON: %w", err))
+	for depth, isComplete := 0, false; ; isComplete = depth == 0 {
+		r.at = int(d.InputOffset())
+		start := r.skip()
+		t, err := d.Token()
+		switch r.at = int(d.InputOffset()); {
+		case isComplete:
+			return &offsetError{offset: start, err: errors.New("invalid JSON: unexpected text after the first value")}
+		case err != nil:
+			if errors.Is(err, io.EOF) {
+				err = io.ErrUnexpectedEOF
+			}
+			return &offsetError{offset: r.skip(), err: fmt.Errorf("invalid JSON: %w", err)}
+		case t == json.Delim('{') || t == json.Delim('['):
+			if depth++; depth > maxDepth {
+				return &offsetError{offset: r.skip(), err: errDepth}
+			}
+		case t == json.Delim('}') || t == json.Delim(']'):
+			depth--
+		}
 	}
-	end := d.ahead()
-	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return nil, &offsetError{offset: end, err: errors.New("invalid JSON: unexpected text after the first value")}
-	}
-	return v, nil
 }
 
-func readValue(d *treeReader, depth int) (any, error) {
-	at := d.ahead()
-	t, err := d.Token()
-	if errors.Is(err, io.EOF) {
-		return nil, io.ErrUnexpectedEOF
-	}
-	if err != nil {
-		return nil, err
-	}
-	delim, ok := t.(json.Delim)
-	if !ok {
-		return t, nil
-	}
-	if depth++; depth > maxDepth {
-		return nil, fmt.Errorf("nested deeper than %d", maxDepth)
-	}
-	if delim == '[' {
-		return readArray(d, depth)
-	}
-	return readObject(d, at, depth)
+// treeReader decodes a valid JSON text. It is several times faster than the tokens of a json.Decoder.
+type treeReader struct {
+	text []byte
+	at   int
 }
 
-func readArray(d *treeReader, depth int) (any, error) {
+// skip moves to the next token, and returns its offset.
+func (r *treeReader) skip() int {
+	for r.at < len(r.text) && strings.IndexByte(" \t\r\n,:", r.text[r.at]) >= 0 {
+		r.at++
+	}
+	return r.at
+}
+
+func (r *treeReader) value(depth int) (any, error) {
+	start := r.skip()
+	switch c := r.text[start]; c {
+	case '"':
+		return r.quoted()
+	case '[', '{':
+		if r.at++; depth >= maxDepth {
+			return nil, &offsetError{offset: r.skip(), err: errDepth}
+		}
+		if c == '[' {
+			return r.array(depth + 1)
+		}
+		return r.object(start, depth+1)
+	}
+	for r.at < len(r.text) && strings.IndexByte(" \t\r\n,]}", r.text[r.at]) < 0 {
+		r.at++
+	}
+	switch c := r.text[start]; c {
+	case 'n':
+		return nil, nil //nolint:nilnil // the value null
+	case 't', 'f':
+		return c == 't', nil
+	}
+	return json.Number(r.text[start:r.at]), nil
+}
+
+func (r *treeReader) quoted() (string, error) {
+	start, hasEscapes := r.at, false
+	for r.at++; r.text[r.at] != '"'; r.at++ {
+		if r.text[r.at] == '\\' {
+			r.at, hasEscapes = r.at+1, true
+		}
+	}
+	if r.at++; !hasEscapes {
+		return string(r.text[start+1 : r.at-1]), nil
+	}
+	unescaped := ""
+	err := json.Unmarshal(r.text[start:r.at], &unescaped)
+	return unescaped, err
+}
+
+func (r *treeReader) array(depth int) (any, error) {
 	list := []any{}
-	for d.More() {
-		v, err := readValue(d, depth)
+	for r.text[r.skip()] != ']' {
+		v, err := r.value(depth)
 		if err != nil {
 			return nil, err
 		}
 		list = append(list, v)
 	}
-	_, err := d.Token()
-	return list, unexpected(err)
+	r.at++
+	return list, nil
 }
 
-func readObject(d *treeReader, offset, depth int) (any, error) {
+func (r *treeReader) object(offset, depth int) (any, error) {
 	o := &jsonObject{offset: offset, values: map[string]any{}}
-	for d.More() {
-		keyAt := d.ahead()
-		t, err := d.Token()
+	for r.text[r.skip()] != '}' {
+		keyAt := r.at
+		key, err := r.quoted()
 		if err != nil {
-			return nil, unexpected(err)
+			return nil, err
 		}
-		key, ok := t.(string)
-		if !ok {
-			return nil, fmt.Errorf("a key must be a string, found %v", t)
+		if bytes.HasPrefix(r.text[r.skip():], []byte(`"\u`)) {
+			o.markEscaped(key)
 		}
-		if bytes.HasPrefix(d.text[d.ahead():], []byte(`"\u`)) {
-			if o.escaped == nil {
-				o.escaped = map[string]bool{}
-			}
-			o.escaped[key] = true
-		}
-		v, err := readValue(d, depth)
+		v, err := r.value(depth)
 		if err != nil {
 			return nil, err
 		}
 		o.put(key, keyAt, v)
 	}
-	_, err := d.Token()
-	return o, unexpected(err)
-}
-
-func unexpected(err error) error {
-	if errors.Is(err, io.EOF) {
-		return io.ErrUnexpectedEOF
-	}
-	return err
+	r.at++
+	return o, nil
 }

@@ -62,6 +62,10 @@ type scanner struct {
 	text   string
 	pos    int
 	failed *Error
+
+	isFile  bool   // whether the line follows the rules of ReadFileLine
+	graph   Node   // name of the graph
+	written string // text of a literal with a type
 }
 
 func (s *scanner) fail(format string, args ...any) {
@@ -130,7 +134,7 @@ func (s *scanner) statement(q *Quad) {
 	s.object(q)
 	s.blanks()
 	if c := s.peek(); c == '<' || c == '_' {
-		s.skipGraphName()
+		s.graph = s.graphName()
 		s.blanks()
 	}
 	if s.peek() == '(' {
@@ -235,13 +239,11 @@ func (s *scanner) object(q *Quad) {
 	}
 }
 
-// skipGraphName skips the name of a graph, which has no meaning here.
-func (s *scanner) skipGraphName() {
+func (s *scanner) graphName() Node {
 	if s.peek() == '<' {
-		s.iri()
-		return
+		return Node{Named, s.iri()}
 	}
-	s.blankName()
+	return Node{Blank, s.blankName()}
 }
 
 // iri parses <text> and returns the text.
@@ -269,6 +271,9 @@ func (s *scanner) unescaped(iri string) string {
 		return iri
 	}
 	out, err := unescape(iri)
+	if s.isFile && strings.Count(iri, `\`) != strings.Count(iri, `\u`)+strings.Count(iri, `\U`) {
+		err = `invalid syntax: an IRI has only the escapes \u and \U`
+	}
 	if err != "" {
 		s.fail("%s", err)
 	}
@@ -352,6 +357,10 @@ func (s *scanner) typed(q *Quad, text string) {
 	}
 	name := s.iri()
 	if s.failed != nil {
+		return
+	}
+	if s.written = text; s.isFile && !strings.HasPrefix(name, "xs:") && name != "geo:geojson" {
+		q.Value = FileLiteral(text, name)
 		return
 	}
 	id, ok := typeOf(name)

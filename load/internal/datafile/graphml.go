@@ -1,0 +1,270 @@
+package datafile
+
+import (
+	"cmp"
+	"encoding/json"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/load/internal/cell"
+	"dragg/load/internal/record"
+	"dragg/mutation/nquad"
+)
+
+// graphMLKey declares an attribute of nodes or edges.
+type graphMLKey struct {
+	ID      string  `xml:"id,attr"`
+	For     string  `xml:"for,attr"`
+	Name    string  `xml:"attr.name,attr"`
+	Type    string  `xml:"attr.type,attr"`
+	List    string  `xml:"attr.list,attr"` // of APOC, which writes lists as JSON
+	YFiles  string  `xml:"yfiles.type,attr"`
+	Default *string `xml:"default"`
+}
+
+// graphMLElement is a node or an edge.
+type graphMLElement struct {
+	kind       string
+	line       int
+	attributes map[string]string
+	data       []graphMLData
+}
+
+type graphMLData struct {
+	key  *graphMLKey
+	text string
+}
+
+// graphMLReader reads GraphML. Each node and each edge is a record.
+type graphMLReader struct {
+	source
+	xml   *xml.Decoder
+	keys  []*graphMLKey
+	open  []*graphMLElement // the elements around the current token; a node can contain a graph
+	count int
+	emit  func(*record.Record) error
+}
+
+// maxGraphMLDepth is the maximum nesting of nodes.
+const maxGraphMLDepth = 1000
+
+func (s source) readGraphML(fn func(*record.Record) error) error {
+	r := &graphMLReader{source: s, xml: xml.NewDecoder(s.in), emit: fn}
+	r.xml.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // the text is UTF-8 by now
+	for isGraphML := false; ; {
+		t, err := r.xml.Token()
+		switch t := t.(type) {
+		case xml.StartElement:
+			isGraphML = isGraphML || t.Name.Local == "graphml"
+			err = r.start(t)
+		case xml.EndElement:
+			if n := len(r.open); n > 0 && r.open[n-1].kind == t.Name.Local {
+				if err := r.end(); err != nil {
+					return err
+				}
+			}
+		}
+		if errors.Is(err, io.EOF) {
+			if isGraphML {
+				return nil
+			}
+			err = errors.New("the file has no element graphml")
+		}
+		if err != nil {
+			line, _ := r.xml.InputPos()
+			return r.errorAt(line, err)
+		}
+	}
+}
+
+func (r *graphMLReader) start(t xml.StartElement) error {
+	attributes := map[string]string{}
+	for _, a := range t.Attr {
+		attributes[a.Name.Local] = a.Value
+	}
+	switch t.Name.Local {
+	case "key":
+		k := &graphMLKey{}
+		r.keys = append(r.keys, k)
+		return r.xml.DecodeElement(k, &t)
+	case "graph":
+		if attributes["edgedefault"] == "undirected" {
+			r.notes.Add("%s: an undirected edge is stored once, from its source to its target; follow it back with ~", r.name)
+		}
+	case "node", "edge", "hyperedge":
+		line, _ := r.xml.InputPos()
+		if r.open = append(r.open, &graphMLElement{kind: t.Name.Local, line: line, attributes: attributes}); len(r.open) > maxGraphMLDepth {
+			return fmt.Errorf("the nodes are nested deeper than the limit of %d", maxGraphMLDepth)
+		}
+	case "data":
+		return r.data(attributes["key"])
+	}
+	return nil
+}
+
+// data reads an element data. Of the XML within it, as yEd writes it, only the text remains.
+func (r *graphMLReader) data(id string) error {
+	var text strings.Builder
+	hasElements := false
+	for depth := 1; depth > 0; {
+		t, err := r.xml.Token()
+		if err != nil {
+			return err
+		}
+		switch t := t.(type) {
+		case xml.StartElement:
+			depth, hasElements = depth+1, true
+		case xml.EndElement:
+			depth--
+		case xml.CharData:
+			text.Write(t)
+		}
+	}
+	d := graphMLData{&graphMLKey{ID: id}, text.String()}
+	if hasElements {
+		d.text = strings.Join(strings.Fields(d.text), " ")
+		r.notes.Add("%s: of data that contains XML, such as the shapes of a drawing, only the text is kept", r.name)
+	}
+	if len(r.open) == 0 {
+		r.notes.Add("%s: the attributes of the graph itself are left out", r.name)
+		return nil
+	}
+	e := r.open[len(r.open)-1]
+	if at := slices.IndexFunc(r.keys, func(k *graphMLKey) bool { return k.ID == id && k.appliesTo(e.kind) }); at >= 0 {
+		d.key = r.keys[at]
+	}
+	if d.text != "" || !hasElements {
+		e.data = append(e.data, d)
+	}
+	return nil
+}
+
+func (k *graphMLKey) appliesTo(kind string) bool {
+	return k.For == kind || k.For == "all" || k.For == ""
+}
+
+func (k *graphMLKey) name() string { return record.Name(cmp.Or(k.Name, k.YFiles, k.ID)) }
+
+// end emits the innermost open element.
+func (r *graphMLReader) end() error {
+	e := r.open[len(r.open)-1]
+	r.open, r.count = r.open[:len(r.open)-1], r.count+1
+	for _, k := range r.keys {
+		if k.Default != nil && k.appliesTo(e.kind) && !slices.ContainsFunc(e.data, func(d graphMLData) bool { return d.key == k }) {
+			e.data = append(e.data, graphMLData{k, *k.Default})
+		}
+	}
+	out := &record.Record{Number: r.count, Line: e.line, IsConverted: true}
+	switch {
+	case e.kind == "node" && e.attributes["id"] != "":
+		out.Err = r.node(e, out)
+	case e.kind == "edge" && e.attributes["source"] != "" && e.attributes["target"] != "":
+		out.Err = r.edge(e, out)
+	case e.kind == "hyperedge":
+		out.Err = errors.New("a hyperedge cannot be stored: write it as a node with an edge to each endpoint")
+	default:
+		out.Err = errors.New("a node needs an id, and an edge a source and a target")
+	}
+	return r.emit(out)
+}
+
+// take removes the first data with one of the names, and returns its text.
+func (e *graphMLElement) take(names ...string) string {
+	at := slices.IndexFunc(e.data, func(d graphMLData) bool { return slices.Contains(names, d.key.name()) })
+	if at < 0 {
+		return ""
+	}
+	text := e.data[at].text
+	e.data = slices.Delete(e.data, at, at+1)
+	return text
+}
+
+func (r *graphMLReader) nodeOf(id string) nquad.Node { return record.Keyed(filepath.Clean(r.name), id) }
+
+// node converts a node. APOC writes its types as labels, and TinkerPop as labelV. Without these, the file name is the type.
+func (r *graphMLReader) node(e *graphMLElement, out *record.Record) error {
+	subject := r.nodeOf(e.attributes["id"])
+	var of []string
+	labels := e.take("labelV")
+	if text := e.attributes["labels"]; text != "" {
+		labels, _ = text, e.take("labels")
+	}
+	for label := range strings.FieldsFuncSeq(labels, func(c rune) bool { return c == ':' }) {
+		of = append(of, record.Name(label))
+	}
+	if out.HasGuessedType = of == nil; of == nil {
+		name, _, _ := strings.Cut(filepath.Base(r.name), ".")
+		of = []string{record.Name(name)}
+	}
+	out.AddTypes(subject, of)
+	id := "id"
+	if slices.ContainsFunc(r.keys, func(k *graphMLKey) bool { return k.name() == id && k.appliesTo("node") }) {
+		id = "graphml.id"
+	}
+	out.AddValue(subject, of, id, types.OfString(e.attributes["id"]), "")
+	if n := len(r.open); n > 0 && r.open[n-1].kind == "node" {
+		out.AddEdge(subject, of, "parent", r.nodeOf(r.open[n-1].attributes["id"]), nil).Origin = nquad.FromObject
+	}
+	for _, d := range e.data {
+		if d.key.List != "" && strings.HasPrefix(d.text, "[") && json.Valid([]byte(d.text)) {
+			if err := addProperty(out, subject, of, d.key.name(), json.RawMessage(d.text)); err != nil {
+				return err
+			}
+			continue
+		}
+		if v, ok := d.value(); ok {
+			out.AddValue(subject, of, d.key.name(), v, d.text)
+		}
+	}
+	return nil
+}
+
+// edge converts an edge. APOC writes its name as label, and TinkerPop as labelE.
+func (r *graphMLReader) edge(e *graphMLElement, out *record.Record) error {
+	name := e.take("labelE")
+	if text := e.attributes["label"]; text != "" {
+		name, _ = text, e.take("label")
+	}
+	var facets []graph.Facet
+	for _, d := range e.data {
+		v, ok := d.value()
+		if t := v.Type(); t == types.BigFloat || t == types.Float && math.IsInf(v.Float(), 0) {
+			v = types.OfString(d.text)
+		}
+		if ok {
+			facets = addFacet(facets, d.key.name(), v)
+		}
+	}
+	out.AddEdge(r.nodeOf(e.attributes["source"]), nil, record.Name(cmp.Or(name, "edge")), r.nodeOf(e.attributes["target"]), facets)
+	return nil
+}
+
+// value returns the value in the type of its key, or as a string if it has another. ok is false for an empty number or boolean.
+func (d graphMLData) value() (v types.Value, ok bool) {
+	text := strings.TrimSpace(d.text)
+	switch d.key.Type {
+	case "boolean":
+		if b, _, ok := cell.Bool(text); ok {
+			return types.OfBool(b), true
+		}
+	case "int", "long", "integer":
+		if v, ok := cell.Number(text, '.', true); ok {
+			return v, true
+		}
+	case "float", "double":
+		if v, err := types.Parse(text, types.Float); err == nil {
+			return v, true
+		}
+	default:
+		return types.OfString(d.text), true
+	}
+	return types.OfString(d.text), text != "" && !strings.EqualFold(text, "nan")
+}

@@ -1,0 +1,181 @@
+package datafile
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/load/internal/cell"
+	"dragg/load/internal/record"
+	"dragg/mutation/nquad"
+)
+
+// neo4jElement is a node or relationship of Neo4j in the JSON of apoc.export.json.
+type neo4jElement struct {
+	Type       string                     `json:"type"`
+	ID         json.RawMessage            `json:"id"`
+	Labels     []string                   `json:"labels"`
+	Label      string                     `json:"label"`
+	Properties map[string]json.RawMessage `json:"properties"`
+	Start, End *neo4jElement
+	// Nodes and Rels are the elements of a file in the format JSON, which has only one object.
+	Nodes, Rels []neo4jElement
+}
+
+// neo4jRecord converts an element. Labels become types, properties become predicates, and relationships become edges with facets.
+func neo4jRecord(r *record.Record) error {
+	if !utf8.ValidString(r.Text) {
+		return errors.New("the JSON is not valid UTF-8")
+	}
+	var e neo4jElement
+	if err := json.Unmarshal([]byte(r.Text), &e); err != nil {
+		return fmt.Errorf("invalid JSON: %w", err)
+	}
+	r.IsConverted = true
+	all := slices.Concat(e.Nodes, e.Rels)
+	if e.Nodes == nil && e.Rels == nil {
+		all = []neo4jElement{e}
+	}
+	for i := range all {
+		if err := all[i].convert(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (e *neo4jElement) convert(r *record.Record) error {
+	switch {
+	case e.Type == "node" && e.ID != nil:
+		return e.addNode(r)
+	case e.Type == "relationship" && e.Start != nil && e.End != nil && e.Start.ID != nil && e.End.ID != nil && e.Label != "":
+		return e.addRelationship(r)
+	}
+	return errors.New("it is neither a node with an id, nor a relationship with a label, a start and an end: " +
+		"export with CALL apoc.export.json.all('export.json')")
+}
+
+func (e *neo4jElement) node() nquad.Node {
+	return record.Keyed("node", strings.Trim(string(e.ID), `"`))
+}
+
+func (e *neo4jElement) types() (names []string) {
+	for _, label := range e.Labels {
+		names = append(names, record.Name(label))
+	}
+	return names
+}
+
+func (e *neo4jElement) addNode(r *record.Record) error {
+	subject, of := e.node(), e.types()
+	r.AddTypes(subject, of)
+	for _, key := range slices.Sorted(maps.Keys(e.Properties)) {
+		if err := addProperty(r, subject, of, record.Name(key), e.Properties[key]); err != nil {
+			return fmt.Errorf("property %s: %w", key, err)
+		}
+	}
+	return nil
+}
+
+// addProperty adds a JSON value. A list of floats becomes a vector, or a text if a vector would round them.
+func addProperty(r *record.Record, subject nquad.Node, of []string, name string, raw json.RawMessage) error {
+	all := []json.RawMessage{raw}
+	isList := raw[0] == '['
+	if isList {
+		all = nil // otherwise, Unmarshal would write the first element into raw
+		if err := json.Unmarshal(raw, &all); err != nil {
+			return err
+		}
+	}
+	from, hasFloats := len(r.Statements), false
+	for _, one := range all {
+		if v, written := neo4jValue(one); one[0] != 'n' {
+			r.AddValue(subject, of, name, v, written)
+			hasFloats = hasFloats || v.Type() == types.Float
+		}
+	}
+	switch {
+	case isList && hasFloats:
+		r.Statements = r.Statements[:from]
+		r.AddValue(subject, of, name, vectorOrText(all, string(raw)), string(raw))
+	case isList:
+		r.MakeSequence(from)
+	}
+	return nil
+}
+
+func vectorOrText(numbers []json.RawMessage, text string) types.Value {
+	vector, ok := types.ParseVector(text)
+	for i := 0; ok && i < len(vector); i++ {
+		exact, _ := strconv.ParseFloat(string(numbers[i]), 64)
+		short, _ := strconv.ParseFloat(strconv.FormatFloat(float64(vector[i]), 'g', -1, 32), 64)
+		ok = exact == short || exact == float64(vector[i])
+	}
+	if !ok {
+		return types.OfString(text)
+	}
+	return types.OfVector(vector)
+}
+
+// neo4jValue returns a number, boolean, string, time or point, with its text. Other values are their JSON.
+func neo4jValue(raw json.RawMessage) (v types.Value, written string) {
+	written = string(raw)
+	switch raw[0] {
+	case 't', 'f':
+		return types.OfBool(raw[0] == 't'), written
+	case '"':
+		_ = json.Unmarshal(raw, &written) // it is valid
+		if t, ok := cell.ISOTime(written); ok {
+			return t, written
+		}
+	case '{':
+		var p struct{ Latitude, Longitude, Height *float64 }
+		if json.Unmarshal(raw, &p) == nil && p.Latitude != nil && p.Longitude != nil && p.Height == nil {
+			if point, err := types.Parse(fmt.Sprintf(`{"type":"Point","coordinates":[%v,%v]}`, *p.Longitude, *p.Latitude), types.Geo); err == nil {
+				return point, written
+			}
+		}
+	default:
+		typ := types.Int
+		if bytes.ContainsAny(raw, ".eE") {
+			typ = types.Float
+		}
+		if number, err := types.Parse(written, typ); err == nil {
+			return number, written
+		}
+	}
+	return types.OfString(written), written
+}
+
+// addRelationship adds an edge. A facet cannot be a list or a point, so these keep their JSON.
+func (e *neo4jElement) addRelationship(r *record.Record) error {
+	var facets []graph.Facet
+	for _, key := range slices.Sorted(maps.Keys(e.Properties)) {
+		raw := e.Properties[key]
+		v, written := neo4jValue(raw)
+		if v.Type() == types.Geo {
+			v = types.OfString(written)
+		}
+		if raw[0] != 'n' {
+			facets = addFacet(facets, record.Name(key), v)
+		}
+	}
+	r.AddEdge(e.Start.node(), e.Start.types(), record.Name(e.Label), e.End.node(), facets)
+	return nil
+}
+
+// addFacet adds a facet. If its key is taken, it gets an underscore.
+func addFacet(facets []graph.Facet, key string, v types.Value) []graph.Facet {
+	for slices.ContainsFunc(facets, func(f graph.Facet) bool { return f.Key == key }) {
+		key += "_"
+	}
+	return append(facets, graph.Facet{Key: key, Value: v})
+}

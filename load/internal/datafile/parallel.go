@@ -1,0 +1,112 @@
+package datafile
+
+import (
+	"context"
+	"runtime"
+
+	"golang.org/x/sync/errgroup"
+
+	"dragg/load/internal/record"
+)
+
+// chunkBytes is the size at which a chunk is complete.
+const chunkBytes = 64 << 10
+
+// chunk contains consecutive records of a file, which one goroutine parses.
+type chunk struct {
+	text    []byte
+	spans   []span
+	records []record.Record
+	err     error         // error while reading the text after the last record
+	parsed  chan struct{} // closed when the records are set
+}
+
+// span is the place of a record in its file and its chunk.
+type span struct{ number, line, end int }
+
+// splitFunc calls add with the text of each record of a file, which is valid only during the call.
+type splitFunc func(add func(number, line int, text []byte) error) error
+
+// parseFunc sets the statements or the error of a record. The record has room for one statement.
+type parseFunc func(r *record.Record)
+
+func (c *chunk) parse(parse parseFunc) {
+	text, start := string(c.text), 0
+	statements := make([]record.Statement, len(c.spans))
+	c.text, c.records = nil, make([]record.Record, len(c.spans))
+	for i, s := range c.spans {
+		r := &c.records[i]
+		r.Number, r.Line, r.Text, r.Statements = s.number, s.line, text[start:s.end], statements[i:i:i+1]
+		parse(r)
+		start = s.end
+	}
+	close(c.parsed)
+}
+
+// parseInParallel calls fn with every record, in order. Several goroutines parse the records.
+func parseInParallel(ctx context.Context, split splitFunc, parse parseFunc, fn func(*record.Record) error) error {
+	eg, ctx := errgroup.WithContext(ctx)
+	parsers := min(runtime.GOMAXPROCS(0), 8)
+	unparsed, ordered := make(chan *chunk, parsers), make(chan *chunk, 2*parsers)
+	eg.Go(func() error {
+		defer close(unparsed)
+		defer close(ordered)
+		return readChunks(split, func(c *chunk) error {
+			for _, to := range []chan *chunk{unparsed, ordered} {
+				select {
+				case to <- c:
+				case <-ctx.Done():
+				}
+			}
+			return ctx.Err()
+		})
+	})
+	for range parsers {
+		eg.Go(func() error {
+			for c := range unparsed {
+				c.parse(parse)
+			}
+			return nil
+		})
+	}
+	eg.Go(func() error {
+		for c := range ordered {
+			select {
+			case <-c.parsed:
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+			for i := range c.records {
+				if err := fn(&c.records[i]); err != nil {
+					return err
+				}
+			}
+			if c.err != nil {
+				return c.err
+			}
+		}
+		return nil
+	})
+	return eg.Wait()
+}
+
+// readChunks calls fn with the chunks of a file. An error of the file is in the last chunk, so that it is reported after the errors of the
+// records before it.
+func readChunks(split splitFunc, fn func(*chunk) error) error {
+	c, stopped := &chunk{parsed: make(chan struct{})}, error(nil)
+	err := split(func(number, line int, text []byte) error {
+		c.text = append(c.text, text...)
+		if c.spans = append(c.spans, span{number, line, len(c.text)}); len(c.text)+8*len(c.spans) < chunkBytes {
+			return nil
+		}
+		n := len(c.spans)
+		stopped = fn(c)
+		c = &chunk{text: make([]byte, 0, chunkBytes), spans: make([]span, 0, n+n/8), parsed: make(chan struct{})}
+		return stopped
+	})
+	if stopped != nil {
+		return stopped
+	}
+	c.err = err
+	return fn(c)
+}

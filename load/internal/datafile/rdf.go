@@ -1,0 +1,73 @@
+package datafile
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"sync/atomic"
+
+	"dragg/graph"
+	"dragg/load/internal/record"
+	"dragg/mutation/nquad"
+)
+
+// readRDF reads N-Quads. Each line with a statement is a record.
+func (s source) readRDF(ctx context.Context, fn func(*record.Record) error) error {
+	var hasGraphs atomic.Bool
+	err := parseInParallel(ctx, s.splitLines, func(r *record.Record) {
+		l, _, err := nquad.ReadFileLine(r.Text)
+		if err != nil {
+			err.Line, r.Err = r.Line, err
+			if end := strings.TrimSpace(r.Text); strings.HasSuffix(end, ";") || strings.HasSuffix(end, ",") {
+				r.Err = fmt.Errorf("%w; if the file is Turtle, use --input-format turtle", err)
+			}
+			return
+		}
+		r.Statements = append(r.Statements, record.Statement{Quad: l.Quad, Written: l.Written})
+		if l.Graph.Kind != nquad.Absent {
+			if r.Namespace = namespaceOf(l.Graph.Name); r.Namespace == nil {
+				hasGraphs.Store(true)
+			}
+		}
+	}, fn)
+	if hasGraphs.Load() {
+		s.notes.Add("%s: the names of graphs are left out, so their statements form one graph", s.name)
+	}
+	return err
+}
+
+// splitLines is the splitFunc for the lines that are neither empty nor comments.
+func (s source) splitLines(add func(number, line int, text []byte) error) error {
+	for n := 1; ; n++ {
+		line, err := s.in.Line()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return s.errorAt(n, err)
+		}
+		if rest := bytes.TrimLeft(line, " \t\r"); len(rest) == 0 || rest[0] == '#' {
+			continue
+		}
+		if err := add(n, n, line); err != nil {
+			return err
+		}
+	}
+}
+
+// namespaceOf returns the namespace that an export of Dgraph writes as text, or nil.
+func namespaceOf(text string) *graph.Namespace {
+	digits, isHex := strings.CutPrefix(text, "0x")
+	if !isHex {
+		return nil
+	}
+	n, err := strconv.ParseUint(digits, 16, 64)
+	if err != nil {
+		return nil
+	}
+	return new(graph.Namespace(n))
+}

@@ -1,0 +1,400 @@
+package datafile
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"dragg/graph"
+	"dragg/internal/textfile"
+	"dragg/load/internal/record"
+	"dragg/load/internal/table"
+)
+
+// Config selects and describes files.
+type Config struct {
+	// Files contains the paths; nil for the files of the operating system.
+	Files fs.FS
+	// Input is the content of the path -; nil if there is no such path.
+	Input io.Reader
+	// Paths lists files and directories.
+	Paths []string
+	// Schema is a file with schema text, and Mapping one that describes tables. Both may be "".
+	Schema, Mapping string
+	// Format and Encoding apply to all files; "" to detect them.
+	Format   Format
+	Encoding string
+	// MaxBytes is the maximum size of the text of a file; 0 if there is no limit.
+	MaxBytes int64
+}
+
+// Set is the files of a load. Call Close after the last read.
+type Set struct {
+	// Data contains the files with records. Schemas contains Config.Schema and the schemas of exports, and GraphQL their GraphQL schemas.
+	Data, Schemas, GraphQL []*File
+	// Mapping describes the tables.
+	Mapping table.Mapping
+	Notes   record.Notes
+
+	cfg    Config
+	copies []string // temporary files with the content of pipes
+}
+
+// File is a file that can be read several times.
+type File struct {
+	Path     string
+	Format   Format
+	Size     int64
+	Modified time.Time
+	// Namespace is set if the file is in a directory of an export that contains one of several namespaces.
+	Namespace *graph.Namespace
+
+	set  *Set
+	copy string // the temporary file to read instead, or ""
+}
+
+var (
+	exportSchema       = regexp.MustCompile(`^(g\d+|export|import)\.schema(\.gz)?$`)
+	exportGraphQL      = regexp.MustCompile(`^(g\d+\.gql_schema|(export|import)\.graphql)(\.gz)?$`)
+	namespaceDirectory = regexp.MustCompile(`^namespace-(\d+)$`)
+)
+
+// Find finds the files, and detects their formats.
+func Find(cfg Config) (_ *Set, err error) {
+	if cfg.Format != "" && !slices.Contains(formats, cfg.Format) {
+		return nil, fmt.Errorf("there is no format %q; the formats are %s", cfg.Format, strings.Trim(fmt.Sprint(formats), "[]"))
+	}
+	s := &Set{cfg: cfg}
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, s.Close())
+		}
+	}()
+	if err := errors.Join(s.readMapping(), s.addSchema()); err != nil {
+		return nil, err
+	}
+	for _, p := range cfg.Paths {
+		if err := s.addPath(p); err != nil {
+			return nil, err
+		}
+	}
+	for _, f := range s.Data {
+		if f.Format, err = f.detect(); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+func (s *Set) readMapping() error {
+	if s.cfg.Mapping == "" {
+		return nil
+	}
+	f, _, err := s.file(s.cfg.Mapping)
+	if err != nil {
+		return err
+	}
+	text, err := f.Text()
+	if err != nil {
+		return err
+	}
+	if s.Mapping, err = table.ParseMapping(text); err != nil {
+		return fmt.Errorf("%s: %w", f.Path, err)
+	}
+	return nil
+}
+
+// addSchema adds Config.Schema. If it belongs to an export, it also adds the GraphQL schema next to it.
+func (s *Set) addSchema() error {
+	if s.cfg.Schema == "" {
+		return nil
+	}
+	f, _, err := s.file(s.cfg.Schema)
+	if err != nil {
+		return err
+	}
+	s.Schemas = append(s.Schemas, f)
+	if m := exportSchema.FindStringSubmatch(filepath.Base(f.Path)); m != nil {
+		for _, ext := range []string{".graphql", ".gql_schema", ".gql_schema.gz"} {
+			if sibling, _, err := s.file(strings.TrimSuffix(f.Path, m[0]) + m[1] + ext); err == nil {
+				add(&s.GraphQL, sibling)
+			}
+		}
+	}
+	return nil
+}
+
+// add adds a file to a list, unless it is there already.
+func add(list *[]*File, f *File) {
+	at := slices.IndexFunc(*list, func(other *File) bool { return filepath.Clean(other.Path) == filepath.Clean(f.Path) })
+	if at < 0 {
+		*list = append(*list, f)
+	} else if f.Namespace != nil {
+		(*list)[at].Namespace = f.Namespace
+	}
+}
+
+// file returns the File for a path. It copies a pipe, which could be read only once.
+func (s *Set) file(name string) (f *File, isDir bool, err error) {
+	f = &File{Path: name, set: s}
+	if s.cfg.Input != nil && name == "-" {
+		return f, false, f.copyFrom(s.cfg.Input)
+	}
+	var info fs.FileInfo
+	if s.cfg.Files != nil {
+		info, err = fs.Stat(s.cfg.Files, name)
+	} else {
+		info, err = os.Stat(name)
+	}
+	if err != nil {
+		return nil, false, err
+	}
+	if f.Size, f.Modified = info.Size(), info.ModTime(); info.IsDir() || info.Mode().IsRegular() {
+		return f, info.IsDir(), nil
+	}
+	pipe, err := f.openRaw()
+	if err != nil {
+		return nil, false, err
+	}
+	return f, false, errors.Join(f.copyFrom(pipe), pipe.Close())
+}
+
+func (f *File) copyFrom(pipe io.Reader) error {
+	to, err := os.CreateTemp("", "dragg-load-")
+	if err != nil {
+		return err
+	}
+	f.copy, f.Modified, f.set.copies = to.Name(), time.Now(), append(f.set.copies, to.Name())
+	f.Size, err = io.Copy(to, pipe)
+	return errors.Join(err, to.Close())
+}
+
+// addPath adds a file, or the files below a directory that have data.
+func (s *Set) addPath(root string) error {
+	f, isDir, err := s.file(root)
+	if err != nil {
+		return err
+	}
+	if !isDir {
+		add(&s.Data, f)
+		return nil
+	}
+	names, err := s.list(root)
+	if err != nil {
+		return err
+	}
+	// Tables next to RDF or JSON are usually their sources.
+	withTables := s.cfg.Format == Table || s.Mapping == nil && !slices.ContainsFunc(names, func(name string) bool {
+		return !slices.Contains([]Format{"", Table}, formatOfName(name))
+	})
+	var others []string
+	for _, name := range names {
+		list, format := &s.Data, formatOfName(name)
+		switch base := filepath.Base(name); {
+		case exportSchema.MatchString(base):
+			list = &s.Schemas
+		case exportGraphQL.MatchString(base):
+			list = &s.GraphQL
+		case name == filepath.Clean(s.cfg.Schema) || name == filepath.Clean(s.cfg.Mapping):
+			continue
+		case s.Mapping.Of(name) != nil:
+		case format == "", format == Table && (!withTables || s.Mapping != nil), format != Table && s.cfg.Format == Table:
+			others = append(others, name)
+			continue
+		}
+		if f, _, err = s.file(name); err != nil {
+			return err
+		}
+		if m := namespaceDirectory.FindStringSubmatch(filepath.Base(filepath.Dir(name))); m != nil {
+			n, _ := strconv.ParseUint(m[1], 10, 64)
+			f.Namespace = new(graph.Namespace(n))
+		}
+		add(list, f)
+	}
+	if len(others) > 0 && len(others) == len(names) {
+		return fmt.Errorf("%s has no file with the extension of a known format: name the files to load, such as %s", root, others[0])
+	} else if len(others) > 0 {
+		s.Notes.Add("left out of %s, unless you name them: %s", root, record.Names(others))
+	}
+	return nil
+}
+
+// list returns the paths of the files below a directory in order, without hidden ones.
+func (s *Set) list(root string) (names []string, err error) {
+	files, top, join := s.cfg.Files, root, func(name string) string { return name }
+	if files == nil {
+		files, top, join = os.DirFS(root), ".", func(name string) string { return filepath.Join(root, name) }
+	}
+	err = fs.WalkDir(files, top, func(name string, d fs.DirEntry, err error) error {
+		isHidden := name != top && strings.HasPrefix(path.Base(name), ".")
+		switch {
+		case err != nil:
+			return fmt.Errorf("%s: %w", root, err)
+		case isHidden && d.IsDir():
+			return fs.SkipDir
+		case !isHidden && !d.IsDir():
+			names = append(names, join(name))
+		}
+		return nil
+	})
+	return names, err
+}
+
+// Close removes the temporary files.
+func (s *Set) Close() (err error) {
+	for _, name := range s.copies {
+		err = errors.Join(err, os.Remove(name))
+	}
+	return err
+}
+
+// Name implements table.Source.
+func (f *File) Name() string { return f.Path }
+
+func (f *File) openRaw() (io.ReadCloser, error) {
+	if f.copy == "" && f.set.cfg.Files != nil {
+		return f.set.cfg.Files.Open(f.Path)
+	}
+	return os.Open(cmp.Or(f.copy, f.Path))
+}
+
+// Open implements table.Source.
+func (f *File) Open(encoding string) (*textfile.Reader, io.Closer, error) {
+	raw, err := f.openRaw()
+	if err != nil {
+		return nil, nil, err
+	}
+	in, err := textfile.NewReader(raw, cmp.Or(encoding, f.set.cfg.Encoding))
+	if err != nil {
+		return nil, nil, errors.Join(fmt.Errorf("%s: %w", f.Path, err), raw.Close())
+	}
+	if limit := f.set.cfg.MaxBytes; limit > 0 {
+		in.Limit(limit)
+	}
+	return in, closer{f, in, raw}, nil
+}
+
+// closer closes a file, and reports a guessed encoding.
+type closer struct {
+	file *File
+	text *textfile.Reader
+	raw  io.Closer
+}
+
+func (c closer) Close() error {
+	if c.text.IsWindows1252() {
+		c.file.set.Notes.Add("%s is not UTF-8, and is read as Windows-1252; --encoding names another encoding", c.file.Path)
+	}
+	return c.raw.Close()
+}
+
+// Text returns the whole text of the file.
+func (f *File) Text() (string, error) {
+	in, closer, err := f.Open("")
+	if err != nil {
+		return "", err
+	}
+	text, err := io.ReadAll(in)
+	if err := errors.Join(err, closer.Close()); err != nil {
+		return "", fmt.Errorf("%s: %w", f.Path, err)
+	}
+	return string(text), nil
+}
+
+// Reader reads the records of the files of a Set.
+type Reader struct {
+	// Tables contains the files that are tables.
+	Tables *table.Group
+	tables map[*File]*table.File
+}
+
+// NewReader reads the tables of the set, because their records depend on all of their rows. It sets the mapping and the notes of cfg.
+func (s *Set) NewReader(ctx context.Context, cfg table.Config) (*Reader, error) {
+	var files []*File
+	var sources []table.Source
+	for _, f := range s.Data {
+		if f.Format == Table {
+			files, sources = append(files, f), append(sources, f)
+		}
+	}
+	cfg.Mapping, cfg.Notes = s.Mapping, &s.Notes
+	g, err := table.NewGroup(ctx, sources, cfg)
+	if err != nil {
+		return nil, err
+	}
+	r := &Reader{Tables: g, tables: map[*File]*table.File{}}
+	for i, f := range files {
+		r.tables[f] = g.Files[i]
+	}
+	return r, nil
+}
+
+// Description returns the format of a file, and for a table what its rows become.
+func (r *Reader) Description(f *File) string {
+	if t := r.tables[f]; t != nil {
+		return t.Description()
+	}
+	return f.Format.title()
+}
+
+// Each calls fn with the records of a file, in order. fn may keep and change them. Errors of fn are returned unchanged.
+func (r *Reader) Each(ctx context.Context, f *File, fn func(*record.Record) error) (err error) {
+	if t := r.tables[f]; t != nil {
+		return t.Each(ctx, fn)
+	}
+	in, closer, err := f.Open("")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closer.Close()) }()
+	return Read(ctx, f.Path, f.Format, in, &f.set.Notes, func(rec *record.Record) error {
+		rec.Namespace = cmp.Or(rec.Namespace, f.Namespace)
+		return fn(rec)
+	})
+}
+
+// Read is like Each for a text in any format but Table. name is the name of its file.
+func Read(
+	ctx context.Context, name string, format Format, in *textfile.Reader, notes *record.Notes, fn func(*record.Record) error,
+) error {
+	src := source{name: name, in: in, notes: notes}
+	emit := func(r *record.Record) error {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		return fn(r)
+	}
+	switch format {
+	case RDF:
+		return src.readRDF(ctx, fn)
+	case Turtle:
+		return src.readTurtle(emit)
+	case GraphML:
+		return src.readGraphML(emit)
+	case Neo4j:
+		return src.readJSON(ctx, neo4jRecord, fn)
+	default:
+		return src.readJSON(ctx, src.jsonRecord, fn)
+	}
+}
+
+// source is an open file.
+type source struct {
+	name  string
+	in    *textfile.Reader
+	notes *record.Notes
+}
+
+// errorAt returns an error with its position.
+func (s source) errorAt(line int, err error) error { return fmt.Errorf("%s:%d: %w", s.name, line, err) }

@@ -1,0 +1,168 @@
+// Package record defines what the readers of all formats return: records with statements.
+package record
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/mutation/nquad"
+	"dragg/schema"
+)
+
+// Record is a line of RDF, a JSON object, a row of a table, or a similar part of a file.
+type Record struct {
+	// Number identifies the record in its file. The numbers of a file ascend.
+	Number int
+	// Line is the line on which the record begins, starting at 1.
+	Line int
+	// Text is the record as in the file; "" if the reader does not keep it.
+	Text       string
+	Statements []Statement
+	// Err is the reason why the record cannot be loaded.
+	Err error
+	// Omitted is the reason why the record is left out on purpose; "" for other records.
+	Omitted string
+	// Namespace is the namespace that an export names; nil if it names none.
+	Namespace *graph.Namespace
+	// IsConverted reports whether the record comes from another data model. Its edges then get reverse edges, and its types definitions.
+	IsConverted bool
+	// HasGuessedType reports whether the type of the record's graph node is only the name of its file.
+	HasGuessedType bool
+}
+
+// Statement is a value or an edge.
+type Statement struct {
+	nquad.Quad
+	// Written is the value as in the file, which a predicate for texts receives; "" if it is the text of Value.
+	Written string
+	// Types are the types of the subject, in a converted record.
+	Types []string
+}
+
+// Source returns the record as text: as in the file, or as N-Quads.
+func (r *Record) Source() string {
+	if r.Text != "" {
+		return r.Text
+	}
+	var text []byte
+	for i := range r.Statements {
+		text = r.Statements[i].Append(text)
+	}
+	return strings.TrimSuffix(string(text), "\n")
+}
+
+// AddTypes adds the statements that give a graph node its types.
+func (r *Record) AddTypes(subject nquad.Node, names []string) {
+	for _, name := range names {
+		r.AddValue(subject, names, schema.TypePredicate, types.OfString(name), "")
+	}
+}
+
+// AddValue adds a single value of a graph node with the types of.
+func (r *Record) AddValue(subject nquad.Node, of []string, predicate string, v types.Value, written string) {
+	r.Statements = append(r.Statements, Statement{
+		Quad: nquad.Quad{Subject: subject, Predicate: predicate, Value: v, Origin: nquad.FromObject}, Written: written, Types: of,
+	})
+}
+
+// AddEdge adds one of the edges of a graph node, and returns it.
+func (r *Record) AddEdge(subject nquad.Node, of []string, predicate string, object nquad.Node, facets []graph.Facet) *Statement {
+	slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
+	r.Statements = append(r.Statements, Statement{
+		Quad: nquad.Quad{Subject: subject, Predicate: predicate, Object: object, Facets: facets, Origin: nquad.FromArray}, Types: of,
+	})
+	return &r.Statements[len(r.Statements)-1]
+}
+
+// MakeList makes the statements from the given index on the elements of a list.
+func (r *Record) MakeList(from int) {
+	for i := from; i < len(r.Statements); i++ {
+		r.Statements[i].Origin = nquad.FromArray
+	}
+}
+
+// MakeSequence is like MakeList for values whose order and repetitions matter. A list has each value once, so the facet index contains
+// the first position of the value, and the facet repeats its other positions.
+func (r *Record) MakeSequence(from int) {
+	r.MakeList(from)
+	kept, places := r.Statements[:from], map[string]int{}
+	repeats := map[int][]string{}
+	for i, s := range r.Statements[from:] {
+		text := s.Value.Text()
+		if at, ok := places[text]; ok {
+			repeats[at] = append(repeats[at], strconv.Itoa(i))
+			continue
+		}
+		s.Facets = []graph.Facet{{Key: "index", Value: types.OfInt(int64(i))}}
+		places[text], kept = len(kept), append(kept, s)
+	}
+	for at, positions := range repeats {
+		kept[at].Facets = append(kept[at].Facets, graph.Facet{Key: "repeats", Value: types.OfString(strings.Join(positions, ","))})
+	}
+	r.Statements = kept
+}
+
+// Keyed returns the graph node that has a key in a table or another group of nodes.
+func Keyed(group, key string) nquad.Node {
+	return nquad.Node{Kind: nquad.Named, Name: url.PathEscape(group) + "/" + url.PathEscape(key)}
+}
+
+// AnonymousPrefix returns the beginning of the names of the blank nodes that have no name in a record. A repeated load creates the same
+// names. The hash of the text prevents them from being reused if the file has new content.
+func AnonymousPrefix(path string, number int, text string) string {
+	hash := uint64(14695981039346656037) // FNV-1a
+	for i := range len(text) {
+		hash = (hash ^ uint64(text[i])) * 1099511628211
+	}
+	return path + "#" + strconv.Itoa(number) + "." + strconv.FormatUint(hash, 16) + "."
+}
+
+// IsAnonymous reports whether a graph node has no name in its file.
+func IsAnonymous(n nquad.Node) bool { return n.Kind == nquad.Blank && strings.Contains(n.Name, "#") }
+
+// UID returns the uid of a graph node that is written as a number.
+func UID(n nquad.Node) (uid uint64, ok bool) {
+	if n.Kind != nquad.Named || n.Name == "" || n.Name[0] < '0' || n.Name[0] > '9' {
+		return 0, false
+	}
+	uid, err := strconv.ParseUint(n.Name, 0, 64)
+	return uid, err == nil
+}
+
+// IsIRI reports whether a name begins with a scheme, such as http: or urn:.
+func IsIRI(name string) bool {
+	scheme, _, ok := strings.Cut(name, ":")
+	if !ok || scheme == "" || scheme[0] < 'A' {
+		return false
+	}
+	return !strings.ContainsFunc(scheme, func(c rune) bool {
+		return (c|0x20 < 'a' || c|0x20 > 'z') && (c < '0' || c > '9') && c != '+' && c != '-' && c != '.'
+	})
+}
+
+// Name returns a column, label or property as the name of a predicate, type or facet.
+func Name(text string) string { return schema.NameFrom(strings.ReplaceAll(text, "|", "_")) }
+
+// Notes contains what a user must know about the way in which files were read.
+type Notes []string
+
+// Add adds a note, unless it is there already.
+func (n *Notes) Add(format string, args ...any) {
+	if text := fmt.Sprintf(format, args...); !slices.Contains(*n, text) {
+		*n = append(*n, text)
+	}
+}
+
+// Names lists up to ten names, and counts the others.
+func Names(all []string) string {
+	const shown = 10
+	if len(all) > shown {
+		return fmt.Sprintf("%s and %d more", strings.Join(all[:shown], ", "), len(all)-shown)
+	}
+	return strings.Join(all, ", ")
+}

@@ -1,0 +1,73 @@
+package survey
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"dragg/graph/types"
+	"dragg/load/internal/cell"
+	"dragg/load/internal/record"
+	"dragg/mutation/nquad"
+)
+
+// fit converts the value of a statement to the type of its predicate, as far as a server would do it differently.
+func (s *Survey) fit(st *record.Statement, u *usage) error {
+	def, from := u.def, st.Value.Type()
+	switch {
+	case def.IsUID() && st.HasValue():
+		return fmt.Errorf("input for predicate %q of type uid is scalar: the predicate has edges, so store the value in another one", u.name)
+	case !def.IsUID() && !st.HasValue():
+		return fmt.Errorf("input for predicate %q of type scalar is uid: the predicate has values, so store the edge in another one", u.name)
+	case st.Lang != "" && !def.Lang:
+		return fmt.Errorf("the predicate %s needs @lang for the language tag %q: add it with dragg schema", u.name, st.Lang)
+	case def.IsUID() || from == def.Type || from.IsString() && def.Type.IsString():
+		return nil
+	case def.Type == types.Password && from.IsString(): // exports contain hashes, which the server keeps
+		st.Value = types.OfPassword(st.Value.Str())
+		return types.CheckNewPassword(st.Value)
+	case def.Type.IsString() && from != types.Password:
+		st.Value, st.Digits = types.OfString(cmp.Or(st.Written, st.Value.Text())), ""
+		return nil
+	case from.IsString() && s.isDecided && !s.hasMisfits:
+		return nil
+	case from == types.Float && def.Type == types.BigFloat:
+		st.Value = types.OfString(cmp.Or(st.Digits, st.Value.Text()))
+	}
+	v, err := types.Convert(st.Value, def.Type)
+	if err != nil && from.IsString() && def.Type == types.DateTime {
+		if t, ok := cell.Time(st.Value.Str(), cell.Unknown); ok {
+			v, err, s.hasMisfits = t, nil, true
+		}
+	}
+	isChosen := from.IsString() || def.Type == types.DateTime || from != types.Int && def.Type == types.Float // rounding is the user's choice
+	if err != nil || !isChosen && !types.IsLossless(st.Value, v) {
+		return fmt.Errorf("%.60q does not fit the predicate %s, which has the type %s: correct the value, or change the type with dragg schema",
+			cmp.Or(st.Written, st.Value.Text()), u.name, def.Type)
+	}
+	if from.IsString() && def.Type == types.Int && len(st.Value.Str()) > 1 && st.Value.Str()[0] == '0' && !s.isDecided {
+		s.cfg.Notes.Add("%s has the type int, so its values lose their leading zeros", u.name)
+	}
+	st.Value, st.Digits = v, ""
+	return nil
+}
+
+// joinVector replaces the numbers of an array, which begin at the given index, by the text of one vector.
+func joinVector(all []record.Statement, first int) []record.Statement {
+	var numbers []string
+	for _, st := range all[first:] {
+		t := st.Value.Type()
+		if st.Subject != all[first].Subject || st.Predicate != all[first].Predicate || st.Origin != nquad.FromArray ||
+			t != types.Int && t != types.Float || len(st.Facets) > 0 {
+			break
+		}
+		numbers = append(numbers, st.Value.Text())
+	}
+	if len(numbers) == 0 {
+		return all
+	}
+	st := &all[first]
+	st.Value, st.Digits, st.Written = types.OfString("["+strings.Join(numbers, ",")+"]"), "", ""
+	return slices.Delete(all, first+1, first+len(numbers))
+}

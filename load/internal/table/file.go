@@ -1,0 +1,382 @@
+package table
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"dragg/graph/types"
+	"dragg/load/internal/record"
+	"dragg/schema"
+)
+
+// File is a table, or a part of one.
+type File struct {
+	group  *Group
+	source Source
+	path   string
+	entry  string // name in the mapping; "" if there is none
+	table  Table
+	notes  record.Notes // about the layout
+
+	layout
+	columns    []*column
+	types      []string  // of the graph nodes, unless a column has their labels
+	space      *keySpace // nil if the rows have no key
+	key        []*column
+	start, end *column // nil if no row is an edge
+	isAPOC     bool    // whether the file can have both nodes and edges
+}
+
+// Sizes of the beginning of a file from which its form is detected.
+const (
+	sampleLines = 200
+	sampleBytes = 1 << 20
+)
+
+func (f *File) detect() (err error) {
+	in, closer, err := f.source.Open(f.table.Encoding)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closer.Close()) }()
+	var lines []string
+	for size, n := 0, 0; n < sampleLines+f.table.Header && size < sampleBytes; {
+		line, err := in.Line()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return fmt.Errorf("%s:%d: %w", f.path, len(lines)+1, err)
+		}
+		lines, size = append(lines, string(line)), size+len(line)+1
+		if r := (row{text: lines[len(lines)-1]}); len(line) > 0 && !r.isComment() {
+			n++
+		}
+	}
+	f.layout, err = detectLayout(f.path, lines, &f.table, &f.notes)
+	if err == nil && !utf8.ValidString(strings.Join(f.names, "")) {
+		err = fmt.Errorf("%s:%d: %w", f.path, f.header, errEncoding)
+	}
+	return err
+}
+
+// describe creates the columns from the header and the mapping.
+func (f *File) describe() error {
+	t := &f.table
+	if len(f.names) > maxColumns {
+		return fmt.Errorf("the table has %d columns; the limit is %d", len(f.names), maxColumns)
+	}
+	names, isAPOC := apocHeader(f.names)
+	isNeo4j := isNeo4jHeader(names)
+	f.isAPOC, f.types = isAPOC, []string{record.Name(cmp.Or(t.Type, typeName(cmp.Or(patternOf(f.entry), f.path))))}
+	taken := map[string]bool{}
+	for i, name := range names {
+		c := &column{predicate: name}
+		if isNeo4j {
+			f.addNeo4jKey(c, c.describeNeo4j(name))
+		}
+		if name == schema.TypePredicate {
+			c.role = asLabel
+		}
+		base := cmp.Or(strings.Join(strings.Fields(c.predicate), " "), name, "column_"+strconv.Itoa(i+1))
+		c.name = base
+		for n := 2; taken[record.Name(c.name)]; n++ {
+			c.name = base + "_" + strconv.Itoa(n)
+		}
+		if isAPOC && slices.ContainsFunc(f.columns, func(c *column) bool { return c.role == asStart }) {
+			c.predicate = record.Name(base) // a property of relationships may have the name of a property of nodes
+		} else if c.predicate = record.Name(c.name); c.name != base && t.From == nil && t.Columns[c.name] == (Column{}) {
+			f.group.cfg.Notes.Add("%s:%d: the name %s is used twice; column %d is called %s", f.path, f.header, base, i+1, c.name)
+		}
+		taken[record.Name(c.name)], f.columns = true, append(f.columns, c)
+	}
+	for _, name := range slices.Sorted(maps.Keys(t.Columns)) {
+		c, err := f.needColumn(name)
+		if err != nil {
+			return err
+		}
+		c.apply(t.Columns[name])
+	}
+	if t.From == nil && !isNeo4j && (f.isEdgeList || isEdgeHeader(names) && t.Key == "" && !f.hasReferences()) {
+		t.From, t.To = &Endpoint{Column: f.columns[0].name}, &Endpoint{Column: f.columns[1].name}
+		f.group.cfg.Notes.Add("%s: each row is read as an edge from the first to the second column; --key or a mapping decides otherwise", f.path)
+		f.isEdgeList = true
+	}
+	if err := f.describeKeys(isNeo4j); err != nil {
+		return err
+	}
+	for _, c := range f.columns {
+		if c.role == asValue && (f.start == nil || isAPOC) {
+			f.group.requireType(c)
+		}
+	}
+	return nil
+}
+
+// maxColumns is the maximum number of columns of a table.
+const maxColumns = 20_000
+
+// patternOf returns the name of an entry if it has wildcards, or "".
+func patternOf(entry string) string {
+	if strings.ContainsAny(entry, "*?") && typeName(entry) != "row" {
+		return entry
+	}
+	return ""
+}
+
+func (f *File) hasReferences() bool {
+	return slices.ContainsFunc(f.columns, func(c *column) bool { return c.role == asReference })
+}
+
+// apply changes a column as a mapping describes it.
+func (c *column) apply(d Column) {
+	if d.Predicate != "" {
+		c.predicate = record.Name(d.Predicate)
+	}
+	if typ, ok := types.ParseID(d.Type); ok && typ != types.UID {
+		if c.typ = typ; typ == types.Default {
+			c.typ = types.String
+		}
+	}
+	c.list, c.index = cmp.Or(d.List, c.list), d.Index
+	switch {
+	case d.Omit:
+		c.role = asNothing
+	case d.To != "":
+		c.role = asReference
+	case d.Predicate == schema.TypePredicate:
+		c.role = asLabel
+	}
+}
+
+// addNeo4jKey makes a column the key, the start or the end if it has ids of a group.
+func (f *File) addNeo4jKey(c *column, group string) {
+	switch {
+	case group == "":
+	case c.role == asStart:
+		f.start, c.target = c, f.group.space(group)
+	case c.role == asEnd:
+		f.end, c.target = c, f.group.space(group)
+	default:
+		f.space, f.key = f.group.space(group), append(f.key, c)
+		if c.role == asValue && f.space.key == nil {
+			f.space.key = c
+		}
+	}
+}
+
+// describeKeys finds the columns of the key, or those for the ends of edges.
+func (f *File) describeKeys(isNeo4j bool) (err error) {
+	t := &f.table
+	switch {
+	case t.From != nil:
+		if f.start, err = f.needColumn(t.From.Column); err != nil {
+			return err
+		}
+		if f.end, err = f.needColumn(t.To.Column); err != nil {
+			return err
+		}
+		if f.start == f.end {
+			return fmt.Errorf("from and to are the same column; the columns are %s", f.columnNames())
+		}
+		f.start.role, f.end.role = asStart, asEnd
+		return nil
+	case (f.start == nil) != (f.end == nil):
+		return errors.New("the header needs both :START_ID and :END_ID")
+	case isNeo4j:
+		return nil
+	case t.Edge != "":
+		return errors.New("a table of edges needs from and to")
+	case t.Key == "":
+		f.key = f.columns[:1]
+	case f.column(t.Key) != nil:
+		f.key = []*column{f.column(t.Key)}
+	default:
+		for name := range strings.SplitSeq(t.Key, ",") {
+			c := f.column(strings.TrimSpace(name))
+			if c == nil {
+				return fmt.Errorf("there is no column %s for the key; the columns are %s", name, f.columnNames())
+			}
+			f.key = append(f.key, c)
+		}
+	}
+	if t.Of == "" {
+		f.space = f.group.space(f.group.spaceName(f))
+		f.space.types, f.space.isGuessed = f.types, t.Key == ""
+		if len(f.key) == 1 && f.key[0].role == asValue && f.space.key == nil {
+			f.space.key = f.key[0]
+		}
+	}
+	return nil
+}
+
+// column returns the column with a name, preferably in the same letter case, or nil.
+func (f *File) column(name string) *column {
+	for _, equal := range []func(a, b string) bool{func(a, b string) bool { return a == b }, strings.EqualFold} {
+		for i, c := range f.columns {
+			if equal(c.name, name) || equal(f.names[i], name) && name != "" {
+				return c
+			}
+		}
+	}
+	return nil
+}
+
+func (f *File) needColumn(name string) (*column, error) {
+	if c := f.column(name); c != nil {
+		return c, nil
+	}
+	return nil, fmt.Errorf("there is no column %s; the columns are %s", name, f.columnNames())
+}
+
+func (f *File) columnNames() string {
+	var names []string
+	for _, c := range f.columns[:min(len(f.columns), 100)] {
+		names = append(names, c.name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// link sets the keys to which the columns refer.
+func (f *File) link() (err error) {
+	t := &f.table
+	if t.Of != "" {
+		if f.space, err = f.group.spaceOf(t.Of); err != nil {
+			return err
+		}
+		f.types = f.space.types
+		for _, c := range f.key {
+			c.role = asNothing
+		}
+	}
+	for name, d := range t.Columns {
+		if c := f.column(name); c.role == asReference {
+			if c.target, err = f.group.spaceOf(d.To); err != nil {
+				return fmt.Errorf("column %s: %w", name, err)
+			}
+		}
+	}
+	if t.From == nil {
+		return nil
+	}
+	if nodes := f.group.onlyNodes(); f.isEdgeList && f.entry == "" && nodes != nil {
+		t.From.File, t.To.File = nodes.path, nodes.path
+	}
+	if f.start.target, err = f.endpoint(t.From); err != nil {
+		return err
+	}
+	f.end.target, err = f.endpoint(t.To)
+	return err
+}
+
+// onlyNodes returns the table with the nodes of the edge lists: the only other one, if its first column is called id. It may return nil.
+func (g *Group) onlyNodes() *File {
+	nodes := slices.DeleteFunc(slices.Clone(g.Files), func(f *File) bool { return f.start != nil })
+	if len(nodes) != 1 || nodes[0].space == nil || !strings.EqualFold(nodes[0].key[0].name, "id") {
+		return nil
+	}
+	return nodes[0]
+}
+
+// endpoint returns the keys for one end of the edges.
+func (f *File) endpoint(e *Endpoint) (*keySpace, error) {
+	if e.File != "" {
+		return f.group.spaceOf(e.File)
+	}
+	s := f.group.space(cmp.Or(f.table.Type, f.group.spaceName(f)))
+	if s.key == nil && s.types == nil {
+		s.isImplied, s.types, s.key = true, f.types, &column{name: "id", predicate: "id"}
+		f.group.requireType(s.key)
+	}
+	return s, nil
+}
+
+// eachRow calls fn with each row below the header that is not empty.
+func (f *File) eachRow(ctx context.Context, fn func(*row) error) (err error) {
+	in, closer, err := f.source.Open(f.table.Encoding)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closer.Close()) }()
+	rows := rowReader{separator: f.separator, read: func() (string, error) {
+		line, err := in.Line()
+		return string(line), err
+	}}
+	for ctx.Err() == nil {
+		var r row
+		if r.line = rows.line + 1; r.line < f.first {
+			_, err = rows.nextLine()
+		} else {
+			r, err = rows.next()
+		}
+		switch {
+		case errors.Is(err, io.EOF):
+			return nil
+		case err != nil:
+			return fmt.Errorf("%s:%d: %w", f.path, r.line, err)
+		case r.filled() > 0:
+			if err := fn(&r); err != nil {
+				return err
+			}
+		}
+	}
+	return ctx.Err()
+}
+
+// profile reads all rows, and chooses the readings of the columns.
+func (f *File) profile(ctx context.Context) error {
+	err := f.eachRow(ctx, func(r *row) error {
+		if omitted, err := f.checkRow(r); omitted == "" && err == nil {
+			f.observe(r)
+		}
+		if f.group.cfg.OnRow != nil {
+			return f.group.cfg.OnRow()
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	in := f.conventions()
+	for _, c := range f.columns {
+		if c.role == asValue {
+			if err := c.choose(in, f.group.cfg.Notes); err != nil {
+				return err
+			}
+		}
+	}
+	if !f.hasRows && !isNeo4jHeader(f.names) {
+		f.group.cfg.Notes.Add("%s has a header, but no rows", f.path)
+	}
+	return nil
+}
+
+// conventions returns the forms of numbers and dates that the user has set, or that the columns show.
+func (f *File) conventions() conventions {
+	in := conventions{
+		file: f.path, isSemicolon: f.separator == ";", isMarkSet: f.table.Decimal != "", isOrderSet: f.table.Dates != "",
+		mark:  map[string]reading{"point": readPoint, "comma": readComma}[f.table.Decimal],
+		order: map[string]reading{"dmy": readDayFirst, "mdy": readMonthFirst}[f.table.Dates],
+	}
+	if !in.isMarkSet && isNeo4jHeader(f.names) {
+		in.mark, in.isMarkSet = readPoint, true
+	}
+	only := func(a, b reading, shows func(*column, reading) bool) reading {
+		hasA := slices.ContainsFunc(f.columns, func(c *column) bool { return shows(c, a) })
+		hasB := slices.ContainsFunc(f.columns, func(c *column) bool { return shows(c, b) })
+		return map[[2]bool]reading{{true, false}: a, {false, true}: b}[[2]bool{hasA, hasB}]
+	}
+	in.mark = cmp.Or(in.mark, only(readPoint, readComma, (*column).shows))
+	in.order = cmp.Or(in.order, only(readDayFirst, readMonthFirst, func(c *column, r reading) bool {
+		return c.fits[r] == c.values && c.fits[readDayFirst+readMonthFirst-r] < c.values
+	}))
+	return in
+}

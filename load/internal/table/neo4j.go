@@ -1,0 +1,112 @@
+package table
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"dragg/graph/types"
+)
+
+var (
+	// neo4jField matches a name in a header for neo4j-admin import: the property, the type, the brackets of an array, and the group of ids.
+	neo4jField = regexp.MustCompile(`^(.*?):([A-Za-z_]+)(\[\])?(?:\(([^)]*)\))?(?:\{.*\})?$`)
+	neo4jPoint = regexp.MustCompile(`\b(latitude|longitude|x|y)["']?\s*:\s*(-?[\d.]+(?:[eE][-+]?\d+)?)`)
+	shortDate  = regexp.MustCompile(`^\d\d?/\d\d?/\d\d$`)
+)
+
+// neo4jRole returns the role of a column for its type in a header. ok is false for the types of values.
+func neo4jRole(typ string) (r role, ok bool) {
+	r, ok = map[string]role{
+		"ID": asValue, "LABEL": asLabel, "START_ID": asStart, "END_ID": asEnd, "TYPE": asEdgeName, "IGNORE": asNothing,
+	}[strings.ToUpper(typ)]
+	return r, ok
+}
+
+// neo4jType returns the type of the values for a type in a header.
+func neo4jType(name string) (types.ID, bool) {
+	switch strings.ToLower(name) {
+	case "int", "long", "short", "byte":
+		return types.Int, true
+	case "float", "double":
+		return types.Float, true
+	case "boolean":
+		return types.Bool, true
+	case "date", "datetime", "localdatetime":
+		return types.DateTime, true
+	case "point":
+		return types.Geo, true
+	case "string", "char", "time", "localtime", "duration":
+		return types.String, true
+	}
+	return 0, false
+}
+
+// isNeo4jHeader reports whether names are a header for neo4j-admin import. A name such as dc:type is not enough.
+func isNeo4jHeader(names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		m := neo4jField.FindStringSubmatch(name)
+		if m == nil {
+			return false
+		}
+		_, hasRole := neo4jRole(m[2])
+		return hasRole && (m[2] == strings.ToUpper(m[2]) || m[1] == "")
+	})
+}
+
+// apocHeader returns the header of apoc.export.csv in the form for neo4j-admin import. It returns other headers unchanged.
+func apocHeader(names []string) (out []string, isAPOC bool) {
+	fields := map[string]string{"_id": ":ID", "_labels": ":LABEL", "_start": ":START_ID", "_end": ":END_ID", "_type": ":TYPE"}
+	has := func(name string) bool { return slices.Contains(names, name) }
+	if !(has("_id") && has("_labels")) && !(has("_start") && has("_end") && has("_type")) { //nolint:staticcheck // clearer than its inverse
+		return names, false
+	}
+	for _, name := range names {
+		if field, ok := fields[name]; ok {
+			name = field
+		}
+		out = append(out, name)
+	}
+	return out, true
+}
+
+// describeNeo4j sets a column from its name in a header for neo4j-admin import. It returns the group of the ids in the column, or "" if
+// it has none.
+func (c *column) describeNeo4j(name string) (group string) {
+	m := neo4jField.FindStringSubmatch(name)
+	if m == nil {
+		return ""
+	}
+	r, hasRole := neo4jRole(m[2])
+	typ, hasType := neo4jType(m[2])
+	if !hasRole && !hasType {
+		return ""
+	}
+	c.predicate, c.role, c.typ, c.isNeo4j = m[1], r, typ, true
+	if m[3] != "" || r == asLabel {
+		c.list = ";"
+	}
+	if !strings.HasSuffix(strings.ToUpper(m[2]), "ID") {
+		return ""
+	}
+	if r == asValue && m[1] == "" {
+		c.role = asNothing
+	}
+	return "ID(" + m[4] + ")"
+}
+
+// pointAsGeoJSON converts a point of Neo4j, such as {latitude: 55.6, longitude: 12.9}. It returns other texts unchanged.
+func pointAsGeoJSON(text string) string {
+	at := map[string]string{}
+	for _, m := range neo4jPoint.FindAllStringSubmatch(text, -1) {
+		at[m[1]] = m[2]
+	}
+	if strings.Contains(strings.ToLower(text), "wgs-84") && at["x"] != "" {
+		at["longitude"], at["latitude"] = at["x"], at["y"]
+	}
+	if at["longitude"] == "" || at["latitude"] == "" {
+		return text
+	}
+	return fmt.Sprintf(`{"type":"Point","coordinates":[%s,%s]}`, at["longitude"], at["latitude"])
+}

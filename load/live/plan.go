@@ -1,0 +1,232 @@
+package live
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/load/internal/datafile"
+	"dragg/load/internal/record"
+	"dragg/load/internal/survey"
+	"dragg/load/internal/table"
+	"dragg/mutation/nquad"
+)
+
+// Plan contains the choices of a load, after it has read all files.
+type Plan struct {
+	// Files has a line for each file: its format, and for a table its type, key and edges.
+	Files []string
+	// New contains the definitions of predicates that the load has chosen, and Existing those of its other predicates, as schema text.
+	New, Existing []string
+	// Notes contains the guesses that may be wrong, and everything that the database cannot keep as it is written.
+	Notes []string
+	// Records is the number of the records of all files, and Skipped the number of those that are known not to be loaded.
+	Records, Skipped int64
+	// Mapping is a mapping file with the choices for the tables; "" if there are no tables.
+	Mapping string
+}
+
+// maxPrinted is the maximum number of lines of each kind that Print writes, unless it writes all.
+const maxPrinted = 40
+
+// Print writes the choices. With all, it writes every line, and also the predicates that exist.
+func (p *Plan) Print(w io.Writer, all bool) error {
+	var b strings.Builder
+	list := func(prefix string, lines []string) {
+		for i, line := range lines {
+			if i == maxPrinted && !all {
+				fmt.Fprintf(&b, "%s%d more, which --dry-run shows\n", prefix, len(lines)-i)
+				break
+			}
+			b.WriteString(prefix + line + "\n")
+		}
+	}
+	list("file ", p.Files)
+	if list("new predicate ", p.New); all {
+		list("existing predicate ", p.Existing)
+	}
+	list("note: ", p.Notes)
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// plan reads all files, and chooses the definitions. It changes nothing.
+func (l *loader) plan(ctx context.Context) (err error) {
+	stop := every(l.cfg.ProgressInterval, func(now time.Time) {
+		l.print(fmt.Sprintf("%8s  %d records checked", now.Sub(l.counters.began).Round(time.Second), l.counters.checked.Load()))
+	})
+	out := &Plan{}
+	l.parts, err = l.findParts(ctx)
+	for i := 0; i < len(l.parts) && err == nil; i++ {
+		err = l.planPart(ctx, l.parts[i], out)
+	}
+	if stop(); err != nil {
+		return err
+	}
+	if len(l.files.Data) > 0 && out.Records == 0 {
+		l.files.Notes.Add("the files have no records")
+	}
+	if out.Notes, l.counters.total = l.files.Notes, out.Records; l.cfg.OnPlan != nil {
+		return l.cfg.OnPlan(out)
+	}
+	for _, note := range out.Notes {
+		l.cfg.Logger.Warn("files checked", "note", note)
+	}
+	return nil
+}
+
+// Approximate memory for each row of a table, and for each statement with its graph nodes.
+const (
+	rowBytes       = 80
+	statementBytes = 64
+)
+
+// reserve adds to the memory of the load.
+func (l *loader) reserve(bytes int) error {
+	const step = 1 << 20
+	before := l.memory
+	if l.memory += int64(bytes); l.cfg.ReserveMemory == nil || l.memory/step == before/step {
+		return nil
+	}
+	return l.cfg.ReserveMemory(l.memory)
+}
+
+func (l *loader) planPart(ctx context.Context, p *part, out *Plan) error {
+	ctx, err := l.contextOf(ctx, p)
+	if err != nil {
+		return err
+	}
+	if err := l.planSchema(ctx, p); err != nil {
+		return err
+	}
+	p.reader, err = l.files.NewReader(ctx, table.Config{
+		Defaults: l.cfg.Table, HasEarlierNodes: l.cfg.UpsertPredicate != "" || l.cfg.XIDDir != "",
+		OnRow: func() error { return l.reserve(rowBytes) },
+		TypeOf: func(name string) (types.ID, bool) {
+			if def := p.known.Predicates[name]; def != nil {
+				return def.Type, true
+			}
+			return 0, false
+		},
+	})
+	if err != nil {
+		return err
+	}
+	p.known.KeyPredicate, p.known.IRIPredicate, p.known.Notes = l.cfg.UpsertPredicate, l.cfg.IRIPredicate, &l.files.Notes
+	p.survey = survey.New(p.known)
+	blanks := map[string]*datafile.File{}
+	for _, f := range l.files.Data {
+		if err := l.checkFile(ctx, p, f, blanks, out); err != nil {
+			return err
+		}
+	}
+	if p.result, err = p.survey.Decide(p.reader.Tables.Indexes()); err != nil {
+		return err
+	}
+	if lost := p.result.Overwritten; len(lost) > 0 && !l.cfg.SkipErrors {
+		return fmt.Errorf("the files have several values or edges of %s for one node, but the predicate is no list: "+
+			"change it with dragg schema, or keep only the last with --on-error skip", record.Names(lost))
+	}
+	return p.describe(l.files, out)
+}
+
+// checkFile passes the records of a file to the survey.
+func (l *loader) checkFile(ctx context.Context, p *part, f *datafile.File, blanks map[string]*datafile.File, out *Plan) error {
+	omitted, refused := map[string]int{}, 0
+	var first error
+	err := p.each(ctx, f, func(r *record.Record) error {
+		out.Records++
+		if l.counters.checked.Add(1); r.Omitted != "" {
+			out.Skipped++
+			omitted[r.Omitted]++
+			return nil
+		}
+		if err := p.checkNamespace(r.Namespace, &l.files.Notes); err != nil {
+			return badLine(f, r, err)
+		}
+		if r.Err == nil {
+			r.Err = p.survey.Add(r)
+		}
+		switch {
+		case r.Err == nil:
+			p.addUIDs(r)
+			l.checkBlanks(f, r, blanks)
+			return l.reserve(len(r.Statements) * statementBytes)
+		case !l.cfg.SkipErrors:
+			return fmt.Errorf("%w; nothing was loaded, and --on-error skip loads the other records", badLine(f, r, r.Err))
+		case refused == 0:
+			first = badLine(f, r, r.Err)
+		}
+		out.Skipped, refused = out.Skipped+1, refused+1
+		return nil
+	})
+	for _, reason := range slices.Sorted(maps.Keys(omitted)) {
+		l.files.Notes.Add("%s: %d records are skipped: %s", f.Path, omitted[reason], reason)
+	}
+	if refused > 0 {
+		l.files.Notes.Add("%d records are skipped because of errors; the first is %v", refused, first)
+	}
+	return err
+}
+
+// maxComparedBlanks is the number of the blank nodes that checkBlanks remembers.
+const maxComparedBlanks = 10_000
+
+// checkBlanks adds a note if two files of published RDF have the same blank node. The standard keeps such nodes apart, but a load does not,
+// because the parts of one dump share them.
+func (l *loader) checkBlanks(f *datafile.File, r *record.Record, blanks map[string]*datafile.File) {
+	if f.Format != datafile.RDF || len(l.files.Data) == 1 {
+		return
+	}
+	st := &r.Statements[0]
+	if st.Subject.Kind != nquad.Blank || !record.IsIRI(st.Predicate) {
+		return
+	}
+	if other := blanks[st.Subject.Name]; other == nil && len(blanks) < maxComparedBlanks {
+		blanks[strings.Clone(st.Subject.Name)] = f
+	} else if other != nil && other != f {
+		l.files.Notes.Add("%s and %s have blank nodes with the same name, which become one node; to keep them apart, load each file alone",
+			other.Path, f.Path)
+	}
+}
+
+// addUIDs adds the uids that a record names.
+func (p *part) addUIDs(r *record.Record) {
+	for i := range r.Statements {
+		for _, n := range [...]nquad.Node{r.Statements[i].Subject, r.Statements[i].Object} {
+			if u, ok := record.UID(n); ok && IsReservable(graph.UID(u)) {
+				p.used.Add(graph.UID(u))
+			}
+		}
+	}
+}
+
+// describe adds the choices for a part to a plan.
+func (p *part) describe(files *datafile.Set, out *Plan) (err error) {
+	prefix := ""
+	if p.to != nil {
+		prefix = fmt.Sprintf("[%#x] ", uint64(*p.to))
+	}
+	for _, def := range p.result.New.Predicates {
+		out.New = append(out.New, prefix+string(def.AppendText(nil)))
+	}
+	for _, def := range p.result.Existing {
+		out.Existing = append(out.Existing, prefix+string(def.AppendText(nil)))
+	}
+	if !p.isFirst {
+		return nil
+	}
+	for _, f := range files.Data {
+		out.Files = append(out.Files, f.Path+": "+p.reader.Description(f))
+	}
+	if len(p.reader.Tables.Files) > 0 {
+		out.Mapping, err = p.reader.Tables.Mapping(p.survey.TypeOf).YAML()
+	}
+	return err
+}
