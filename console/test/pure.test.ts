@@ -9,7 +9,6 @@ import { countsByLine } from "../src/answer/plan.ts";
 import { check } from "../src/dql/check.ts";
 import { suggest } from "../src/dql/complete.ts";
 import { bareName, isMutation, parametersOf, read, titleOf } from "../src/dql/read.ts";
-import { CSVReader } from "../src/load/readers.ts";
 import type { Schema } from "../src/server/schema.ts";
 
 /** words returns the words of a text with a role. */
@@ -166,26 +165,11 @@ test("each line of a query has its number of results", () => {
   );
 });
 
-/** nodesOf returns the nodes of a table that arrives in two parts. */
-const nodesOf = (text: string, split: number) => {
-  const reader = new CSVReader("");
-  return [...reader.read(text.slice(0, split), false), ...reader.read(text.slice(split), true)].map((item) => item.body);
-};
-
-test("every row of a table is read, wherever its parts are divided", () => {
-  const text = 'name,n\r\nbolt,3\n5" pipe,4\n\n1,"a"\n,b\n"x ""y"",\nz" ,5\n"nut"\t,""\nscrew,6';
-  const want = [
-    { name: "bolt", n: "3" },
-    { name: '5" pipe', n: "4" },
-    { name: "1", n: "a" },
-    { n: "b" },
-    { name: 'x "y",\nz', n: "5" },
-    { name: "nut" },
-    { name: "screw", n: "6" },
+test("a saved table has no formulas, and keeps all digits", () => {
+  const rows = [
+    ["=1+1", 9007199254740993n],
+    ["one\rtwo", -5],
   ];
-  for (let split = 0; split <= text.length; split++) assert.deepEqual(nodesOf(text, split), want, `divided at ${split}`);
-});
-
-test("an unreadable row of a table is an error", () => {
-  for (const row of ['"nut,5\nscrew,6', '"nut"s,5\nscrew,6']) assert.throws(() => nodesOf(`name,n\n\nbolt,3\n${row}`, 9), /row 4/);
+  const columns = ["@a", "n"].map((name) => ({ name, isNumber: false }));
+  assert.equal(csvOf({ columns, rows }), `'@a,n\n'=1+1,9007199254740993\n"one\rtwo",-5`);
 });

@@ -11,6 +11,8 @@ export interface Table {
 
 const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null && !Array.isArray(value);
 
+const isNumber = (value: unknown): value is number | bigint => typeof value === "number" || typeof value === "bigint";
+
 /** nodesOf returns the nodes under a key, or [] if the key has values. A geographic shape is a value. */
 export function nodesOf(value: unknown): Node[] {
   const list = Array.isArray(value) ? value : [value];
@@ -65,14 +67,14 @@ export function tableOf(data: Record<string, unknown>, path: Path, withUids: boo
   return {
     columns: all.map((name, i) => ({
       name,
-      isNumber: rows.some((r) => r[i] != null) && rows.every((r) => r[i] == null || typeof r[i] === "number"),
+      isNumber: rows.some((r) => r[i] != null) && rows.every((r) => r[i] == null || isNumber(r[i])),
     })),
     rows,
   };
 }
 
 function cellOf(value: unknown): unknown {
-  if (value == null || typeof value === "number" || typeof value === "boolean") return value;
+  if (value == null || isNumber(value) || typeof value === "boolean") return value;
   const nodes = nodesOf(value);
   if (nodes.length > 0) return nodes.length;
   return Array.isArray(value) ? value.map(textOf).join(", ") : textOf(value);
@@ -88,14 +90,18 @@ export function textOf(value: unknown): string {
 export function sortRows(rows: unknown[][], column: number, descending: boolean): unknown[][] {
   const order = (a: unknown, b: unknown) => {
     if (a == null || b == null) return a == null ? (b == null ? 0 : 1) : -1;
-    const less = typeof a === "number" && typeof b === "number" ? a - b : String(a).localeCompare(String(b), undefined, { numeric: true });
+    const less =
+      isNumber(a) && isNumber(b) ? Number(a > b) - Number(a < b) : String(a).localeCompare(String(b), undefined, { numeric: true });
     return descending ? -less : less;
   };
   return [...rows].sort((a, b) => order(a[column], b[column]));
 }
 
-/** csvOf returns a table in the format of spreadsheets. */
+/** csvOf returns a table in the format of spreadsheets. A text that they would take for a formula gets an apostrophe before it. */
 export function csvOf(table: Table): string {
-  const quote = (value: unknown) => (/[",\n]/.test(textOf(value)) ? `"${textOf(value).replaceAll('"', '""')}"` : textOf(value));
+  const quote = (value: unknown) => {
+    const text = typeof value === "string" && /^(\s*[-=+@＝＋－＠]|[\t\r])/.test(value) ? `'${value}` : textOf(value);
+    return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  };
   return [table.columns.map((c) => c.name), ...table.rows].map((row) => row.map(quote).join(",")).join("\n");
 }

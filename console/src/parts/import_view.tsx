@@ -1,179 +1,137 @@
 import { h, useEffect, useRef, useState } from "../../lib/preact.js";
-import type { Format, Progress, ToImporter } from "../importer.ts";
+import type { Progress, ToImporter } from "../importer.ts";
 import { canWrite, may } from "../server/permissions.ts";
 import { headersOfSession } from "../server/session.ts";
-import { loadSchema, predicates } from "../server/schema.ts";
+import { loadSchema } from "../server/schema.ts";
 import { download } from "./files.ts";
 import { formatBytes, formatSeconds } from "./format.ts";
 
 const maxBytes = 200e6; // larger files are faster with the command
 
-interface Chosen {
-  file: File;
-  format: Format;
-  lines: string[]; // the first ones
-  unknown: string[]; // predicates that the schema lacks
+/** send sends a file to the server. It returns a function that stops the request. */
+function send(file: File, type: string, isDryRun: boolean, report: (progress: Progress) => void): () => void {
+  const worker = new Worker("/ui/dist/importer.js", { type: "module" });
+  const message: ToImporter = { kind: "start", file, type, isDryRun, headers: headersOfSession() };
+  worker.onmessage = ({ data }: MessageEvent<Progress>) => report(data);
+  worker.postMessage(message);
+  return () => worker.terminate();
 }
 
-/** ImportView loads a file into the database, and shows the progress. */
+/** ImportView shows how the server reads a file, and then loads it. */
 export function ImportView() {
-  const [chosen, choose] = useState<Chosen>();
+  const [file, choose] = useState<File>();
   const [isOver, setOver] = useState(false);
-  const [running, setRunning] = useState<{ worker: Worker; started: number }>();
-  const [progress, setProgress] = useState<Progress>();
-  const [type, setType] = useState("");
+  const [type, setType] = useState<string>(); // set when the import starts
   const input = useRef<HTMLInputElement>(null);
-  useEffect(() => () => running?.worker.terminate(), [running]);
 
-  const open = (file?: File) => {
-    setProgress(undefined);
-    if (file) void inspect(file).then(choose);
-  };
-  const start = () => {
-    const worker = new Worker("/ui/dist/importer.js", { type: "module" });
-    const { file, format } = chosen!;
-    const message: ToImporter = { kind: "start", file, format, type, headers: headersOfSession() };
-    worker.onmessage = ({ data }: MessageEvent<Progress>) => {
-      setProgress(data);
-      if (!data.isDone) return;
-      setRunning(undefined);
-      void loadSchema();
-    };
-    worker.postMessage(message);
-    setRunning({ worker, started: Date.now() });
-  };
   if (!may(canWrite)) return <p class="import dim">You may read data, but not change it.</p>;
-  if (running || progress)
-    return (
-      <ProgressView file={chosen!.file} progress={progress} running={running} again={() => (setProgress(undefined), choose(undefined))} />
-    );
+  if (file && type !== undefined) return <ProgressView file={file} type={type} again={() => (setType(undefined), choose(undefined))} />;
   return (
     <div
       class={`import ${isOver ? "over" : ""}`}
       onDragOver={(e) => (e.preventDefault(), setOver(true))}
       onDragLeave={() => setOver(false)}
-      onDrop={(e) => (e.preventDefault(), setOver(false), open(e.dataTransfer?.files[0]))}
+      onDrop={(e) => (e.preventDefault(), setOver(false), choose(e.dataTransfer?.files[0]))}
     >
-      <p>
-        Drop a file here: <code>.rdf</code>, <code>.json</code> or <code>.csv</code>, also with <code>.gz</code>.
-      </p>
+      <p>Drop a file here: CSV, JSON, N-Quads, Turtle or GraphML, also compressed.</p>
       <button class="framed" onClick={() => input.current?.click()}>
         Choose a file
       </button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        aria-label="File"
-        accept=".rdf,.nq,.nt,.json,.csv,.gz"
-        onChange={(e) => open(e.currentTarget.files?.[0])}
-      />
-      {chosen && chosen.file.size > maxBytes && (
+      <input ref={input} type="file" hidden aria-label="File" onChange={(e) => choose(e.currentTarget.files?.[0])} />
+      {file && file.size > maxBytes && (
         <p>
-          This file has {formatBytes(chosen.file.size)}. Load it with the command, which is faster:{" "}
-          <code>dragg live {chosen.file.name}</code>
+          This file has {formatBytes(file.size)}. Load it with the command, which is faster: <code>dragg live -f {file.name}</code>
         </p>
       )}
-      {chosen && chosen.file.size <= maxBytes && (
-        <div class="chosen">
-          <h2>
-            {chosen.file.name}, {formatBytes(chosen.file.size)}
-          </h2>
-          <pre class="mono" tabIndex={0} aria-label="First lines">
-            {chosen.lines.join("\n")}
-          </pre>
-          {chosen.unknown.length > 0 && (
-            <p class="dim">
-              New predicates: {chosen.unknown.join(", ")}. Their types follow from the first values; define them in Schema to choose others.
-            </p>
-          )}
-          {chosen.format === "csv" && (
-            <label class="row">
-              Type of the new nodes <input value={type} onInput={(e) => setType(e.currentTarget.value)} />
-            </label>
-          )}
-          <button class="run" onClick={start}>
-            Import
-          </button>
-        </div>
+      {file && file.size <= maxBytes && <PlanView file={file} start={setType} />}
+    </div>
+  );
+}
+
+function PlanView({ file, start }: { file: File; start: (type: string) => void }) {
+  const [checked, setChecked] = useState<Progress>();
+  const [type, setType] = useState("");
+  useEffect(() => {
+    setChecked(undefined);
+    return send(file, "", true, setChecked);
+  }, [file]);
+  const plan = checked?.plan;
+  return (
+    <div class="chosen">
+      <h2>
+        {file.name}, {formatBytes(file.size)}
+      </h2>
+      {checked?.error && <p class="bad">{checked.error}</p>}
+      {!plan && !checked?.error && <p role="status">Checking the file…</p>}
+      {plan && (
+        <p>
+          {plan.records.toLocaleString("en")} records, {plan.file.slice(file.name.length + 2)}.
+        </p>
+      )}
+      {plan?.predicates && <p class="dim">New predicates. Their types follow from all values; define them in Schema to choose others.</p>}
+      {plan?.predicates && (
+        <pre class="mono" tabIndex={0} aria-label="New predicates">
+          {plan.predicates.join("\n")}
+        </pre>
+      )}
+      {plan?.notes?.map((note) => (
+        <p class="warn">{note}</p>
+      ))}
+      {plan?.notes?.some((note) => note.includes(" --")) && (
+        <p class="dim">
+          The flags are those of <code>dragg live -f {file.name}</code>.
+        </p>
+      )}
+      {plan?.file.includes(": table ") && (
+        <label class="row">
+          Type of the new nodes <input value={type} onInput={(e) => setType(e.currentTarget.value)} />
+        </label>
+      )}
+      {plan && (
+        <button class="run" onClick={() => start(type)}>
+          Import
+        </button>
       )}
     </div>
   );
 }
 
-/** inspect reads the beginning of a file. */
-async function inspect(file: File): Promise<Chosen> {
-  const name = file.name.toLowerCase().replace(/\.gz$/, "");
-  const format: Format = name.endsWith(".json") ? "json" : name.endsWith(".csv") ? "csv" : "rdf";
-  const stream = file.name.endsWith(".gz") ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
-  const reader = stream.pipeThrough(new TextDecoderStream()).getReader();
-  const { value = "" } = await reader.read();
-  void reader.cancel();
-  const lines = value
-    .split("\n")
-    .slice(0, 20)
-    .map((line) => line.slice(0, 200));
-  const names =
-    format === "csv"
-      ? lines[0]!.split(",").map((n) => n.trim())
-      : format === "json"
-        ? [...value.matchAll(/"([\w.]+)(?:@\w+)?"\s*:/g)].map((m) => m[1]!)
-        : [...value.matchAll(/^\s*\S+\s+<([^>]+)>/gm)].map((m) => m[1]!);
-  return {
-    file,
-    format,
-    lines,
-    unknown: [...new Set(names)]
-      .filter((n) => n && n !== "uid" && n !== "set" && !n.startsWith("dgraph.") && !predicates.value.has(n))
-      .slice(0, 30),
-  };
-}
-
-interface ProgressProperties {
-  file: File;
-  progress?: Progress;
-  running?: { worker: Worker; started: number };
-  again: () => void;
-}
-
-function ProgressView({ file, progress, running, again }: ProgressProperties) {
-  const [isPaused, setPaused] = useState(false);
-  const { facts = 0, bytes = 0, skipped = [], waiting = "", error = "" } = progress ?? {};
-  const started = useRef(running?.started ?? Date.now()).current;
+function ProgressView({ file, type, again }: { file: File; type: string; again: () => void }) {
+  const [progress, setProgress] = useState<Progress>();
+  const [isStopped, setStopped] = useState(false);
+  const started = useRef(Date.now()).current;
+  const isOver = isStopped || progress?.isDone === true; // each change runs the effect, so it is never undefined
+  useEffect(() => (isOver ? void loadSchema() : send(file, type, false, setProgress)), [isOver]);
+  const { facts = 0, skipped = [], notes = [], error = "", counts, plan } = progress ?? {};
   const seconds = (Date.now() - started) / 1000;
-  const part = bytes / file.size;
-  const tell = (message: ToImporter) => running?.worker.postMessage(message);
-  const pause = () => {
-    tell({ kind: isPaused ? "resume" : "pause" });
-    setPaused(!isPaused);
-  };
+  const part = counts && plan?.records ? (counts.loaded + counts.skipped) / plan.records : 0;
+  const count = (n: number) => n.toLocaleString("en");
   return (
     <div class="import">
       <h2>{file.name}</h2>
-      <progress aria-label={`Import of ${file.name}`} value={progress?.isDone ? 1 : part} />
+      <progress aria-label={`Import of ${file.name}`} value={part} />
       <p role="status">
-        {facts.toLocaleString("en")}{" "}
-        {progress?.isDone
-          ? `facts imported in ${seconds.toFixed(1)} s`
-          : `facts, ${Math.round(facts / seconds).toLocaleString("en")} a second`}
-        {running && part > 0.05 && `, ${formatSeconds((seconds * (1 - part)) / part)} left`}.
+        {count(facts)} {isOver ? `facts imported in ${seconds.toFixed(1)} s` : `facts, ${count(Math.round(facts / seconds))} a second`}
+        {!isOver && part > 0.05 && `, ${formatSeconds((seconds * (1 - part)) / part)} left`}.
+        {isStopped && " Stopped; the server may have stored some more."}
+        {progress?.isDone &&
+          !error &&
+          counts &&
+          ` ${count(counts.records)} records read = ${count(counts.loaded)} loaded + ${count(counts.skipped)} skipped.`}
       </p>
-      {waiting && <p class="warn">Waiting: {waiting}</p>}
       {error && <p class="bad">{error}</p>}
+      {notes.map((note) => (
+        <p class="warn">{note}</p>
+      ))}
       {skipped.length > 0 && (
         <p class="warn">
           {skipped.length} skipped. The first: {skipped[0]!.reason}{" "}
-          <button onClick={() => download("skipped.txt", skipped.map((s) => `${s.text}\n# ${s.reason}`).join("\n"))}>Save them</button>
+          <button onClick={() => download("skipped.txt", skipped.map((s) => `# ${s.reason}\n${s.text}\n`).join(""))}>Save them</button>
         </p>
       )}
       <div class="row">
-        {running && (
-          <button class="framed" onClick={pause}>
-            {isPaused ? "Continue" : "Pause"}
-          </button>
-        )}
-        {running && <button onClick={() => tell({ kind: "stop" })}>Stop</button>}
-        {!running && (
+        {!isOver && <button onClick={() => setStopped(true)}>Stop</button>}
+        {isOver && (
           <button class="framed" onClick={again}>
             Import another file
           </button>

@@ -64,7 +64,8 @@ export function TableView({ data, withUids }: Properties) {
         <span class="dim">{table.rows.length.toLocaleString("en")} rows</span>
         <span class="fill" />
         <button onClick={() => navigator.clipboard.writeText(csvOf(table))}>Copy</button>
-        <button onClick={() => download(`${path.join("-")}.csv`, csvOf(table), "text/csv")}>CSV</button>
+        {/* Without a byte order mark, Excel does not read the file as UTF-8. */}
+        <button onClick={() => download(`${path.join("-")}.csv`, `\ufeff${csvOf(table)}`, "text/csv")}>CSV</button>
       </div>
       <Rows
         label={path.join(" › ")}

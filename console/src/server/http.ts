@@ -65,10 +65,23 @@ async function fetchOnce(path: string, request: Request): Promise<Response> {
   }
 }
 
+// Makes JSON.stringify write the digits of a bigint.
+Object.defineProperty(BigInt.prototype, "toJSON", {
+  value(this: bigint) {
+    return (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON(String(this));
+  },
+});
+
+/** keepDigits returns a bigint for an integer that a number would round. */
+function keepDigits(_: string, value: unknown, { source = "" } = {}): unknown {
+  return typeof value === "number" && !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value;
+}
+
 async function readJSON(response: Response): Promise<unknown> {
   const text = await response.text();
   try {
-    return text === "" ? {} : JSON.parse(text);
+    const mayRound = /^\/(query|mutate|graphql)/.test(new URL(response.url).pathname) && /\d{16}/.test(text);
+    return text === "" ? {} : JSON.parse(text, mayRound ? keepDigits : undefined);
   } catch {
     return { errors: [{ message: text.slice(0, 1000) }] };
   }

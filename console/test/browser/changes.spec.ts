@@ -94,7 +94,7 @@ test("a file is imported with the same nodes in all requests, and wrong lines ar
   const lines = Array.from({ length: 1500 }, (_, i) => `_:p${i} <nick> "person ${i}" .\n_:p${i} <knows> _:p0 .`);
   lines.splice(700, 0, '_:p0 <initial_release_date> "never" .');
   await page.getByLabel("File").setInputFiles({ name: "people.rdf", mimeType: "text/plain", buffer: Buffer.from(lines.join("\n")) });
-  await page.getByText("New predicates: nick, knows.").waitFor();
+  await page.getByText("knows: [uid] . nick: default .").waitFor();
   await page.getByRole("button", { name: "Import", exact: true }).click();
   await page.getByText("3,000 facts imported").waitFor();
   await page.getByText(/1 skipped. The first: .*never/).waitFor();
@@ -129,20 +129,16 @@ test("an import creates each node once, also if responses are lost", async () =>
   };
   const visitor = await Visitor.open(browser, "#data");
   const { page, context } = visitor;
-  const lost = new Set<string>();
-  await context.route(/\/(mutate|commit)\?/, async (route) => {
-    const { pathname } = new URL(route.request().url());
-    if (lost.has(pathname)) return route.continue();
-    lost.add(pathname);
-    await route.fetch(); // the server executes the request
+  await context.route(/\/import\?.*dryRun=false/, async (route) => {
+    const { name } = Object.fromEntries(new URL(route.request().url()).searchParams);
+    await route.fetch({ postData: files[name as keyof typeof files] }); // the server executes the request
     return route.abort();
   });
   for (const [name, text] of Object.entries(files)) {
-    lost.clear();
     await page.getByLabel("File").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
     await page.getByRole("button", { name: "Import", exact: true }).click();
+    await page.getByText("A part of the file may be loaded").waitFor();
     await page.getByRole("button", { name: "Import another file" }).click();
-    assert.ok(lost.size > 0);
   }
   visitor.expect(/ERR_FAILED/); // the browser itself writes this
   await visitor.close();
@@ -158,6 +154,7 @@ test("an import creates each node once, also if responses are lost", async () =>
       { "test.part": "valve", "test.at": shape },
     ],
   });
+  await post("alter", "application/json", '{"dropOp": "TYPE", "dropValue": "parts"}');
   for (const name of ["test.part", "test.has", "test.at"]) await post("alter", "application/json", `{"dropAttr": "${name}"}`);
 });
 
