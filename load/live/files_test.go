@@ -127,6 +127,7 @@ func TestTables(t *testing.T) {
 			loads: one("t.csv", "name,n\r\n5\" pipe,4\n\"x \"\"y\"\",\nz\" ,5\n\"nut\"\t,\"\""), query: names,
 			want: `"q":[{"name":"5\" pipe"},{"name":"nut"},{"name":"x \"y\",\nz"}]`,
 		},
+		"unit":      {loads: one("t.csv", "id,n\n1,$5\n"), says: "has a unit"},
 		"no header": {loads: one("t.csv", "1,Ann\n2,Bob\n"), says: "--names", fails: true},
 		"open quote": {
 			loads: one("t.csv", "id,name\n1,Ann\n2,\"Cid\n3,Bob\n4,Dan,Jr.\n"), cfg: skip, query: names, want: annBob,

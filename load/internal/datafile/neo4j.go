@@ -105,11 +105,20 @@ func addProperty(r *record.Record, subject nquad.Node, of []string, name string,
 	switch {
 	case isList && hasFloats:
 		r.Statements = r.Statements[:from]
-		r.AddValue(subject, of, name, vectorOrText(all, string(raw)), string(raw))
+		r.AddValue(subject, of, name, vectorOrText(all, compact(raw)), compact(raw))
 	case isList:
 		r.MakeSequence(from)
 	}
 	return nil
+}
+
+// compact returns valid JSON without white space.
+func compact(raw json.RawMessage) string {
+	var b bytes.Buffer
+	if raw[0] != '[' && raw[0] != '{' || json.Compact(&b, raw) != nil {
+		return string(raw)
+	}
+	return b.String()
 }
 
 func vectorOrText(numbers []json.RawMessage, text string) types.Value {
@@ -127,7 +136,7 @@ func vectorOrText(numbers []json.RawMessage, text string) types.Value {
 
 // neo4jValue returns a number, boolean, string, time or point, with its text. Other values are their JSON.
 func neo4jValue(raw json.RawMessage) (v types.Value, written string) {
-	written = string(raw)
+	written = compact(raw)
 	switch raw[0] {
 	case 't', 'f':
 		return types.OfBool(raw[0] == 't'), written

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"dragg/graph/types"
@@ -261,8 +262,15 @@ func (c *column) explainText(file string, number, time reading, notes *record.No
 	}
 	if f := c.first; shortDate.MatchString(f.text) {
 		notes.Add("%s:%d: column %s is read as text, because the year of %q lacks its century", file, f.line, c.name, f.text)
+	} else if withUnit.MatchString(f.text) {
+		notes.Add("%s:%d: column %s is read as text, because %q has a unit; remove it to get numbers", file, f.line, c.name, f.text)
 	}
 }
+
+var (
+	shortDate = regexp.MustCompile(`^\d\d?/\d\d?/\d\d$`)
+	withUnit  = regexp.MustCompile(`^(?:-?\p{Sc} ?-?\d[\d.,]*|-?\d[\d.,]*(?: ?[%\p{Sc}]| [a-z]{1,2}| [A-Z]{3}))$`)
+)
 
 // isMissing reports whether a text stands for no value. In a column of texts, NA may be Namibia.
 func (c *column) isMissing(text string) bool {

@@ -13,7 +13,6 @@ var (
 	// neo4jField matches a name in a header for neo4j-admin import: the property, the type, the brackets of an array, and the group of ids.
 	neo4jField = regexp.MustCompile(`^(.*?):([A-Za-z_]+)(\[\])?(?:\(([^)]*)\))?(?:\{.*\})?$`)
 	neo4jPoint = regexp.MustCompile(`\b(latitude|longitude|x|y)["']?\s*:\s*(-?[\d.]+(?:[eE][-+]?\d+)?)`)
-	shortDate  = regexp.MustCompile(`^\d\d?/\d\d?/\d\d$`)
 )
 
 // neo4jRole returns the role of a column for its type in a header. ok is false for the types of values.

@@ -1,0 +1,127 @@
+package convert_test
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/alpha/txn"
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/internal/seed"
+	"dragg/load/convert"
+	"dragg/load/live"
+	"dragg/mutation/nquad"
+	"dragg/systest/embedded"
+)
+
+// randomValue returns a value of a type, often an extreme or awkward one.
+func randomValue(r *rand.Rand, typ string) types.Value {
+	pick := func(all ...string) string { return all[r.IntN(len(all))] }
+	text := ""
+	switch typ {
+	case "int":
+		return types.OfInt([]int64{0, -1, math.MaxInt64, math.MinInt64, r.Int64()}[r.IntN(5)])
+	case "float":
+		return types.OfFloat([]float64{0, 3, 1e21, math.SmallestNonzeroFloat64, -math.MaxFloat64, r.NormFloat64()}[r.IntN(6)])
+	case "bool":
+		return types.OfBool(r.IntN(2) == 0)
+	case "datetime":
+		return types.OfTime(time.Unix(r.Int64N(1<<36)-1<<35, r.Int64N(1e9)).In(time.FixedZone("", (r.IntN(47)-23)*1800)))
+	case "bigfloat":
+		text = fmt.Sprintf("%d.%d", r.Int64(), r.Int64())
+	case "geo":
+		text = fmt.Sprintf(`{"type":"Point","coordinates":[%v,%v]}`, r.Float64()*180, r.Float64()*-90)
+	case "float32vector":
+		text = fmt.Sprintf("[%v, %v]", r.Float32(), r.IntN(9))
+	default:
+		for range r.IntN(3) {
+			text += pick("a", " ", `"`, `\`, "\n", "\r", "\t", "\x00", "<é>", "😀", "\ufeff", "\u2028", "007", "0x1", "2020-01-02", "uid(v)", "[1]", "null")
+		}
+	}
+	id, _ := types.ParseID(typ)
+	v, _ := types.Parse(text, id)
+	return v
+}
+
+// randomDatabase returns a schema and data with all types but passwords, as single values, lists and translations, with facets.
+func randomDatabase(r *rand.Rand) (defs string, data []byte) {
+	node := func() nquad.Node { return nquad.Node{Kind: nquad.Named, Name: fmt.Sprintf("%#x", 50+r.IntN(6))} }
+	for i, typ := range strings.Fields("string default int float bool datetime bigfloat geo float32vector uid string string uid") {
+		name := []string{"namespace", "set", "type", "é", "http://e/p#", "a.b-"}[i%6] + strings.Repeat("x", i/6)
+		isList, hasLang := typ != "bool" && i != 10 && r.IntN(2) == 0, i == 10
+		if def := map[bool]string{false: typ, true: "[" + typ + "]"}[isList]; hasLang {
+			defs += fmt.Sprintf("<%s>: %s @lang @index(term) .\n", name, def)
+		} else {
+			defs += fmt.Sprintf("<%s>: %s .\n", name, def)
+		}
+		for range 8 {
+			q := nquad.Quad{Subject: node(), Predicate: name}
+			if typ == "uid" {
+				q.Object = node()
+			} else if q.Value = randomValue(r, typ); hasLang {
+				q.Lang = []string{"", "en", "zh-Hans"}[r.IntN(3)]
+			}
+			for _, key := range strings.Fields("bool datetime float int string") {
+				if r.IntN(4) == 0 {
+					q.Facets = append(q.Facets, graph.Facet{Key: key, Value: randomValue(r, key)})
+				}
+			}
+			data = q.Append(data)
+		}
+	}
+	return defs, data
+}
+
+// A load of the directory of an export restores random data, its schema and the GraphQL schema, in both formats.
+func TestExportAndLoad(t *testing.T) {
+	r, d := seed.Rand(t), embedded.ForTest(t)
+	client := d.Server().Loader()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	export := func(asJSON bool) (data, defs, graphQL string) {
+		query := queryFunc(d, txn.QueryLimits{})
+		data, defs = read(t, query, asJSON)
+		graphQL, err := convert.GraphQLSchema(t.Context(), query)
+		must(err)
+		return data, defs, graphQL
+	}
+	_, err := d.Lease(t.Context(), 100)
+	must(err)
+	for round := range seed.Rounds(10, 300) {
+		defs, data := randomDatabase(r)
+		must(client.Alter(t.Context(), &api.Operation{DropAll: true}))
+		must(client.UploadGraphQL(t.Context(), "type Boat { id: ID! name: String! @search(by: [exact]) }"))
+		must(client.Alter(t.Context(), &api.Operation{Schema: defs}))
+		_, err := client.Query(t.Context(), &api.Request{CommitNow: true, Mutations: []*api.Mutation{{SetNquads: data}}})
+		must(err)
+		want, wantDefs, wantGraphQL := export(false)
+		text, _, _ := export(round%2 == 1)
+		must(client.Alter(t.Context(), &api.Operation{DropAll: true}))
+		_, err = live.Run(t.Context(), live.Config{Paths: []string{"."}, Files: fstest.MapFS{
+			[]string{"export.rdf", "export.json"}[round%2]: {Data: []byte(text)},
+			"export.schema": {Data: []byte(wantDefs)}, "export.graphql": {Data: []byte(wantGraphQL)},
+		}}, client)
+		must(err)
+		got, gotDefs, gotGraphQL := export(false)
+		if gotDefs != wantDefs || gotGraphQL != wantGraphQL || wantGraphQL == "" {
+			t.Fatalf("round %d: got\n%s%s\nwant\n%s%s", round, gotDefs, gotGraphQL, wantDefs, wantGraphQL)
+		}
+		gotLines := strings.Split(got, "\n")
+		for i, line := range strings.Split(want, "\n") {
+			if gotLines[i] != line {
+				t.Fatalf("round %d: got %q, want %q", round, gotLines[i], line)
+			}
+		}
+	}
+}
