@@ -90,6 +90,7 @@ func (l *life) backUp(a arguments) (err error) {
 }
 
 // restore replaces all sites by a new cluster with the last backup or, for an odd number, with a moment that the backups cover.
+// For a number above 7, the new cluster has a second site already. If it refuses the restore, one without a site takes its place.
 func (l *life) restore(a arguments) error {
 	b := l.backups
 	if b == nil {
@@ -103,8 +104,18 @@ func (l *life) restore(a arguments) error {
 	l.stop()
 	l.model, l.cut = at.model.clone(), nil
 	l.begin(l.T, false)
+	if a.number(0) > 7 && !l.isSecure {
+		if err := l.addSite(nil); err != nil {
+			return err
+		}
+	}
 	s := l.sites[0]
-	if _, err := backup.Restore(l.Context(), backupConfig(s, b.store), graph.Timestamp(at.ts)); err != nil {
+	_, err := backup.Restore(l.Context(), backupConfig(s, b.store), graph.Timestamp(at.ts))
+	if len(l.sites) > 1 && isRefusal(err) {
+		l.backups = b
+		return l.restore(arguments{"0"})
+	}
+	if err != nil {
 		return err
 	}
 	s.hasAccessControl, l.permissions[s] = l.isSecure, at.permissions.clone()

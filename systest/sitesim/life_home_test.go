@@ -113,7 +113,7 @@ func (l *life) applyHomes() {
 }
 
 // failOver cuts the home of a predicate off from two other sites. The next steps run while they replace it. For an odd number, the step
-// itself writes at all sites until they have.
+// itself writes at all sites until they have, and for one above 5, it then restarts the former home.
 func (l *life) failOver(a arguments) error {
 	if err := l.growTo(maxSites); err != nil {
 		return err
@@ -132,6 +132,9 @@ func (l *life) failOver(a arguments) error {
 		if round == 6 {
 			if err := l.awaitHeir(); err != nil {
 				return err
+			}
+			if a.number(2) > 5 {
+				l.cut.site.restart()
 			}
 		}
 		for i := range l.sites {
