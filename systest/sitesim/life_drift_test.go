@@ -21,7 +21,8 @@ type drift struct {
 	hadList, hadLang bool
 }
 
-// beginDrift begins a drift of a predicate, with two sites or, for an odd number, three.
+// beginDrift begins a drift of a predicate, with two sites or, for an odd number, three. No list becomes a single value again, so
+// for a number above 3, a predicate that has become a list is dropped first. The first graph node gets a value that all sites know.
 func (l *life) beginDrift(a arguments) error {
 	predicate := a[0]
 	if d := firstDefinitions[predicate]; d.crdt != "" || !d.isPlain() && d.typ != "uid" {
@@ -30,12 +31,17 @@ func (l *life) beginDrift(a arguments) error {
 	if err := l.growTo(2 + a.number(1)%2); err != nil {
 		return err
 	}
-	if err := l.define(predicate); err != nil {
-		return err
-	}
 	if len(l.homes) > 0 {
 		clear(l.homes)
 		l.applyHomes()
+	}
+	if a.number(1) > 3 && l.model.definitions[predicate].list && !firstDefinitions[predicate].list {
+		if err := l.dropPredicate(arguments{"0", predicate}); err != nil {
+			return err
+		}
+	}
+	if err := l.set(arguments{"0", "n0", predicate, "1", "0"}); err != nil {
+		return err
 	}
 	if err := l.check(); err != nil {
 		return err
@@ -142,6 +148,8 @@ func (l *life) deleteAt(s *site, d definition, a arguments) error {
 	if k := a.number(2); k <= 6 {
 		seen = seen[k%len(seen):][:1]
 		text = statement(seen[0], d)
+	} else { // it is also a later write of the value without a language, even if the site has only translations
+		l.drift.least.unset(fact{uid: uid, predicate: l.drift.predicate}, d)
 	}
 	for _, f := range seen {
 		l.drift.least.unset(f, d)
