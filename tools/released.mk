@@ -28,12 +28,7 @@ $(RELEASE_SOURCES)/%/go.mod:
 bin/released/%/dragg: | $(RELEASE_SOURCES)/%/go.mod
 	$(GO) build -C $(RELEASE_SOURCES)/$* -buildvcs=false -o $(abspath $@) ./cmd/dragg
 
-bin/released/%/api: | $(RELEASE_SOURCES)/%/go.mod
-	@mkdir -p $(@D)
-	apidiff=$$($(TOOL) -n apidiff) && cd $(RELEASE_SOURCES)/$* && $$apidiff -m -w $(abspath $@) dragg
-
-# apidiff omits internal packages. It succeeds also if it finds changes.
-api-check: bin/released/$(LAST_RELEASE)/api ## check that programs for the Go API of the last release still compile
-	@changes=$$($(TOOL) apidiff -m -incompatible $< dragg 2>&1) || { echo "$$changes"; exit 1; }; \
+api-check: | $(RELEASE_SOURCES)/$(LAST_RELEASE)/go.mod ## check that programs for the Go API of the last release still compile
+	@changes=$$($(GO) run -C tools ./apicheck $(RELEASE_SOURCES)/$(LAST_RELEASE) ..) || exit; \
 	  changes=$$(echo "$$changes" | grep -vE -f <(grep '^[^#]' tools/api_exceptions.txt)); \
 	  test -z "$$changes" || { echo "incompatible changes of the Go API since $(LAST_RELEASE):"; echo "$$changes"; exit 1; }
