@@ -47,8 +47,8 @@ proto-check: proto
 # esbuild is a Go program. It bundles the console's own code; the libraries in console/lib are separate files.
 console: ## bundle the web console from console/src to console/dist
 	@rm -rf console/dist
-	cd console && $(GO) tool -modfile=../tools/go.mod esbuild src/app.tsx src/editor.ts src/charts.ts src/worker.ts src/importer.ts src/app.css src/index.html \
-	  --bundle --splitting --format=esm --target=es2022 --minify --line-limit=160 --loader:.html=copy '--external:./lib/*' --chunk-names=[name] --outdir=dist --log-level=warning
+	cd console && $(GO) tool -modfile=../tools/go.mod esbuild src/app.tsx src/widgets/editor.ts src/widgets/charts.ts src/worker.ts src/widgets/importer.ts src/app.css src/index.html \
+	  --bundle --splitting --format=esm --target=es2022 --minify --line-limit=160 --loader:.html=copy '--external:./lib/*' --entry-names=[name] --chunk-names=[name] --outdir=dist --log-level=warning
 
 console-check: console
 	@test -z "$$(git status --porcelain -- console/dist)" || { echo "console/dist is stale: commit what make console wrote"; exit 1; }

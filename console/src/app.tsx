@@ -1,8 +1,8 @@
 import { effect, h, render, useEffect } from "../lib/preact.js";
 import { describe } from "./dql/complete.ts";
 import { titleOf } from "./dql/read.ts";
-import { sampleOf } from "./examples.ts";
-import { entries as history, loadHistory } from "./history.ts";
+import { sampleOf } from "./state/examples.ts";
+import { entries as history, loadHistory } from "./state/history.ts";
 import { ClusterPage } from "./pages/cluster.tsx";
 import { DataPage } from "./pages/data.tsx";
 import { ExplorePage } from "./pages/explore.tsx";
@@ -16,13 +16,13 @@ import { Keys, keysOpen } from "./parts/keys.tsx";
 import { type Entry, Palette, paletteOpen } from "./parts/palette.tsx";
 import { TourStrip } from "./parts/tour_strip.tsx";
 import { theme } from "./parts/theme.ts";
-import { goTo, route, setAddress } from "./route.ts";
+import { goTo, route, setAddress } from "./state/route.ts";
 import { findNodes } from "./server/find.ts";
 import { connected, watchConnection } from "./server/http.ts";
 import { loadPermissions } from "./server/permissions.ts";
 import { mustLogIn, session } from "./server/session.ts";
 import { loadSchema, schema } from "./server/schema.ts";
-import { closeQuery, current, currentID, nameOf, openQueries, openText, run } from "./workspace.ts";
+import { closeQuery, current, currentID, nameOf, openQueries, openText, run } from "./state/workspace.ts";
 
 const pages = [
   { name: "query", title: "Query", page: QueryPage },

@@ -1,5 +1,5 @@
 // Finds mistakes that the server does not report, or only when the query runs.
-import type { Mark } from "../editor.ts";
+import type { Mark } from "../widgets/editor.ts";
 import type { Schema } from "../server/schema.ts";
 import { missingIndex } from "./help.ts";
 import { bareName, read } from "./read.ts";

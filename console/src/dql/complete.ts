@@ -1,5 +1,5 @@
 // Suggests words that can follow the cursor.
-import type { Suggestion } from "../editor.ts";
+import type { Suggestion } from "../widgets/editor.ts";
 import type { Predicate, Schema } from "../server/schema.ts";
 import { type Help, directives, fields, functions, missingIndex, options } from "./help.ts";
 import { type Frame, type Reading, bareName, functionsWithPredicate, read } from "./read.ts";

@@ -1,5 +1,5 @@
 // Suggests words that can follow the cursor in a GraphQL operation.
-import type { Suggestion } from "../editor.ts";
+import type { Suggestion } from "../widgets/editor.ts";
 import type { API, Field, Input, Type } from "../server/graphql.ts";
 
 const token = /"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu;

@@ -2,8 +2,8 @@ import { h, useEffect, useState } from "../../lib/preact.js";
 import { ImportView } from "../parts/import_view.tsx";
 import { NodeForm } from "../parts/node_form.tsx";
 import { NodeSearch } from "../parts/node_search.tsx";
-import { goTo, route } from "../route.ts";
-import { newNode, type NodeData, readNode } from "../server/edit.ts";
+import { goTo, route } from "../state/route.ts";
+import { newNode, type NodeData, readNode } from "../state/edit.ts";
 import { labelOf, schema, schemaLoaded } from "../server/schema.ts";
 
 /** DataPage edits a node, and imports files. */

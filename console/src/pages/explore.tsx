@@ -1,13 +1,13 @@
 import { h, useEffect, useState } from "../../lib/preact.js";
-import { Exploration } from "../exploration.ts";
+import { Exploration } from "../state/exploration.ts";
 import { GraphView } from "../parts/graph_view.tsx";
 import { NodePanel } from "../parts/node_panel.tsx";
 import { NodeSearch } from "../parts/node_search.tsx";
-import { goTo, route, setAddress } from "../route.ts";
-import { countNodes, fetchSome } from "../server/explore.ts";
+import { goTo, route, setAddress } from "../state/route.ts";
+import { countNodes, fetchSome } from "../state/explore.ts";
 import type { Found } from "../server/find.ts";
 import { schema } from "../server/schema.ts";
-import { openText } from "../workspace.ts";
+import { openText } from "../state/workspace.ts";
 
 /** exploration keeps its graph while other pages are open. */
 export const exploration = new Exploration();

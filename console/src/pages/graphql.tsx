@@ -1,6 +1,6 @@
 import { h, signal, useEffect, useMemo, useState } from "../../lib/preact.js";
 import { explain, suggest, targetOf } from "../graphql/complete.ts";
-import type { Mark } from "../editor.ts";
+import type { Mark } from "../widgets/editor.ts";
 import { EditorView } from "../parts/editor_view.tsx";
 import { JSONView } from "../parts/json_view.tsx";
 import { ServerError } from "../server/http.ts";

@@ -3,13 +3,13 @@ import { countsByLine } from "../answer/plan.ts";
 import { check } from "../dql/check.ts";
 import { explain, suggest } from "../dql/complete.ts";
 import { isMutation, parametersOf, read } from "../dql/read.ts";
-import type { Editor, Mark } from "../editor.ts";
-import { entries, setSaved } from "../history.ts";
+import type { Editor, Mark } from "../widgets/editor.ts";
+import { entries, setSaved } from "../state/history.ts";
 import { EditorView } from "../parts/editor_view.tsx";
 import { HistoryList } from "../parts/history_list.tsx";
 import { ServerError } from "../server/http.ts";
 import { schema, schemaLoaded } from "../server/schema.ts";
-import { current, currentRun, edit, linkTo, openText, run } from "../workspace.ts";
+import { current, currentRun, edit, linkTo, openText, run } from "../state/workspace.ts";
 import { chosenView } from "./result_panel.tsx";
 
 const currentText = computed(() => current.value.text);

@@ -2,7 +2,7 @@ import { computed, h, signal, useMemo } from "../../lib/preact.js";
 import { graphOf } from "../answer/graph.ts";
 import { firstEmpty } from "../answer/plan.ts";
 import { read } from "../dql/read.ts";
-import { examplesOf } from "../examples.ts";
+import { examplesOf } from "../state/examples.ts";
 import { JSONView } from "../parts/json_view.tsx";
 import { PlanView } from "../parts/plan_view.tsx";
 import { ResultGraph } from "../parts/result_graph.tsx";
@@ -11,7 +11,7 @@ import { Waiting } from "../parts/waiting.tsx";
 import { ServerError } from "../server/http.ts";
 import type { PendingChange, Result } from "../server/query.ts";
 import { labelOf, predicates, schema, schemaLoaded } from "../server/schema.ts";
-import { cancel, currentRun, decide, openText, run, type Run } from "../workspace.ts";
+import { cancel, currentRun, decide, openText, run, type Run } from "../state/workspace.ts";
 import { goToLine } from "./query_panel.tsx";
 
 const views = ["Graph", "Table", "JSON", "Plan"] as const;

@@ -1,8 +1,8 @@
 import { h, useState } from "../../lib/preact.js";
-import { goTo } from "../route.ts";
+import { goTo } from "../state/route.ts";
 import { loadExample } from "../server/example.ts";
 import { predicates, schema } from "../server/schema.ts";
-import { chapters, openChapter } from "../tour.ts";
+import { chapters, openChapter } from "../state/tour.ts";
 
 /** TourPage offers the tour, and the example that it needs. */
 export function TourPage() {

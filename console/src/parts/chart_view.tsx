@@ -1,5 +1,5 @@
 import { h, useEffect, useRef } from "../../lib/preact.js";
-import type { Chart } from "../charts.ts";
+import type { Chart } from "../widgets/charts.ts";
 import { colour, dark } from "./theme.ts";
 
 interface Properties {
@@ -18,7 +18,7 @@ export function ChartView({ title, unit, colourName, times, values }: Properties
   data.current = [times, values.map((v) => (isNaN(v) ? null : v))];
   useEffect(() => {
     let isCurrent = true;
-    void import("../charts.ts").then(({ createChart }) => {
+    void import("../widgets/charts.ts").then(({ createChart }) => {
       if (!isCurrent || !host.current) return; // the page was left
       chart.current = createChart(host.current, colour(colourName), colour("dim"), colour("line"));
       chart.current.set(...data.current);

@@ -1,5 +1,5 @@
 import { effect, h, type ReadonlySignal, useEffect, useRef } from "../../lib/preact.js";
-import type { Editor, EditorOptions, Mark } from "../editor.ts";
+import type { Editor, EditorOptions, Mark } from "../widgets/editor.ts";
 
 interface Properties extends Omit<EditorOptions, "text"> {
   text: ReadonlySignal<string>; // a signal, because a later update could replace what was typed since
@@ -19,7 +19,7 @@ export function EditorView(properties: Properties) {
   useEffect(() => {
     let isCurrent = true;
     let stop = () => {};
-    void import("../editor.ts").then(({ createEditor }) => {
+    void import("../widgets/editor.ts").then(({ createEditor }) => {
       if (!isCurrent || !host.current) return;
       const field = host.current.querySelector("textarea")!;
       const wasFocused = document.activeElement === field;

@@ -1,5 +1,5 @@
 import { type ComponentChildren, Fragment, h } from "../../lib/preact.js";
-import { route } from "../route.ts";
+import { route } from "../state/route.ts";
 import { connected } from "../server/http.ts";
 import { logOut, session } from "../server/session.ts";
 import { Icon, Logo } from "./icons.tsx";

@@ -1,6 +1,6 @@
 import { h, useState } from "../../lib/preact.js";
 import { titleOf } from "../dql/read.ts";
-import { entries, type Entry, setSaved } from "../history.ts";
+import { entries, type Entry, setSaved } from "../state/history.ts";
 import { download } from "./files.ts";
 
 /** HistoryList shows the queries that were run, and those that are saved. */

@@ -1,5 +1,5 @@
 import { h, useEffect, useRef, useState } from "../../lib/preact.js";
-import type { Progress, ToImporter } from "../importer.ts";
+import type { Progress, ToImporter } from "../widgets/importer.ts";
 import { canWrite, may } from "../server/permissions.ts";
 import { headersOfSession } from "../server/session.ts";
 import { loadSchema } from "../server/schema.ts";

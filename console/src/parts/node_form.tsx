@@ -1,6 +1,6 @@
 import { h, useEffect, useState } from "../../lib/preact.js";
 import { textOf } from "../answer/table.ts";
-import { changesBetween, deleteNode, fieldName, fieldsOf, type NodeData, readNode, rebase, saveNode } from "../server/edit.ts";
+import { changesBetween, deleteNode, fieldName, fieldsOf, type NodeData, readNode, rebase, saveNode } from "../state/edit.ts";
 import { ServerError } from "../server/http.ts";
 import { canWrite, may } from "../server/permissions.ts";
 import { type Predicate, schema } from "../server/schema.ts";

@@ -1,8 +1,8 @@
 import { h } from "../../lib/preact.js";
 import { groupOf } from "../answer/graph.ts";
 import { textOf } from "../answer/table.ts";
-import type { Exploration } from "../exploration.ts";
-import { goTo } from "../route.ts";
+import type { Exploration } from "../state/exploration.ts";
+import { goTo } from "../state/route.ts";
 
 /** NodePanel shows everything about the selected node. A click on an edge adds the neighbours. */
 export function NodePanel({ exploration }: { exploration: Exploration }) {

@@ -1,6 +1,6 @@
 import { h, useEffect, useMemo, useState } from "../../lib/preact.js";
 import { type Graph, graphOf, groupsOf, sample } from "../answer/graph.ts";
-import { Exploration } from "../exploration.ts";
+import { Exploration } from "../state/exploration.ts";
 import type { Result } from "../server/query.ts";
 import { labelOf } from "../server/schema.ts";
 import { GraphView } from "./graph_view.tsx";

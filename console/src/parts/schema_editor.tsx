@@ -1,5 +1,5 @@
 import { h, useEffect, useRef, useState } from "../../lib/preact.js";
-import { activity } from "../activity.ts";
+import { activity } from "../state/activity.ts";
 import { definitionOf, tokenizersOf, valueTypes } from "../dql/definition.ts";
 import { alter, drop, type Preview, previewAlter } from "../server/alter.ts";
 import { canAlter, may } from "../server/permissions.ts";

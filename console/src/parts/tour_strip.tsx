@@ -1,5 +1,5 @@
 import { h } from "../../lib/preact.js";
-import { chapter, chapters, openChapter, progress } from "../tour.ts";
+import { chapter, chapters, openChapter, progress } from "../state/tour.ts";
 
 /** TourStrip is next to the page while the user takes the tour. */
 export function TourStrip() {

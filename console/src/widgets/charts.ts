@@ -1,5 +1,5 @@
 // Draws charts over time. It is a file of its own, because only the page Cluster needs it.
-import { uPlot } from "../lib/uplot.js";
+import { uPlot } from "../../lib/uplot.js";
 
 export interface Chart {
   set: (times: number[], values: (number | null)[]) => void;

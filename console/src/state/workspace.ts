@@ -1,9 +1,9 @@
 // The open queries, their results, and how they are kept.
-import { computed, signal } from "../lib/preact.js";
-import { isMutation, parametersOf, titleOf } from "./dql/read.ts";
+import { computed, signal } from "../../lib/preact.js";
+import { isMutation, parametersOf, titleOf } from "../dql/read.ts";
 import { remember } from "./history.ts";
-import { endChange, type PendingChange, prepareChange, type Result, runQuery, type Step } from "./server/query.ts";
-import { loadSchema } from "./server/schema.ts";
+import { endChange, type PendingChange, prepareChange, type Result, runQuery, type Step } from "../server/query.ts";
+import { loadSchema } from "../server/schema.ts";
 
 /** OpenQuery is a query in a tab. */
 export interface OpenQuery {

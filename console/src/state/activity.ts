@@ -1,5 +1,5 @@
 // What the user did last. The tour follows it.
-import { signal } from "../lib/preact.js";
+import { signal } from "../../lib/preact.js";
 
 export type Activity = "selected" | "expanded" | "connected" | "previewed";
 

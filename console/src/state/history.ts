@@ -1,5 +1,5 @@
 // The queries that were run, and those that the user has saved. They stay in the browser.
-import { signal } from "../lib/preact.js";
+import { signal } from "../../lib/preact.js";
 
 export interface Entry {
   text: string;

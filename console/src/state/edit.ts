@@ -1,9 +1,9 @@
 // Reads and writes all values of a node.
 import { graphNodeOf, nodeFields } from "./explore.ts";
-import type { Found } from "./find.ts";
-import { send } from "./http.ts";
-import type { Node } from "./query.ts";
-import { type Predicate, predicates, quoteName, schema } from "./schema.ts";
+import type { Found } from "../server/find.ts";
+import { send } from "../server/http.ts";
+import type { Node } from "../server/query.ts";
+import { type Predicate, predicates, quoteName, schema } from "../server/schema.ts";
 
 /** NodeData contains the values and edges of a node, as text. */
 export interface NodeData {

@@ -1,8 +1,8 @@
 // The steps of the tour, on the film example.
-import { computed, effect, signal } from "../lib/preact.js";
+import { computed, effect, signal } from "../../lib/preact.js";
 import { activity } from "./activity.ts";
 import { goTo } from "./route.ts";
-import type { Node } from "./server/query.ts";
+import type { Node } from "../server/query.ts";
 import { currentRun, openText } from "./workspace.ts";
 
 export interface Task {

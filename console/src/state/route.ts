@@ -1,5 +1,5 @@
 // The address of the page. "#explore?node=0x1" is the page Explore with a parameter.
-import { signal } from "../lib/preact.js";
+import { signal } from "../../lib/preact.js";
 
 export interface Route {
   page: string;

@@ -1,10 +1,10 @@
 // A graph that grows while the user clicks.
-import { signal } from "../lib/preact.js";
+import { signal } from "../../lib/preact.js";
 import { activity } from "./activity.ts";
-import { emptyGraph, type Graph, type GraphNode, groupOf, merge, without } from "./answer/graph.ts";
-import { type Details, fetchConnection, fetchDetails, fetchNeighbours, fetchTypes, pageSize } from "./server/explore.ts";
-import { nameFields } from "./server/find.ts";
-import { quoteName } from "./server/schema.ts";
+import { emptyGraph, type Graph, type GraphNode, groupOf, merge, without } from "../answer/graph.ts";
+import { type Details, fetchConnection, fetchDetails, fetchNeighbours, fetchTypes, pageSize } from "./explore.ts";
+import { nameFields } from "../server/find.ts";
+import { quoteName } from "../server/schema.ts";
 
 /** Walk is an edge that was followed from a node. */
 interface Walk {

@@ -1,6 +1,6 @@
 // Queries that fit the schema of the database, for those who do not know yet what to ask.
-import { fieldOf, nameFields } from "./server/find.ts";
-import { type Schema, labelPredicates, predicates, quoteName } from "./server/schema.ts";
+import { fieldOf, nameFields } from "../server/find.ts";
+import { type Schema, labelPredicates, predicates, quoteName } from "../server/schema.ts";
 
 export interface Example {
   title: string;

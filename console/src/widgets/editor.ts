@@ -31,7 +31,7 @@ import {
   syntaxHighlighting,
   tags,
   toggleComment,
-} from "../lib/codemirror.js";
+} from "../../lib/codemirror.js";
 
 /** Suggestion is a word that can complete the text. */
 export interface Suggestion {

@@ -1,8 +1,8 @@
 // Queries about single nodes, which the user need not write.
 import { edgeOf, type GraphEdge, type GraphNode } from "../answer/graph.ts";
-import { fieldOf, type Found, foundOf, nameFields, typeOf } from "./find.ts";
-import { fetchNodes, type Node, runQuery } from "./query.ts";
-import { type Predicate, labelOf, labelPredicates, quoteName, schema } from "./schema.ts";
+import { fieldOf, type Found, foundOf, nameFields, typeOf } from "../server/find.ts";
+import { fetchNodes, type Node, runQuery } from "../server/query.ts";
+import { type Predicate, labelOf, labelPredicates, quoteName, schema } from "../server/schema.ts";
 
 /** pageSize is the number of neighbours that one request adds. */
 export const pageSize = 25;
