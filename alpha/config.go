@@ -8,9 +8,9 @@ import (
 
 	"dragg/alpha/graphql"
 	"dragg/alpha/txn"
-	"dragg/cluster/rpc"
 	"dragg/internal/audit"
 	"dragg/internal/metrics"
+	"dragg/internal/rpc"
 	"dragg/storage"
 )
 

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"dragg/alpha/server"
-	"dragg/cluster/rpc"
 	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/zero"
 )
 

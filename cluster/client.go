@@ -11,9 +11,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 )
 

@@ -13,9 +13,9 @@ import (
 	"google.golang.org/grpc/test/bufconn"
 
 	"dragg/cluster"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/internal/simtime"
 	"dragg/protos/pb"
 	"dragg/schema"

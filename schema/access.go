@@ -56,3 +56,6 @@ func AccessControl(ns graph.Namespace) Update {
 		},
 	}
 }
+
+// Guardians is the user group whose members have all permissions.
+const Guardians = "guardians"

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"dragg/cluster"
-	"dragg/cluster/rpc"
 	"dragg/internal/netfault"
 	"dragg/internal/ports"
+	"dragg/internal/rpc"
 )
 
 // Node is one process of a cluster.

@@ -15,7 +15,7 @@ random-seed = export SEED=$(or $(filter-out 0,$(SEED)),$$((RANDOM * 32768 + RAND
 TEST := $(GO) test -vet=off
 
 # The packages with the most concurrency.
-RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault alpha alpha/shard alpha/txn \
+RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault internal/rpc alpha alpha/shard alpha/txn \
   posting posting/cache query storage/... systest/workload)
 
 # The stages run one after the other, so that none takes the processors from another.

@@ -11,7 +11,7 @@ import (
 	"strconv"
 
 	"dragg/cluster/admin"
-	"dragg/debug"
+	"dragg/cluster/inspect"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -30,12 +30,12 @@ func (s *Server) Handler() http.Handler {
 func (s *Server) Routes() []admin.Route {
 	profiles, stored := http.NewServeMux(), http.NewServeMux()
 	admin.RegisterProfiles(profiles)
-	debug.Register(stored, map[string]debug.Source{
+	inspect.Register(stored, map[string]inspect.Source{
 		"log": func(ctx context.Context, out io.Writer, params url.Values) error {
-			return debug.Log(ctx, out, params, s.joiner.walDir(), s.keys)
+			return inspect.Log(ctx, out, params, s.joiner.walDir(), s.keys)
 		},
 		"state": func(_ context.Context, out io.Writer, _ url.Values) error {
-			return debug.Zero(out, s.machine.Inspect(debug.MaxEvents))
+			return inspect.Zero(out, s.machine.Inspect(inspect.MaxEvents))
 		},
 	})
 	a := s.http.authorizer

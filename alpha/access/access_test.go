@@ -14,6 +14,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/tokens"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -30,7 +31,7 @@ func TestTokens(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := parseToken(keys, pair.Access, useAccess, now)
+	c, err := tokens.Parse(keys, pair.Access, tokens.UseAccess, now)
 	if err != nil || c.User != "zoe" || c.IssuedTs != 7 || len(*c.Groups) != 1 {
 		t.Errorf("claims %+v, %v", c, err)
 	}
@@ -44,16 +45,16 @@ func TestTokens(t *testing.T) {
 		at             time.Time
 		want           string
 	}{
-		"expired":         {keys, pair.Access, useAccess, now.Add(2 * time.Hour), "unable to parse jwt token: token has invalid claims: Token is expired"},
-		"refresh token":   {keys, pair.Refresh, useAccess, now, "another purpose than access"},
-		"access token":    {keys, pair.Access, useRefresh, now, "another purpose than refresh"},
-		"unknown key":     {keys[:1], pair.Access, useAccess, now, "signing key is unknown"},
-		"other secret":    {[]*pb.SigningKey{{Id: 2, Secret: keys[0].Secret}}, pair.Access, useAccess, now, "signature is invalid"},
-		"changed":         {keys, pair.Access[:len(pair.Access)-3] + "AAA", useAccess, now, "unable to parse jwt token"},
-		"without signing": {keys, unsigned, useAccess, now, "unable to parse jwt token"},
-		"too long":        {keys, strings.Repeat("x", maxTokenBytes+1), useAccess, now, "too long"},
+		"expired":         {keys, pair.Access, tokens.UseAccess, now.Add(2 * time.Hour), "unable to parse jwt token: token has invalid claims: Token is expired"},
+		"refresh token":   {keys, pair.Refresh, tokens.UseAccess, now, "another purpose than access"},
+		"access token":    {keys, pair.Access, tokens.UseRefresh, now, "another purpose than refresh"},
+		"unknown key":     {keys[:1], pair.Access, tokens.UseAccess, now, "signing key is unknown"},
+		"other secret":    {[]*pb.SigningKey{{Id: 2, Secret: keys[0].Secret}}, pair.Access, tokens.UseAccess, now, "signature is invalid"},
+		"changed":         {keys, pair.Access[:len(pair.Access)-3] + "AAA", tokens.UseAccess, now, "unable to parse jwt token"},
+		"without signing": {keys, unsigned, tokens.UseAccess, now, "unable to parse jwt token"},
+		"too long":        {keys, strings.Repeat("x", (64<<10)+1), tokens.UseAccess, now, "too long"},
 	} {
-		if _, err := parseToken(x.keys, x.token, x.purpose, x.at); fault.ClassOf(err) != fault.Unauthenticated || !strings.Contains(err.Error(), x.want) {
+		if _, err := tokens.Parse(x.keys, x.token, x.purpose, x.at); fault.ClassOf(err) != fault.Unauthenticated || !strings.Contains(err.Error(), x.want) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -70,8 +71,8 @@ func FuzzToken(f *testing.F) {
 	f.Add("a.b.c")
 	f.Add("eyJhbGciOiJub25lIn0.eyJ1c2VyaWQiOiJncm9vdCJ9.")
 	f.Fuzz(func(t *testing.T, token string) {
-		if _, err := parseToken(keys, token, useAccess, time.Now()); err == nil && token != pair.Access {
-			c, _ := parseToken(keys, token, useAccess, time.Now())
+		if _, err := tokens.Parse(keys, token, tokens.UseAccess, time.Now()); err == nil && token != pair.Access {
+			c, _ := tokens.Parse(keys, token, tokens.UseAccess, time.Now())
 			if c.User != "zoe" { // a token may have several valid encodings of its signature
 				t.Errorf("accepted %q", token)
 			}

@@ -12,6 +12,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/tokens"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -69,7 +70,7 @@ func New(c Config) *Control {
 // login.
 type Session struct {
 	identity Identity
-	claims   *claims // content of the user's token; nil if there is none
+	claims   *tokens.Claims // content of the user's token; nil if there is none
 }
 
 // Sender returns the sender of the request.
@@ -80,7 +81,7 @@ var errNoToken = fault.New(fault.Unauthenticated, "no accessJwt available")
 // Begin checks the token of a request. It reads no data, so it can run before the rest of the request is parsed.
 func (c *Control) Begin(ctx context.Context, identity Identity) (Session, error) {
 	s, err := c.begin(identity)
-	if !errors.Is(err, errUnknownKey) {
+	if !errors.Is(err, tokens.ErrUnknownKey) {
 		return s, err
 	}
 	if err := c.cfg.CatchUp(ctx); err != nil {
@@ -99,13 +100,13 @@ func (c *Control) begin(identity Identity) (Session, error) {
 	case !state.GetEnabled():
 		return s, identity.loginErr
 	case identity.kind == program:
-		_, err := programOf(state, identity.token, time.Now())
+		_, err := tokens.ProgramOf(state, identity.token, time.Now())
 		return s, err
 	case identity.token == "":
 		return s, errNoToken
 	default:
 		var err error
-		s.claims, err = parseToken(state.Keys, identity.token, useAccess, time.Now())
+		s.claims, err = tokens.Parse(state.Keys, identity.token, tokens.UseAccess, time.Now())
 		return s, err
 	}
 }
@@ -153,31 +154,23 @@ func (c *Control) User(ctx context.Context, s Session, start cluster.StartTimest
 
 // accountOf returns the account of a token's user. It returns an error if the token was revoked, or the user or password has
 // changed since the login.
-func (c *Control) accountOf(ctx context.Context, state *pb.Access, t *claims, start cluster.StartTimestamp) (*account, error) {
+func (c *Control) accountOf(ctx context.Context, state *pb.Access, t *tokens.Claims, start cluster.StartTimestamp) (*account, error) {
 	if !hasNamespace(state, t.Namespace) {
-		return nil, tokenError("the namespace of the token does not exist")
+		return nil, tokens.Error("the namespace of the token does not exist")
 	}
-	if isRevoked(state, t) {
-		return nil, errRevoked
+	if tokens.IsRevoked(state, t) {
+		return nil, tokens.ErrRevoked
 	}
 	a, err := c.account(ctx, state, accountKey{graph.Namespace(t.Namespace), t.User, false}, start)
 	switch {
 	case err != nil:
 		return nil, err
 	case a == nil:
-		return nil, tokenError("the user of the token does not exist")
+		return nil, tokens.Error("the user of the token does not exist")
 	case a.user.passwordDigest != t.Password:
-		return nil, tokenError("the password has changed since the login")
+		return nil, tokens.Error("the password has changed since the login")
 	}
 	return a, nil
-}
-
-var errRevoked = tokenError("the token was revoked")
-
-func isRevoked(state *pb.Access, t *claims) bool {
-	return slices.ContainsFunc(state.Revocations, func(r *pb.Revocation) bool {
-		return r.User == t.User && r.Namespace == t.Namespace && t.IssuedTs <= r.Ts
-	})
 }
 
 func hasNamespace(state *pb.Access, ns uint64) bool {

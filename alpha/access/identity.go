@@ -9,6 +9,7 @@ import (
 	"dragg/internal/audit"
 	"dragg/internal/certs"
 	"dragg/internal/fault"
+	"dragg/internal/tokens"
 )
 
 // Identity is the sender of a request. The sender with the zero value may do nothing.
@@ -98,7 +99,7 @@ func (c *Control) Event(identity Identity) audit.Event {
 	case s.claims != nil:
 		e.Namespace, e.User, e.By = s.claims.Namespace, s.claims.User, "token"
 	case identity.kind == program && c.cfg.State().GetEnabled():
-		p, _ := programOf(c.cfg.State(), identity.token, time.Now()) // begin has already verified the token
+		p, _ := tokens.ProgramOf(c.cfg.State(), identity.token, time.Now()) // begin has already verified the token
 		e.Namespace, e.User, e.By = p.Namespace, p.Name, "program token"
 	}
 	return e

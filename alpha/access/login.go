@@ -11,6 +11,7 @@ import (
 	"dragg/graph/types"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
+	"dragg/internal/tokens"
 )
 
 // Credentials are the content of a login request: a name with a password, or a refresh token.
@@ -87,7 +88,7 @@ func (c *Control) Login(ctx context.Context, creds Credentials, start cluster.St
 		return t, fault.New(fault.Disabled, "access control: not enabled on this server")
 	}
 	if creds.RefreshToken != "" {
-		old, err := parseToken(state.Keys, creds.RefreshToken, useRefresh, now)
+		old, err := tokens.Parse(state.Keys, creds.RefreshToken, tokens.UseRefresh, now)
 		if err != nil {
 			return t, errLogin
 		}

@@ -444,9 +444,9 @@ func (n *Nodes) condition(ctx context.Context, runner task.Runner, readTs graph.
 		hasType := &dql.Filter{Op: dql.FilterFunc, Func: &dql.Func{Name: "type", Args: []dql.Arg{{Kind: dql.TextArg, Text: name}}}}
 		one, seesAll := &dql.Filter{Op: dql.FilterOr, Children: []*dql.Filter{{Op: dql.FilterNot, Children: []*dql.Filter{hasType}}}}, false
 		for _, rule := range n.rules.rules[name] {
-			filter := rule.filter
-			if len(rule.variables) > 0 {
-				vars, err := n.evaluateVariables(ctx, runner, readTs, rule.variables)
+			filter := rule.Filter
+			if len(rule.Variables) > 0 {
+				vars, err := n.evaluateVariables(ctx, runner, readTs, rule.Variables)
 				if err != nil {
 					return nil, err
 				}

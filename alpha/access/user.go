@@ -15,7 +15,7 @@ import (
 // Names of the user and the group that every namespace has.
 const (
 	Root      = "groot"
-	Guardians = "guardians"
+	Guardians = schema.Guardians
 )
 
 // allPredicates is the name that gives a permission on all predicates, except those of users, groups and permissions.

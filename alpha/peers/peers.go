@@ -6,9 +6,9 @@ import (
 	"sync/atomic"
 
 	"dragg/alpha/shard"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 	"dragg/raftgroup"
 	"dragg/raftgroup/raftlog"

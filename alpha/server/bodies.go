@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"dragg/alpha/internal/admission"
-	"dragg/cluster/rpc"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 )
 
 // errRequestSize is returned for a request that exceeds the size limit.

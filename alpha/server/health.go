@@ -12,8 +12,8 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/shard"
-	"dragg/cluster/rpc"
 	"dragg/graph"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 )
 

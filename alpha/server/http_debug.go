@@ -6,14 +6,14 @@ import (
 	"net/http"
 	"net/url"
 
-	"dragg/debug"
+	"dragg/cluster/inspect"
 	"dragg/internal/fault"
 	"dragg/storage"
 )
 
 // registerDebug adds the endpoints of `dragg debug`.
 func (s *Server) registerDebug(mux *http.ServeMux) {
-	debug.Register(mux, map[string]debug.Source{"list": s.debugList, "log": s.debugLog, "shard": s.debugShard})
+	inspect.Register(mux, map[string]inspect.Source{"list": s.debugList, "log": s.debugLog, "shard": s.debugShard})
 }
 
 // debugList does not call AcquireSlot, because it must also work if the node is not ready.
@@ -23,14 +23,14 @@ func (s *Server) debugList(ctx context.Context, out io.Writer, params url.Values
 	}
 	defer s.cfg.Guard.Leave()
 	return s.shard.Read(ctx, func(ctx context.Context, r storage.Reader) error {
-		return debug.List(ctx, out, params, s.shard.State(), r)
+		return inspect.List(ctx, out, params, s.shard.State(), r)
 	})
 }
 
 func (s *Server) debugLog(ctx context.Context, out io.Writer, params url.Values) error {
-	return debug.Log(ctx, out, params, s.cfg.LogDir, s.cfg.Keys)
+	return inspect.Log(ctx, out, params, s.cfg.LogDir, s.cfg.Keys)
 }
 
 func (s *Server) debugShard(ctx context.Context, out io.Writer, _ url.Values) error {
-	return debug.Shard(ctx, out, s.shard)
+	return inspect.Shard(ctx, out, s.shard)
 }

@@ -11,12 +11,12 @@ import (
 
 	"dragg/alpha/internal/adminapi"
 	"dragg/alpha/internal/admission"
-	"dragg/cluster/rpc"
 	gql "dragg/graphql"
 	"dragg/graphql/reply"
 	"dragg/graphql/request"
 	"dragg/graphql/transport"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 )
 
 // graphQLHandler serves /graphql: the API of the uploaded schema.

@@ -7,9 +7,9 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 )
 
 // loginRequest is the body of /login.

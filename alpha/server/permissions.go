@@ -15,9 +15,9 @@ import (
 	"dragg/alpha/shard"
 	"dragg/alpha/txn"
 	"dragg/cluster/admin"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 )
 
 // level specifies which users may use a method or route. 0 is no valid level, so that a missing one is noticed.

@@ -12,10 +12,10 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
-	"dragg/cluster/rpc"
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/load/live"
 	"dragg/protos/pb"
 )

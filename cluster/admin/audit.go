@@ -4,9 +4,9 @@ import (
 	"log/slog"
 	"net"
 
-	"dragg/cluster/rpc"
 	"dragg/internal/audit"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 )
 
 // Auditor records administrative requests in the audit log and, with more details, in the ordinary log.

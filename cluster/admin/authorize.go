@@ -7,12 +7,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"dragg/alpha/access"
-	"dragg/cluster/rpc"
 	"dragg/internal/audit"
 	"dragg/internal/certs"
 	"dragg/internal/fault"
 	"dragg/internal/metrics"
+	"dragg/internal/rpc"
+	"dragg/internal/tokens"
 	"dragg/protos/pb"
 )
 
@@ -79,7 +79,7 @@ func (a *Authorizer) identify(r *http.Request) (sender, error) {
 		if a.Secret != "" && subtle.ConstantTimeCompare([]byte(token), []byte(a.Secret)) == 1 {
 			return sender{by: "token of the node", role: owner}, nil
 		}
-		o, err := access.OperatorOf(a.Access(), token, time.Now())
+		o, err := tokens.OperatorOf(a.Access(), token, time.Now())
 		switch {
 		case err != nil:
 			return sender{}, err

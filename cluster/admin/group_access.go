@@ -5,9 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"dragg/alpha/access"
+	"dragg/cluster/noderule"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // NodeRule lets the members of a user group see graph nodes of a type. It is also the request of PUT /v1/access/rules.
@@ -41,11 +42,11 @@ func (v *V1) setNodeRule(r *http.Request) (any, error) {
 	if in.Group == "" || in.Type == "" {
 		return nil, fault.New(fault.Invalid, "group and type: are required")
 	}
-	if in.Group == access.Guardians {
+	if in.Group == schema.Guardians {
 		return nil, fault.New(fault.Invalid, "group: rules do not apply to guardians, who see all graph nodes")
 	}
 	rule := &pb.NodeRule{Namespace: in.Namespace, Group: in.Group, Type: in.Type, Filter: in.Filter, Variables: in.Variables}
-	if err := access.CheckNodeRule(rule); err != nil {
+	if err := noderule.Check(rule); err != nil {
 		return nil, err
 	}
 	if err := v.checkNamespace(r, in.Namespace); err != nil {

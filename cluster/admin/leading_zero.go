@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"dragg/cluster"
-	"dragg/cluster/rpc"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 )
 

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
-	"dragg/zero/placement"
 )
 
 // Operation is a long-running change of the cluster. Operations are derived from Zero's replicated state, so they also exist

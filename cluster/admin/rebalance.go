@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"strings"
 
+	"dragg/cluster/placement"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
-	"dragg/zero/placement"
 )
 
 // Policy configures the automatic moves that rebalance the groups.

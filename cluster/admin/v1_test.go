@@ -15,11 +15,11 @@ import (
 	"strings"
 	"testing"
 
-	"dragg/cluster/rpc"
+	"dragg/cluster/placement"
 	"dragg/cluster/topology"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
-	"dragg/zero/placement"
 )
 
 // zeros is an Operator that returns a fixed state and records the requests.

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"dragg/load/bulk"
+	"dragg/bulk"
 	"dragg/load/live"
 )
 

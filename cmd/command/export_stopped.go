@@ -17,8 +17,8 @@ import (
 	"dragg/alpha"
 	"dragg/internal/sleep"
 	"dragg/load/backup"
-	"dragg/load/recovery"
 	"dragg/protos/pb"
+	"dragg/recovery"
 	"dragg/zero"
 )
 

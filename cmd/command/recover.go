@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"dragg/load/backup"
-	"dragg/load/recovery"
+	"dragg/recovery"
 )
 
 // Recover returns the command that copies the data of stopped nodes into a new cluster.

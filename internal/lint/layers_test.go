@@ -1,6 +1,11 @@
 package lint
 
 import (
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,11 +23,8 @@ var layers = []layer{
 	{"storage and replication", []string{"storage", "posting", "raftgroup"}},
 	{"languages and services", []string{"query", "mutation", "graphql", "cluster", "load", "adapter"}},
 	{"nodes", []string{"alpha", "zero"}},
-	{"programs", []string{"cmd", "console", "fsck", "debug", "deploy", "systest", "tools"}},
+	{"programs", []string{"cmd", "console", "bulk", "recovery", "fsck", "debug", "deploy", "systest", "tools"}},
 }
-
-// upwardImports has the pairs of directories that still break the rule.
-var upwardImports = []string{"alpha debug", "zero debug", "cluster alpha", "cluster zero", "raftgroup cluster", "load alpha", "load zero", "load fsck"}
 
 // directoryOf returns the top-level directory of a package.
 func directoryOf(pkg string) string {
@@ -35,11 +37,12 @@ func layerOf(pkg string) int {
 	return slices.IndexFunc(layers, func(l layer) bool { return slices.Contains(l.directories, directoryOf(pkg)) })
 }
 
-// A package imports no package of a higher layer, and no two top-level directories import each other. Tests may import anything.
+// A package imports no package of a higher layer, and no two top-level directories import each other. Tests may import anything, and
+// the released name load/bulk forwards to bulk.
 func TestImportsGoDown(t *testing.T) {
 	importer := map[[2]string]string{} // a file, by the directories of the file and of an import
 	for _, f := range source(t) {
-		if f.test || f.pkg == "." {
+		if f.test || f.pkg == "." || f.path == "load/bulk/moved.go" {
 			continue
 		}
 		if layerOf(f.pkg) < 0 {
@@ -49,7 +52,7 @@ func TestImportsGoDown(t *testing.T) {
 		for _, imp := range f.syntax.Imports {
 			pkg, isOurs := strings.CutPrefix(strings.Trim(imp.Path.Value, `"`), module+"/")
 			from, to := directoryOf(f.pkg), directoryOf(pkg)
-			if !isOurs || from == to || slices.Contains(upwardImports, from+" "+to) {
+			if !isOurs || from == to {
 				continue
 			}
 			importer[[2]string{from, to}] = f.path
@@ -69,6 +72,29 @@ func TestPackageNames(t *testing.T) {
 			switch part {
 			case "util", "utils", "common", "x", "base", "helper", "helpers", "misc", "lib":
 				t.Errorf("%s: the package name %s does not describe its purpose", f.path, part)
+			}
+		}
+	}
+}
+
+// No two directories of the console import each other.
+func TestConsoleImports(t *testing.T) {
+	sources := os.DirFS(filepath.Join("..", "..", "console", "src"))
+	nested, err := fs.Glob(sources, "*/*.ts*")
+	if err != nil || len(nested) == 0 {
+		t.Fatal("found no source:", err)
+	}
+	importer := map[[2]string]string{}
+	for _, name := range nested {
+		text, err := fs.ReadFile(sources, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range regexp.MustCompile(`(?:from |import\()"(\.\./[^"]+)"`).FindAllSubmatch(text, -1) {
+			from, to := path.Dir(name), path.Dir(path.Join(path.Dir(name), string(m[1])))
+			importer[[2]string{from, to}] = name
+			if other := importer[[2]string{to, from}]; other != "" || to == "." { // the files at the top import all directories
+				t.Errorf("%s and %s import each other: see %s %s", from, to, name, other)
 			}
 		}
 	}

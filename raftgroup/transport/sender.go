@@ -14,7 +14,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
-	"dragg/cluster/rpc"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 )

@@ -19,9 +19,9 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/test/bufconn"
 
-	"dragg/cluster/rpc"
 	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/internal/simtime"
 	"dragg/raftgroup/fsm"
 )

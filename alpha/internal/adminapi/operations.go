@@ -13,11 +13,11 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/cluster/admin"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/graphql/reply"
 	"dragg/internal/audit"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 	"dragg/raftgroup/raftlog"
 )

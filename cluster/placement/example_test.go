@@ -3,8 +3,8 @@ package placement_test
 import (
 	"fmt"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
-	"dragg/zero/placement"
 )
 
 // Group 1 stores all tablets, and group 2 is new.

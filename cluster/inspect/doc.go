@@ -1,4 +1,4 @@
-// Package debug prints the stored data of one node for debugging: posting lists with all their versions, entries of the Raft
+// Package inspect prints the stored data of one node for debugging: posting lists with all their versions, entries of the Raft
 // log, and the state of a replica or of Zero. `dragg debug` uses it for a stopped node, and the HTTP endpoints under /debug for
 // a running one. Both print the same text for the same data.
 //
@@ -6,4 +6,4 @@
 // secrets that sign tokens, and contains passwords only as hashes.
 //
 // If data is damaged, the output describes the damage and continues.
-package debug
+package inspect

@@ -1,4 +1,4 @@
-package debug
+package inspect
 
 import (
 	"bytes"
@@ -11,12 +11,12 @@ import (
 	"strconv"
 	"strings"
 
-	"dragg/alpha/shard"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
 	"dragg/posting/keys"
 	"dragg/posting/record"
+	"dragg/protos/pb"
 	"dragg/schema"
 	"dragg/schema/tok"
 	"dragg/storage"
@@ -39,7 +39,7 @@ const (
 // List prints the stored versions of the posting lists that params select, newest first. If a list is split, it also prints the
 // parts. ParamToken selects several lists if its value has several tokens. st contains the tablets of the replica; if it is
 // nil, only ParamKey can be used. r must read at the newest timestamp.
-func List(ctx context.Context, out io.Writer, params url.Values, st *shard.State, r storage.Reader) error {
+func List(ctx context.Context, out io.Writer, params url.Values, st Tablets, r storage.Reader) error {
 	lists, err := selectLists(params, st)
 	if err != nil {
 		return err
@@ -58,7 +58,7 @@ func List(ctx context.Context, out io.Writer, params url.Values, st *shard.State
 }
 
 // selectLists returns the keys of the lists that params select.
-func selectLists(params url.Values, st *shard.State) ([][]byte, error) {
+func selectLists(params url.Values, st Tablets) ([][]byte, error) {
 	if text := params.Get(ParamKey); text != "" {
 		if len(params) > 1 {
 			return nil, fault.New(fault.Invalid, "a key cannot be combined with a predicate or other selections")
@@ -115,8 +115,19 @@ func selectLists(params url.Values, st *shard.State) ([][]byte, error) {
 	return [][]byte{keys.Reverse(t.Incarnation, graph.UID(uid))}, nil
 }
 
+// Tablets has the tablets of a replica.
+type Tablets interface {
+	Copy(graph.Predicate) (*schema.Predicate, graph.Incarnation, error)
+	TabletInZero(graph.Predicate) (*pb.Tablet, bool)
+}
+
+type tabletCopy struct {
+	Incarnation graph.Incarnation
+	Predicate   *schema.Predicate
+}
+
 // findTablet returns the copy of a predicate's tablet that the replica serves.
-func findTablet(name string, st *shard.State) (t shard.TabletCopy, err error) {
+func findTablet(name string, st Tablets) (t tabletCopy, err error) {
 	if name == "" {
 		return t, fault.New(fault.Invalid, "specify a predicate or a key")
 	}
@@ -124,10 +135,8 @@ func findTablet(name string, st *shard.State) (t shard.TabletCopy, err error) {
 		return t, fault.New(fault.Unavailable, "the tablets of this replica are unknown; specify a key")
 	}
 	p := graph.Pred(name)
-	for _, t := range st.Copies() {
-		if t.Predicate.Name == p {
-			return t, nil
-		}
+	if t.Predicate, t.Incarnation, err = st.Copy(p); err == nil {
+		return t, nil
 	}
 	if other, ok := st.TabletInZero(p); ok {
 		return t, fault.New(fault.NotFound, "group %d stores predicate %s, not this node; use one of its Alphas", other.Group, name)
@@ -136,7 +145,7 @@ func findTablet(name string, st *shard.State) (t shard.TabletCopy, err error) {
 }
 
 // indexKeys returns the index keys for token, which has the form TOKENIZER:VALUE.
-func indexKeys(t shard.TabletCopy, token, lang string) ([][]byte, error) {
+func indexKeys(t tabletCopy, token, lang string) ([][]byte, error) {
 	name, text, ok := strings.Cut(token, ":")
 	if !ok {
 		return nil, fault.New(fault.Invalid, "token %q does not have the form TOKENIZER:VALUE", token)

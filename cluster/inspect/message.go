@@ -1,4 +1,4 @@
-package debug
+package inspect
 
 import (
 	"bytes"
@@ -13,7 +13,6 @@ import (
 	"github.com/RoaringBitmap/roaring/v2/roaring64"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"dragg/alpha/shard"
 	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
@@ -34,8 +33,13 @@ const (
 // MaxEvents is the maximum number of events for each group that Zero includes in its printed state.
 const MaxEvents = 100
 
+// Replica returns its state, with pending changes of at most the given size.
+type Replica interface {
+	Record(ctx context.Context, maxPendingBytes int) (*pb.ShardMeta, error)
+}
+
 // Shard prints the state of a replica, without its posting lists, as JSON.
-func Shard(ctx context.Context, out io.Writer, s *shard.Shard) error {
+func Shard(ctx context.Context, out io.Writer, s Replica) error {
 	meta, err := s.Record(ctx, maxPending)
 	if err != nil {
 		return err

@@ -1,0 +1,18 @@
+// Package bulk has moved to bulk.
+package bulk
+
+import (
+	"context"
+
+	"dragg/bulk"
+)
+
+// The types of the package.
+type (
+	Config = bulk.Config
+)
+
+// Run has moved.
+func Run(ctx context.Context, cfg Config) error {
+	return bulk.Run(ctx, cfg)
+}
