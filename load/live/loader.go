@@ -33,8 +33,8 @@ type loader struct {
 	resumeFrom map[string]int // last loaded record of each file that an earlier run has loaded in part
 	seed       maphash.Seed
 	workers    []*worker
-	batches    [][]statement // current batch of each worker
-	subject    nquad.Node    // of the last statement, as in the file
+	batches    []batch    // current batch of each worker
+	subject    nquad.Node // of the last statement, as in the file
 	subjectUID nquad.Node
 	pending    []pendingRecord // unused
 
@@ -44,11 +44,12 @@ type loader struct {
 
 // pendingRecord is a record whose statements are being sent.
 type pendingRecord struct {
-	file       *datafile.File
-	key        string // of the file in the progress
-	record     *record.Record
-	statements atomic.Int32 // not yet loaded or refused
-	hasFailed  atomic.Bool
+	file         *datafile.File
+	key          string // of the file in the progress
+	number, line int
+	text         string
+	statements   atomic.Int32 // not yet loaded or refused
+	hasFailed    atomic.Bool
 }
 
 // Run executes a load and returns its statistics. If it fails, the data that was already loaded remains.
@@ -175,9 +176,9 @@ func (l *loader) finish(isComplete bool) error {
 // withWorkers runs the workers until they have sent all statements that produce adds, or an error occurs.
 func (l *loader) withWorkers(ctx context.Context, produce func(context.Context) error) error {
 	eg, ctx := errgroup.WithContext(ctx)
-	l.workers, l.batches = nil, make([][]statement, l.cfg.Concurrency)
+	l.workers, l.batches = nil, make([]batch, l.cfg.Concurrency)
 	for range l.cfg.Concurrency {
-		n := &worker{l: l, in: make(chan []statement, 1)}
+		n := &worker{l: l, in: make(chan batch, 1)}
 		l.workers = append(l.workers, n)
 		eg.Go(func() error { return n.run(ctx) })
 	}
@@ -234,7 +235,8 @@ func (l *loader) addRecord(ctx context.Context, p *part, f *datafile.File, key s
 		l.pending = make([]pendingRecord, 256)
 	}
 	pending := &l.pending[0]
-	l.pending, pending.file, pending.key, pending.record = l.pending[1:], f, key, r
+	l.pending, pending.file, pending.key = l.pending[1:], f, key
+	pending.number, pending.line, pending.text = r.Number, r.Line, r.Source()
 	pending.statements.Store(int32(len(r.Statements)))
 	l.tracker.begin(key, r.Number, 1)
 	for i := range r.Statements {
@@ -253,7 +255,7 @@ func (l *loader) finishStatement(of *pendingRecord) {
 	if !of.hasFailed.Load() {
 		l.counters.loaded.Add(1)
 	}
-	l.tracker.end(of.key, of.record.Number)
+	l.tracker.end(of.key, of.number)
 }
 
 // add resolves the nodes of a statement and adds it to the batch of its worker.
@@ -271,9 +273,10 @@ func (l *loader) add(ctx context.Context, p *part, q *nquad.Quad, of *pendingRec
 		}
 	}
 	at := maphash.String(l.seed, l.subjectUID.Name) % uint64(len(l.workers))
-	l.batches[at] = append(l.batches[at], statement{quad: *q, of: of})
-	added := &l.batches[at][len(l.batches[at])-1]
-	if added.quad.Subject, added.quad.Object = l.subjectUID, object; len(l.batches[at]) < l.cfg.Batch {
+	b := &l.batches[at]
+	b.quads, b.of = append(b.quads, *q), append(b.of, of)
+	added := &b.quads[len(b.quads)-1]
+	if added.Subject, added.Object = l.subjectUID, object; len(b.quads) < l.cfg.Batch {
 		return nil
 	}
 	return l.flush(ctx, int(at))
@@ -294,7 +297,8 @@ func (l *loader) resolve(ctx context.Context, p *part, n nquad.Node) (nquad.Node
 
 // flush writes the new ids to disk and passes the batch to its worker.
 func (l *loader) flush(ctx context.Context, worker int) error {
-	if len(l.batches[worker]) == 0 {
+	n := len(l.batches[worker].quads)
+	if n == 0 {
 		return nil
 	}
 	if err := l.xids.flush(); err != nil {
@@ -302,7 +306,7 @@ func (l *loader) flush(ctx context.Context, worker int) error {
 	}
 	select {
 	case l.workers[worker].in <- l.batches[worker]:
-		l.batches[worker] = make([]statement, 0, len(l.batches[worker]))
+		l.batches[worker] = batch{make([]nquad.Quad, 0, n), make([]*pendingRecord, 0, n)}
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()

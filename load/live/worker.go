@@ -12,22 +12,22 @@ import (
 	"dragg/mutation/nquad"
 )
 
-// statement is one N-Quad to be sent.
-type statement struct {
-	quad nquad.Quad     // the statement with uids instead of external ids
-	of   *pendingRecord // nil for the key of a graph node
+// batch contains the statements of one transaction.
+type batch struct {
+	quads []nquad.Quad     // with uids instead of external ids
+	of    []*pendingRecord // the record of each statement; nil for the key of a graph node
 }
 
 // worker sends the statements of its subjects, one batch at a time.
 type worker struct {
 	l  *loader
-	in chan []statement
+	in chan batch
 }
 
 // run sends batches until the channel is closed.
 func (n *worker) run(ctx context.Context) error {
-	for batch := range n.in {
-		if err := n.send(ctx, batch); err != nil {
+	for b := range n.in {
+		if err := n.send(ctx, b); err != nil {
 			return err
 		}
 	}
@@ -35,36 +35,36 @@ func (n *worker) run(ctx context.Context) error {
 }
 
 // send loads a batch. It halves a rejected batch until it finds the rejected statements.
-func (n *worker) send(ctx context.Context, batch []statement) error {
-	err := n.commit(ctx, batch)
+func (n *worker) send(ctx context.Context, b batch) error {
+	err := n.commit(ctx, b.quads)
 	switch {
 	case err == nil:
-		if batch[0].of != nil {
-			n.l.counters.quads.Add(int64(len(batch)))
-			for i := range batch {
-				n.l.finishStatement(batch[i].of)
+		if b.of[0] != nil {
+			n.l.counters.quads.Add(int64(len(b.quads)))
+			for _, of := range b.of {
+				n.l.finishStatement(of)
 			}
 		}
 		return nil
 	case fault.ClassOf(err) != fault.Invalid:
 		return err
-	case len(batch) > 1:
-		half := len(batch) / 2
-		if err := n.send(ctx, batch[:half]); err != nil {
+	case len(b.quads) > 1:
+		half := len(b.quads) / 2
+		if err := n.send(ctx, batch{b.quads[:half], b.of[:half]}); err != nil {
 			return err
 		}
-		return n.send(ctx, batch[half:])
+		return n.send(ctx, batch{b.quads[half:], b.of[half:]})
 	}
-	s := &batch[0]
-	if s.of == nil {
-		return fmt.Errorf("cannot store the key %.100q in %s: %w", s.quad.Value.Text(), s.quad.Predicate, err)
+	q, of := &b.quads[0], b.of[0]
+	if of == nil {
+		return fmt.Errorf("cannot store the key %.100q in %s: %w", q.Value.Text(), q.Predicate, err)
 	}
-	if !s.of.hasFailed.Swap(true) {
-		if err := n.l.skipOrFail(badLine(s.of.file, s.of.record, err)); err != nil {
+	if !of.hasFailed.Swap(true) {
+		if err := n.l.skipOrFail(&BadLine{File: of.file.Path, Line: of.line, Text: of.text, Err: err}); err != nil {
 			return err
 		}
 	}
-	n.l.finishStatement(s.of)
+	n.l.finishStatement(of)
 	return nil
 }
 
@@ -73,19 +73,15 @@ func (n *worker) send(ctx context.Context, batch []statement) error {
 //
 // A batch that is too large fails with class Invalid, so that the caller halves it. A server also refuses requests when it is overloaded,
 // with the same class as those above its limit. If the limit is unknown, a large statement therefore fails only after startTimeout.
-func (n *worker) commit(ctx context.Context, batch []statement) error {
+func (n *worker) commit(ctx context.Context, quads []nquad.Quad) error {
 	if w, ok := n.l.client.(QuadWriter); ok {
-		quads := make([]nquad.Quad, len(batch))
-		for i := range batch {
-			quads[i] = batch[i].quad
-		}
 		return n.l.retry(ctx, "write batch", func() error { return w.WriteQuads(ctx, quads) })
 	}
 	var nquads []byte
-	for i := range batch {
-		nquads = batch[i].quad.Append(nquads)
+	for i := range quads {
+		nquads = quads[i].Append(nquads)
 	}
-	if len(batch) > 1 && len(nquads) > maxBatchBytes {
+	if len(quads) > 1 && len(nquads) > maxBatchBytes {
 		return fault.New(fault.Invalid, "the batch has %d bytes", len(nquads))
 	}
 	if limit := n.l.cfg.RequestBytes; limit > 0 && len(nquads)+envelopeBytes > limit {
@@ -101,7 +97,7 @@ func (n *worker) commit(ctx context.Context, batch []statement) error {
 	began := time.Now()
 	return n.l.retry(ctx, "commit batch", func() error {
 		_, err := n.l.client.Query(requests, req)
-		if fault.ClassOf(err) == fault.Exhausted && len(nquads) > largeBytes && (len(batch) > 1 || time.Since(began) > startTimeout) {
+		if fault.ClassOf(err) == fault.Exhausted && len(nquads) > largeBytes && (len(quads) > 1 || time.Since(began) > startTimeout) {
 			return fault.New(fault.Invalid, "the server refuses a request of %d bytes: %w", len(nquads), err)
 		}
 		if err != nil && isRetryable(err) {

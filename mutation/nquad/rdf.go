@@ -3,6 +3,7 @@ package nquad
 import (
 	"fmt"
 	"strings"
+	"unicode/utf8"
 
 	"dragg/graph/types"
 )
@@ -287,12 +288,15 @@ func (s *scanner) blankName() string {
 		return ""
 	}
 	start := s.pos
-	for i, r := range s.text[start:] {
-		if isBlankRune(r, i == 0) {
-			s.pos = start + i + len(string(r))
-			continue
+	for s.pos < len(s.text) {
+		r, size := rune(s.text[s.pos]), 1
+		if r >= utf8.RuneSelf {
+			r, size = utf8.DecodeRuneInString(s.text[s.pos:])
 		}
-		break
+		if !isBlankRune(r, s.pos == start) {
+			break
+		}
+		s.pos += size
 	}
 	name := strings.TrimRight(s.text[start:s.pos], ".")
 	s.pos = start + len(name)

@@ -3,6 +3,7 @@ package datafile
 import (
 	"context"
 	"runtime"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -14,11 +15,12 @@ const chunkBytes = 64 << 10
 
 // chunk contains consecutive records of a file, which one goroutine parses.
 type chunk struct {
-	text    []byte
-	spans   []span
-	records []record.Record
-	err     error         // error while reading the text after the last record
-	parsed  chan struct{} // closed when the records are set
+	text       []byte
+	spans      []span
+	records    []record.Record
+	statements []record.Statement // one for each record
+	err        error              // error while reading the text after the last record
+	parsed     chan struct{}      // closed when the records are set
 }
 
 // span is the place of a record in its file and its chunk.
@@ -32,12 +34,11 @@ type parseFunc func(r *record.Record)
 
 func (c *chunk) parse(parse parseFunc) {
 	text, start := string(c.text), 0
-	statements := make([]record.Statement, len(c.spans))
-	c.text, c.records = nil, make([]record.Record, len(c.spans))
+	n := len(c.spans)
+	c.records, c.statements = slices.Grow(c.records[:0], n)[:n], slices.Grow(c.statements[:0], n)[:n]
 	for i, s := range c.spans {
-		r := &c.records[i]
-		r.Number, r.Line, r.Text, r.Statements = s.number, s.line, text[start:s.end], statements[i:i:i+1]
-		parse(r)
+		c.records[i] = record.Record{Number: s.number, Line: s.line, Text: text[start:s.end], Statements: c.statements[i : i : i+1]}
+		parse(&c.records[i])
 		start = s.end
 	}
 	close(c.parsed)
@@ -48,10 +49,11 @@ func parseInParallel(ctx context.Context, split splitFunc, parse parseFunc, fn f
 	eg, ctx := errgroup.WithContext(ctx)
 	parsers := min(runtime.GOMAXPROCS(0), 8)
 	unparsed, ordered := make(chan *chunk, parsers), make(chan *chunk, 2*parsers)
+	unused := make(chan *chunk, 2*parsers+2)
 	eg.Go(func() error {
 		defer close(unparsed)
 		defer close(ordered)
-		return readChunks(split, func(c *chunk) error {
+		return readChunks(split, unused, func(c *chunk) error {
 			for _, to := range []chan *chunk{unparsed, ordered} {
 				select {
 				case to <- c:
@@ -84,6 +86,10 @@ func parseInParallel(ctx context.Context, split splitFunc, parse parseFunc, fn f
 			if c.err != nil {
 				return c.err
 			}
+			select {
+			case unused <- c:
+			default:
+			}
 		}
 		return nil
 	})
@@ -91,17 +97,21 @@ func parseInParallel(ctx context.Context, split splitFunc, parse parseFunc, fn f
 }
 
 // readChunks calls fn with the chunks of a file. An error of the file is in the last chunk, so that it is reported after the errors of the
-// records before it.
-func readChunks(split splitFunc, fn func(*chunk) error) error {
+// records before it. It reuses the chunks that it receives from unused.
+func readChunks(split splitFunc, unused <-chan *chunk, fn func(*chunk) error) error {
 	c, stopped := &chunk{parsed: make(chan struct{})}, error(nil)
 	err := split(func(number, line int, text []byte) error {
 		c.text = append(c.text, text...)
 		if c.spans = append(c.spans, span{number, line, len(c.text)}); len(c.text)+8*len(c.spans) < chunkBytes {
 			return nil
 		}
-		n := len(c.spans)
 		stopped = fn(c)
-		c = &chunk{text: make([]byte, 0, chunkBytes), spans: make([]span, 0, n+n/8), parsed: make(chan struct{})}
+		select {
+		case c = <-unused:
+			c.text, c.spans, c.parsed = c.text[:0], c.spans[:0], make(chan struct{})
+		default:
+			c = &chunk{parsed: make(chan struct{})}
+		}
 		return stopped
 	})
 	if stopped != nil {

@@ -348,7 +348,8 @@ func (r *Reader) Description(f *File) string {
 	return f.Format.title()
 }
 
-// Each calls fn with the records of a file, in order. fn may keep and change them. Errors of fn are returned unchanged.
+// Each calls fn with the records of a file, in order. fn may change a record, and keep its texts and values.
+// The record and its statements are valid only during the call. Errors of fn are returned unchanged.
 func (r *Reader) Each(ctx context.Context, f *File, fn func(*record.Record) error) (err error) {
 	if t := r.tables[f]; t != nil {
 		return t.Each(ctx, fn)
