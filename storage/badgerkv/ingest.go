@@ -10,6 +10,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/pb"
 	"github.com/dgraph-io/ristretto/v2/z"
+	"google.golang.org/protobuf/encoding/protowire"
 
 	"dragg/graph"
 	"dragg/storage"
@@ -74,7 +75,7 @@ type IngestStream struct {
 	i      *Ingestion
 	id     uint32
 	buffer *z.Buffer
-	kv     pb.KV // reused by Write
+	entry  []byte // reused by Write
 }
 
 // ingestBytes is the size of the batches in which a stream passes changes to Badger.
@@ -87,12 +88,16 @@ func (i *Ingestion) Stream() *IngestStream {
 
 // Write adds a change. It does not keep the key and the value.
 func (s *IngestStream) Write(op storage.Op) error {
-	s.kv.Key, s.kv.Value, s.kv.Version, s.kv.StreamId = op.Key, op.Value, version(&op), s.id
-	s.kv.Meta = s.kv.Meta[:0]
+	// The numbers of the fields of pb.KV. badger.KVToBuffer encodes it by reflection, which takes a twelfth of a bulk load.
+	const key, value, versionField, meta, stream = 1, 2, 4, 6, 10
+	b := protowire.AppendBytes(protowire.AppendTag(s.entry[:0], key, protowire.BytesType), op.Key)
+	b = protowire.AppendBytes(protowire.AppendTag(b, value, protowire.BytesType), op.Value)
+	b = protowire.AppendVarint(protowire.AppendTag(b, versionField, protowire.VarintType), version(&op))
 	if op.Complete {
-		s.kv.Meta = append(s.kv.Meta, metaDiscard)
+		b = protowire.AppendBytes(protowire.AppendTag(b, meta, protowire.BytesType), []byte{metaDiscard})
 	}
-	badger.KVToBuffer(&s.kv, s.buffer)
+	s.entry = protowire.AppendVarint(protowire.AppendTag(b, stream, protowire.VarintType), uint64(s.id))
+	s.buffer.WriteSlice(s.entry)
 	if s.buffer.LenNoPadding() < ingestBytes {
 		return nil
 	}
