@@ -184,3 +184,13 @@ func TestLargeValues(t *testing.T) {
 		})
 	}
 }
+
+// A statement above the known limit of the server is refused without a request.
+func TestKnownLimit(t *testing.T) {
+	dir, s := t.TempDir(), &limitedServer{maxBytes: 1000}
+	files(t, dir, map[string]string{"x.json": `{"p":"` + strings.Repeat("x", 1000) + `"}`})
+	_, err := Run(t.Context(), Config{Paths: []string{dir}, RequestBytes: s.maxBytes}, s)
+	if _, isRefused := errors.AsType[*BadLine](err); !isRefused || s.largest.Load() > 0 {
+		t.Errorf("%v after a request of %d bytes", err, s.largest.Load())
+	}
+}

@@ -101,8 +101,15 @@ func Bool(text string) (v bool, spelling string, ok bool) {
 		return false, "", false
 	}
 	for _, pair := range [...][2]string{
-		{"true", "false"}, {"yes", "no"}, {"t", "f"}, {"y", "n"}, {"on", "off"}, {"1", "0"},
-		{"wahr", "falsch"}, {"vrai", "faux"}, {"verdadero", "falso"},
+		{"true", "false"},
+		{"yes", "no"},
+		{"t", "f"},
+		{"y", "n"},
+		{"on", "off"},
+		{"1", "0"},
+		{"wahr", "falsch"},
+		{"vrai", "faux"},
+		{"verdadero", "falso"},
 	} {
 		if v = strings.EqualFold(text, pair[0]); v || strings.EqualFold(text, pair[1]) {
 			return v, pair[0], true
