@@ -81,7 +81,7 @@ func formatOf(a *pb.AlterRequest) uint32 {
 }
 
 // renewKey creates a new signing key when the newest one is older than keyLifetime. Tokens that an older key signed stay valid.
-func renewKey(ctx context.Context, s *Server, now time.Time) {
+func (s *Server) renewKey(ctx context.Context, now time.Time) {
 	a := s.machine.Access()
 	if !a.GetEnabled() || len(a.Keys) > 0 && now.Sub(time.UnixMilli(a.Keys[len(a.Keys)-1].CreatedMs)) < keyLifetime {
 		return

@@ -9,7 +9,7 @@ import (
 
 // change is a request for a log entry with its own commit timestamp: a schema change or a step of a move.
 //
-// Only the goroutine of collectCommits allocates commit timestamps, and it proposes the entries in the order of their
+// Only the goroutine of commitQueue.run allocates commit timestamps, and it proposes the entries in the order of their
 // timestamps. Otherwise transactions would be aborted, because a lower commit timestamp is no longer valid after an entry with
 // a higher one.
 type change struct {
@@ -24,11 +24,11 @@ type changeResult struct {
 
 // proposeAt allocates a commit timestamp and proposes the log entry that the callback entry returns for it. If ctx ends early,
 // the entry may still be proposed later.
-func (s *Server) proposeAt(ctx context.Context, entry func(ts uint64) *pb.ZeroEntry) (any, error) {
+func (q *commitQueue) proposeAt(ctx context.Context, entry func(ts uint64) *pb.ZeroEntry) (any, error) {
 	c := change{entry: entry, done: make(chan changeResult, 1)}
 	select {
-	case s.changes <- c:
-	case <-s.stopped:
+	case q.changes <- c:
+	case <-q.stopped:
 		return nil, errNoLeader
 	case <-ctx.Done():
 		return nil, ctx.Err()
@@ -36,32 +36,32 @@ func (s *Server) proposeAt(ctx context.Context, entry func(ts uint64) *pb.ZeroEn
 	select {
 	case r := <-c.done:
 		return r.result, r.err
-	case <-s.stopped:
+	case <-q.stopped:
 		return nil, fault.New(fault.Unknown, "this Zero stopped before the outcome of the change was known; check it before you try again")
 	case <-ctx.Done():
 		return nil, fault.New(fault.Unknown, "the request ended before the outcome of the change was known: %w", ctx.Err())
 	}
 }
 
-func (s *Server) makeChange(ctx context.Context, c change) {
+func (q *commitQueue) makeChange(ctx context.Context, c change) {
 	var r changeResult
 	defer func() { c.done <- r }()
-	ts, _, err := s.allocateTimestamps(ctx, 1, true)
+	ts, _, err := q.timestamps.allocate(ctx, 1, true)
 	if err != nil {
 		r.err = fault.Wrap(fault.Unavailable, err)
 		return
 	}
-	r.result, r.err = s.propose(ctx, c.entry(uint64(ts)))
+	r.result, r.err = q.propose(ctx, c.entry(uint64(ts)))
 }
 
 // decideAllocated proposes an empty change if a commit timestamp above decided was allocated. The entry for that timestamp may never
 // have reached the log, and readers would wait for its decision. The empty change decides all timestamps up to its own.
-func (s *Server) decideAllocated(ctx context.Context, decided uint64) {
-	if !s.timestamps.allocatedAbove(decided) {
+func (q *commitQueue) decideAllocated(ctx context.Context, decided uint64) {
+	if !q.timestamps.allocatedAbove(decided) {
 		return
 	}
-	_, err := s.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry { return &pb.ZeroEntry{Alter: &pb.AlterRequest{Ts: ts}} })
+	_, err := q.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry { return &pb.ZeroEntry{Alter: &pb.AlterRequest{Ts: ts}} })
 	if err != nil && ctx.Err() == nil {
-		s.lg.Warn("deciding unused timestamps failed and delays readers; will retry", "err", err)
+		q.lg.Warn("deciding unused timestamps failed and delays readers; will retry", "err", err)
 	}
 }

@@ -87,7 +87,7 @@ func awaitWatermark(t *testing.T, s *Server, ts uint64) {
 func TestAllocatedTimestampsAreDecided(t *testing.T) {
 	s, stop := start(t, t.TempDir())
 	defer stop()
-	ts, _, err := s.allocateTimestamps(t.Context(), 1, true) // nothing is proposed with ts
+	ts, _, err := s.timestamps.allocate(t.Context(), 1, true) // nothing is proposed with ts
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,6 +2,7 @@ package zero
 
 import (
 	"context"
+	"sync"
 
 	"dragg/internal/fault"
 	"dragg/internal/groupcommit"
@@ -27,13 +28,43 @@ type pendingCommit struct {
 	callback func(*pb.CommitReply, error) // receives the decision or an error; called once; must not block
 }
 
+// commitQueue proposes all entries that have commit timestamps: batches of commit requests, and changes.
+type commitQueue struct {
+	*replica
+	timestamps  *timestampAllocator
+	requests    chan pendingCommit
+	changes     chan change
+	stopped     chan struct{} // closed by stop
+	instruments instruments
+
+	mu     sync.RWMutex // commitAsync holds it for reading while it adds a request
+	closed bool         // whether requests are rejected; guarded by mu
+}
+
+func newCommitQueue(r *replica, timestamps *timestampAllocator) *commitQueue {
+	return &commitQueue{
+		replica: r, timestamps: timestamps,
+		requests: make(chan pendingCommit, maxCommitBatch), changes: make(chan change), stopped: make(chan struct{}),
+	}
+}
+
 // Commit implements cluster.CommitOracle.
 func (s *Server) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitReply, error) {
+	return s.commits.commit(ctx, r)
+}
+
+// CommitAsync implements cluster.AsyncCommitter.
+func (s *Server) CommitAsync(r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool {
+	return s.commits.commitAsync(r, callback)
+}
+
+// commit queues a request and waits for its decision.
+func (q *commitQueue) commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitReply, error) {
 	if r.StartTs == 0 {
 		return nil, fault.New(fault.Invalid, "cannot commit a transaction without a start timestamp")
 	}
-	if term := s.timestamps.termInUse(); !s.timestamps.mayHaveAllocated(r.StartTs) {
-		if err := s.confirmLeadership(ctx, term); err != nil { // a newer leader may have allocated the start timestamp
+	if term := q.timestamps.termInUse(); !q.timestamps.mayHaveAllocated(r.StartTs) {
+		if err := q.confirmLeadership(ctx, term); err != nil { // a newer leader may have allocated the start timestamp
 			return nil, err
 		}
 		return nil, fault.New(fault.Invalid, "no transaction has started at %d: begin one with a query or a mutation", r.StartTs)
@@ -43,7 +74,7 @@ func (s *Server) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitRep
 			r.StartTs, len(r.Keys), maxCommitKeys)
 	}
 	select {
-	case <-s.stopped: // the queue may still have space, but no goroutine would process the request
+	case <-q.stopped: // the queue may still have space, but no goroutine would process the request
 		return nil, errNoLeader
 	default:
 	}
@@ -54,8 +85,8 @@ func (s *Server) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitRep
 	decided := make(chan decision, 1)
 	c := pendingCommit{request: r, callback: func(reply *pb.CommitReply, err error) { decided <- decision{reply, err} }}
 	select {
-	case s.commits <- c:
-	case <-s.stopped:
+	case q.requests <- c:
+	case <-q.stopped:
 		return nil, errNoLeader
 	case <-ctx.Done():
 		return nil, ctx.Err()
@@ -63,39 +94,40 @@ func (s *Server) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitRep
 	select {
 	case v := <-decided:
 		return v.reply, v.err
-	case <-s.stopped:
+	case <-q.stopped:
 		return nil, fault.New(fault.Unknown, "this Zero stopped before transaction %d was decided", r.StartTs)
 	case <-ctx.Done():
 		return nil, fault.New(fault.Unknown, "the request ended before transaction %d was decided: %w", r.StartTs, ctx.Err())
 	}
 }
 
-// CommitAsync implements cluster.AsyncCommitter.
-func (s *Server) CommitAsync(r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool {
-	if r.StartTs == 0 || len(r.Keys) > maxCommitKeys || !s.timestamps.mayHaveAllocated(r.StartTs) {
+// commitAsync queues a request if that is possible without waiting.
+func (q *commitQueue) commitAsync(r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool {
+	if r.StartTs == 0 || len(r.Keys) > maxCommitKeys || !q.timestamps.mayHaveAllocated(r.StartTs) {
 		return false
 	}
-	s.asyncMu.RLock()
-	defer s.asyncMu.RUnlock()
-	if s.commitsClosed {
+	q.mu.RLock()
+	defer q.mu.RUnlock()
+	if q.closed {
 		return false
 	}
 	select {
-	case s.commits <- pendingCommit{r, callback}:
+	case q.requests <- pendingCommit{r, callback}:
 		return true
 	default: // the queue is full; the caller uses Commit, which waits
 		return false
 	}
 }
 
-// rejectCommits completes the queued commit requests with an error and refuses new ones.
-func (s *Server) rejectCommits() {
-	s.asyncMu.Lock()
-	s.commitsClosed = true
-	s.asyncMu.Unlock()
+// stop completes the queued commit requests with an error and refuses new ones.
+func (q *commitQueue) stop() {
+	defer close(q.stopped)
+	q.mu.Lock()
+	q.closed = true
+	q.mu.Unlock()
 	for {
 		select {
-		case c := <-s.commits:
+		case c := <-q.requests:
 			c.callback(nil, errNoLeader)
 		default:
 			return
@@ -103,19 +135,19 @@ func (s *Server) rejectCommits() {
 	}
 }
 
-// collectCommits batches commit requests into log entries. While one entry is written, the requests of the next one collect in
+// run batches commit requests into log entries. While one entry is written, the requests of the next one collect in
 // the queue. It also proposes changes, because only this goroutine may allocate commit timestamps; see change.
-func (s *Server) collectCommits(ctx context.Context) error {
-	g := groupcommit.New(s.commits, maxCommitBatch)
+func (q *commitQueue) run(ctx context.Context) error {
+	g := groupcommit.New(q.requests, maxCommitBatch)
 	for {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case c := <-s.changes:
-			s.makeChange(ctx, c)
-		case c := <-s.commits:
+		case c := <-q.changes:
+			q.makeChange(ctx, c)
+		case c := <-q.requests:
 			bytes := 0
-			s.commitBatch(ctx, g.Collect(c, func(c pendingCommit) bool {
+			q.commitBatch(ctx, g.Collect(c, func(c pendingCommit) bool {
 				bytes += 8 * len(c.request.Keys)
 				return bytes >= maxCommitBytes
 			}))
@@ -125,13 +157,13 @@ func (s *Server) collectCommits(ctx context.Context) error {
 
 // commitBatch allocates a commit timestamp for each request, proposes them in one log entry and returns the decisions to the
 // callers.
-func (s *Server) commitBatch(ctx context.Context, batch []pendingCommit) {
+func (q *commitQueue) commitBatch(ctx context.Context, batch []pendingCommit) {
 	fail := func(err error) {
 		for _, c := range batch {
 			c.callback(nil, err)
 		}
 	}
-	first, _, err := s.allocateTimestamps(ctx, uint64(len(batch)), true)
+	first, _, err := q.timestamps.allocate(ctx, uint64(len(batch)), true)
 	if err != nil {
 		fail(fault.Wrap(fault.Unavailable, err))
 		return
@@ -146,13 +178,13 @@ func (s *Server) commitBatch(ctx context.Context, batch []pendingCommit) {
 		}
 		requests[i] = r
 	}
-	res, err := s.propose(ctx, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: requests}})
+	res, err := q.propose(ctx, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: requests}})
 	if err != nil {
 		fail(err)
 		return
 	}
 	for i, reply := range res.([]*pb.CommitReply) {
-		s.instruments.countDecision(reply)
+		q.instruments.countDecision(reply)
 		batch[i].callback(reply, nil)
 	}
 }

@@ -32,26 +32,27 @@ func (s *Server) Routes() []admin.Route {
 	admin.RegisterProfiles(profiles)
 	inspect.Register(stored, map[string]inspect.Source{
 		"log": func(ctx context.Context, out io.Writer, params url.Values) error {
-			return inspect.Log(ctx, out, params, s.joiner.walDir(), s.keys)
+			return inspect.Log(ctx, out, params, s.members.joiner.walDir(), s.keys)
 		},
 		"state": func(_ context.Context, out io.Writer, _ url.Values) error {
 			return inspect.Zero(out, s.machine.Inspect(inspect.MaxEvents))
 		},
 	})
-	a := s.http.authorizer
+	a := s.authorizer
+	api := &httpAPI{server: s, authorizer: a, auditor: admin.Auditor{Log: s.cfg.Audit, Logger: s.lg}, lg: s.lg}
 	return append([]admin.Route{
-		{Pattern: "GET /health", Handler: http.HandlerFunc(s.http.health)},
+		{Pattern: "GET /health", Handler: http.HandlerFunc(api.health)},
 		{Pattern: "GET /ready", Handler: admin.ReadyHandler(s.Readiness)},
 		{Pattern: "GET /metrics", Handler: s.cfg.Metrics.Handler()},
-		{Pattern: "GET /state", Handler: a.Restrict(admin.Viewer, http.HandlerFunc(s.http.state))},
+		{Pattern: "GET /state", Handler: a.Restrict(admin.Viewer, http.HandlerFunc(api.state))},
 		{Pattern: "GET /debug/pprof/", Handler: a.Restrict(admin.Worker, profiles)},
 		{Pattern: "GET /debug/log", Handler: a.Restrict(admin.Manager, stored)},
 		{Pattern: "GET /debug/state", Handler: a.Restrict(admin.Manager, stored)},
 		// These handlers check the caller's role themselves, because the audit log must also contain rejected attempts.
-		{Pattern: "/assign", Handler: http.HandlerFunc(s.http.assign)},
-		{Pattern: "/removeNode", Handler: s.http.changing(s.http.removeNode)},
-		{Pattern: "/moveTablet", Handler: s.http.changing(s.http.moveTablet)},
-	}, admin.NewV1(admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool}, a, s.http.auditor, nil).Routes()...)
+		{Pattern: "/assign", Handler: http.HandlerFunc(api.assign)},
+		{Pattern: "/removeNode", Handler: api.changing(api.removeNode)},
+		{Pattern: "/moveTablet", Handler: api.changing(api.moveTablet)},
+	}, admin.NewV1(admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool}, a, api.auditor, nil).Routes()...)
 }
 
 // httpAPI serves the administrative requests of Dgraph's HTTP API.
@@ -66,7 +67,7 @@ type httpAPI struct {
 func (s *httpAPI) state(w http.ResponseWriter, r *http.Request) {
 	st, err := s.server.leader().State(r.Context())
 	if err != nil {
-		st = s.server.describe()
+		st = s.server.overview.describe()
 	}
 	b, err := admin.MembershipJSON(st)
 	if err != nil {

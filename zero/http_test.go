@@ -54,13 +54,13 @@ func TestRemoveNodeOverHTTP(t *testing.T) {
 
 // Temporary errors and invalid requests have different status codes.
 func TestStatusCodesOfOldEndpoints(t *testing.T) {
-	s := &Server{}
+	s := &httpAPI{}
 	for class, want := range map[fault.Class]int{
 		fault.Invalid: 400, fault.NotFound: 400, fault.Conflict: 400, fault.Denied: 403, fault.Unavailable: 503, fault.Unknown: 504,
 	} {
 		t.Run(fmt.Sprint(class), func(t *testing.T) {
 			w := httptest.NewRecorder()
-			s.http.replyText(w, "", fault.New(class, "no"))
+			s.replyText(w, "", fault.New(class, "no"))
 			if w.Code != want {
 				t.Errorf("%v: status %d, want %d", class, w.Code, want)
 			}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"dragg/cluster/rpc"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 )
@@ -30,26 +31,15 @@ func (s *Server) TransferLeader(ctx context.Context, r *pb.TransferLeaderRequest
 	case r.Group == 0:
 		return s.group.TransferLeadership(ctx, r.Id)
 	}
-	if err := s.transfer.transferGroupLeader(ctx, r, s.transfer.leaderFirst(r.Group, members)); err != nil {
+	if err := transferGroupLeader(ctx, s.cfg.Pool, r, leaderFirst(s.reports.leader(r.Group), members)); err != nil {
 		return err
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.leaders[r.Group] = r.Id
+	s.reports.setLeader(r.Group, r.Id)
 	return nil
 }
 
-// leaderTransfer transfers the leadership of a group to another member.
-type leaderTransfer struct {
-	server *Server
-	cfg    Config
-}
-
-// leaderFirst moves the last known leader of the group to the front of members.
-func (s *leaderTransfer) leaderFirst(group uint32, members []*pb.Member) []*pb.Member {
-	s.server.mu.Lock()
-	leader := s.server.leaders[group]
-	s.server.mu.Unlock()
+// leaderFirst moves the leader to the front of members.
+func leaderFirst(leader uint64, members []*pb.Member) []*pb.Member {
 	slices.SortStableFunc(members, func(a, b *pb.Member) int {
 		switch leader {
 		case a.Id:
@@ -62,8 +52,8 @@ func (s *leaderTransfer) leaderFirst(group uint32, members []*pb.Member) []*pb.M
 	return members
 }
 
-func (s *leaderTransfer) transferGroupLeader(ctx context.Context, r *pb.TransferLeaderRequest, members []*pb.Member) error {
-	if s.cfg.Pool == nil {
+func transferGroupLeader(ctx context.Context, pool *rpc.Pool, r *pb.TransferLeaderRequest, members []*pb.Member) error {
+	if pool == nil {
 		return fault.New(fault.Disabled, "this Zero has no connections to other nodes")
 	}
 	var lastErr error
@@ -71,7 +61,7 @@ func (s *leaderTransfer) transferGroupLeader(ctx context.Context, r *pb.Transfer
 		if m.Learner {
 			continue
 		}
-		err := s.requestTransfer(ctx, r, m.Address)
+		err := requestTransfer(ctx, pool, r, m.Address)
 		// If the outcome is unknown, another member can be tried too, because a repeated transfer to the current leader has no
 		// effect.
 		if c := fault.ClassOf(err); err == nil || ctx.Err() != nil || c != fault.Unavailable && c != fault.Unknown {
@@ -83,8 +73,8 @@ func (s *leaderTransfer) transferGroupLeader(ctx context.Context, r *pb.Transfer
 		"no member of group %d could transfer leadership; try again when the group has a leader: %w", r.Group, lastErr)
 }
 
-func (s *leaderTransfer) requestTransfer(ctx context.Context, r *pb.TransferLeaderRequest, address string) error {
-	conn, err := s.cfg.Pool.Conn(address)
+func requestTransfer(ctx context.Context, pool *rpc.Pool, r *pb.TransferLeaderRequest, address string) error {
+	conn, err := pool.Conn(address)
 	if err != nil {
 		return fault.Wrap(fault.Unavailable, err)
 	}

@@ -15,10 +15,7 @@ import (
 	"dragg/cluster/admin"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
-	"dragg/raftgroup"
 	"dragg/raftgroup/raftlog"
-	"dragg/raftgroup/transport"
-	"dragg/zero/state"
 )
 
 // joiner determines the cluster and the id of a Zero when it starts.
@@ -91,12 +88,19 @@ func errOtherCluster(dir string, id raftlog.Identity, name string) error {
 
 // membership adds and removes members of the Zeros' Raft group until they match the Zeros that the replicated state lists.
 type membership struct {
-	server  *Server
-	cfg     Config
-	lg      *slog.Logger
-	id      raftlog.Identity
-	machine *state.Machine
-	group   *raftgroup.Group
+	*replica
+	cfg          Config
+	joiner       *joiner
+	leadership   *leadership
+	leaderClient *cluster.Client // client for the other Zeros; nil if no other Zero can join
+}
+
+func newMembership(j *joiner, l *leadership) *membership {
+	s := &membership{replica: l.replica, cfg: j.cfg, joiner: j, leadership: l}
+	if s.raftSender != nil {
+		s.leaderClient = cluster.NewClient(cluster.ClientConfig{Addresses: j.otherZeros(), Pool: s.cfg.Pool, Logger: s.lg})
+	}
+	return s
 }
 
 // awaitEstablished waits until a quorum has agreed on the name of the cluster. It returns an error if the other Zeros belong to
@@ -107,7 +111,7 @@ func (s *membership) awaitEstablished(ctx context.Context) error {
 		if s.machine.Established() {
 			return nil
 		}
-		if name := establishedIn(s.server.joiner.identifyPeers(ctx)); name != "" && name != s.id.Cluster {
+		if name := establishedIn(s.joiner.identifyPeers(ctx)); name != "" && name != s.id.Cluster {
 			return errOtherCluster(s.cfg.Dir, s.id, name)
 		}
 	}
@@ -129,13 +133,13 @@ func (s *joiner) checkNotStarted(replies []*pb.IdentifyReply) error {
 }
 
 // announce informs the leading Zero of this Zero's address, and that it has a log.
-func (s *membership) announce(ctx context.Context) error {
+func (s *membership) announce(ctx context.Context, leader func() cluster.Zero) error {
 	if s.cfg.My == "" {
 		return nil
 	}
 	self := &pb.Member{Id: s.id.Node, Address: s.cfg.My, Started: true, ClusterId: s.id.Cluster}
 	for range ticks(ctx, reconcileInterval) {
-		_, err := s.server.leader().JoinZero(ctx, self)
+		_, err := leader().JoinZero(ctx, self)
 		if err == nil {
 			return nil
 		}
@@ -182,7 +186,7 @@ func (s *Server) JoinZero(ctx context.Context, m *pb.Member) (*pb.ZeroState, err
 	} else {
 		s.lg.Info("Zero joined the cluster", "zero", m.Id, "address", m.Address)
 	}
-	return s.describe(), nil
+	return s.overview.describe(), nil
 }
 
 // reconcileInterval is the time between two comparisons of the Raft group's members with the replicated state.
@@ -198,10 +202,10 @@ func (s *membership) reconcile(ctx context.Context) error {
 			}
 			desired[m.Id] = m.Learner
 			if m.Id != s.id.Node {
-				s.server.leaderClient.AddAddress(m.Address)
+				s.leaderClient.AddAddress(m.Address)
 			}
 		}
-		if s.server.IsLeader() && len(desired) > 0 {
+		if s.leadership.isLeader() && len(desired) > 0 {
 			s.changeMembers(ctx, desired)
 		}
 	}
@@ -230,15 +234,6 @@ func (s *membership) changeMembers(ctx context.Context, desired map[uint64]bool)
 	}
 }
 
-// isSoleMember reports whether this Zero is the only voter of its Raft group.
-func (s *Server) isSoleMember() bool {
-	if s.raftSender == nil {
-		return true
-	}
-	m := s.group.Status().Members
-	return len(m.GetVoters()) == 1 && len(m.GetVotersOutgoing()) == 0
-}
-
 // identifyTimeout is the timeout for requests that ask other Zeros for the name of their cluster.
 const identifyTimeout = time.Second
 
@@ -261,14 +256,20 @@ func establishedIn(replies []*pb.IdentifyReply) string {
 	return clusterIDIn(slices.DeleteFunc(slices.Clone(replies), func(r *pb.IdentifyReply) bool { return !r.Established }))
 }
 
-// identifyPeers returns the responses of the other Zeros to an Identify request. Zeros that do not respond are omitted.
-func (s *joiner) identifyPeers(ctx context.Context) []*pb.IdentifyReply {
+// otherZeros returns the configured addresses of the other Zeros.
+func (s *joiner) otherZeros() []string {
 	others := slices.Clone(s.cfg.JoinAddresses)
 	for _, id := range slices.Sorted(maps.Keys(s.cfg.Zeros)) {
 		if id != s.cfg.ID {
 			others = append(others, s.cfg.Zeros[id])
 		}
 	}
+	return others
+}
+
+// identifyPeers returns the responses of the other Zeros to an Identify request. Zeros that do not respond are omitted.
+func (s *joiner) identifyPeers(ctx context.Context) []*pb.IdentifyReply {
+	others := s.otherZeros()
 	replies := make([]*pb.IdentifyReply, len(others))
 	var wg sync.WaitGroup
 	for i, address := range others {
@@ -301,29 +302,14 @@ func newClusterID() string {
 	return hex.EncodeToString(b[:])
 }
 
-// connect configures the connections to the other Zeros.
-func (s *Server) connect(group *raftgroup.Config) {
-	s.raftSender = transport.NewSender(transport.Config{
-		Cluster: s.id.Cluster, Pool: s.cfg.Pool, Address: s.members.address, Unreachable: func(uint64) {}, Logger: s.lg,
-	})
-	group.Transport, group.Fetch = s.raftSender, s.raftSender.Fetch
-	others := slices.Clone(s.cfg.JoinAddresses)
-	for _, id := range slices.Sorted(maps.Keys(s.cfg.Zeros)) {
-		if id != s.id.Node {
-			others = append(others, s.cfg.Zeros[id])
-		}
-	}
-	s.leaderClient = cluster.NewClient(cluster.ClientConfig{Addresses: others, Pool: s.cfg.Pool, Logger: s.lg})
-}
-
 // address returns the address of another Zero. An address that the Zero announced has precedence over the configured one.
-func (s *membership) address(id uint64) (string, bool) {
-	for _, m := range s.machine.Members() {
+func (s *joiner) address(members []*pb.Member, id uint64) (string, bool) {
+	for _, m := range members {
 		if m.Group == 0 && m.Id == id && m.Address != "" {
 			return m.Address, true
 		}
 	}
-	for _, m := range s.server.initialMembers {
+	for _, m := range s.initialMembers {
 		if m.Group == 0 && m.Id == id {
 			return m.Address, true
 		}
@@ -358,17 +344,12 @@ func (s *membership) bootstrap() *pb.Bootstrap {
 	return b
 }
 
-// member returns this Zero as the receiver of Raft messages from other Zeros.
-func (s *Server) member(group uint32) (name string, id uint64, m transport.Member, ok bool) {
-	return s.id.Cluster, s.id.Node, s.group, group == 0 && s.raftSender != nil
-}
-
 // leader returns the leading Zero: this one, or a client for the others.
 func (s *Server) leader() cluster.Zero {
-	if s.leaderClient == nil || s.IsLeader() || s.isSoleMember() {
+	if s.IsLeader() || s.isSoleMember() {
 		return s
 	}
-	return s.leaderClient
+	return s.members.leaderClient
 }
 
 // checkRemovable returns an error if a removal would make a group unusable. A responsive voter can be removed only if the
@@ -446,10 +427,8 @@ func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb
 		return nil, err
 	}
 	defer s.removals.Release(1)
-	s.mu.Lock()
 	oldestSnapshot := s.reports.oldestSnapshot()
-	s.mu.Unlock()
-	if err := checkRemovable(s.describe(), r, oldestSnapshot); err != nil {
+	if err := checkRemovable(s.overview.describe(), r, oldestSnapshot); err != nil {
 		return nil, err
 	}
 	res, err := s.propose(ctx, &pb.ZeroEntry{Remove: r})

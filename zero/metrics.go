@@ -10,7 +10,6 @@ import (
 	"dragg/internal/metrics"
 	"dragg/protos/pb"
 	"dragg/storage/diskspace"
-	"dragg/zero/state"
 )
 
 // instruments contains the counters that only a leading Zero increments.
@@ -28,53 +27,46 @@ func (m *instruments) countDecision(r *pb.CommitReply) {
 	m.aborts[int(r.Reason)%len(m.aborts)].Add(1)
 }
 
-// serverMetrics are the metrics of a Server.
-type serverMetrics struct {
-	server  *Server
-	machine *state.Machine
-	commits chan pendingCommit
-}
-
 // metrics returns the metrics of this Zero, without those of its Raft group.
-func (s *serverMetrics) metrics() *metrics.Set {
+func (s *Server) metrics() *metrics.Set {
 	m := metrics.NewSet(nil)
 	m.Gauge("dragg_ready", "Whether this Zero is ready; see /ready.", func() float64 {
-		r := s.server.Readiness()
+		r := s.Readiness()
 		return metrics.Bool(r.Ready())
 	})
-	m.Gauge("dragg_zero_is_leader", "Whether this Zero is the serving leader.", func() float64 { return metrics.Bool(s.server.IsLeader()) })
-	s.server.http.authorizer.AddMetrics(m)
+	m.Gauge("dragg_zero_is_leader", "Whether this Zero is the serving leader.", func() float64 { return metrics.Bool(s.IsLeader()) })
+	s.authorizer.AddMetrics(m)
 	s.addDecisionMetrics(m)
 	s.addLeaseMetrics(m)
 	s.addPlacementMetrics(m)
 	s.addMoveMetrics(m)
 	m.Gauge("dragg_disk_reserve_bytes", "Free disk space below which this Zero is not ready.", func() float64 {
-		return float64(s.server.cfg.DiskReserveBytes)
+		return float64(s.cfg.DiskReserveBytes)
 	})
-	metrics.Gauges(m, func() (int64, error) { return diskspace.FreeBytes(s.server.cfg.Dir) },
+	metrics.Gauges(m, func() (int64, error) { return diskspace.FreeBytes(s.cfg.Dir) },
 		metrics.NewField("dragg_disk_free_bytes", "Free disk space of the data directory.", func(n int64) int64 { return n }))
 	return m
 }
 
-func (s *serverMetrics) addDecisionMetrics(m *metrics.Set) {
+func (s *Server) addDecisionMetrics(m *metrics.Set) {
 	m.Counter("dragg_zero_commits_total", "Transactions that this Zero committed as the leader.", func() float64 {
-		return float64(s.server.instruments.commits.Load())
+		return float64(s.commits.instruments.commits.Load())
 	})
 	m.Counters("dragg_zero_aborts_total", "Transactions that this Zero aborted as the leader, by reason.", []string{"reason"},
 		func(emit metrics.Emit) {
 			for reason := range pb.AbortReason_name {
 				if r := pb.AbortReason(reason); r != pb.AbortReason_NOT_ABORTED {
-					emit(float64(s.server.instruments.aborts[r].Load()), strings.ToLower(r.String()))
+					emit(float64(s.commits.instruments.aborts[r].Load()), strings.ToLower(r.String()))
 				}
 			}
 		})
 	m.Gauge("dragg_zero_commits_queued", "Commit requests that wait for a log entry.", func() float64 {
-		return float64(len(s.commits))
+		return float64(len(s.commits.requests))
 	})
 }
 
 // addLeaseMetrics adds metrics about the leases of timestamps and uids.
-func (s *serverMetrics) addLeaseMetrics(m *metrics.Set) {
+func (s *Server) addLeaseMetrics(m *metrics.Set) {
 	type bounds struct{ ts, uid, decided uint64 }
 	metrics.Gauges(m, func() (bounds, error) {
 		ts, uid, decided := s.machine.Bounds()
@@ -85,12 +77,12 @@ func (s *serverMetrics) addLeaseMetrics(m *metrics.Set) {
 		metrics.NewField("dragg_zero_decided_timestamp", "All commits up to this time are decided.", func(b bounds) uint64 { return b.decided }),
 	)
 	m.Gauge("dragg_zero_clock_ahead_seconds", "How far timestamps are ahead of the clock of this leader.", func() float64 {
-		return s.server.timestamps.ahead().Seconds()
+		return s.timestamps.ahead().Seconds()
 	})
 }
 
 // addPlacementMetrics adds the numbers of nodes, tablets and unacknowledged events of each group.
-func (s *serverMetrics) addPlacementMetrics(m *metrics.Set) {
+func (s *Server) addPlacementMetrics(m *metrics.Set) {
 	m.Gauges("dragg_zero_stream_backlog_events", "Events that a group has not acknowledged.", []string{"group"},
 		func(emit metrics.Emit) {
 			for group, n := range s.machine.Backlog() {
@@ -115,7 +107,7 @@ func (s *serverMetrics) addPlacementMetrics(m *metrics.Set) {
 
 // addMoveMetrics adds the numbers of tablet moves. These numbers are part of the replicated state, so all Zeros report the same
 // values, even after a restart.
-func (s *serverMetrics) addMoveMetrics(m *metrics.Set) {
+func (s *Server) addMoveMetrics(m *metrics.Set) {
 	m.Gauges("dragg_zero_tablets_moving", "Tablets that are moving to another group, by phase.", []string{"phase"}, func(emit metrics.Emit) {
 		phases := map[bool]int{}
 		for _, t := range s.machine.MovingTablets() {
@@ -138,7 +130,7 @@ func (s *serverMetrics) addMoveMetrics(m *metrics.Set) {
 	m.Counters("dragg_zero_moves_ended_total", "Ended moves of tablets by outcome.", []string{"outcome"}, s.endedMoves)
 }
 
-func (s *serverMetrics) endedMoves(emit metrics.Emit) {
+func (s *Server) endedMoves(emit metrics.Emit) {
 	_, ended := s.machine.MoveCounts()
 	for o := range pb.MoveOutcome_name {
 		n := uint64(0)

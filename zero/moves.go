@@ -2,9 +2,6 @@ package zero
 
 import (
 	"context"
-	"log/slog"
-	"maps"
-	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -13,11 +10,21 @@ import (
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
-	"dragg/zero/state"
 )
+
+// mover executes the steps of moves. It also starts moves that balance the groups, and aborts moves without progress.
+type mover struct {
+	*overview
+	leadership *leadership
+	commits    *commitQueue
+}
 
 // Move implements cluster.Catalog.
 func (s *Server) Move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error) {
+	return s.mover.move(ctx, m)
+}
+
+func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error) {
 	m = proto.CloneOf(m)
 	format := uint32(0)
 	if m.Kind == pb.MoveKind_MOVE_BEGIN {
@@ -27,12 +34,10 @@ func (s *Server) Move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error
 			return nil, err
 		}
 		if m.SplitAt != 0 || st.Site != nil && err == nil {
-			s.mu.Lock()
 			format, m.OldestSnapshot = fsm.SplitFormat, s.reports.oldestSnapshot()
-			s.mu.Unlock()
 		}
 	}
-	res, err := s.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry {
+	res, err := s.commits.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry {
 		m.Ts, m.AtMs = ts, time.Now().UnixMilli()
 		return &pb.ZeroEntry{Move: m, Format: format}
 	})
@@ -43,7 +48,7 @@ func (s *Server) Move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error
 	if !ok {
 		return nil, res.(error)
 	}
-	s.mover.logStep(m, reply.Tablet)
+	s.logStep(m, reply.Tablet)
 	return reply, nil
 }
 
@@ -81,52 +86,21 @@ const (
 	moveTimeout = 10 * time.Minute
 )
 
-// mover starts moves that balance the groups, and aborts moves without progress.
-type mover struct {
-	server  *Server
-	machine *state.Machine
-	lg      *slog.Logger
-}
-
 // guardMoves lifts fences that last too long, and aborts moves without progress.
 func (s *mover) guardMoves(ctx context.Context) error {
 	g := moveGuard{fenced: map[uint64]time.Time{}, firstSeen: map[uint64]time.Time{}}
-	checked := map[uint64]time.Time{}
 	for now := range ticks(ctx, guardInterval) {
-		if !s.server.IsLeader() {
+		if !s.leadership.isLeader() {
 			g = moveGuard{fenced: map[uint64]time.Time{}, firstSeen: map[uint64]time.Time{}}
-			clear(checked)
 			continue
 		}
-		for _, step := range g.dueSteps(now, s.machine.MovingTablets(), s.lastMoveReport) {
-			if _, err := s.server.Move(ctx, step); err != nil && ctx.Err() == nil && fault.ClassOf(err) != fault.Aborted {
+		for _, step := range g.dueSteps(now, s.machine.MovingTablets(), s.reports.lastMoveReport) {
+			if _, err := s.move(ctx, step); err != nil && ctx.Err() == nil && fault.ClassOf(err) != fault.Aborted {
 				s.lg.Warn("recovering a tablet move failed; will retry", "predicate", step.Predicate, "move", step.Id, "err", err)
 			}
 		}
-		s.liftFences(ctx, now, checked)
 	}
 	return ctx.Err()
-}
-
-// liftFences lifts the fence of a predicate if its schema change takes too long or was abandoned. fencedSince maps the epoch of each
-// fenced tablet to the time when the fence was first seen.
-func (s *mover) liftFences(ctx context.Context, now time.Time, fencedSince map[uint64]time.Time) {
-	fenced := s.machine.Fenced()
-	maps.DeleteFunc(fencedSince, func(epoch uint64, _ time.Time) bool {
-		return !slices.ContainsFunc(fenced, func(t *pb.Tablet) bool { return t.Epoch == epoch })
-	})
-	for _, t := range fenced {
-		if fencedSince[t.Epoch] = firstSeen(fencedSince, t.Epoch, now); now.Sub(fencedSince[t.Epoch]) <= maxFence {
-			continue
-		}
-		s.lg.Warn("aborting a schema change that blocks writers for too long", "predicate", t.Predicate, "namespace", t.Namespace)
-		_, err := s.server.ChangeSchema(ctx, &pb.AlterRequest{Predicates: []*pb.PredicateChange{{
-			Namespace: t.Namespace, Predicate: t.Predicate, Schema: t.Schema, IfEpoch: t.Epoch,
-		}}})
-		if err != nil && ctx.Err() == nil {
-			s.lg.Warn("lifting the fence of a schema change failed; will retry", "predicate", t.Predicate, "err", err)
-		}
-	}
 }
 
 // moveGuard records when this leader first saw each move and each fence of a move.

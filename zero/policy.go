@@ -13,13 +13,13 @@ import (
 const defaultInterval = 8 * time.Minute
 
 // defaultPolicy returns the policy from the command line. It applies until an operator sets another one.
-func (s *membership) defaultPolicy() *pb.RebalancePolicy {
-	interval := s.cfg.RebalanceInterval
-	if interval < 0 {
+func defaultPolicy(interval time.Duration) *pb.RebalancePolicy {
+	off := interval < 0
+	if off {
 		interval = defaultInterval // rebalancing is off; this interval applies if an operator enables it
 	}
 	return &pb.RebalancePolicy{
-		Off: s.cfg.RebalanceInterval < 0, IntervalMs: uint64(interval / time.Millisecond),
+		Off: off, IntervalMs: uint64(interval / time.Millisecond),
 		MinGain: uint32(placement.DefaultPolicy.MinGain), MinBytes: placement.DefaultPolicy.MinBytes,
 	}
 }

@@ -18,11 +18,11 @@ const rebalanceInterval = time.Second
 func (s *mover) rebalance(ctx context.Context) error {
 	b := newBalancer(time.Now())
 	for now := range ticks(ctx, rebalanceInterval) {
-		if !s.server.IsLeader() {
+		if !s.leadership.isLeader() {
 			b = newBalancer(now)
 			continue
 		}
-		m, ok := b.next(now, s.server.describe())
+		m, ok := b.next(now, s.describe())
 		if !ok {
 			continue
 		}
@@ -108,44 +108,9 @@ func (b *balancer) tablets(now time.Time, st *pb.ZeroState, cooldown, retry time
 
 func (s *mover) beginMove(ctx context.Context, m placement.Move) error {
 	s.lg.Info("moving a tablet", "predicate", m.Predicate.String(), "from", m.From, "to", m.To, "reason", m.Reason)
-	_, err := s.server.Move(ctx, &pb.MoveStep{
+	_, err := s.move(ctx, &pb.MoveStep{
 		Namespace: uint64(m.Predicate.Namespace), Predicate: m.Predicate.Name, Kind: pb.MoveKind_MOVE_BEGIN, To: uint32(m.To),
 		SplitAt: uint64(m.SplitAt),
 	})
 	return err
-}
-
-// choosePlacement sets the groups of new predicates, based on the weights of the groups. If there is no suitable group, the
-// state machine later selects the one with the fewest tablets.
-func (s *Server) choosePlacement(a *pb.AlterRequest) {
-	var changes []*pb.PredicateChange
-	var predicates []graph.Predicate
-	for _, ch := range a.Predicates {
-		p := graph.Predicate{Namespace: graph.Namespace(ch.Namespace), Name: ch.Predicate}
-		if ch.Group == 0 && len(ch.Schema) > 0 && s.machine.Tablet(p) == nil {
-			changes, predicates = append(changes, ch), append(predicates, p)
-		}
-	}
-	if len(changes) == 0 {
-		return
-	}
-	st := s.describe()
-	for i, g := range placement.GroupsForNew(responsiveGroups(placement.GroupsOf(st), st), placement.TabletsOf(st), predicates) {
-		changes[i].Group = uint32(g)
-	}
-}
-
-// responsiveGroups removes groups without a responsive voter, because a new predicate would be unusable there. If no group would
-// remain, it returns all groups, because the reports of the groups may just be missing.
-func responsiveGroups(groups placement.Groups, st *pb.ZeroState) placement.Groups {
-	responsive := map[graph.GroupID]bool{}
-	for _, m := range st.Members {
-		silent := slices.ContainsFunc(st.Unresponsive, func(o *pb.Member) bool { return o.Id == m.Id && o.Group == m.Group })
-		responsive[graph.GroupID(m.Group)] = responsive[graph.GroupID(m.Group)] || !silent && !m.Learner
-	}
-	serving := slices.DeleteFunc(slices.Clone(groups.Active), func(g graph.GroupID) bool { return !responsive[g] })
-	if len(serving) > 0 {
-		groups.Active = serving
-	}
-	return groups
 }

@@ -5,11 +5,13 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	"dragg/protos/pb"
+	"dragg/raftgroup"
 )
 
 // reportTTL is the time for which a report from a group's leader is valid.
@@ -18,9 +20,12 @@ const reportTTL = 15 * time.Second
 // reports contains the recent reports from the groups' leaders. It is not replicated, because a new leading Zero receives new
 // reports within seconds.
 type reports struct {
-	groups map[uint32]groupReport
-	loads  map[uint64]load       // load of each tablet, by the incarnation of its copy
-	moves  map[uint64]moveReport // last progress report of each move, by its id
+	mu      sync.Mutex        // guards all fields
+	acks    map[uint32]uint64 // event numbers that the groups have acknowledged since the last housekeeping, by group
+	leaders map[uint32]uint64 // ids of the groups' leaders, by group
+	groups  map[uint32]groupReport
+	loads   map[uint64]load       // load of each tablet, by the incarnation of its copy
+	moves   map[uint64]moveReport // last progress report of each move, by its id
 }
 
 type groupReport struct {
@@ -62,8 +67,11 @@ func (l load) next(t *pb.TabletLoad, leader uint64, now time.Time) load {
 	return n
 }
 
-func newReports() reports {
-	return reports{groups: map[uint32]groupReport{}, loads: map[uint64]load{}, moves: map[uint64]moveReport{}}
+func newReports() *reports {
+	return &reports{
+		acks: map[uint32]uint64{}, leaders: map[uint32]uint64{},
+		groups: map[uint32]groupReport{}, loads: map[uint64]load{}, moves: map[uint64]moveReport{},
+	}
 }
 
 // Report implements cluster.EventStream.
@@ -71,15 +79,14 @@ func (s *Server) Report(_ context.Context, r *pb.GroupReport) error {
 	if !s.IsLeader() {
 		return errNoLeader
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.leaders[r.Group] = r.Leader
 	s.reports.add(r, time.Now())
 	return nil
 }
 
 func (p *reports) add(r *pb.GroupReport, now time.Time) {
-	p.groups[r.Group] = groupReport{r, now}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.groups[r.Group], p.leaders[r.Group] = groupReport{r, now}, r.Leader
 	for _, t := range r.Tablets {
 		p.loads[t.Incarnation] = p.loads[t.Incarnation].next(t, r.Leader, now)
 	}
@@ -90,6 +97,8 @@ func (p *reports) add(r *pb.GroupReport, now time.Time) {
 
 // oldestSnapshot returns the oldest timestamp at which the leaders of all groups can be read, at least 1.
 func (p *reports) oldestSnapshot() uint64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	oldest := uint64(1)
 	for _, r := range p.groups {
 		oldest = max(oldest, r.GetOldestSnapshot())
@@ -97,9 +106,84 @@ func (p *reports) oldestSnapshot() uint64 {
 	return oldest
 }
 
-func (p *reports) lastMoveReport(move uint64) time.Time { return p.moves[move].time }
+func (p *reports) acknowledge(a *pb.StreamAck) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.acks[a.Group], p.leaders[a.Group] = max(p.acks[a.Group], a.Seq), a.Leader
+}
 
-// describe adds the recent reports to st, and deletes expired ones. zeros contains the ids of unresponsive Zeros.
+func (p *reports) takeAcks() []*pb.StreamAck {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var acks []*pb.StreamAck
+	for _, g := range slices.Sorted(maps.Keys(p.acks)) {
+		acks = append(acks, &pb.StreamAck{Group: g, Seq: p.acks[g]})
+	}
+	clear(p.acks)
+	return acks
+}
+
+func (p *reports) setLeader(group uint32, id uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.leaders[group] = id
+}
+
+// leader returns the id of the last known leader of a group.
+func (p *reports) leader(group uint32) uint64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.leaders[group]
+}
+
+// lastMoveReport returns the time of the last progress report of a move.
+func (p *reports) lastMoveReport(move uint64) time.Time {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.moves[move].time
+}
+
+// conflictRetention returns the time for which the conflict keys of a commit are kept, which is at least keep.
+func (p *reports) conflictRetention(keep time.Duration) time.Duration {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, g := range p.groups {
+		keep = max(keep, time.Duration(g.TxnAbortAfterMs)*time.Millisecond+time.Minute)
+	}
+	return keep
+}
+
+// overview combines the replicated state with the recent reports.
+type overview struct {
+	*replica
+	reports  *reports
+	interval time.Duration // Config.RebalanceInterval
+}
+
+// describe returns this node's replica of the state, with the recent reports from the groups.
+func (o *overview) describe() *pb.ZeroState {
+	st := o.machine.State()
+	st.LogFormat = o.group.LogFormat()
+	if st.Policy == nil {
+		st.Policy = defaultPolicy(o.interval)
+	}
+	o.reports.complete(st, o.group.Status(), o.unresponsiveZeros(), time.Now())
+	return st
+}
+
+// complete adds all that the reports and the status of the Zeros' group tell to st. zeros contains the ids of unresponsive Zeros.
+func (p *reports) complete(st *pb.ZeroState, status raftgroup.Status, zeros []uint64, now time.Time) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	st.Leaders = maps.Clone(p.leaders)
+	maps.DeleteFunc(st.Leaders, func(group uint32, id uint64) bool { return !p.leads(st, group, id, now) })
+	st.Leaders[0] = status.Leader
+	p.describe(st, zeros, now)
+	st.Joining = p.joining(st, status.Members.GetVoters())
+}
+
+// describe adds the recent reports to st, and deletes expired ones. zeros contains the ids of unresponsive Zeros. The caller
+// holds mu, as for joining and leads.
 func (p *reports) describe(st *pb.ZeroState, zeros []uint64, now time.Time) {
 	maps.DeleteFunc(p.loads, func(_ uint64, l load) bool { return now.Sub(l.time) > reportTTL })
 	maps.DeleteFunc(p.moves, func(_ uint64, m moveReport) bool { return now.Sub(m.time) > moveTimeout })
@@ -150,21 +234,4 @@ func (p *reports) leads(st *pb.ZeroState, group uint32, id uint64, now time.Time
 		return false
 	}
 	return slices.ContainsFunc(st.Members, func(m *pb.Member) bool { return m.Group == group && m.Id == id })
-}
-
-// unresponsiveZeros returns the ids of the Zeros from which this leader receives no messages.
-func (s *membership) unresponsiveZeros() (ids []uint64) {
-	for _, p := range s.group.Status().Progress {
-		if !p.Active && p.ID != s.id.Node {
-			ids = append(ids, p.ID)
-		}
-	}
-	return ids
-}
-
-// lastMoveReport returns the time of the last progress report of a move.
-func (s *mover) lastMoveReport(move uint64) time.Time {
-	s.server.mu.Lock()
-	defer s.server.mu.Unlock()
-	return s.server.reports.lastMoveReport(move)
 }

@@ -125,7 +125,7 @@ func TestConflictRetention(t *testing.T) {
 	s := &Server{cfg: Config{ConflictRetention: 6 * time.Minute}, reports: newReports()}
 	for _, c := range []struct{ idle, want time.Duration }{{time.Minute, 6 * time.Minute}, {30 * time.Minute, 31 * time.Minute}} {
 		s.reports.add(&pb.GroupReport{Group: 1, TxnAbortAfterMs: c.idle.Milliseconds()}, time.Now())
-		if got := conflictRetention(s); got != c.want {
+		if got := s.reports.conflictRetention(s.cfg.ConflictRetention); got != c.want {
 			t.Errorf("for transactions that are idle for %v, conflicts are kept for %v, want %v", c.idle, got, c.want)
 		}
 	}

@@ -250,7 +250,7 @@ func TestCommitAsync(t *testing.T) {
 // ended reports whether s has stopped.
 func ended(s *Server) bool {
 	select {
-	case <-s.stopped:
+	case <-s.commits.stopped:
 		return true
 	default:
 		return false

@@ -452,7 +452,7 @@ func TestLostZeroStartsFirst(t *testing.T) {
 		}
 		leaderOf(t, others)
 		select {
-		case <-lost.stopped:
+		case <-lost.commits.stopped:
 		case <-time.After(20 * time.Second):
 			t.Error("the Zero without its data did not stop")
 		}

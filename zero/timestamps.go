@@ -5,8 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -24,6 +22,7 @@ var errNoLeader = fault.New(fault.Unavailable, "this Zero is not the leader; try
 // Timestamps are ascending and follow the clock of the leader, in microseconds since 1970. If the clock has not advanced, or
 // was set back, the next timestamp is the previous one plus one.
 type timestampAllocator struct {
+	*replica
 	clock func() time.Time
 
 	mu          sync.Mutex
@@ -56,9 +55,9 @@ func (c *timestampAllocator) endTerm() {
 	c.next, c.leaseEnd = 0, 0
 }
 
-// allocate allocates n timestamps, for commits if commits is set. maxCommitTs is the highest commit timestamp that was allocated
+// tryAllocate allocates n timestamps, for commits if commits is set. maxCommitTs is the highest commit timestamp that was allocated
 // before. ok is false if the lease must be extended first.
-func (c *timestampAllocator) allocate(n uint64, commits bool) (first, maxCommitTs uint64, ok bool, err error) {
+func (c *timestampAllocator) tryAllocate(n uint64, commits bool) (first, maxCommitTs uint64, ok bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.next == 0 {
@@ -91,8 +90,8 @@ func (c *timestampAllocator) allocatedAbove(ts uint64) bool {
 	return c.next != 0 && c.maxCommitTs > ts
 }
 
-// extendLease sets the new end of the lease. It must be called after the lease was replicated.
-func (c *timestampAllocator) extendLease(leaseEnd uint64) {
+// setLeaseEnd sets the new end of the lease. It must be called after the lease was replicated.
+func (c *timestampAllocator) setLeaseEnd(leaseEnd uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.next != 0 {
@@ -120,39 +119,31 @@ func (c *timestampAllocator) ahead() time.Duration {
 	return max(0, time.UnixMicro(int64(c.next)).Sub(c.clock()))
 }
 
-// allocateTimestamps allocates n timestamps like timestampAllocator.allocate, and extends the lease if necessary.
-func (s *Server) allocateTimestamps(ctx context.Context, n uint64, commits bool) (first, maxCommitTs graph.Timestamp, err error) {
+// allocate allocates n timestamps like tryAllocate, and extends the lease if necessary.
+func (c *timestampAllocator) allocate(ctx context.Context, n uint64, commits bool) (first, maxCommitTs graph.Timestamp, err error) {
 	for {
-		f, a, ok, err := s.timestamps.allocate(n, commits)
+		f, a, ok, err := c.tryAllocate(n, commits)
 		if ok || err != nil {
 			return graph.Timestamp(f), graph.Timestamp(a), err
 		}
-		if err := s.extendLease(ctx, n); err != nil {
+		if err := c.extendLease(ctx, n); err != nil {
 			return 0, 0, err
 		}
 	}
 }
 
-func (s *Server) extendLease(ctx context.Context, n uint64) error {
-	s.timestamps.leaseMu.Lock()
-	defer s.timestamps.leaseMu.Unlock()
-	leaseEnd := s.timestamps.nextLease(n)
+func (c *timestampAllocator) extendLease(ctx context.Context, n uint64) error {
+	c.leaseMu.Lock()
+	defer c.leaseMu.Unlock()
+	leaseEnd := c.nextLease(n)
 	if leaseEnd == 0 {
 		return nil // another goroutine has extended the lease, or the term has ended
 	}
-	if _, err := s.propose(ctx, &pb.ZeroEntry{Lease: &pb.Lease{TsBound: leaseEnd}}); err != nil {
+	if _, err := c.propose(ctx, &pb.ZeroEntry{Lease: &pb.Lease{TsBound: leaseEnd}}); err != nil {
 		return err
 	}
-	s.timestamps.extendLease(leaseEnd)
+	c.setLeaseEnd(leaseEnd)
 	return nil
-}
-
-func (s *Server) propose(ctx context.Context, e *pb.ZeroEntry) (any, error) {
-	b, err := proto.Marshal(e)
-	if err != nil {
-		return nil, err
-	}
-	return s.group.Propose(ctx, b)
 }
 
 // Timestamps implements cluster.Allocator.
@@ -161,25 +152,11 @@ func (s *Server) propose(ctx context.Context, e *pb.ZeroEntry) (any, error) {
 // commits. So a quorum must confirm the leadership after the request has arrived.
 func (s *Server) Timestamps(ctx context.Context, n uint32) (first, maxCommitTs graph.Timestamp, err error) {
 	term := s.timestamps.termInUse()
-	first, maxCommitTs, err = s.allocateTimestamps(ctx, uint64(n), false)
+	first, maxCommitTs, err = s.timestamps.allocate(ctx, uint64(n), false)
 	if err == nil {
 		err = s.confirmLeadership(ctx, term)
 	}
 	return first, maxCommitTs, err
-}
-
-// confirmLeadership returns nil if a quorum has confirmed that this node is still the leader in the given term.
-func (s *Server) confirmLeadership(ctx context.Context, term uint64) error {
-	if s.isSoleMember() {
-		return nil
-	}
-	if _, err := s.group.ReadIndex(ctx); err != nil {
-		return err
-	}
-	if st := s.group.Status(); !st.IsLeader || st.Term != term {
-		return errNoLeader
-	}
-	return nil
 }
 
 // timestampHistory records which timestamp was current at which time.

@@ -9,7 +9,7 @@ import (
 
 // completeUIDs checks a change that reserves uids, or that makes the cluster a site. In the second case, it adds the uids that the cluster
 // has leased, so that they stay known after it has left their range.
-func completeUIDs(s *Server, a *pb.AlterRequest) error {
+func (s *Server) completeUIDs(a *pb.AlterRequest) error {
 	isSupported := s.group.LogFormat() >= fsm.UIDRangeFormat
 	if !isSupported {
 		a.UidBounds = nil // as with an older leader; the caller reads the state to see the effect

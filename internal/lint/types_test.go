@@ -19,7 +19,6 @@ var largeStructs = map[string]int{
 	"cmd/command.alphaFlags":  25,
 	"query/plan.Node":         25,
 	"raftgroup.Group":         30,
-	"zero.Server":             34,
 	"zero/state.clusterState": 26,
 }
 
