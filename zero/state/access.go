@@ -20,12 +20,23 @@ func (c *clusterState) changeAccess(a *pb.AlterRequest) bool {
 		}
 		ch = &pb.AccessChange{}
 	}
+	next := changedAccess(c.access, ch, a)
+	if next == nil {
+		return false
+	}
+	c.dropNamespace(graph.Namespace(ch.DropNamespace), a.AtMs)
+	c.setAccess(next)
+	return true
+}
+
+// changedAccess returns a copy of current with the change ch, which is part of a. It returns nil if the change is outdated.
+func changedAccess(current *pb.Access, ch *pb.AccessChange, a *pb.AlterRequest) *pb.Access {
 	next := &pb.Access{Namespaces: []*pb.AccessNamespace{{}}, NextNamespace: 1}
-	if c.access != nil {
-		next = proto.CloneOf(c.access)
+	if current != nil {
+		next = proto.CloneOf(current)
 	}
 	if ch.Create != nil && ch.Create.Id != next.NextNamespace {
-		return false
+		return nil
 	}
 	if ch.Enable {
 		next.Enabled, next.DefaultPassword = true, ch.DefaultPassword
@@ -68,7 +79,6 @@ func (c *clusterState) changeAccess(a *pb.AlterRequest) bool {
 		})
 		next.NodeRules = slices.DeleteFunc(next.NodeRules, func(r *pb.NodeRule) bool { return !hasNamespace(next, r.Namespace) })
 		next.GroupLimits = slices.DeleteFunc(next.GroupLimits, func(l *pb.GroupLimits) bool { return !hasNamespace(next, l.Namespace) })
-		c.dropNamespace(graph.Namespace(ch.DropNamespace), a.AtMs)
 	}
 	// Enabling access control does not replace an existing password.
 	if root := next.Namespaces[0]; ch.Root != nil && !(ch.Enable && root.RootPassword != "") {
@@ -78,8 +88,7 @@ func (c *clusterState) changeAccess(a *pb.AlterRequest) bool {
 			}
 		}
 	}
-	c.setAccess(next)
-	return true
+	return next
 }
 
 // changeGroups changes the rules for graph nodes and the limits of user groups.
@@ -145,11 +154,6 @@ func changesUsers(a *pb.AlterRequest) bool {
 	return a.DropAll || a.DropData || slices.ContainsFunc(a.Predicates, func(p *pb.PredicateChange) bool {
 		return schema.IsAccessControl(p.Predicate)
 	})
-}
-
-// changesAccess reports whether one of the epochs belongs to a tablet that stores users, user groups or permissions.
-func (c *clusterState) changesAccess(epochs []uint64) bool {
-	return slices.ContainsFunc(epochs, func(e uint64) bool { return schema.IsAccessControl(c.epochs[e].GetPredicate()) })
 }
 
 // withoutSecrets returns a copy of the access control state without passwords, keys and token hashes.

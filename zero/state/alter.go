@@ -1,7 +1,6 @@
 package state
 
 import (
-	"bytes"
 	"maps"
 	"slices"
 
@@ -24,19 +23,18 @@ func (c *clusterState) applyAlter(a *pb.AlterRequest) *pb.AlterReply {
 }
 
 func (c *clusterState) alter(a *pb.AlterRequest) *pb.AlterReply {
-	if stale := c.stalePredicate(a); stale != "" {
+	if stale := c.tablets.stalePredicate(a); stale != "" {
 		return &pb.AlterReply{Stale: true, StalePredicate: stale, Seqs: c.seqs()}
 	}
-	leased := c.uidBound
-	if !changeSite(c, a.Site) || !c.changeAccess(a) {
+	leased := c.uids.next
+	if !c.changeSite(a.Site) || !c.changeAccess(a) {
 		return &pb.AlterReply{Stale: true, Seqs: c.seqs()}
 	}
-	c.minUID = max(c.minUID, min(a.MinUid, uint64(graph.MaxUID)))
-	c.uidBound = max(c.uidBound, c.minUID)
+	c.uids.skipTo(min(a.MinUid, uint64(graph.MaxUID)))
 	if a.Site != nil && len(a.UidBounds) > 0 { // the cluster has left its range, and may have leased more since the request was made
-		reserveUIDs(c, leased)
+		c.uids.reserve(leased)
 	}
-	reserveUIDs(c, a.UidBounds...)
+	c.uids.reserve(a.UidBounds...)
 	if a.DropAll {
 		c.dropAll(a.AtMs)
 	}
@@ -45,10 +43,9 @@ func (c *clusterState) alter(a *pb.AlterRequest) *pb.AlterReply {
 			if p.Namespace != graph.Namespace(a.Namespace) {
 				continue
 			}
-			c.ended.add(c.tablets.all[p], pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "all data was dropped", a.AtMs)
-			recordDrop(c, c.tablets.all[p])
-			c.setTablet(withNewIncarnation(c.tablets.all[p], c.nextID))
-			c.nextID++
+			c.tablets.ended.add(c.tablets.all[p], pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "all data was dropped", a.AtMs)
+			c.tablets.recordDrop(c.tablets.all[p], c.decided)
+			c.setTablet(withNewIncarnation(c.tablets.all[p], c.tablets.newID()))
 		}
 	}
 	reply := &pb.AlterReply{}
@@ -73,18 +70,6 @@ func (c *clusterState) seqs() map[uint32]uint64 {
 	return m
 }
 
-// stalePredicate returns the name of the first predicate that has changed since the request was prepared, or "" if there is
-// none.
-func (c *clusterState) stalePredicate(a *pb.AlterRequest) string {
-	for _, ch := range a.Predicates {
-		t := c.tablets.all[predicateOf(ch)]
-		if !ch.Force && (t.GetEpoch() != ch.IfEpoch || len(ch.IfSchema) > 0 && !bytes.Equal(t.GetSchema(), ch.IfSchema)) {
-			return ch.Predicate
-		}
-	}
-	return ""
-}
-
 func (c *clusterState) changePredicate(ch *pb.PredicateChange, atMs int64) *pb.Tablet {
 	p := predicateOf(ch)
 	old := c.tablets.all[p]
@@ -92,10 +77,9 @@ func (c *clusterState) changePredicate(ch *pb.PredicateChange, atMs int64) *pb.T
 	case len(ch.Schema) == 0 && old == nil:
 		return nil
 	case len(ch.Schema) == 0:
-		c.ended.add(old, pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "the predicate was dropped", atMs)
-		recordDrop(c, old)
+		c.tablets.ended.add(old, pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "the predicate was dropped", atMs)
+		c.tablets.recordDrop(old, c.decided)
 		c.tablets.remove(p)
-		delete(c.epochs, old.Epoch)
 		removed := &pb.TabletDrop{Namespace: old.Namespace, Predicate: old.Predicate, Incarnation: old.Incarnation, Ts: c.decided}
 		c.emitToAll(func() *pb.Event { return &pb.Event{TabletDrop: removed} })
 		for _, part := range c.tablets.partsOf(p) {
@@ -105,17 +89,15 @@ func (c *clusterState) changePredicate(ch *pb.PredicateChange, atMs int64) *pb.T
 	case old == nil:
 		t := &pb.Tablet{
 			Namespace: ch.Namespace, Predicate: ch.Predicate, Group: c.chooseGroup(ch),
-			Incarnation: c.nextID, Epoch: c.nextID + 1, Schema: ch.Schema,
+			Incarnation: c.tablets.newID(), Epoch: c.tablets.newID(), Schema: ch.Schema,
 		}
-		c.nextID += 2
 		return c.setTablet(t)
 	}
-	c.ended.add(old, pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "the predicate was redefined", atMs)
-	t := c.withoutMove(old) // end the move, because the data that it has copied has the old definition
+	c.tablets.ended.add(old, pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "the predicate was redefined", atMs)
+	t := c.tablets.withoutMove(old) // end the move, because the data that it has copied has the old definition
 	t.Schema = ch.Schema
 	if !ch.KeepEpoch {
-		t.Epoch, t.Fence = c.nextID, 0
-		c.nextID++
+		t.Epoch, t.Fence = c.tablets.newID(), 0
 	}
 	if ch.Fence {
 		t.Fence = c.decided
@@ -125,14 +107,14 @@ func (c *clusterState) changePredicate(ch *pb.PredicateChange, atMs int64) *pb.T
 
 // chooseGroup returns the group for a new predicate: the requested one, or the one with the fewest tablets.
 func (c *clusterState) chooseGroup(ch *pb.PredicateChange) uint32 {
-	if ch.Group != 0 && !c.isDissolved(ch.Group) {
+	if ch.Group != 0 && !c.members.isDissolved(ch.Group) {
 		return ch.Group
 	}
 	copies := map[uint32]int{}
-	if !c.isDissolved(1) {
+	if !c.members.isDissolved(1) {
 		copies[1] = 0 // group 1 can be chosen even if it has no members yet
 	}
-	for _, m := range c.members {
+	for _, m := range c.members.all {
 		copies[m.Group] += 0
 	}
 	delete(copies, zeroGroup)
@@ -140,7 +122,7 @@ func (c *clusterState) chooseGroup(ch *pb.PredicateChange) uint32 {
 		copies[t.Group]++
 	}
 	serving := maps.Clone(copies)
-	maps.DeleteFunc(serving, func(g uint32, _ int) bool { return c.isDraining(g) })
+	maps.DeleteFunc(serving, func(g uint32, _ int) bool { return c.members.isDraining(g) })
 	if len(serving) > 0 {
 		copies = serving
 	}
@@ -151,30 +133,10 @@ func (c *clusterState) chooseGroup(ch *pb.PredicateChange) uint32 {
 // requests to it.
 func (c *clusterState) setTablet(t *pb.Tablet) *pb.Tablet {
 	c.stream(graph.GroupID(t.Group))
-	c.setTabletEntry(t)
+	c.tablets.set(t)
 	set := &pb.TabletSet{Tablet: t, Ts: c.decided}
 	c.emitToAll(func() *pb.Event { return &pb.Event{TabletSet: set} })
 	return t
-}
-
-// setTabletEntry stores t without informing the groups. If the tablet is fenced, its epoch is not valid, so that no transaction
-// can commit on it.
-func (c *clusterState) setTabletEntry(t *pb.Tablet) {
-	if old := c.tablets.all[nameOf(t)]; old != nil {
-		delete(c.epochs, old.Epoch)
-	}
-	c.tablets.set(t)
-	if t.Move.GetFence() == 0 && t.Fence == 0 {
-		c.epochs[t.Epoch] = t
-	}
-}
-
-// recordDrop updates lastDrops before the data of t is dropped.
-func recordDrop(c *clusterState, t *pb.Tablet) {
-	c.lastDrops[t.Group] = c.decided
-	for _, p := range t.PreviousCopies {
-		c.lastDrops[p.Group] = max(c.lastDrops[p.Group], p.CutoverTs)
-	}
 }
 
 // withNewIncarnation returns a tablet with the same definition but without data. id is its new incarnation and epoch.

@@ -12,37 +12,29 @@ import (
 	"dragg/zero/oracle"
 )
 
-// clusterState is Zero's replicated state. Only apply changes it.
+// clusterState is Zero's replicated state. Only apply changes it. Its parts decide what concerns only them; clusterState joins them,
+// and informs the groups of their changes.
 type clusterState struct {
 	applied   uint64
 	clusterID string
-	tsBound   uint64          // end of the timestamp lease, exclusive
-	uidBound  uint64          // next uid to lease
-	usedUIDs  graph.UIDBounds // uids that data uses, although they are not from the current leases
-	decided   uint64          // every commit timestamp up to it is decided
-	nextID    uint64          // next incarnation, epoch or move id; they share a counter, so that no number is used twice
-	nextNode  uint64
-	replicas  uint32              // desired number of voters in a group
-	policy    *pb.RebalancePolicy // nil for the default policy
-	members   []*pb.Member
-	removed   []*pb.Member
-	tablets   tabletMap
-	epochs    map[uint64]*pb.Tablet // tablets by epoch, if it is valid; see setTabletEntry
-	types     map[graph.Predicate]*pb.TypeChange
-	access    *pb.Access // nil until access control is enabled for the first time; immutable
-	streams   map[graph.GroupID]*stream
-	ended     moveHistory
-	alters    completedAlters
+	txnSecret []byte
+	tsBound   uint64 // end of the timestamp lease, exclusive
+	decided   uint64 // every commit timestamp up to it is decided
 	// oldestSnapshot is the timestamp below which Alphas no longer serve snapshots.
 	oldestSnapshot uint64
-	followers      []*pb.Follower // sorted by namespace and name; immutable
-	minUID         uint64         // Alphas allocate no uid below it
-	site           *pb.OwnSite    // nil if the cluster exchanges no changes with other ones; immutable
-	// lastDrops contains, for each group, the newest commit that may have changed data that was dropped since. Only the group has
-	// these changes.
-	lastDrops map[uint32]uint64
-	txnSecret []byte
+
 	oracle    *oracle.Oracle
+	uids      uidLeases
+	members   memberList
+	tablets   tabletMap
+	followers followerList
+	alters    completedAlters
+	types     map[graph.Predicate]*pb.TypeChange
+	streams   map[graph.GroupID]*stream
+
+	policy *pb.RebalancePolicy // nil for the default policy
+	access *pb.Access          // nil until access control is enabled for the first time; immutable
+	site   *pb.OwnSite         // nil if the cluster exchanges no changes with other ones; immutable
 }
 
 // stream contains the unacknowledged events of a group. Events in it are immutable.
@@ -53,18 +45,12 @@ type stream struct {
 
 func newCluster(p *pb.ZeroState, limits oracle.Limits) *clusterState {
 	c := &clusterState{
-		applied: p.GetApplied(), clusterID: p.GetClusterId(),
-		tsBound: max(p.GetTsBound(), 1), uidBound: max(p.GetUidBound(), 1), decided: p.GetDecided(),
-		nextID: max(p.GetNextIncarnation(), 1), nextNode: max(p.GetNextNode(), 1),
-		replicas: max(p.GetReplicas(), 1), policy: p.GetPolicy(), members: p.GetMembers(), removed: p.GetRemoved(),
-		tablets: newTabletMap(), epochs: map[uint64]*pb.Tablet{}, types: map[graph.Predicate]*pb.TypeChange{},
-		streams: map[graph.GroupID]*stream{}, ended: newMoveHistory(p), alters: p.GetCompletedAlters(), oldestSnapshot: p.GetOldestSnapshot(),
-		txnSecret: p.GetTxnSecret(), access: p.GetAccess(), followers: p.GetFollowers(), minUID: p.GetMinUid(), site: p.GetSite(),
-		lastDrops: map[uint32]uint64{}, usedUIDs: p.GetUidBounds(),
-	}
-	maps.Copy(c.lastDrops, p.GetLastDrops())
-	for _, t := range p.GetTablets() {
-		c.setTabletEntry(t)
+		applied: p.GetApplied(), clusterID: p.GetClusterId(), txnSecret: p.GetTxnSecret(),
+		tsBound: max(p.GetTsBound(), 1), decided: p.GetDecided(), oldestSnapshot: p.GetOldestSnapshot(),
+		uids:    uidLeases{next: max(p.GetUidBound(), 1), lowest: p.GetMinUid(), used: p.GetUidBounds()},
+		members: newMemberList(p), tablets: newTabletMap(p), followers: p.GetFollowers(), alters: p.GetCompletedAlters(),
+		types: map[graph.Predicate]*pb.TypeChange{}, streams: map[graph.GroupID]*stream{},
+		policy: p.GetPolicy(), access: p.GetAccess(), site: p.GetSite(),
 	}
 	for _, t := range p.GetTypes() {
 		c.types[typeOf(t)] = t
@@ -88,12 +74,7 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 		c.tsBound = max(c.tsBound, e.Term.TsBound)
 	case e.Lease != nil:
 		c.tsBound = max(c.tsBound, e.Lease.TsBound)
-		first := c.uidBound
-		if n := e.Lease.UidCount; n <= uint64(graph.MaxUID)-c.uidBound {
-			c.uidBound += n
-			return &pb.LeaseReply{First: first, Count: n}
-		}
-		return &pb.LeaseReply{First: first}
+		return c.uids.lease(e.Lease.UidCount)
 	case e.Commits != nil:
 		return c.applyCommits(e.Commits)
 	case e.Alter != nil:
@@ -120,7 +101,7 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 	case e.Policy != nil:
 		c.policy = e.Policy
 	case e.Follower != nil:
-		return applyFollower(c, e.Follower)
+		return c.followers.apply(e.Follower, c.decided)
 	}
 	return nil
 }
@@ -167,7 +148,7 @@ func (c *clusterState) decide(r *pb.CommitRequest, reply *pb.CommitReply) {
 	case r.Abort:
 		c.oracle.RecordOutcome(startTs, 0)
 		reply.Reason = pb.AbortReason_DISCARDED
-	case r.CommitTs <= c.decided || !c.epochsValid(r.Epochs):
+	case r.CommitTs <= c.decided || !c.tablets.epochsValid(r.Epochs):
 		c.oracle.RecordOutcome(startTs, 0)
 		reply.Reason = pb.AbortReason_STALE_TABLET
 	default:
@@ -181,7 +162,7 @@ func (c *clusterState) decide(r *pb.CommitRequest, reply *pb.CommitReply) {
 		}
 	}
 	c.decided = max(c.decided, r.CommitTs)
-	if c.access != nil && reply.CommitTs != 0 && c.changesAccess(r.Epochs) {
+	if c.access != nil && reply.CommitTs != 0 && c.tablets.changesAccess(r.Epochs) {
 		c.setAccess(proto.CloneOf(c.access)) // emitted before the decision, so that a replica learns of the change before the commit
 	}
 	c.emitDecision(r, reply.CommitTs)
@@ -206,16 +187,6 @@ func (c *clusterState) emitDecision(r *pb.CommitRequest, commitTs uint64) {
 	}
 }
 
-// epochsValid reports whether all epochs are still valid.
-func (c *clusterState) epochsValid(epochs []uint64) bool {
-	for _, e := range epochs {
-		if c.epochs[e] == nil {
-			return false
-		}
-	}
-	return true
-}
-
 // emit appends an event to the stream of the group and sets its number.
 func (c *clusterState) emit(group uint32, e *pb.Event) {
 	s := c.stream(graph.GroupID(group))
@@ -231,7 +202,7 @@ func (c *clusterState) stream(g graph.GroupID) *stream {
 	if s == nil {
 		s = &stream{next: 1}
 		c.streams[g] = s
-		for _, m := range c.members {
+		for _, m := range c.members.all {
 			c.emit(uint32(g), &pb.Event{Member: m, Ts: c.decided})
 		}
 		for _, name := range c.tablets.sorted() {
@@ -253,7 +224,7 @@ func (c *clusterState) stream(g graph.GroupID) *stream {
 // emitToAll adds an event to the streams of all groups. If group 1 has no stream yet, emitToAll creates the stream, so that the
 // event is not lost.
 func (c *clusterState) emitToAll(e func() *pb.Event) {
-	if !c.isDissolved(1) {
+	if !c.members.isDissolved(1) {
 		c.stream(1)
 	}
 	for _, g := range slices.Sorted(maps.Keys(c.streams)) {

@@ -151,7 +151,7 @@ func TestCountersNeverDecrease(t *testing.T) {
 			if _, err := m.Apply([]fsm.Command{{Index: uint64(i + 1), Data: data}}); err != nil {
 				t.Fatal(err)
 			}
-			if m.state.isDissolved(1) {
+			if m.state.members.isDissolved(1) {
 				break // the group no longer exists
 			}
 			ts, uid, decided := m.Bounds()

@@ -13,7 +13,7 @@ func TestFeeds(t *testing.T) {
 	set := func(ch *pb.FollowerChange) *pb.Follower {
 		t.Helper()
 		ch.Follower.Name = "f"
-		f, ok := applyFollower(c, ch).(*pb.Follower)
+		f, ok := c.followers.apply(ch, c.decided).(*pb.Follower)
 		if !ok {
 			t.Fatal("refused")
 		}
@@ -39,7 +39,7 @@ func TestFeeds(t *testing.T) {
 		"a client confirms the position of the feed": {Follower: &pb.Follower{Name: "f", Position: 190}},
 		"a removed feed returns":                     {Follower: &pb.Follower{Name: "removed", Position: 9}, MustExist: true},
 	} {
-		if f, ok := applyFollower(c, ch).(*pb.Follower); ok {
+		if f, ok := c.followers.apply(ch, c.decided).(*pb.Follower); ok {
 			t.Errorf("%s: %v", name, f)
 		}
 	}

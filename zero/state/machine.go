@@ -162,7 +162,7 @@ func (m *Machine) Fenced() []*pb.Tablet {
 func (m *Machine) MoveCounts() (begun uint64, ended []uint64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.state.ended.started, slices.Clone(m.state.ended.counts)
+	return m.state.tablets.ended.started, slices.Clone(m.state.tablets.ended.counts)
 }
 
 // Tablet returns the tablet of a predicate, or nil if there is none. It is immutable.
@@ -197,7 +197,7 @@ func (m *Machine) Site() *pb.OwnSite {
 func (m *Machine) Members() []*pb.Member {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return slices.Clone(m.state.members)
+	return slices.Clone(m.state.members.all)
 }
 
 // Outcome returns the outcome of a transaction; see oracle.Oracle.Outcome.
@@ -212,7 +212,7 @@ func (m *Machine) Outcome(startTs graph.Timestamp) (graph.Timestamp, bool) {
 func (m *Machine) Bounds() (ts graph.Timestamp, uid graph.UID, decided graph.Timestamp) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return graph.Timestamp(m.state.tsBound), graph.UID(m.state.uidBound), graph.Timestamp(m.state.decided)
+	return graph.Timestamp(m.state.tsBound), graph.UID(m.state.uids.next), graph.Timestamp(m.state.decided)
 }
 
 // ErrAcknowledged is returned by EventsAfter if events that the caller lacks were deleted, because another replica of the group
@@ -226,7 +226,7 @@ func (m *Machine) EventsAfter(group graph.GroupID, seq uint64) (b *pb.StreamBatc
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	st := m.state.streams[group]
-	if st == nil && m.state.isDissolved(uint32(group)) {
+	if st == nil && m.state.members.isDissolved(uint32(group)) {
 		return nil, nil, fmt.Errorf("group %d no longer exists, because all its nodes were removed from cluster %s", group, m.state.clusterID)
 	}
 	if st == nil {
@@ -244,7 +244,7 @@ func (m *Machine) EventsAfter(group graph.GroupID, seq uint64) (b *pb.StreamBatc
 	}
 	events := st.events[seq+1-first:]
 	b = &pb.StreamBatch{
-		MaxUid: m.state.uidBound, MinStart: uint64(m.state.oracle.Floor()), Followed: followed(m.state.followers), MinUid: m.state.minUID,
+		MaxUid: m.state.uids.next, MinStart: uint64(m.state.oracle.Floor()), Followed: m.state.followers.lowest(), MinUid: m.state.uids.lowest,
 	}
 	if n := m.BatchEvents; len(events) > n {
 		b.Events = events[:n:n]

@@ -16,7 +16,7 @@ const maxFences = 3
 
 // applyMove executes a step of a move. A repeated request has the same result.
 //
-// Between the fence and the cutover, no transaction can commit on the tablet, because its epoch is not valid; see setTabletEntry.
+// Between the fence and the cutover, no transaction can commit on the tablet, because its epoch is not valid; see tabletMap.set.
 // Transactions from before the fence have an older epoch, which never becomes valid again. A step takes effect at the highest
 // decided timestamp. This timestamp is higher than s.Ts if a commit with a higher timestamp precedes the step in the log.
 func (c *clusterState) applyMove(s *pb.MoveStep) any {
@@ -26,7 +26,13 @@ func (c *clusterState) applyMove(s *pb.MoveStep) any {
 	if t == nil {
 		return fault.New(fault.NotFound, "there is no predicate %s", name)
 	}
-	next, err := c.step(t, s)
+	f := moveFacts{
+		decided: c.decided, base: c.moveBase(t, s), oldest: min(c.oldestSnapshot, s.OldestSnapshot), hasVoters: len(c.members.voters(s.To)) > 0,
+	}
+	if position := c.followers.lowest(); position > 0 { // followers may still read snapshots that are older
+		f.oldest = min(f.oldest, position)
+	}
+	next, err := c.tablets.step(t, s, f)
 	if err != nil {
 		return err
 	}
@@ -39,10 +45,18 @@ func (c *clusterState) applyMove(s *pb.MoveStep) any {
 	return &pb.MoveReply{Tablet: next, Seqs: c.seqs()}
 }
 
+// moveFacts contains what a step of a move needs to know about the rest of the cluster.
+type moveFacts struct {
+	decided   uint64
+	base      uint64 // base of a move that begins
+	oldest    uint64 // oldest snapshot that may still be read
+	hasVoters bool   // whether the destination of a move that begins has voters
+}
+
 // step returns the tablet after the step. If the step was already executed, it returns t itself.
-func (c *clusterState) step(t *pb.Tablet, s *pb.MoveStep) (*pb.Tablet, error) {
+func (m *tabletMap) step(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Tablet, error) {
 	if s.Kind == pb.MoveKind_MOVE_BEGIN {
-		return c.beginMove(t, s)
+		return m.beginMove(t, s, f)
 	}
 	if s.Kind == pb.MoveKind_MOVE_CUTOVER && t.Move == nil && t.Incarnation == s.Id {
 		return t, nil
@@ -55,52 +69,51 @@ func (c *clusterState) step(t *pb.Tablet, s *pb.MoveStep) (*pb.Tablet, error) {
 		if t.Move.Fence != 0 {
 			return t, nil
 		}
-		return c.withNewEpoch(t, func(t *pb.Tablet) { t.Move.Fence = c.decided }), nil
+		return m.withNewEpoch(t, func(t *pb.Tablet) { t.Move.Fence = f.decided }), nil
 	case pb.MoveKind_MOVE_UNFENCE:
 		if t.Move.Fence == 0 || t.Epoch != s.Epoch {
 			return t, nil
 		}
-		return c.withNewEpoch(t, func(t *pb.Tablet) {
+		return m.withNewEpoch(t, func(t *pb.Tablet) {
 			t.Move.Fence = 0
 			if t.Move.FenceAttempts++; t.Move.FenceAttempts == maxFences {
-				c.ended.add(t, pb.MoveOutcome_ENDED_FENCE_TIMED_OUT, "copying the last changes repeatedly took longer than writers may wait", s.AtMs)
+				m.ended.add(t, pb.MoveOutcome_ENDED_FENCE_TIMED_OUT, "copying the last changes repeatedly took longer than writers may wait", s.AtMs)
 				t.Move = nil
 			}
 		}), nil
 	case pb.MoveKind_MOVE_CUTOVER:
-		return c.cutOver(t, s)
+		return m.cutOver(t, s, f)
 	case pb.MoveKind_MOVE_ABORT:
 		outcome := s.Outcome
 		if outcome == pb.MoveOutcome_ENDED_NOT {
 			outcome = pb.MoveOutcome_ENDED_CANCELLED
 		}
-		c.ended.add(t, outcome, s.Reason, s.AtMs)
-		return c.withoutMove(t), nil
+		m.ended.add(t, outcome, s.Reason, s.AtMs)
+		return m.withoutMove(t), nil
 	}
 	return nil, fault.New(fault.Invalid, "unknown step %d of a move", s.Kind)
 }
 
 // withNewEpoch returns a copy of t with a new epoch and the changes that change makes.
-func (c *clusterState) withNewEpoch(t *pb.Tablet, change func(*pb.Tablet)) *pb.Tablet {
+func (m *tabletMap) withNewEpoch(t *pb.Tablet, change func(*pb.Tablet)) *pb.Tablet {
 	t = proto.CloneOf(t)
 	change(t)
-	t.Epoch = c.nextID
-	c.nextID++
+	t.Epoch = m.newID()
 	return t
 }
 
 // withoutMove returns a copy of t without its move. The copy has a new epoch only if the move had a fence. Otherwise the end of
 // the move does not affect writers.
-func (c *clusterState) withoutMove(t *pb.Tablet) *pb.Tablet {
+func (m *tabletMap) withoutMove(t *pb.Tablet) *pb.Tablet {
 	if t.Move.GetFence() != 0 {
-		return c.withNewEpoch(t, func(t *pb.Tablet) { t.Move = nil })
+		return m.withNewEpoch(t, func(t *pb.Tablet) { t.Move = nil })
 	}
 	t = proto.CloneOf(t)
 	t.Move = nil
 	return t
 }
 
-func (c *clusterState) beginMove(t *pb.Tablet, s *pb.MoveStep) (*pb.Tablet, error) {
+func (m *tabletMap) beginMove(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Tablet, error) {
 	name := nameOf(t)
 	if t.Move != nil && t.Move.To == s.To && t.Move.SplitAt == s.SplitAt {
 		return t, nil
@@ -113,7 +126,7 @@ func (c *clusterState) beginMove(t *pb.Tablet, s *pb.MoveStep) (*pb.Tablet, erro
 		return nil, fault.New(fault.Conflict, "predicate %s is already moving to group %d; wait, or cancel that move", name, t.Move.To)
 	case t.Group == s.To:
 		return nil, fault.New(fault.Invalid, "predicate %s is in group %d already", name, s.To)
-	case len(c.voters(s.To)) == 0 || s.To == zeroGroup:
+	case !f.hasVoters || s.To == zeroGroup:
 		return nil, fault.New(fault.Invalid, "there is no group %d with voters to which predicate %s could move", s.To, name)
 	case t.Fence != 0:
 		return nil, fault.New(fault.Conflict, "predicate %s cannot move during a schema change; try again", name)
@@ -121,38 +134,33 @@ func (c *clusterState) beginMove(t *pb.Tablet, s *pb.MoveStep) (*pb.Tablet, erro
 		return nil, fault.New(fault.Conflict, "predicate %s cannot move during an index build; try again when it is complete", name)
 	}
 	if s.SplitAt != 0 {
-		if err := c.tablets.checkSplit(name, def, graph.UID(s.SplitAt)); err != nil {
+		if err := m.checkSplit(name, def, graph.UID(s.SplitAt)); err != nil {
 			return nil, err
 		}
 	}
 	t = proto.CloneOf(t)
-	t.Move = &pb.Move{Id: c.nextID, To: s.To, Base: moveBase(c, t, s), StartedMs: s.AtMs, SplitAt: s.SplitAt}
-	c.nextID++
+	t.Move = &pb.Move{Id: m.newID(), To: s.To, Base: f.base, StartedMs: s.AtMs, SplitAt: s.SplitAt}
 	if s.SplitAt != 0 {
-		c.nextID++ // Move.Id+1 is the incarnation of the copy with the upper part
+		m.newID() // Move.Id+1 is the incarnation of the copy with the upper part
 	}
-	c.ended.started++
+	m.ended.started++
 	return t, nil
 }
 
 // cutOver makes the new copy the one that is served. It aborts the move if the digests of the two copies differ. Both digests
 // must be from the current fence, because transactions may have committed between an earlier fence and this one.
-func (c *clusterState) cutOver(t *pb.Tablet, s *pb.MoveStep) (*pb.Tablet, error) {
+func (m *tabletMap) cutOver(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Tablet, error) {
 	if t.Move.Fence == 0 || t.Epoch != s.Epoch {
 		return nil, fault.New(fault.Conflict, "the fence of predicate %s was lifted", nameOf(t))
 	}
 	if s.Source == nil || !proto.Equal(s.Source, s.Destination) {
-		c.ended.add(t, pb.MoveOutcome_ENDED_DIGEST_MISMATCH, "the digests of the two copies differ", s.AtMs)
-		return c.withoutMove(t), nil
+		m.ended.add(t, pb.MoveOutcome_ENDED_DIGEST_MISMATCH, "the digests of the two copies differ", s.AtMs)
+		return m.withoutMove(t), nil
 	}
-	c.ended.add(t, pb.MoveOutcome_ENDED_DONE, "", s.AtMs)
-	return c.withNewEpoch(t, func(t *pb.Tablet) {
-		oldest := min(c.oldestSnapshot, s.OldestSnapshot)
-		if position := followed(c.followers); position > 0 { // followers may still read snapshots that are older
-			oldest = min(oldest, position)
-		}
-		t.PreviousCopies = slices.DeleteFunc(t.PreviousCopies, func(f *pb.PreviousCopy) bool { return f.CutoverTs <= oldest })
-		t.PreviousCopies = append(t.PreviousCopies, &pb.PreviousCopy{Group: t.Group, Incarnation: t.Incarnation, CutoverTs: c.decided})
+	m.ended.add(t, pb.MoveOutcome_ENDED_DONE, "", s.AtMs)
+	return m.withNewEpoch(t, func(t *pb.Tablet) {
+		t.PreviousCopies = slices.DeleteFunc(t.PreviousCopies, func(p *pb.PreviousCopy) bool { return p.CutoverTs <= f.oldest })
+		t.PreviousCopies = append(t.PreviousCopies, &pb.PreviousCopy{Group: t.Group, Incarnation: t.Incarnation, CutoverTs: f.decided})
 		if t.Move.SplitAt != 0 {
 			t.Schema = afterSplit(t.Schema, t.Predicate)
 		}

@@ -62,7 +62,7 @@ func TestMoveBase(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			state := &clusterState{decided: 100, site: c.site, followers: followers}
-			if got := moveBase(state, &pb.Tablet{Base: c.copy}, &pb.MoveStep{OldestSnapshot: c.oldest}); got != c.want {
+			if got := state.moveBase(&pb.Tablet{Base: c.copy}, &pb.MoveStep{OldestSnapshot: c.oldest}); got != c.want {
 				t.Errorf("got %d, want %d", got, c.want)
 			}
 		})

@@ -154,15 +154,12 @@ func (c *clusterState) save() *pb.ZeroState {
 func (c *clusterState) describe() *pb.ZeroState {
 	p := &pb.ZeroState{
 		Version: snapshotVersion, Applied: c.applied, ClusterId: c.clusterID,
-		TsBound: c.tsBound, UidBound: c.uidBound, Decided: c.decided, NextIncarnation: c.nextID, NextNode: c.nextNode, UidBounds: c.usedUIDs,
+		TsBound: c.tsBound, Decided: c.decided, OldestSnapshot: c.oldestSnapshot,
+		UidBound: c.uids.next, MinUid: c.uids.lowest, UidBounds: c.uids.used,
+		Followers: c.followers, Policy: c.policy, Access: withoutSecrets(c.access), Site: c.site,
 	}
-	p.Policy, p.OldestSnapshot, p.Access = c.policy, c.oldestSnapshot, withoutSecrets(c.access)
-	p.Followers, p.MinUid, p.Site, p.LastDrops = c.followers, c.minUID, c.site, maps.Clone(c.lastDrops)
-	c.ended.save(p)
-	p.Replicas, p.Members, p.Removed = c.replicas, slices.Clone(c.members), slices.Clone(c.removed)
-	for _, name := range c.tablets.sorted() {
-		p.Tablets = append(p.Tablets, c.tablets.all[name])
-	}
+	c.members.save(p)
+	c.tablets.save(p)
 	for _, name := range c.sortedTypes() {
 		p.Types = append(p.Types, c.types[name])
 	}

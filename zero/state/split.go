@@ -34,9 +34,8 @@ func (c *clusterState) addUpperPart(old, lower *pb.Tablet) {
 	t := proto.CloneOf(lower)
 	t.Predicate = schema.PartName(old.Predicate, graph.UID(old.Move.SplitAt))
 	t.Schema = afterSplit(old.Schema, t.Predicate)
-	t.Incarnation, t.Epoch = old.Move.Id+1, c.nextID
+	t.Incarnation, t.Epoch = old.Move.Id+1, c.tablets.newID()
 	t.Since, t.PreviousCopies = c.decided, nil
-	c.nextID++
 	c.setTablet(t)
 }
 

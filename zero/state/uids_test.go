@@ -16,12 +16,12 @@ func TestReservedRanges(t *testing.T) {
 	c := newCluster(nil, oracle.Limits{})
 	c.apply(&pb.ZeroEntry{Format: fsm.RestoreFormat, Alter: &pb.AlterRequest{UidBounds: []uint64{two + 900}}})
 	c.apply(&pb.ZeroEntry{Format: fsm.UIDRangeFormat, Alter: &pb.AlterRequest{UidBounds: []uint64{two + 50, 70}}})
-	if c.uidBound != 70 {
-		t.Errorf("the next uid is %#x", c.uidBound)
+	if c.uids.next != 70 {
+		t.Errorf("the next uid is %#x", c.uids.next)
 	}
 	c = newCluster(c.describe(), oracle.Limits{})
 	c.apply(&pb.ZeroEntry{Format: fsm.SiteFormat, Alter: &pb.AlterRequest{Site: &pb.OwnSite{Id: 2, JoinedTs: 1}}})
-	if c.uidBound != two+50 || c.minUID != two+50 {
-		t.Errorf("the next uid of the site is %#x, and the lowest one %#x", c.uidBound, c.minUID)
+	if c.uids.next != two+50 || c.uids.lowest != two+50 {
+		t.Errorf("the next uid of the site is %#x, and the lowest one %#x", c.uids.next, c.uids.lowest)
 	}
 }
