@@ -2,15 +2,16 @@ package command
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"dragg/cmd/internal/cli"
 	"dragg/internal/await"
 	"dragg/internal/ports"
 )
@@ -71,103 +72,37 @@ func TestInvalidFlags(t *testing.T) {
 	}
 }
 
-// Of the flags that the user has set for a local cluster, changedAlphaFlags returns those that only Alphas have.
-func TestLocalClusterPassesFlagsOn(t *testing.T) {
-	cmd := Up()
-	if err := cmd.ParseFlags([]string{"--max-staleness", "7s", "--limit-request-size", "1500000", "--log-level", "warn", "--groups", "2"}); err != nil {
-		t.Fatal(err)
-	}
-	got := changedAlphaFlags(cmd.Flags(), &alphaFlags{})
-	slices.Sort(got)
-	if want := []string{"--limit-request-size=1500000", "--max-staleness=7s"}; !slices.Equal(got, want) {
-		t.Errorf("%q, want %q", got, want)
-	}
-}
-
-// If a port is in use, the node reports this before it creates data or calls a Zero. In the test, no Zero is available.
-func TestTakenPort(t *testing.T) {
-	offset := ports.Offset(t, 1)
-	on, err := net.Listen("tcp", fmt.Sprint("localhost:", alphaNodePort+offset))
+// If the ports of a local cluster are in use, it fails before it starts a node. Otherwise its nodes would join the cluster that
+// uses these ports.
+func TestLocalClusterNeedsItsPorts(t *testing.T) {
+	port := cli.ZeroNodePort + ports.Offset(t, 3)
+	taken, err := net.Listen("tcp", fmt.Sprint("localhost:", port))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() {
-		if err := on.Close(); err != nil {
-			t.Error(err)
-		}
-	}()
-	ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
-	defer cancel()
-	f := &serverFlags{log: logFlags{"error", "text"}, data: filepath.Join(t.TempDir(), "new"), security: securityFlags{bind: "localhost", clientCerts: "required"}, offset: offset}
-	err = runAlpha(ctx, f, &alphaFlags{}, []string{ports.Address(t)}, os.Stderr)
-	if err == nil || !strings.Contains(err.Error(), "address already in use") || ctx.Err() != nil {
-		t.Error(err)
-	}
-	if _, err := os.Stat(f.data); err == nil {
-		t.Error("the command created a directory")
-	}
-}
-
-// A second process with the same data directory fails before it calls the cluster. It succeeds after the first process has
-// ended.
-func TestDirectoryLock(t *testing.T) {
+	defer taken.Close()
 	dir := filepath.Join(t.TempDir(), "data")
-	first, err := lockDir("--data", dir)
-	if err != nil {
-		t.Fatal(err)
+	offset := strconv.Itoa(port - cli.ZeroNodePort)
+	_, err = runDragg("up", "--zeros", "3", "--data", dir, "--bind", "localhost", "--port-offset", offset)
+	if want := "port " + strconv.Itoa(port) + " is taken by another process; shift all ports with --port-offset"; err == nil ||
+		!strings.Contains(err.Error(), want) {
+		t.Errorf("%v, want %s", err, want)
 	}
-	if _, err := lockDir("--data", dir); err == nil || !strings.Contains(err.Error(), "another process runs on "+dir) {
-		t.Errorf("second lock: error %v", err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), await.Limit)
-	defer cancel()
-	f := &serverFlags{log: logFlags{"error", "text"}, data: dir, security: securityFlags{bind: "localhost", clientCerts: "required"}, offset: ports.Offset(t, 1)}
-	if err := runAlpha(ctx, f, &alphaFlags{}, []string{ports.Address(t)}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
-		t.Errorf("Alpha on a locked directory: error %v", err)
-	}
-	if err := runZero(ctx, f, &zeroFlags{id: 1}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
-		t.Errorf("Zero on a locked directory: error %v", err)
-	}
-	if err := first.release(); err != nil {
-		t.Fatal(err)
-	}
-	again, err := lockDir("--data", dir)
-	if err := errors.Join(err, again.release()); err != nil {
-		t.Error(err)
+	if _, err := os.Stat(dir); !os.IsNotExist(err) {
+		t.Error("a node started")
 	}
 }
 
-// dragg up refuses a directory with data of another kind of cluster, or of a cluster with more nodes.
-func TestUpChecksDataDir(t *testing.T) {
-	in := func(names ...string) string {
-		dir := t.TempDir()
-		for _, name := range names {
-			if err := os.Mkdir(filepath.Join(dir, name), 0o700); err != nil {
-				t.Fatal(err)
-			}
-		}
-		return dir
-	}
-	three := &localFlags{zeros: 3, groups: 1, replicas: 3}
-	for _, c := range []struct {
-		what string
-		err  error
-		want string // expected error; "" if the directory is accepted
-	}{
-		{"new", checkSingleNodeDir(in()), ""},
-		{"its own", checkSingleNodeDir(in("zero", "alpha")), ""},
-		{"that is not there", checkSingleNodeDir(filepath.Join(in(), "no")), ""},
-		{"of a node", checkSingleNodeDir(in("wal", "p")), "a single node"},
-		{"of a cluster", checkSingleNodeDir(in("zero1", "alpha1")), "start it with the same --zeros"},
-		{"new, for a cluster", three.checkClusterDir(in()), ""},
-		{"of that cluster", three.checkClusterDir(in("zero1", "zero2", "zero3", "alpha1", "alpha2", "alpha3")), ""},
-		{"of fewer", three.checkClusterDir(in("zero1", "alpha1")), ""},
-		{"of more Alphas", three.checkClusterDir(in("zero1", "alpha1", "alpha4")), "must be at least 4"},
-		{"of more Zeros", three.checkClusterDir(in("zero1", "zero4")), "--zeros must be at least 4"},
-		{"of one process", three.checkClusterDir(in("zero", "alpha")), "omit --zeros"},
+// Zeros and Alphas check --my at their start. For a Zero, its entry in --zeros is the default.
+func TestNodesCheckOwnAddress(t *testing.T) {
+	offset := ports.Offset(t, 1)
+	for _, c := range [][]string{
+		{"alpha", "--my", "127.0.0.2:" + strconv.Itoa(cli.AlphaNodePort+offset)},
+		{"zero", "--zeros", "127.0.0.2:" + strconv.Itoa(cli.ZeroNodePort+offset)},
 	} {
-		if c.want == "" && c.err != nil || c.want != "" && (c.err == nil || !strings.Contains(c.err.Error(), c.want)) {
-			t.Errorf("directory with %s: error %v, want %q", c.what, c.err, c.want)
+		_, got := run(t, Root(), "", append(c, "--data", t.TempDir(), "--port-offset", strconv.Itoa(offset))...)
+		if !strings.Contains(got, "add --bind") {
+			t.Errorf("%s: %s", c, got)
 		}
 	}
 }

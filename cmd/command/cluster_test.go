@@ -15,6 +15,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/await"
+	"dragg/internal/ports"
 	"dragg/protos/pb"
 	"dragg/schema"
 	"dragg/zero"
@@ -208,5 +209,34 @@ func TestClusterMoves(t *testing.T) {
 	}
 	if _, err := run("cancel-move", fmt.Sprint(id)); err == nil || !strings.Contains(err.Error(), "has already ended: cancelled (conflict)") {
 		t.Error(err)
+	}
+}
+
+// If a Zero is unavailable, the command uses the next one in the list.
+func TestClusterTriesNextZero(t *testing.T) {
+	if out, err := runDragg("cluster", "status", "--zero", ports.Address(t)+","+someZero(t)); err != nil || !strings.HasPrefix(out, "Cluster ") {
+		t.Error(err, out)
+	}
+}
+
+// If the first part cannot move back because another site is away, a split ends with the reason and the next step.
+func TestSplitWhileSiteIsAway(t *testing.T) {
+	zero := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var response any = admin.Operation{ID: "2", Outcome: admin.OutcomeName(pb.MoveOutcome_ENDED_BASE_TOO_OLD), State: admin.StateFailed}
+		switch r.URL.Path {
+		case "/v1/tablets/friend/split", "/v1/operations/1":
+			response = admin.Operation{ID: "1", From: 1, State: admin.StateDone}
+		case "/v1/topology":
+			response = admin.Sites{Progress: []admin.SiteProgress{{Site: "far", Error: "cut"}}}
+		}
+		w.Header().Set("Content-Type", "application/json")
+		if err := json.NewEncoder(w).Encode(response); err != nil {
+			t.Error(err)
+		}
+	}))
+	defer zero.Close()
+	_, err := runDragg("cluster", "split", "friend", "0x100", "2", "--zero", zero.URL)
+	if err == nil || !strings.Contains(err.Error(), "site far") || !strings.Contains(err.Error(), "dragg cluster move friend 1") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -1,6 +1,3 @@
-// Package command implements the commands of the programs in cmd/zero, cmd/alpha and cmd/dragg. The commands of servers convert
-// their flags to the configuration of a node, open its ports and run it. The others call a server or a loader, and print the result.
-//
-// Every flag can also be set by an environment variable (DRAGG_ and the flag name in capitals, with underscores for dashes) or
-// in a YAML file named by --config. The command line takes precedence over the environment, and the environment over the file.
+// Package command assembles the programs in cmd/zero, cmd/alpha and cmd/dragg from the commands in cmd/internal. Its tests run
+// commands as a user does, and keep the public names.
 package command

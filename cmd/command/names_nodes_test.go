@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"dragg/cluster/admin"
+	"dragg/cmd/internal/cli"
 	"dragg/internal/await"
 	"dragg/internal/ports"
 )
@@ -29,9 +30,9 @@ func TestPublicNamesOfNodes(t *testing.T) {
 	offset := ports.Offset(t, 2)
 	shift := strconv.Itoa(offset)
 	found := names{}
-	zero := namedNode{t, found, "zero", zeroHTTPPort + offset}
-	alpha := namedNode{t, found, "alpha", alphaHTTPPort + offset}
-	zeroAddress := "localhost:" + strconv.Itoa(zeroNodePort+offset)
+	zero := namedNode{t, found, "zero", cli.ZeroHTTPPort + offset}
+	alpha := namedNode{t, found, "alpha", cli.AlphaHTTPPort + offset}
+	zeroAddress := "localhost:" + strconv.Itoa(cli.ZeroNodePort+offset)
 	zero.start("zero", "--port-offset", shift, "--data", t.TempDir(), "--bind", "localhost")
 	alpha.start("alpha", "--port-offset", shift, "--data", t.TempDir(), "--bind", "localhost", "--zero", zeroAddress, "--limit-request", "256MiB")
 	join := []string{"alpha", "--port-offset", strconv.Itoa(offset + 1), "--data", t.TempDir(), "--bind", "localhost", "--zero", zeroAddress}
@@ -53,7 +54,7 @@ func TestPublicNamesOfNodes(t *testing.T) {
 // The printed command also adds an Alpha to a database in one process, whose Alpha then reads tablets of the new group.
 func TestAlphaJoinsUp(t *testing.T) {
 	offset := ports.Offset(t, 2)
-	zero, alpha := namedNode{t, nil, "zero", zeroHTTPPort + offset}, namedNode{t, nil, "alpha", alphaHTTPPort + offset}
+	zero, alpha := namedNode{t, nil, "zero", cli.ZeroHTTPPort + offset}, namedNode{t, nil, "alpha", cli.AlphaHTTPPort + offset}
 	alpha.start("up", "--port-offset", strconv.Itoa(offset), "--data", t.TempDir())
 	alpha.send("POST /mutate?commitNow=true", `{"set": {"name": "Ann"}}`)
 	namedNode{t, nil, "alpha", alpha.port + 1}.start(zero.joinCommand()...)
@@ -143,7 +144,7 @@ func (n namedNode) start(args ...string) {
 		n.t.Fatal(err)
 	}
 	cmd := exec.CommandContext(n.t.Context(), cmp.Or(*namesProgram, self), append(args, "--log-level", "warn")...)
-	cmd.Env, cmd.Stderr = append(withoutSettings(os.Environ()), asDragg+"=1"), n.t.Output()
+	cmd.Env, cmd.Stderr = append(cli.WithoutSettings(os.Environ()), asDragg+"=1"), n.t.Output()
 	if err := cmd.Start(); err != nil {
 		n.t.Fatal(err)
 	}
@@ -294,4 +295,14 @@ func (n namedNode) addDocument() {
 			n.found.add("openapi %s.%s", name, field)
 		}
 	}
+}
+
+// asDragg is an environment variable. If it is set, the test binary runs as the program dragg.
+const asDragg = "COMMAND_TEST_AS_DRAGG"
+
+func TestMain(m *testing.M) {
+	if os.Getenv(asDragg) != "" {
+		os.Exit(Main(Root()))
+	}
+	os.Exit(m.Run())
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"dragg/cmd/internal/cli"
 )
 
 var updateNames = flag.Bool("update", false, "add new public names to the lists in testdata/names, and write docs/commands.md")
@@ -81,9 +83,9 @@ func addCommandNames(t *testing.T, found names, cmd *cobra.Command) {
 		if err := os.WriteFile(file, []byte(strings.Join(keys, "")), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := fill(cmd.Flags(), func(variable string) (string, bool) {
+		if _, err := cli.Fill(cmd.Flags(), func(variable string) (string, bool) {
 			found.add("%s $%s", path, variable)
-			if variable == envName("config") {
+			if variable == cli.EnvName("config") {
 				return file, true
 			}
 			return "", false

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"dragg/cmd/internal/cli"
 )
 
 // An earlier name sets its successor from the command line, the environment and the file, with the usual precedence.
@@ -38,7 +40,7 @@ func TestOldFlags(t *testing.T) {
 		if err := cmd.ParseFlags(append(strings.Fields(c.arg), "--config", path)); err != nil {
 			t.Fatal(err)
 		}
-		renames, err := fill(cmd.Flags(), func(name string) (string, bool) {
+		renames, err := cli.Fill(cmd.Flags(), func(name string) (string, bool) {
 			value, ok := strings.CutPrefix(c.variable, name+"=")
 			if !ok {
 				return "", false
@@ -47,7 +49,7 @@ func TestOldFlags(t *testing.T) {
 		})
 		var warned []string
 		for _, r := range renames {
-			warned = append(warned, r.old)
+			warned = append(warned, r.Old)
 		}
 		f := cmd.Flags().Lookup(c.flag)
 		if err != nil || f.Value.String() != c.want || !slices.Equal(warned, strings.Fields(c.warning)) || c.warning != "" && !f.Changed {
@@ -77,17 +79,6 @@ func TestOldNamesWarnAndAreHidden(t *testing.T) {
 	}
 }
 
-// No value of --limit-request-size keeps a server from starting.
-func TestRequestLimit(t *testing.T) {
-	for limit, want := range map[size]int{0: 64 << 20, 1000: 1000, 128 << 20: 128 << 20, 1 << 30: 128 << 20} {
-		var log strings.Builder
-		got := (&alphaFlags{requestBytes: limit}).requestLimit(slog.New(slog.NewTextHandler(&log, nil)))
-		if got != want || (log.Len() > 0) != (int(limit) > want) {
-			t.Errorf("%d: %d, log %q", limit, got, log.String())
-		}
-	}
-}
-
 // Only a variable that no command reads causes a warning. It names the nearest variable, and omits the value.
 func TestUnknownVariables(t *testing.T) {
 	for entry, want := range map[string]string{
@@ -107,7 +98,7 @@ func TestUnknownVariables(t *testing.T) {
 		"DRAGG_ALPHA_PORT_8080_TCP=tcp://a:80": "",
 	} {
 		var b strings.Builder
-		warnOfUnknownVariables(slog.New(slog.NewTextHandler(&b, nil)), []string{entry})
+		cli.WarnOfUnknownVariables(slog.New(slog.NewTextHandler(&b, nil)), Root, []string{entry})
 		if log := b.String(); want == "" && log != "" || want != "" && !strings.Contains(log, "nearest="+want) || strings.Contains(log, "secret") {
 			t.Errorf("%s: %s", entry, cmp.Or(log, "no warning"))
 		}
@@ -122,7 +113,7 @@ func TestVariablesOfScripts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := variablesFor(cmd, environment); !slices.Equal(got, want) {
+		if got := cli.VariablesFor(cmd, Root, environment); !slices.Equal(got, want) {
 			t.Errorf("dragg %s may warn about %q, want %q", name, got, want)
 		}
 	}

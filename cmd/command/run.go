@@ -6,28 +6,16 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"syscall"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	_ "golang.org/x/crypto/x509roots/fallback" // for systems without certificates of public authorities, such as the container image
+
+	"dragg/cmd/internal/cli"
+	"dragg/cmd/internal/client"
+	"dragg/cmd/internal/operator"
 )
-
-// release is the version of this source tree.
-const release = "0.1.0"
-
-// Version returns the release, with the commit if the build recorded it.
-func Version() string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, s := range info.Settings {
-			if s.Key == "vcs.revision" && len(s.Value) >= 12 {
-				return "v" + release + "-" + s.Value[:12]
-			}
-		}
-	}
-	return "v" + release
-}
 
 // Main runs a command until it ends or the process receives a signal to stop. It returns the exit status.
 func Main(cmd *cobra.Command) int {
@@ -49,27 +37,14 @@ func Main(cmd *cobra.Command) int {
 func execute(ctx context.Context, cmd *cobra.Command) error {
 	begun := false
 	cmd.PersistentPreRun = func(*cobra.Command, []string) { begun = true }
-	called, err := cmd.ExecuteContextC(ctx)
+	called, err := cmd.ExecuteContextC(cli.WithRoot(ctx, Root))
 	switch {
 	case err == nil:
 		return nil
-	case isStopped(ctx, err):
+	case cli.IsStopped(ctx, err):
 		return fmt.Errorf("interrupted: %w", err)
 	case !begun:
 		return fmt.Errorf("%w\nusage: %s (see %s --help)", err, called.UseLine(), called.CommandPath())
-	}
-	return err
-}
-
-// isStopped reports whether a signal to stop caused the error of a command.
-func isStopped(ctx context.Context, err error) bool {
-	return errors.Is(err, context.Canceled) && ctx.Err() != nil
-}
-
-// untilStopped returns the error of a command that runs until it receives a signal to stop. The signal itself is not an error.
-func untilStopped(ctx context.Context, err error) error {
-	if isStopped(ctx, err) {
-		return nil
 	}
 	return err
 }
@@ -86,11 +61,11 @@ func Root() *cobra.Command {
 	}
 	root.AddCommand(
 		Up(), Zero(), Alpha(), Live(), Bulk(), Import(), Export(), Query(), Mutate(), Schema(), Changes(), Feed(), Adapter(), GraphQL(), Site(),
-		MCP(), Cluster(), Backup(), Restore(), Recover(), Cert(), Access(), Login(), ACL(), Key(), Audit(), Fsck(), Debug(), version(),
+		MCP(), Cluster(), Backup(), Restore(), operator.Recover(), Cert(), Access(), Login(), ACL(), Key(), Audit(), Fsck(), Debug(), version(),
 	)
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
 		var invalid *pflag.InvalidValueError
-		if errors.As(err, &invalid) && invalid.GetFlag().Value.Type() == credentialsType { // the message of err contains the password
+		if errors.As(err, &invalid) && invalid.GetFlag().Value.Type() == client.CredentialsType { // the message of err contains the password
 			return fmt.Errorf("--%s: %w", invalid.GetFlag().Name, invalid.Unwrap())
 		}
 		return err

@@ -3,8 +3,17 @@ package command
 import (
 	"context"
 	"io"
+	"net/http/httptest"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"dragg/cmd/internal/cli"
+	"dragg/internal/ports"
 )
 
 // If a flag or the number of arguments is wrong, the error contains the usage. Errors of the command itself do not contain it.
@@ -56,6 +65,77 @@ func TestInterruptedCommand(t *testing.T) {
 		err := execute(ctx, cmd)
 		if isError := err != nil; isError != c.interrupted || isError && !strings.HasPrefix(err.Error(), "interrupted: ") {
 			t.Errorf("%s: %v", c.args, err)
+		}
+	}
+}
+
+// Every flag of these commands has a help text, and no two flags of a command have the same environment variable.
+func TestFlagsOfEveryCommand(t *testing.T) {
+	for _, cmd := range []*cobra.Command{Zero(), Alpha(), Up(), Live(), Query(), Mutate(), Schema(), MCP()} {
+		seen := map[string]string{}
+		cmd.Flags().VisitAll(func(f *pflag.Flag) {
+			if f.Usage == "" {
+				t.Errorf("%s --%s has no help", cmd.Name(), f.Name)
+			}
+			if other, ok := seen[cli.EnvName(f.Name)]; ok {
+				t.Errorf("%s: --%s and --%s share a variable", cmd.Name(), f.Name, other)
+			}
+			seen[cli.EnvName(f.Name)] = f.Name
+		})
+		if cmd.Short == "" || cmd.RunE == nil {
+			t.Errorf("%s has no description", cmd.Name())
+		}
+	}
+}
+
+// If an address is wrong, the command fails within seconds, and the error contains the next step. The test uses a port on which
+// no server runs, and the port of another service.
+func TestWrongAddress(t *testing.T) {
+	other := httptest.NewServer(nil)
+	defer other.Close()
+	http := strings.TrimPrefix(other.URL, "http://")
+	schema := filepath.Join("..", "..", "examples", "film", "film.schema")
+	closed := ports.Address(t)
+	for _, address := range []string{closed, http} {
+		for _, args := range [][]string{{"query", "{ q(func: uid(1)) { uid } }"}, {"mutate", "{}"}, {"schema"}} {
+			_, err := runDragg(append(args, "--alpha", address)...)
+			if err == nil || !strings.HasPrefix(err.Error(), "no Alpha responds at "+address+": check that") {
+				t.Errorf("%v at %s: %v", args, address, err)
+			}
+		}
+	}
+	_, alpha := fakeAlpha(t)
+	_, err := runDragg("live", "--schema", schema, "--alpha", alpha, "--zero", closed)
+	if err == nil || !strings.HasPrefix(err.Error(), "no Zero responds at "+closed+": give the address") {
+		t.Error(err)
+	}
+	if _, err := runDragg("cluster", "nodes", "--zero", other.URL); err == nil || !strings.Contains(err.Error(), "not from a Zero") {
+		t.Error(err)
+	}
+	if _, err := runDragg("cluster", "nodes", "--zero", closed); err == nil ||
+		!strings.HasPrefix(err.Error(), "no Zero responds at http://"+closed+"/v1/nodes: check that") {
+		t.Error(err)
+	}
+}
+
+// An environment variable sets flags of the same type in all commands.
+func TestEnvironmentVariablesAreConsistent(t *testing.T) {
+	kinds := map[string][]string{}
+	var visit func(cmd *cobra.Command)
+	visit = func(cmd *cobra.Command) {
+		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			if kind := f.Value.Type(); !slices.Contains(kinds[cli.FlagVariable(f)], kind) {
+				kinds[cli.FlagVariable(f)] = append(kinds[cli.FlagVariable(f)], kind)
+			}
+		})
+		for _, c := range cmd.Commands() {
+			visit(c)
+		}
+	}
+	visit(Root())
+	for name, k := range kinds {
+		if len(k) > 1 {
+			t.Errorf("%s sets flags of the types %v", name, k)
 		}
 	}
 }

@@ -1,0 +1,20 @@
+package cli
+
+import (
+	"runtime/debug"
+)
+
+// release is the version of this source tree.
+const release = "0.1.0"
+
+// Version returns the release, with the commit if the build recorded it.
+func Version() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, s := range info.Settings {
+			if s.Key == "vcs.revision" && len(s.Value) >= 12 {
+				return "v" + release + "-" + s.Value[:12]
+			}
+		}
+	}
+	return "v" + release
+}

@@ -1,0 +1,5 @@
+package devcluster
+
+import "syscall"
+
+func childAttributes() *syscall.SysProcAttr { return nil }

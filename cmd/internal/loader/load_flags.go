@@ -1,0 +1,75 @@
+package loader
+
+import (
+	"fmt"
+	"os"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"dragg/load/live"
+)
+
+// loadFlags are the flags of all commands that load files.
+type loadFlags struct{ onError, mappingTo string }
+
+// add adds the flags of the commands that load any files.
+func (l *loadFlags) add(f *pflag.FlagSet, cfg *live.Config, xidUse string) {
+	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files and directories with RDF, JSON, CSV or GraphML; - for standard input")
+	f.StringVarP(&cfg.Schema, "schema", "s", "", "file with schema text, applied before the data")
+	f.StringVarP(&cfg.XIDDir, "xidmap", "x", "", xidUse)
+	f.StringVar(&cfg.Format, "input-format", "", "rdf, turtle, json, neo4j, graphml or csv; detected by default")
+	f.StringVar(&cfg.IRIPredicate, "iri-predicate", "iri", "predicate that stores the IRI of each node; - for none")
+	f.StringVar(&cfg.Namespaces, "namespaces", "", "namespaces of an export to load: one number, pairs such as 0=0,2=1, or all")
+	addEncoding(f, cfg)
+	l.addCommon(f, cfg)
+	l.addTables(f, cfg)
+}
+
+func addEncoding(f *pflag.FlagSet, cfg *live.Config) {
+	f.StringVar(&cfg.Encoding, "encoding", "", "encoding of the files, such as windows-1250; UTF-8, UTF-16 and Windows-1252 are detected")
+}
+
+func (l *loadFlags) addCommon(f *pflag.FlagSet, cfg *live.Config) {
+	f.StringVar(&l.onError, "on-error", "stop", "action for a record that cannot be loaded: stop or skip")
+	f.StringVar(&cfg.SkippedTo, "skipped-file", "skipped.txt", "file for the records that --on-error skip omits")
+	f.BoolVar(&cfg.DryRun, "dry-run", false, "check the files and show the chosen types, keys and edges, without loading")
+	f.StringVarP(&cfg.UpsertPredicate, "upsert-predicate", "U", "", "predicate that identifies nodes, so that a second load updates them")
+}
+
+func (l *loadFlags) addTables(f *pflag.FlagSet, cfg *live.Config) {
+	t := &cfg.Table
+	f.StringVarP(&cfg.Mapping, "mapping", "m", "", "YAML file that describes the tables")
+	f.StringVar(&l.mappingTo, "write-mapping", "", "file to write with the choices for the tables, as a mapping")
+	f.StringVar(&t.Type, "type", "", "type of the rows of tables; by default the name of the file")
+	f.StringVar(&t.Key, "key", "", "columns that identify a row; by default the first one, if it is unique")
+	f.StringVar(&t.Separator, "separator", "", "separator of cells, such as ; or tab; detected by default")
+	f.IntVar(&t.Header, "header", 0, "line with the names of the columns; detected by default")
+	f.StringSliceVar(&t.Names, "names", nil, "names of the columns of tables without a header")
+	f.StringVar(&t.Decimal, "decimal", "", "decimal mark in tables: point or comma; detected by default")
+	f.StringVar(&t.Dates, "dates", "", "order of dates such as 01/02/2024: dmy or mdy; detected by default")
+	f.StringSliceVar(&t.Missing, "missing", nil, "texts of cells that stand for no value, such as NULL")
+}
+
+// set completes cfg from the flags, and makes the load print its choices and its progress.
+func (l *loadFlags) set(cmd *cobra.Command, cfg *live.Config) error {
+	if cfg.SkipErrors = l.onError == "skip"; !cfg.SkipErrors && l.onError != "stop" {
+		return fmt.Errorf("--on-error must be stop or skip, not %q", l.onError)
+	}
+	out := cmd.OutOrStdout()
+	cfg.Input, cfg.Progress = cmd.InOrStdin(), out
+	cfg.OnPlan = func(p *live.Plan) error {
+		err := p.Print(out, cfg.DryRun)
+		if err == nil && l.mappingTo != "" {
+			if p.Mapping == "" {
+				return fmt.Errorf("--write-mapping: none of the files is a table, so %s is not written", l.mappingTo)
+			}
+			err = os.WriteFile(l.mappingTo, []byte(p.Mapping), 0o600)
+		}
+		if err == nil && cfg.DryRun {
+			_, err = fmt.Fprintf(out, "dry run: %d records read = %d to load + %d to skip\n", p.Records, p.Records-p.Skipped, p.Skipped)
+		}
+		return err
+	}
+	return nil
+}

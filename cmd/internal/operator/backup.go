@@ -1,0 +1,172 @@
+package operator
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"google.golang.org/grpc/metadata"
+
+	"dragg/cmd/internal/cli"
+	"dragg/cmd/internal/client"
+	"dragg/graph"
+	"dragg/load/backup"
+	"dragg/protos/pb"
+)
+
+// backupFlags are the flags that the commands backup and restore share.
+type backupFlags struct {
+	cfg   backup.Config
+	at    client.Target
+	store string
+	token string
+	log   cli.LogFlags
+}
+
+func (b *backupFlags) add(cmd *cobra.Command, flag, use string) {
+	f := cmd.Flags()
+	f.StringVar(&b.store, flag, "", use+": a directory, or s3://BUCKET/PATH")
+	f.StringVar(&b.cfg.KeyFile, "encryption-key", "", "file with the key that encrypts the backup, of 16, 24 or 32 bytes")
+	f.StringVar(&b.token, "auth-token", "", "administrative token, if the Alpha has one (--security)")
+	b.at.AddAlpha(f)
+	b.at.AddOffset(f)
+	b.log.Add(f)
+}
+
+// run calls fn with the backup.Config that the flags describe.
+func (b *backupFlags) run(cmd *cobra.Command, flag string, fn func(context.Context, backup.Config) error) (err error) {
+	if b.store == "" {
+		return fmt.Errorf("specify --%s with a directory, or s3://BUCKET/PATH", flag)
+	}
+	if b.cfg.Store, err = backup.OpenStore(b.store); err != nil {
+		return fmt.Errorf("--%s: %w", flag, err)
+	}
+	if b.cfg.Logger, err = b.log.Logger(cmd.ErrOrStderr()); err != nil {
+		return err
+	}
+	return client.WithClient(cmd.Context(), &b.at, false, func(c *client.Client) error {
+		cluster := backup.Client{Backups: pb.NewBackupClient(c.Conn), Changes: pb.NewChangeStreamClient(c.Conn)}
+		b.cfg.Source, b.cfg.Target = cluster, cluster
+		ctx := cmd.Context()
+		if b.token != "" {
+			ctx = metadata.AppendToOutgoingContext(ctx, "auth-token", b.token)
+		}
+		return fn(ctx, b.cfg)
+	})
+}
+
+// Backup returns the command that backs up a running cluster.
+func Backup() *cobra.Command {
+	b, rate := &backupFlags{}, cli.Size(0)
+	keep := time.Duration(0)
+	cmd := &cobra.Command{
+		Use: "backup", Short: "Back up a running cluster", Args: cobra.NoArgs,
+		Long: "Back up all data, definitions, users and groups of a running cluster.\n\n" +
+			"The first backup in a directory contains everything, and each later one the transactions since then. An interrupted backup\n" +
+			"continues when you run the command again. The environment contains the credentials for S3, as for other clients:\n" +
+			"AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL.",
+		Example: "  dragg backup --to /backup/shop\n  dragg backup check /backup/shop\n" +
+			"  dragg backup schedule add nightly --to s3://backups/shop --every 24h --keep 720h\n" +
+			"  dragg restore --from /backup/shop --at 2026-12-01T09:59:30Z",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			b.cfg.BytesPerSecond = int(rate)
+			return b.run(cmd, "to", func(ctx context.Context, cfg backup.Config) error {
+				m, err := backup.RunAndPrune(ctx, cfg, keep)
+				if err != nil {
+					return err
+				}
+				_, err = fmt.Fprintf(cmd.OutOrStdout(), "The %s backup up to %s is complete.\n", kindOf(m), timeOf(m.Upto))
+				return err
+			})
+		},
+	}
+	b.add(cmd, "to", "destination")
+	cmd.Flags().BoolVar(&b.cfg.Full, "full", false, "back up everything, not only the transactions since the last backup")
+	cmd.Flags().BoolVar(&b.cfg.Fast, "fast", false, "read at full speed, which slows down clients")
+	cmd.Flags().Var(&rate, "rate", "maximum bytes per second, before compression; 0 for no limit")
+	cmd.Flags().DurationVar(&keep, "keep", 0,
+		"time for which every past state can be restored; deletes backups that this does not need; 0 keeps all backups")
+	cmd.AddCommand(checkBackup(), scheduleBackups())
+	return cli.Configurable(cmd)
+}
+
+func kindOf(m *backup.Manifest) string {
+	if m.IsFull() {
+		return "full"
+	}
+	return "incremental"
+}
+
+func timeOf(ts graph.Timestamp) string { return ts.Time().UTC().Format(time.RFC3339Nano) }
+
+func checkBackup() *cobra.Command {
+	keyFile := ""
+	cmd := &cobra.Command{
+		Use: "check DIRECTORY", Short: "Check that backups can be restored", Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			s, err := backup.OpenStore(args[0])
+			if err != nil {
+				return err
+			}
+			all, err := backup.Check(cmd.Context(), s, keyFile)
+			if err != nil {
+				return err
+			}
+			var rows [][]any
+			for _, m := range all {
+				bytes := 0
+				for _, f := range m.Files {
+					bytes += f.Bytes
+				}
+				rows = append(rows, []any{timeOf(m.Upto), kindOf(m), len(m.Files), cli.FormatSize(int64(bytes))})
+			}
+			return (&Operation{out: cmd.OutOrStdout()}).printTable("END KIND FILES SIZE", rows)
+		},
+	}
+	cmd.Flags().StringVar(&keyFile, "encryption-key", "", "file with the key of an encrypted backup")
+	return cli.Configurable(cmd)
+}
+
+// Restore returns the command that restores a backup.
+func Restore() *cobra.Command {
+	b, at, only, into := &backupFlags{}, "", &backup.Selection{}, uint64(0)
+	cmd := &cobra.Command{
+		Use: "restore", Short: "Restore a backup", Args: cobra.NoArgs,
+		Long: "Restore the data of any moment between the first and the last backup into a new cluster.\n\n" +
+			"It may have another number of groups. " +
+			"Start the new cluster without --access. It has the users and groups of the backup afterwards.",
+		Example: "  dragg restore --from /backup/shop\n  dragg restore --from s3://backups/shop --at 2026-12-01T09:59:30Z\n" +
+			"  dragg restore --from /backup/shop --at 10m --predicates name,age     # into the running cluster\n" +
+			"  dragg restore --from /backup/shop --namespace 3 --into-namespace 7",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			var ts graph.Timestamp
+			if at != "" {
+				var err error
+				if ts, err = graph.ParseTimestamp(at, time.Now()); err != nil {
+					return fmt.Errorf("--at: %w", err)
+				}
+			}
+			if len(only.Predicates) > 0 || cmd.Flags().Changed("namespace") {
+				if only.Into = only.Namespace; cmd.Flags().Changed("into-namespace") {
+					only.Into = graph.Namespace(into)
+				}
+				b.cfg.Only = only
+			}
+			return b.run(cmd, "from", func(ctx context.Context, cfg backup.Config) error {
+				ts, err := backup.Restore(ctx, cfg, ts)
+				if err == nil {
+					_, err = fmt.Fprintf(cmd.OutOrStdout(), "The data as of %s is restored.\n", timeOf(ts))
+				}
+				return err
+			})
+		},
+	}
+	b.add(cmd, "from", "directory of the backups")
+	cmd.Flags().StringSliceVar(&only.Predicates, "predicates", nil, "restore only these predicates, into a cluster that lacks them")
+	cmd.Flags().Uint64Var((*uint64)(&only.Namespace), "namespace", 0, "restore only this namespace, without its users and groups")
+	cmd.Flags().Uint64Var(&into, "into-namespace", 0, "existing namespace to which the data of --namespace is written; default: the same")
+	cmd.Flags().StringVar(&at, "at", "",
+		"moment to restore: a time such as 2026-12-01T10:00:00Z, a duration before now such as 10m, or a commit_ts; default: the newest backup")
+	return cli.Configurable(cmd)
+}

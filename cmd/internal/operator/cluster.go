@@ -1,0 +1,337 @@
+package operator
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"dragg/cluster/admin"
+	"dragg/cmd/internal/cli"
+	"dragg/cmd/internal/client"
+)
+
+// Cluster returns the command that displays and changes a cluster.
+func Cluster() *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "cluster", Short: "Show a cluster, and change its members, leaders and tablet placement",
+		Long: "Each command sends a request to any Zero, which forwards it to the leading Zero. Commands that change the cluster\n" +
+			"must run on the machine of a Zero, or use the token or certificate of an operator.",
+		Example: "  dragg cluster status\n" +
+			"  dragg cluster transfer-leader 1 3        # make node 3 the leader of group 1\n" +
+			"  dragg cluster move name 2        # move the predicate name to group 2\n" +
+			"  dragg cluster rebalance plan     # show the moves that would rebalance the groups\n" +
+			"  dragg cluster nodes --json | jq '.nodes[].address'",
+		Args: cobra.NoArgs, RunE: cli.ShowHelp, FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
+	}
+	cmd.AddCommand(
+		showCommand("status", "Show a summary of the cluster and its problems", showStatus),
+		showCommand("nodes", "Show the nodes, including removed ones", showNodes),
+		showCommand("groups", "Show the leader, members and size of each group", showGroups),
+		showCommand("tablets", "Show the group, size and load of each tablet", showTablets),
+		addNode(), removeNode(), transferLeader(), drain(), undrain(),
+		moveTablet(), splitTablet(), showCommand("moves", "Show the running moves and their progress", showMoves), cancelMove(),
+		operations(), rebalance(),
+	)
+	cmd.AddCommand(oldClusterCommands()...)
+	return cmd
+}
+
+// Operation contains the flags of a command that uses the REST API of a Zero, and sends the requests.
+type Operation struct {
+	At     client.Target
+	token  string
+	client http.Client
+	asJSON bool // print the response as JSON
+	out    io.Writer
+}
+
+// add adds the flags that all requests share.
+func (o *Operation) add(cmd *cobra.Command) *cobra.Command {
+	o.At.AddZero(cmd.Flags(), []string{"localhost"}, ", or address or URL of the HTTP service")
+	o.At.AddOffset(cmd.Flags())
+	cmd.Flags().StringVar(&o.token, "token", "", "token of an operator, from dragg login or dragg access add-program")
+	dialer := net.Dialer{Timeout: client.ReachTimeout}
+	o.client.Transport = &http.Transport{Proxy: http.ProxyFromEnvironment, DialContext: dialer.DialContext}
+	cmd.Flags().BoolVar(&o.asJSON, "json", false, "print the response as JSON")
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		o.out = cmd.OutOrStdout()
+		return run(cmd, args)
+	}
+	return cli.Configurable(cmd)
+}
+
+// operationTimeout limits one request. An election may take seconds.
+const operationTimeout = 30 * time.Second
+
+// call sends a request and decodes the response into result. With --json, it prints the response, and show is false:
+// the caller must not print the result.
+func (o *Operation) call(ctx context.Context, method, path string, body, result any) (show bool, err error) {
+	raw, err := o.Send(ctx, method, path, body)
+	if err != nil {
+		return false, err
+	}
+	if o.asJSON {
+		return false, cli.PrintJSON(o.out, raw)
+	}
+	return true, o.Read(raw, result)
+}
+
+// Read decodes a response of a Zero into result.
+func (o *Operation) Read(raw []byte, result any) error {
+	if err := json.Unmarshal(raw, result); err != nil {
+		return fmt.Errorf("unexpected response, not from a Zero: %w", err)
+	}
+	return nil
+}
+
+// Send sends a request to the first Zero that accepts a connection.
+func (o *Operation) Send(ctx context.Context, method, path string, body any) (raw []byte, err error) {
+	ctx, cancel := context.WithTimeout(ctx, operationTimeout)
+	defer cancel()
+	var text []byte
+	if body != nil {
+		if text, err = json.Marshal(body); err != nil {
+			return nil, err
+		}
+	}
+	for _, zero := range o.At.Zeros {
+		if raw, err = o.sendTo(ctx, method, o.At.ZeroURL(ctx, zero)+path, text); !refusesConnection(err) {
+			return raw, err
+		}
+	}
+	return nil, err
+}
+
+// refusesConnection reports whether err means that no server has received the request.
+func refusesConnection(err error) bool {
+	failed, ok := errors.AsType[*net.OpError](err)
+	return ok && failed.Op == "dial"
+}
+
+func (o *Operation) sendTo(ctx context.Context, method, url string, body []byte) (raw []byte, err error) {
+	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
+	if err != nil {
+		return nil, fmt.Errorf("--zero: %w", err)
+	}
+	req.Header.Set("Content-Type", "application/json")
+	if o.token != "" {
+		req.Header.Set("Authorization", "Bearer "+o.token)
+	}
+	if t, ok := o.client.Transport.(*http.Transport); ok && t.TLSClientConfig == nil {
+		if t.TLSClientConfig, err = o.At.TLS(); err != nil {
+			return nil, err
+		}
+	}
+	resp, err := o.client.Do(req)
+	if err != nil {
+		return nil, fmt.Errorf("no Zero responds at %s: check that it runs, and give its address with --zero, or --port-offset as for "+
+			"the server: %w", url, err)
+	}
+	raw, err = io.ReadAll(resp.Body)
+	if err := errors.Join(err, resp.Body.Close()); err != nil {
+		return nil, fmt.Errorf("%s: %w", url, err)
+	}
+	if resp.StatusCode == http.StatusOK || resp.StatusCode == http.StatusAccepted {
+		return raw, nil
+	}
+	var refused admin.Error
+	if err := json.Unmarshal(raw, &refused); err != nil || refused.Message == "" {
+		return nil, fmt.Errorf("unexpected response from %s, not from a Zero: status %s; give the address of a Zero with --zero",
+			url, resp.Status)
+	}
+	return nil, apiError(refused)
+}
+
+// apiError is an error response of a Zero.
+type apiError admin.Error
+
+// Error returns the message and the code.
+func (r apiError) Error() string { return fmt.Sprintf("%s (%s)", r.Message, r.Code) }
+
+// showCommand returns a command that only displays information. show requests and prints it.
+func showCommand(name, short string, show func(ctx context.Context, o *Operation) error) *cobra.Command {
+	o := &Operation{}
+	return o.add(&cobra.Command{
+		Use: name, Short: short, Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return show(cmd.Context(), o) },
+	})
+}
+
+// removeCommand returns a command that deletes an object of the REST API. The URL path of the object is path, a slash, and the argument of
+// the command. message is the format of the printed message, with %s for the name of the object.
+func removeCommand(use, short, path, message string, hasNamespace bool) *cobra.Command {
+	o, namespace := &Operation{}, uint64(0)
+	cmd := &cobra.Command{
+		Use: use, Short: short, Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if args[0] == "" {
+				return errors.New("the name is empty")
+			}
+			var removed struct{ Name string }
+			at := path + "/" + url.PathEscape(args[0])
+			if hasNamespace {
+				at += fmt.Sprintf("?namespace=%d", namespace)
+			}
+			show, err := o.call(cmd.Context(), http.MethodDelete, at, nil, &removed)
+			if err != nil || !show {
+				return err
+			}
+			_, err = fmt.Fprintf(o.out, message+"\n", removed.Name)
+			return err
+		},
+	}
+	if hasNamespace {
+		cmd.Flags().Uint64Var(&namespace, "namespace", 0, "namespace of NAME")
+	}
+	return o.add(cmd)
+}
+
+// PrintTable prints a table to the output of the command.
+func (o *Operation) printTable(head string, rows [][]any) error {
+	return cli.PrintTable(o.out, head, rows)
+}
+
+func showGroups(ctx context.Context, o *Operation) error {
+	var a admin.Groups
+	if show, err := o.call(ctx, http.MethodGet, "/v1/groups", nil, &a); !show {
+		return err
+	}
+	return o.groups(a)
+}
+
+func (o *Operation) groups(a admin.Groups) error {
+	var rows [][]any
+	for _, g := range a.Groups {
+		rows = append(rows, []any{g.ID, formatLeader(g.Leader), list(g.Voters), list(g.Learners), g.Tablets, formatBytes(g.Bytes)})
+	}
+	return o.printTable("GROUP LEADER VOTERS LEARNERS TABLETS SIZE", rows)
+}
+
+func showTablets(ctx context.Context, o *Operation) error {
+	var a admin.Tablets
+	if show, err := o.call(ctx, http.MethodGet, "/v1/tablets", nil, &a); !show {
+		return err
+	}
+	var rows [][]any
+	for _, t := range a.Tablets {
+		size, load, moving := "", "", ""
+		if t.Bytes != nil {
+			size = formatBytes(*t.Bytes)
+		}
+		if t.Load != nil {
+			load = fmt.Sprintf("%.1f/s", *t.Load)
+		}
+		if t.MovingTo != 0 {
+			moving = fmt.Sprintf("group %d", t.MovingTo)
+		}
+		rows = append(rows, []any{t.Predicate, t.Group, size, load, t.Epoch, moving})
+	}
+	return o.printTable("PREDICATE GROUP SIZE LOAD EPOCH MOVING-TO", rows)
+}
+
+func showStatus(ctx context.Context, o *Operation) error {
+	var c admin.Cluster
+	if show, err := o.call(ctx, http.MethodGet, "/v1/cluster", nil, &c); !show {
+		return err
+	}
+	var groups admin.Groups
+	if _, err := o.call(ctx, http.MethodGet, "/v1/groups", nil, &groups); err != nil {
+		return err
+	}
+	var nodes admin.Nodes
+	if _, err := o.call(ctx, http.MethodGet, "/v1/nodes", nil, &nodes); err != nil {
+		return err
+	}
+	if _, err := fmt.Fprintf(o.out, "Cluster %s: %d Zeros, %d groups of up to %d voters, %d Alphas, %d tablets.\n\n",
+		c.ID, c.Zeros, c.Groups, c.Replicas, c.Alphas, c.Tablets); err != nil {
+		return err
+	}
+	if err := o.groups(groups); err != nil {
+		return err
+	}
+	for _, problem := range problems(c, groups, nodes) {
+		if _, err := fmt.Fprintln(o.out, "\n! "+problem); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// problems returns the problems of a cluster that an operator should investigate.
+func problems(c admin.Cluster, groups admin.Groups, nodes admin.Nodes) (out []string) {
+	for _, g := range groups.Groups {
+		switch {
+		case g.Leader == 0:
+			out = append(out, fmt.Sprintf("Group %d has no leader. If this persists, check that a majority of its members is running.", g.ID))
+		case g.ID != 0 && len(g.Voters) < int(c.Replicas):
+			out = append(out, fmt.Sprintf("Group %d has %d of %d voters. Start more Alphas.", g.ID, len(g.Voters), c.Replicas))
+		case len(g.Voters) == 2:
+			out = append(out, fmt.Sprintf("Group %d has 2 voters and becomes unavailable if either fails. Three voters tolerate one failure.", g.ID))
+		}
+	}
+	for _, n := range nodes.Nodes {
+		if n.Unresponsive {
+			out = append(out, fmt.Sprintf("Node %d of group %d at %s is unresponsive.", n.ID, n.Group, n.Address))
+		}
+	}
+	return out
+}
+
+func numberOf(what, text string) (uint64, error) {
+	n, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		shown := map[string]string{"NODE": "nodes", "GROUP": "groups", "MOVE": "moves"}[what]
+		return 0, fmt.Errorf("%s: %q is not a number; dragg cluster %s lists the valid ones", what, text, shown)
+	}
+	return n, nil
+}
+
+// formatLeader formats the id of a leader, or returns "" if it is unknown.
+func formatLeader(id uint64) string {
+	if id == 0 {
+		return ""
+	}
+	return strconv.FormatUint(id, 10)
+}
+
+func list(ids []uint64) string {
+	out := make([]string, len(ids))
+	for i, id := range ids {
+		out[i] = strconv.FormatUint(id, 10)
+	}
+	return strings.Join(out, ",")
+}
+
+// formatBytes formats a size with a binary unit.
+func formatBytes(n int64) string {
+	units := []string{"B", "KiB", "MiB", "GiB", "TiB"}
+	v, unit := float64(n), 0
+	for v >= 1024 && unit < len(units)-1 {
+		v, unit = v/1024, unit+1
+	}
+	if unit == 0 {
+		return fmt.Sprintf("%d B", n)
+	}
+	return fmt.Sprintf("%.1f %s", v, units[unit])
+}
+
+// oldClusterCommands returns the subcommands of dragg cluster under their earlier names.
+func oldClusterCommands() []*cobra.Command {
+	return []*cobra.Command{
+		cli.WithOldName("add", addNode()),
+		cli.WithOldName("cancel", cancelMove()),
+		cli.WithOldName("promote", transferLeader()),
+	}
+}

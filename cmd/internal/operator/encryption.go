@@ -1,0 +1,74 @@
+package operator
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"dragg/cmd/internal/cli"
+	"dragg/storage/keyring"
+)
+
+// Key returns the command for encryption keys.
+func Key() *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "key", Short: "Replace the key of encrypted data", Args: cobra.NoArgs, RunE: cli.ShowHelp,
+		FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
+	}
+	cmd.AddCommand(keyRotate())
+	return cmd
+}
+
+func keyRotate() *cobra.Command {
+	var dir, oldFile, newFile string
+	cmd := &cobra.Command{
+		Use: "rotate", Short: "Replace the key of a node, which may be running", Args: cobra.NoArgs,
+		Long: "rotate encrypts the file \"keys\" in the data directory with a new key. The data itself does not change, because this file\n" +
+			"contains its keys. The node can run: it needs the new key when it starts the next time.",
+		Example: "  openssl rand -hex 32 > new.key\n  dragg key rotate --data ./data --encryption-key old.key --new-key new.key",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if oldFile == "" || newFile == "" {
+				return errors.New("specify the current key with --encryption-key and the new one with --new-key")
+			}
+			return rotateKeys(dir, oldFile, newFile, cmd.OutOrStdout())
+		},
+	}
+	f := cmd.Flags()
+	f.StringVarP(&dir, "data", "d", "data", "data directory of a server")
+	cli.AddKeyFile(f, &oldFile)
+	f.StringVar(&newFile, "new-key", "", "file with the new key")
+	return cli.Configurable(cmd)
+}
+
+// rotateKeys replaces the encryption key of the node in dir, and of all nodes in its subdirectories. After an error, rotateKeys
+// can be called again.
+func rotateKeys(dir, oldFile, newFile string, out io.Writer) error {
+	files, err := filepath.Glob(filepath.Join(dir, "*", keyring.FileName))
+	if err != nil {
+		return err
+	}
+	if _, err := os.Stat(filepath.Join(dir, keyring.FileName)); err == nil {
+		files = append(files, filepath.Join(dir, keyring.FileName))
+	}
+	if len(files) == 0 {
+		return fmt.Errorf("--data: there is no encrypted data in %s", dir)
+	}
+	for _, file := range files {
+		changed, err := keyring.Rotate(filepath.Dir(file), oldFile, newFile)
+		if err != nil {
+			return err
+		}
+		text := "%s needs the key %s from the next start on\n"
+		if !changed {
+			text = "%s already needs the key %s\n"
+		}
+		if _, err := fmt.Fprintf(out, text, filepath.Dir(file), newFile); err != nil {
+			return err
+		}
+	}
+	return nil
+}

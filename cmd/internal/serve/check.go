@@ -1,0 +1,77 @@
+package serve
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"dragg/alpha"
+	"dragg/cmd/internal/cli"
+	"dragg/internal/kafkanet"
+	"dragg/schema"
+)
+
+// minMemoryBytes is the minimum of --memory-limit. With less memory, a server would spend most of its time on garbage
+// collection.
+const minMemoryBytes = 48 << 20
+
+// Check returns an error if one of the flags that all servers share is invalid.
+func (f *Flags) Check() error {
+	problems := []error{checkSystem(), f.Security.check()}
+	if f.ownAddress != "" {
+		problems = append(problems, checkAddresses("my", f.ownAddress))
+	}
+	if st, err := os.Stat(f.Data); err == nil && !st.IsDir() {
+		problems = append(problems, fmt.Errorf("--data: %s is not a directory", f.Data))
+	}
+	if f.Memory != 0 && f.Memory < minMemoryBytes {
+		problems = append(problems, fmt.Errorf("--memory-limit must be at least %s", cli.FormatSize(minMemoryBytes)))
+	}
+	if f.reserve < alpha.MinDiskReserve {
+		problems = append(problems, fmt.Errorf("--disk-reserve must be at least %s", cli.FormatSize(alpha.MinDiskReserve)))
+	}
+	return errors.Join(problems...)
+}
+
+// Check returns an error if one of the flags of an Alpha is invalid.
+func (f *AlphaFlags) Check(security *securityFlags) error {
+	if f.siteAddress != "" {
+		if err := kafkanet.CheckAddress(f.siteAddress); err != nil {
+			return fmt.Errorf("--site-address: %w", err)
+		}
+		if security.certs == "" && !security.insecure {
+			return fmt.Errorf("--site-address %s: everyone who reads and writes the topic could read and change all data; create certificates "+
+				"with dragg cert and pass them with --certs, or accept this with --insecure", f.siteAddress)
+		}
+	}
+	if f.maxStaleness != 0 && f.maxStaleness < time.Second {
+		return fmt.Errorf("--max-staleness %s: must be at least 1s, or 0 for no limit", f.maxStaleness)
+	}
+	if f.tokenLifetime < time.Minute || f.tokenLifetime > schema.TokenLifetime {
+		return fmt.Errorf("--access-token-lifetime %s: must be from 1m to %s", f.tokenLifetime, schema.TokenLifetime)
+	}
+	if f.security != "" && (!strings.HasPrefix(f.security, securityPrefix) || strings.ContainsAny(f.security, "; ")) {
+		return errors.New("--security: must have the form token=SECRET")
+	}
+	if f.rootPassword != "" && !f.access {
+		return errors.New("--root-password-file needs --access")
+	}
+	return nil
+}
+
+// check returns an error if one of the flags of a Zero is invalid.
+func (f *zeroFlags) check() error {
+	problems := []error{checkAddresses("zeros", f.zeros...), checkAddresses("peer", f.peers...)}
+	if f.id == 0 {
+		problems = append(problems, errors.New("--idx: must be at least 1"))
+	}
+	if f.replicas < 0 {
+		problems = append(problems, fmt.Errorf("--replicas %d: must not be negative", f.replicas))
+	}
+	if f.rebalance < 0 {
+		problems = append(problems, fmt.Errorf("--rebalance-interval %s: must not be negative; 0 disables moves", f.rebalance))
+	}
+	return errors.Join(problems...)
+}

@@ -1,0 +1,72 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"io"
+	"path/filepath"
+
+	"golang.org/x/sync/errgroup"
+
+	"dragg/cmd/internal/cli"
+	"dragg/zero"
+)
+
+// RunUp runs a database in one process until ctx ends, and shows the example, if there is one.
+func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout io.Writer, stderr io.Writer) error {
+	lg, err := f.Log.Logger(stderr)
+	if err != nil {
+		return err
+	}
+	held, err := f.acquireResources(ctx, lg, []string{filepath.Join(f.Data, "zero"), filepath.Join(f.Data, "alpha")},
+		cli.ZeroNodePort, cli.ZeroHTTPPort, cli.AlphaGRPCPort, cli.AlphaHTTPPort, cli.AlphaNodePort)
+	if err != nil {
+		return err
+	}
+	return errors.Join(serveUp(ctx, f, a, &tour{flags: f, console: a.console, example: example, out: stdout, lg: lg}), held.release())
+}
+
+// serveUp runs a Zero and an Alpha in this process.
+func serveUp(ctx context.Context, f *Flags, a *AlphaFlags, tour *tour) error {
+	lg, memory := tour.lg, LimitMemory(ctx, f.Memory)
+	cfg := f.Zero(filepath.Join(f.Data, "zero"), lg)
+	z, err := zero.Open(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	l := &listeners{lg: z.Logger()}
+	if err := listenZero(l, f, z); err != nil {
+		return errors.Join(err, l.close())
+	}
+	// The Zero has its own context, because the Alpha needs the Zero until the Alpha has stopped.
+	zeroCtx, stopZero := context.WithCancel(context.WithoutCancel(ctx))
+	zeroDone := make(chan error, 1)
+	alphaCtx, stopAlpha := context.WithCancel(ctx)
+	go func() { // the code below waits for this goroutine
+		eg, ctx := errgroup.WithContext(zeroCtx)
+		eg.Go(func() error { return z.Run(ctx) })
+		eg.Go(func() error { return l.run(ctx) })
+		zeroDone <- eg.Wait()
+		stopAlpha()
+	}()
+	select {
+	case <-z.Ready():
+	case <-alphaCtx.Done():
+	}
+	alphaCfg := a.Config(f, filepath.Join(f.Data, "alpha"), memory, lg)
+	alphaCfg.ZeroName = "zero in this process"
+	stopTelemetry, err := f.startTelemetry(ctx, "up", lg, cfg.Metrics, alphaCfg.Metrics)
+	if err != nil {
+		stopZero()
+		return errors.Join(err, <-zeroDone)
+	}
+	defer stopTelemetry()
+	pool := f.newPool()
+	alphaCfg.Pool, alphaCfg.SitePool = pool, pool // further Alphas can join
+	err = errors.Join(serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run), pool.Close())
+	stopZero()
+	if alphaCtx.Err() != nil && errors.Is(err, context.Canceled) {
+		err = nil
+	}
+	return errors.Join(err, <-zeroDone)
+}

@@ -1,0 +1,20 @@
+//go:build unix
+
+package serve
+
+import (
+	"os"
+	"syscall"
+)
+
+// checkSystem returns an error if the operating system cannot store data durably. This one can.
+func checkSystem() error { return nil }
+
+// lockFile locks a file until it is closed or the process ends. It returns false if another process has locked the file.
+func lockFile(f *os.File) (free bool, err error) {
+	err = syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
+	if err == syscall.EWOULDBLOCK { //nolint:errorlint // syscall returns it unwrapped
+		return false, nil
+	}
+	return err == nil, err
+}

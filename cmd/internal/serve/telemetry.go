@@ -1,0 +1,64 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"log/slog"
+	"os"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"google.golang.org/grpc"
+
+	"dragg/cluster/rpc"
+	"dragg/cmd/internal/cli"
+	"dragg/internal/metrics"
+	"dragg/internal/telemetry"
+)
+
+// telemetryTo returns the URL of the OpenTelemetry collector, or "" if there is none.
+func (f *Flags) telemetryTo() string {
+	return cmp.Or(f.collector, os.Getenv("OTEL_EXPORTER_OTLP_ENDPOINT"))
+}
+
+// startTelemetry begins to send traces and metrics if there is a collector. The returned function ends this.
+func (f *Flags) startTelemetry(ctx context.Context, node string, lg *slog.Logger, all ...*metrics.Registry) (stop func(), err error) {
+	if f.telemetryTo() == "" {
+		return func() {}, nil
+	}
+	var gatherers []prometheus.Gatherer
+	for _, r := range all {
+		gatherers = append(gatherers, r.Gatherer())
+	}
+	end, err := telemetry.Start(ctx, telemetry.Config{
+		Collector: f.telemetryTo(), Node: node, Version: cli.Version(), Metrics: gatherers, Logger: lg,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
+		defer cancel()
+		if err := end(ctx); err != nil {
+			lg.Warn("the last traces were not sent", "err", err)
+		}
+	}, nil
+}
+
+// grpcOptions returns the options of a gRPC server.
+func (f *Flags) grpcOptions(lg *slog.Logger, requestBytes int, secure *tls.Config) []grpc.ServerOption {
+	options := grpcOptions(lg, requestBytes, secure)
+	if f.telemetryTo() != "" {
+		options = append(options, telemetry.ServerOptions()...)
+	}
+	return options
+}
+
+// newPool returns a pool of connections to other nodes.
+func (f *Flags) newPool() *rpc.Pool {
+	cfg := rpc.Config{MaxMessageBytes: nodeMessageBytes, TLS: f.Security.dialTLS()}
+	if f.telemetryTo() != "" {
+		cfg.Options = append(cfg.Options, telemetry.DialOption())
+	}
+	return rpc.NewPool(cfg)
+}
