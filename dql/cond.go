@@ -30,7 +30,7 @@ func ParseCond(text string) (*Cond, error) {
 		return nil, p.failAt(at, "Expected @if, found [%s%s]", at.quoted(), word.quoted())
 	}
 	c := &Cond{}
-	if c.Filter, err = parseFilter(p); err != nil {
+	if c.Filter, err = p.parseFilter(); err != nil {
 		return nil, err
 	}
 	if t := p.peek(); t.kind != tEOF {

@@ -11,7 +11,7 @@ import (
 func sorted(set map[string]bool) []string { return slices.Sorted(maps.Keys(set)) }
 
 // parseQueryHead parses the name and the declared variables between the word query and the brace.
-func parseQueryHead(p *parser, doc *Document) error {
+func (p *parser) parseQueryHead(doc *Document) error {
 	if t := p.peek(); t.kind == tName {
 		doc.Name = t.text
 		p.i++
@@ -24,7 +24,7 @@ func parseQueryHead(p *parser, doc *Document) error {
 		return p.failAt(t, "Variables can be defined only in named queries")
 	}
 	for !p.accept(")") {
-		if err := parseParam(p); err != nil {
+		if err := p.parseParam(); err != nil {
 			return err
 		}
 		if !p.accept(",") && !p.peek().is(")") {
@@ -35,7 +35,7 @@ func parseQueryHead(p *parser, doc *Document) error {
 }
 
 // parseParam parses $name: type! = default and determines the value of the variable.
-func parseParam(p *parser) error {
+func (p *parser) parseParam() error {
 	name := p.next()
 	if name.kind != tVar {
 		return p.failAt(name, "Expected a variable that starts with $. Got: %s", name.quoted())
@@ -53,7 +53,7 @@ func parseParam(p *parser) error {
 	mandatory := p.accept("!")
 	value, given := p.vars[name.text]
 	if eq := p.peek(); p.accept("=") {
-		def, err := parseParamDefault(p)
+		def, err := p.parseParamDefault()
 		if err != nil {
 			return err
 		}
@@ -90,13 +90,13 @@ func parseParam(p *parser) error {
 	return nil
 }
 
-func parseParamDefault(p *parser) (string, error) {
+func (p *parser) parseParamDefault() (string, error) {
 	t := p.next()
 	switch {
 	case t.kind == tString || t.kind == tName || t.kind == tNumber:
 		return t.text, nil
 	case t.is("["):
-		return parseRawList(p, t)
+		return p.parseRawList(t)
 	case t.kind == tRegexp:
 		return t.quoted(), nil
 	}
@@ -125,7 +125,7 @@ func checkParam(typ, value string) error {
 }
 
 // parseValue returns the value of a declared query variable.
-func parseValue(p *parser, t *token) (string, error) {
+func (p *parser) parseValue(t *token) (string, error) {
 	v, ok := p.params[t.text]
 	if !ok {
 		return "", p.failAt(t, "Variable not defined %s", t.text)
@@ -138,21 +138,21 @@ func parseValue(p *parser, t *token) (string, error) {
 }
 
 // parseLiteral parses a string, number or unquoted word, or returns the value of a query variable.
-func parseLiteral(p *parser, expected ...string) (string, error) {
+func (p *parser) parseLiteral(expected ...string) (string, error) {
 	t := p.next()
 	switch t.kind {
 	case tString, tNumber, tName:
 		return t.text, nil
 	case tVar:
-		return parseValue(p, t)
+		return p.parseValue(t)
 	}
 	return "", p.failAt(t, "Expected %s. Got: %s", strings.Join(expected, ""), t.quoted())
 }
 
 // parseNumber parses an integer.
-func parseNumber(p *parser, key string) (int, error) {
+func (p *parser) parseNumber(key string) (int, error) {
 	t := p.peek()
-	s, err := parseLiteral(p, "a value for ", key)
+	s, err := p.parseLiteral("a value for ", key)
 	if err != nil {
 		return 0, err
 	}

@@ -186,7 +186,7 @@ func (p *parser) countArg() error {
 // document parses the whole text.
 func (p *parser) document() (*Document, error) {
 	if t := p.peek(); t.kind == tName && t.text == "schema" {
-		return parseSchemaQuery(p)
+		return p.parseSchemaQuery()
 	}
 	bodies, doc, err := p.topLevel()
 	if err != nil {
@@ -225,7 +225,7 @@ func (p *parser) topLevel() (bodies []int, doc *Document, err error) {
 			return bodies, doc, nil
 		case t.is("{") || t.kind == tName && strings.EqualFold(t.text, "query"):
 			if !t.is("{") {
-				if err := parseQueryHead(p, doc); err != nil {
+				if err := p.parseQueryHead(doc); err != nil {
 					return nil, nil, err
 				}
 				if err := p.expect("{"); err != nil {

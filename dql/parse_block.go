@@ -66,7 +66,7 @@ func (p *parser) block() (*Block, error) {
 	if err := p.blockArgs(b); err != nil {
 		return nil, err
 	}
-	if err := parseBlockDirectives(p, b); err != nil {
+	if err := p.parseBlockDirectives(b); err != nil {
 		return nil, err
 	}
 	if !p.accept("{") {
@@ -143,7 +143,7 @@ func (p *parser) expectColon(key *token) error {
 func (p *parser) blockArg(b *Block, key *token, k string, order *orderKeys) (err error) {
 	switch k {
 	case "func":
-		b.Func, err = parseFunction(p, true)
+		b.Func, err = p.parseFunction(true)
 	case "orderasc", "orderdesc":
 		err = p.orderKey(order, k == "orderdesc")
 	case "first", "offset", "after":
@@ -163,13 +163,13 @@ func (p *parser) blockArg(b *Block, key *token, k string, order *orderKeys) (err
 func (p *parser) pageArg(page *Page, key string) (err error) {
 	switch key {
 	case "first":
-		page.First, err = parseNumber(p, key)
+		page.First, err = p.parseNumber(key)
 	case "offset":
-		page.Offset, err = parseNumber(p, key)
+		page.Offset, err = p.parseNumber(key)
 		page.Offset = max(page.Offset, 0)
 	case "after":
 		t := p.peek()
-		s, lerr := parseLiteral(p, "a uid after after")
+		s, lerr := p.parseLiteral("a uid after after")
 		if lerr != nil {
 			return lerr
 		}
@@ -199,7 +199,7 @@ func (p *parser) pathArg(path *Path, key string) (err error) {
 		path.MaxWeight, err = p.weight(key)
 	default:
 		t := p.peek()
-		n, nerr := parseNumber(p, key)
+		n, nerr := p.parseNumber(key)
 		if nerr != nil {
 			return nerr
 		}
@@ -220,7 +220,7 @@ func (p *parser) pathArg(path *Path, key string) (err error) {
 
 func (p *parser) weight(key string) (*float64, error) {
 	t := p.peek()
-	s, err := parseLiteral(p, "a value for ", key)
+	s, err := p.parseLiteral("a value for ", key)
 	if err != nil {
 		return nil, err
 	}
@@ -235,7 +235,7 @@ func (p *parser) weight(key string) (*float64, error) {
 func (p *parser) pathEnd() (Arg, error) {
 	t := p.peek()
 	if t.kind != tName || !strings.EqualFold(t.text, "uid") {
-		s, err := parseLiteral(p, "a uid or uid(v)")
+		s, err := p.parseLiteral("a uid or uid(v)")
 		if err != nil {
 			return Arg{}, err
 		}
@@ -243,7 +243,7 @@ func (p *parser) pathEnd() (Arg, error) {
 		return Arg{Kind: UIDArg, UID: uid}, err
 	}
 	p.i++
-	args, err := parseUIDArgs(p)
+	args, err := p.parseUIDArgs()
 	if err != nil {
 		return Arg{}, err
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // parseBlockDirectives parses the directives of a root block.
-func parseBlockDirectives(p *parser, b *Block) error {
+func (p *parser) parseBlockDirectives(b *Block) error {
 	for p.accept("@") {
 		t := p.next()
 		if t.kind != tName {
@@ -15,17 +15,17 @@ func parseBlockDirectives(p *parser, b *Block) error {
 		var err error
 		switch strings.ToLower(t.text) {
 		case "filter":
-			err = parseFilterDirective(p, t, &b.Filter)
+			err = p.parseFilterDirective(t, &b.Filter)
 		case "cascade":
-			b.Cascade, err = parseCascade(p)
+			b.Cascade, err = p.parseCascade()
 		case "normalize":
 			b.Normalize = true
 		case "ignorereflex":
 			b.IgnoreReflex = true
 		case "groupby":
-			b.GroupBy, err = parseGroupBy(p, t)
+			b.GroupBy, err = p.parseGroupBy(t)
 		case "recurse":
-			b.Recurse, err = parseRecurse(p)
+			b.Recurse, err = p.parseRecurse()
 		default:
 			err = p.failAt(t, "Unknown directive [%s]", t.text)
 		}
@@ -38,7 +38,7 @@ func parseBlockDirectives(p *parser, b *Block) error {
 
 // parseFieldDirective parses a directive of a field after the @. If the word is not a directive, it returns false and consumes
 // nothing.
-func parseFieldDirective(p *parser, f *Field) (ok bool, err error) {
+func (p *parser) parseFieldDirective(f *Field) (ok bool, err error) {
 	t := p.peek()
 	if t.kind != tName {
 		return false, nil
@@ -46,15 +46,15 @@ func parseFieldDirective(p *parser, f *Field) (ok bool, err error) {
 	p.i++
 	switch strings.ToLower(t.text) {
 	case "filter":
-		err = parseFilterDirective(p, t, &f.Filter)
+		err = p.parseFilterDirective(t, &f.Filter)
 	case "facets":
-		err = parseFacets(p, f, t)
+		err = p.parseFacets(f, t)
 	case "cascade":
-		f.Cascade, err = parseCascade(p)
+		f.Cascade, err = p.parseCascade()
 	case "normalize":
 		f.Normalize = true
 	case "groupby":
-		f.GroupBy, err = parseGroupBy(p, t)
+		f.GroupBy, err = p.parseGroupBy(t)
 	default:
 		p.i--
 		return false, nil
@@ -62,17 +62,17 @@ func parseFieldDirective(p *parser, f *Field) (ok bool, err error) {
 	return true, err
 }
 
-func parseFilterDirective(p *parser, t *token, dst **Filter) error {
+func (p *parser) parseFilterDirective(t *token, dst **Filter) error {
 	if *dst != nil {
 		return p.failAt(t, "Use AND, OR and round brackets instead of multiple filter directives")
 	}
-	f, err := parseFilter(p)
+	f, err := p.parseFilter()
 	*dst = f
 	return err
 }
 
 // parseCascade parses the optional list of predicates.
-func parseCascade(p *parser) (*Cascade, error) {
+func (p *parser) parseCascade() (*Cascade, error) {
 	c := &Cascade{}
 	if !p.accept("(") {
 		return c, nil
@@ -100,7 +100,7 @@ func parseCascade(p *parser) (*Cascade, error) {
 }
 
 // parseGroupBy parses (alias: attr, ...).
-func parseGroupBy(p *parser, t *token) ([]GroupKey, error) {
+func (p *parser) parseGroupBy(t *token) ([]GroupKey, error) {
 	if err := p.expect("("); err != nil {
 		return nil, err
 	}
@@ -140,7 +140,7 @@ func parseGroupBy(p *parser, t *token) ([]GroupKey, error) {
 }
 
 // parseRecurse parses (depth: n, loop: b).
-func parseRecurse(p *parser) (*Recurse, error) {
+func (p *parser) parseRecurse() (*Recurse, error) {
 	r := &Recurse{}
 	at := p.peek()
 	if p.accept("(") {
@@ -148,7 +148,7 @@ func parseRecurse(p *parser) (*Recurse, error) {
 			if p.accept(",") {
 				continue
 			}
-			if err := parseRecurseArg(p, r); err != nil {
+			if err := p.parseRecurseArg(r); err != nil {
 				return nil, err
 			}
 		}
@@ -159,7 +159,7 @@ func parseRecurse(p *parser) (*Recurse, error) {
 	return r, nil
 }
 
-func parseRecurseArg(p *parser, r *Recurse) error {
+func (p *parser) parseRecurseArg(r *Recurse) error {
 	key := p.next()
 	if key.kind != tName {
 		return p.failAt(key, "Expected key inside @recurse(). Got: %s", key.quoted())
@@ -172,7 +172,7 @@ func parseRecurseArg(p *parser, r *Recurse) error {
 		return err
 	}
 	t := p.peek()
-	s, err := parseLiteral(p, "a value for ", k)
+	s, err := p.parseLiteral("a value for ", k)
 	if err != nil {
 		return err
 	}

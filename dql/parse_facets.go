@@ -6,9 +6,9 @@ import (
 )
 
 // parseFacets parses the optional list of keys or the filter after @facets (docs/dql-facts.md, fact 37).
-func parseFacets(p *parser, f *Field, directive *token) error {
+func (p *parser) parseFacets(f *Field, directive *token) error {
 	if !p.peek().is("(") {
-		return setFacets(p, f, &Facets{All: true}, directive)
+		return p.setFacets(f, &Facets{All: true}, directive)
 	}
 	p.i++
 	t := p.peek()
@@ -17,21 +17,21 @@ func parseFacets(p *parser, f *Field, directive *token) error {
 		if f.FacetFilter != nil {
 			return p.failAt(directive, "Only one facets filter allowed")
 		}
-		ff, err := parseFacetOr(p)
+		ff, err := p.parseFacetOr()
 		if err != nil {
 			return err
 		}
 		f.FacetFilter = ff
 		return p.expect(")")
 	}
-	sel, err := parseFacetList(p)
+	sel, err := p.parseFacetList()
 	if err != nil {
 		return err
 	}
-	return setFacets(p, f, sel, directive)
+	return p.setFacets(f, sel, directive)
 }
 
-func setFacets(p *parser, f *Field, sel *Facets, directive *token) error {
+func (p *parser) setFacets(f *Field, sel *Facets, directive *token) error {
 	if f.Facets != nil {
 		return p.failAt(directive, "Only one facets allowed")
 	}
@@ -41,7 +41,7 @@ func setFacets(p *parser, f *Field, sel *Facets, directive *token) error {
 
 // parseFacetList parses key, alias: key, v as key and orderasc: key up to the closing parenthesis. It sorts the keys and removes
 // duplicates.
-func parseFacetList(p *parser) (*Facets, error) {
+func (p *parser) parseFacetList() (*Facets, error) {
 	sel := &Facets{}
 	for !p.accept(")") {
 		if p.accept(",") {
@@ -50,7 +50,7 @@ func parseFacetList(p *parser) (*Facets, error) {
 		if err := p.countArg(); err != nil {
 			return nil, err
 		}
-		if err := parseFacetItem(p, sel); err != nil {
+		if err := p.parseFacetItem(sel); err != nil {
 			return nil, err
 		}
 	}
@@ -58,7 +58,7 @@ func parseFacetList(p *parser) (*Facets, error) {
 	return sel, nil
 }
 
-func parseFacetItem(p *parser, sel *Facets) error {
+func (p *parser) parseFacetItem(sel *Facets) error {
 	var k FacetKey
 	order := ""
 	for range 2 { // the alias and the variable may be in either order
@@ -101,22 +101,22 @@ func parseFacetItem(p *parser, sel *Facets) error {
 	return nil
 }
 
-func parseFacetOr(p *parser) (*FacetFilter, error) {
-	return parseFacetTree(p, "or", FilterOr, func() (*FacetFilter, error) {
-		return parseFacetTree(p, "and", FilterAnd, func() (*FacetFilter, error) { return parseFacetTerm(p) })
+func (p *parser) parseFacetOr() (*FacetFilter, error) {
+	return p.parseFacetTree("or", FilterOr, func() (*FacetFilter, error) {
+		return p.parseFacetTree("and", FilterAnd, p.parseFacetTerm)
 	})
 }
 
 // parseFacetTree parses operands joined by a keyword.
-func parseFacetTree(p *parser,
+func (p *parser) parseFacetTree(
 	keyword string, op FilterOp, operand func() (*FacetFilter, error),
 ) (*FacetFilter, error) {
 	first, err := operand()
-	if err != nil || !peekWord(p, keyword) {
+	if err != nil || !p.peekWord(keyword) {
 		return first, err
 	}
 	list := &FacetFilter{Op: op, Children: []*FacetFilter{first}}
-	for acceptWord(p, keyword) {
+	for p.acceptWord(keyword) {
 		f, err := operand()
 		if err != nil {
 			return nil, err
@@ -127,7 +127,7 @@ func parseFacetTree(p *parser,
 }
 
 // parseFacetTerm parses not x, (x) or func(key, value).
-func parseFacetTerm(p *parser) (*FacetFilter, error) {
+func (p *parser) parseFacetTerm() (*FacetFilter, error) {
 	if err := p.enter(); err != nil {
 		return nil, err
 	}
@@ -136,23 +136,23 @@ func parseFacetTerm(p *parser) (*FacetFilter, error) {
 		return nil, err
 	}
 	if p.accept("(") {
-		f, err := parseFacetOr(p)
+		f, err := p.parseFacetOr()
 		if err != nil {
 			return nil, err
 		}
-		return f, expectFilterEnd(p)
+		return f, p.expectFilterEnd()
 	}
-	if acceptWord(p, "not") {
-		f, err := parseFacetTerm(p)
+	if p.acceptWord("not") {
+		f, err := p.parseFacetTerm()
 		if err != nil {
 			return nil, err
 		}
 		return &FacetFilter{Op: FilterNot, Children: []*FacetFilter{f}}, nil
 	}
-	return parseFacetFunc(p)
+	return p.parseFacetFunc()
 }
 
-func parseFacetFunc(p *parser) (*FacetFilter, error) {
+func (p *parser) parseFacetFunc() (*FacetFilter, error) {
 	name := p.next()
 	if name.kind != tName || !p.peek().is("(") {
 		return nil, p.failAt(name, "Invalid filter statement in facets: expected a function. Got: %s", name.quoted())
@@ -175,7 +175,7 @@ func parseFacetFunc(p *parser) (*FacetFilter, error) {
 	default:
 		return nil, p.failAt(name, "Invalid function name: %s: it is not valid on facets", name.text)
 	}
-	s, err := parseLiteral(p, "a value")
+	s, err := p.parseLiteral("a value")
 	if err != nil {
 		return nil, err
 	}

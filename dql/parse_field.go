@@ -194,7 +194,7 @@ func (p *parser) fieldHead(f *Field, ctx bodyContext) (err error) {
 	case low == "math":
 		p.i++
 		f.Kind = MathField
-		f.Math, err = parseMath(p)
+		f.Math, err = p.parseMath()
 	case (low == Distance || low == Score) && p.peekAt(2).is(")"): // the same as distance: math(distance())
 		f.Kind, f.Math = MathField, &Math{Pos: t.pos, Op: low}
 		if f.Alias == "" {
@@ -347,7 +347,7 @@ func (p *parser) checkPwd(f *Field) (err error) {
 	if err := p.expect(","); err != nil {
 		return err
 	}
-	if f.Password, err = parseLiteral(p, "a password"); err != nil {
+	if f.Password, err = p.parseLiteral("a password"); err != nil {
 		return err
 	}
 	return p.expect(")")
@@ -378,7 +378,7 @@ func (p *parser) fieldTail(f *Field) error {
 
 // fieldAt parses a directive or languages after an @.
 func (p *parser) fieldAt(f *Field) error {
-	ok, err := parseFieldDirective(p, f)
+	ok, err := p.parseFieldDirective(f)
 	if ok || err != nil {
 		return err
 	}

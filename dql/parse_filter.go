@@ -3,21 +3,21 @@ package dql
 import "strings"
 
 // parseFilter parses a filter in parentheses, such as (a and (b or not c)). Empty parentheses mean true.
-func parseFilter(p *parser) (*Filter, error) {
+func (p *parser) parseFilter() (*Filter, error) {
 	if err := p.expect("("); err != nil {
 		return nil, err
 	}
 	if p.accept(")") {
 		return &Filter{Op: FilterAnd}, nil
 	}
-	f, err := parseFilterOr(p)
+	f, err := p.parseFilterOr()
 	if err != nil {
 		return nil, err
 	}
-	return f, expectFilterEnd(p)
+	return f, p.expectFilterEnd()
 }
 
-func expectFilterEnd(p *parser) error {
+func (p *parser) expectFilterEnd() error {
 	if p.accept(")") {
 		return nil
 	}
@@ -25,7 +25,7 @@ func expectFilterEnd(p *parser) error {
 }
 
 // acceptWord consumes the keyword s, in any letter case, if it is next.
-func acceptWord(p *parser, s string) bool {
+func (p *parser) acceptWord(s string) bool {
 	t := p.peek()
 	if t.kind == tName && strings.EqualFold(t.text, s) {
 		p.i++
@@ -35,20 +35,20 @@ func acceptWord(p *parser, s string) bool {
 }
 
 // parseFilterOr parses operands joined by or; the operator and has a higher precedence.
-func parseFilterOr(p *parser) (*Filter, error) {
-	return parseFilterList(p, "or", FilterOr, func() (*Filter, error) {
-		return parseFilterList(p, "and", FilterAnd, func() (*Filter, error) { return parseFilterTerm(p) })
+func (p *parser) parseFilterOr() (*Filter, error) {
+	return p.parseFilterList("or", FilterOr, func() (*Filter, error) {
+		return p.parseFilterList("and", FilterAnd, p.parseFilterTerm)
 	})
 }
 
 // parseFilterList parses operands joined by a keyword.
-func parseFilterList(p *parser, keyword string, op FilterOp, operand func() (*Filter, error)) (*Filter, error) {
+func (p *parser) parseFilterList(keyword string, op FilterOp, operand func() (*Filter, error)) (*Filter, error) {
 	first, err := operand()
-	if err != nil || !peekWord(p, keyword) {
+	if err != nil || !p.peekWord(keyword) {
 		return first, err
 	}
 	list := &Filter{Op: op, Children: []*Filter{first}}
-	for acceptWord(p, keyword) {
+	for p.acceptWord(keyword) {
 		if err := p.node(); err != nil {
 			return nil, err
 		}
@@ -61,13 +61,13 @@ func parseFilterList(p *parser, keyword string, op FilterOp, operand func() (*Fi
 	return list, nil
 }
 
-func peekWord(p *parser, s string) bool {
+func (p *parser) peekWord(s string) bool {
 	t := p.peek()
 	return t.kind == tName && strings.EqualFold(t.text, s)
 }
 
 // parseFilterTerm parses not x, (x) or a function.
-func parseFilterTerm(p *parser) (*Filter, error) {
+func (p *parser) parseFilterTerm() (*Filter, error) {
 	if err := p.enter(); err != nil {
 		return nil, err
 	}
@@ -76,17 +76,17 @@ func parseFilterTerm(p *parser) (*Filter, error) {
 	switch {
 	case t.is("("):
 		p.i++
-		f, err := parseFilterOr(p)
+		f, err := p.parseFilterOr()
 		if err != nil {
 			return nil, err
 		}
-		return f, expectFilterEnd(p)
-	case acceptWord(p, "not"):
+		return f, p.expectFilterEnd()
+	case p.acceptWord("not"):
 		p.omitted.hasNegation = true
 		if err := p.node(); err != nil {
 			return nil, err
 		}
-		f, err := parseFilterTerm(p)
+		f, err := p.parseFilterTerm()
 		if err != nil {
 			return nil, err
 		}
@@ -94,7 +94,7 @@ func parseFilterTerm(p *parser) (*Filter, error) {
 	case t.kind != tName || !p.peekAt(1).is("("):
 		return nil, p.failAt(t, "Invalid filter statement: expected a function. Got: %s", t.quoted())
 	}
-	fn, err := parseFunction(p, false)
+	fn, err := p.parseFunction(false)
 	if err != nil {
 		return nil, err
 	}

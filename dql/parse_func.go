@@ -49,7 +49,7 @@ func isComparison(name string) bool {
 }
 
 // parseFunction parses name(subject, arguments).
-func parseFunction(p *parser, root bool) (*Func, error) {
+func (p *parser) parseFunction(root bool) (*Func, error) {
 	if err := p.node(); err != nil {
 		return nil, err
 	}
@@ -77,12 +77,12 @@ func parseFunction(p *parser, root bool) (*Func, error) {
 	var err error
 	switch f.Name {
 	case "uid":
-		f.Args, err = parseUIDArgs(p)
+		f.Args, err = p.parseUIDArgs()
 		return f, err
 	case "type":
-		return f, parseTypeArg(p, f, t)
+		return f, p.parseTypeArg(f, t)
 	case Fuse:
-		return f, parseFuse(p, f, t)
+		return f, p.parseFuse(f, t)
 	}
 	if err := p.expect("("); err != nil {
 		return nil, err
@@ -90,7 +90,7 @@ func parseFunction(p *parser, root bool) (*Func, error) {
 	if p.peek().is(")") {
 		return nil, p.failAt(t, "Got empty attr for function: [%s]", f.Name)
 	}
-	if err := parseSubject(p, f); err != nil {
+	if err := p.parseSubject(f); err != nil {
 		return nil, err
 	}
 	if f.Attr.Name == "uid" { // queries such as ge(uid, 0x10) should use the argument after instead
@@ -100,15 +100,15 @@ func parseFunction(p *parser, root bool) (*Func, error) {
 		if err := p.expect(","); err != nil {
 			return nil, err
 		}
-		if err := parseFunctionArg(p, f); err != nil {
+		if err := p.parseFunctionArg(f); err != nil {
 			return nil, err
 		}
 	}
-	return f, checkArity(p, f, t)
+	return f, p.checkArity(f, t)
 }
 
 // parseTypeArg parses (T).
-func parseTypeArg(p *parser, f *Func, t *token) error {
+func (p *parser) parseTypeArg(f *Func, t *token) error {
 	if err := p.expect("("); err != nil {
 		return err
 	}
@@ -120,7 +120,7 @@ func parseTypeArg(p *parser, f *Func, t *token) error {
 		f.Args = []Arg{{Kind: TextArg, Text: iri.text}}
 		return p.expect(")")
 	}
-	s, err := parseLiteral(p, "the name of a type")
+	s, err := p.parseLiteral("the name of a type")
 	if err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func parseTypeArg(p *parser, f *Func, t *token) error {
 }
 
 // parseSubject parses the first argument: a predicate, count(predicate), val(x) or len(v).
-func parseSubject(p *parser, f *Func) error {
+func (p *parser) parseSubject(f *Func) error {
 	t := p.peek()
 	if t.kind != tName || !p.peekAt(1).is("(") {
 		attr, err := p.attr()
@@ -170,25 +170,25 @@ func parseSubject(p *parser, f *Func) error {
 }
 
 // parseFunctionArg parses one argument after the subject, or a list of arguments.
-func parseFunctionArg(p *parser, f *Func) error {
+func (p *parser) parseFunctionArg(f *Func) error {
 	t := p.peek()
 	if f.SearchesVectors() && t.kind == tName && p.peekAt(1).is(":") {
 		p.i += 2
-		return parseVectorOption(p, f, t)
+		return p.parseVectorOption(f, t)
 	}
 	if f.SearchesVectors() && len(f.Args) >= 2 {
 		return p.failAt(t, "Expected named parameter in %s options (e.g. ef: 64). Got: %s", f.Name, t.quoted())
 	}
 	if !t.is("[") {
-		return parseOneArg(p, f)
+		return p.parseOneArg(f)
 	}
 	p.i++
 	if !isListFunction(f.Name) {
-		raw, err := parseRawList(p, t)
+		raw, err := p.parseRawList(t)
 		if err != nil {
 			return err
 		}
-		return addArg(p, f, Arg{Kind: TextArg, Text: raw})
+		return p.addArg(f, Arg{Kind: TextArg, Text: raw})
 	}
 	if p.peek().is("]") {
 		return p.failAt(t, "Empty Argument: a list needs a value")
@@ -197,14 +197,14 @@ func parseFunctionArg(p *parser, f *Func) error {
 		if p.accept(",") {
 			continue
 		}
-		if err := parseOneArg(p, f); err != nil {
+		if err := p.parseOneArg(f); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func addArg(p *parser, f *Func, a Arg) error {
+func (p *parser) addArg(f *Func, a Arg) error {
 	if f.Args == nil {
 		f.Args = p.tree.oneArg()
 	}
@@ -213,13 +213,13 @@ func addArg(p *parser, f *Func, a Arg) error {
 }
 
 // parseOneArg parses a literal, val(x), uid(v), a query variable or a regular expression.
-func parseOneArg(p *parser, f *Func) error {
+func (p *parser) parseOneArg(f *Func) error {
 	t := p.peek()
 	switch {
 	case f.Name == "regexp":
-		return parseRegexpArg(p, f)
+		return p.parseRegexpArg(f)
 	case f.Name == "uid_in":
-		return parseUIDInArg(p, f)
+		return p.parseUIDInArg(f)
 	case t.kind == tName && p.peekAt(1).is("("):
 		if !strings.EqualFold(t.text, "val") {
 			return p.failAt(t, "Only val(x) can be an argument of %s. Got: %s(", f.Name, t.text)
@@ -229,25 +229,25 @@ func parseOneArg(p *parser, f *Func) error {
 		if err != nil {
 			return err
 		}
-		return addArg(p, f, Arg{Kind: ValVarArg, Text: v})
+		return p.addArg(f, Arg{Kind: ValVarArg, Text: v})
 	case t.is(")") || t.is(",") || t.is("]"):
 		return p.failAt(t, "Empty Argument in function %s", f.Name)
 	}
-	s, err := parseLiteral(p, "an argument of ", f.Name)
+	s, err := p.parseLiteral("an argument of ", f.Name)
 	if err != nil {
 		return err
 	}
-	return addArg(p, f, Arg{Kind: TextArg, Text: s})
+	return p.addArg(f, Arg{Kind: TextArg, Text: s})
 }
 
 // parseRegexpArg parses /re/flags, or a query variable with such a value.
-func parseRegexpArg(p *parser, f *Func) error {
+func (p *parser) parseRegexpArg(f *Func) error {
 	t := p.next()
 	if t.kind == tVar || t.kind == tString {
 		s := t.text
 		if t.kind == tVar {
 			var err error
-			if s, err = parseValue(p, t); err != nil {
+			if s, err = p.parseValue(t); err != nil {
 				return err
 			}
 		}
@@ -266,25 +266,25 @@ func parseRegexpArg(p *parser, f *Func) error {
 	if t.text == "" {
 		return p.failAt(t, "Empty regular expression")
 	}
-	return addArg(p, f, Arg{Kind: RegexpArg, Text: t.text, Flags: t.flags})
+	return p.addArg(f, Arg{Kind: RegexpArg, Text: t.text, Flags: t.flags})
 }
 
 // parseUIDInArg parses 0x1, uid(v), uid(0x1, 0x2) or $x.
-func parseUIDInArg(p *parser, f *Func) error {
+func (p *parser) parseUIDInArg(f *Func) error {
 	t := p.peek()
 	if t.kind == tName && strings.EqualFold(t.text, "uid") && p.peekAt(1).is("(") {
 		p.i++
-		args, err := parseUIDArgs(p)
+		args, err := p.parseUIDArgs()
 		f.Args = append(f.Args, args...)
 		return err
 	}
 	if t.kind == tVar {
 		p.i++
-		args, err := parseUIDValue(p, t)
+		args, err := p.parseUIDValue(t)
 		f.Args = append(f.Args, args...)
 		return err
 	}
-	s, err := parseLiteral(p, "a uid")
+	s, err := p.parseLiteral("a uid")
 	if err != nil {
 		return err
 	}
@@ -292,11 +292,11 @@ func parseUIDInArg(p *parser, f *Func) error {
 	if err != nil {
 		return err
 	}
-	return addArg(p, f, Arg{Kind: UIDArg, UID: uid})
+	return p.addArg(f, Arg{Kind: UIDArg, UID: uid})
 }
 
 // parseUIDArgs parses (0x1, v, $x).
-func parseUIDArgs(p *parser) ([]Arg, error) {
+func (p *parser) parseUIDArgs() ([]Arg, error) {
 	if err := p.expect("("); err != nil {
 		return nil, err
 	}
@@ -319,7 +319,7 @@ func parseUIDArgs(p *parser) ([]Arg, error) {
 			}
 			args = append(args, Arg{Kind: UIDArg, UID: uid})
 		case tVar:
-			more, err := parseUIDValue(p, t)
+			more, err := p.parseUIDValue(t)
 			if err != nil {
 				return nil, err
 			}
@@ -332,8 +332,8 @@ func parseUIDArgs(p *parser) ([]Arg, error) {
 }
 
 // parseUIDValue parses the value of a query variable: a uid or a list of uids in brackets.
-func parseUIDValue(p *parser, t *token) ([]Arg, error) {
-	s, err := parseValue(p, t)
+func (p *parser) parseUIDValue(t *token) ([]Arg, error) {
+	s, err := p.parseValue(t)
 	if err != nil {
 		return nil, err
 	}
@@ -362,7 +362,7 @@ func parseUIDValue(p *parser, t *token) ([]Arg, error) {
 }
 
 // parseRawList returns the text of a nested list without white space. The opening bracket is already consumed.
-func parseRawList(p *parser, open *token) (string, error) {
+func (p *parser) parseRawList(open *token) (string, error) {
 	b := []byte{'['}
 	for level := 1; level > 0; {
 		t := p.next()
@@ -379,7 +379,7 @@ func parseRawList(p *parser, open *token) (string, error) {
 			b = appendQuoted(b, t.text)
 			continue
 		case t.kind == tVar:
-			v, err := parseValue(p, t)
+			v, err := p.parseValue(t)
 			if err != nil {
 				return "", err
 			}
@@ -401,12 +401,12 @@ func parseRawList(p *parser, open *token) (string, error) {
 }
 
 // checkArity checks the number of arguments of a function.
-func checkArity(p *parser, f *Func, t *token) error {
+func (p *parser) checkArity(f *Func, t *token) error {
 	a, _ := functionArity(f.Name)
 	n := len(f.Args)
 	switch {
 	case n >= a.min && n <= a.max:
-		return checkArgs(p, f, t)
+		return p.checkArgs(f, t)
 	case f.Name == "eq":
 		return p.failAt(t, "eq expects atleast 1 argument")
 	case f.Name == "uid_in":
@@ -424,7 +424,7 @@ func checkArity(p *parser, f *Func, t *token) error {
 }
 
 // checkArgs checks arguments whose type does not depend on the schema.
-func checkArgs(p *parser, f *Func, t *token) error {
+func (p *parser) checkArgs(f *Func, t *token) error {
 	number := func(i int) (int64, error) {
 		n, err := strconv.ParseInt(f.Args[i].Text, 0, 64)
 		if err != nil {
@@ -434,9 +434,9 @@ func checkArgs(p *parser, f *Func, t *token) error {
 	}
 	switch {
 	case f.SearchesVectors():
-		return checkVectorArgs(p, f, t)
+		return p.checkVectorArgs(f, t)
 	case f.Name == Search:
-		return checkSearchArgs(p, f, t)
+		return p.checkSearchArgs(f, t)
 	case f.Name == "match":
 		n, err := number(1)
 		if err == nil && n < 0 {

@@ -43,14 +43,14 @@ func mathArity(name string) int {
 }
 
 // parseMath parses the formula in parentheses.
-func parseMath(p *parser) (*Math, error) {
+func (p *parser) parseMath() (*Math, error) {
 	if err := p.expect("("); err != nil {
 		return nil, err
 	}
 	if p.peek().is(")") {
 		return nil, p.failAt(p.peek(), "Empty () not allowed in math block")
 	}
-	m, err := parseMathExpr(p, 1)
+	m, err := p.parseMathExpr(1)
 	if err != nil {
 		return nil, err
 	}
@@ -61,12 +61,12 @@ func parseMath(p *parser) (*Math, error) {
 }
 
 // parseMathExpr parses operands joined by left-associative operators of at least the given precedence.
-func parseMathExpr(p *parser, rank int) (*Math, error) {
+func (p *parser) parseMathExpr(rank int) (*Math, error) {
 	if err := p.enter(); err != nil {
 		return nil, err
 	}
 	defer p.leave()
-	left, err := parseMathTerm(p)
+	left, err := p.parseMathTerm()
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func parseMathExpr(p *parser, rank int) (*Math, error) {
 		if err := p.node(); err != nil {
 			return nil, err
 		}
-		right, err := parseMathExpr(p, r+1)
+		right, err := p.parseMathExpr(r + 1)
 		if err != nil {
 			return nil, err
 		}
@@ -89,7 +89,7 @@ func parseMathExpr(p *parser, rank int) (*Math, error) {
 }
 
 // parseMathTerm parses a constant, a variable, a call, an expression in parentheses or a negated term.
-func parseMathTerm(p *parser) (*Math, error) {
+func (p *parser) parseMathTerm() (*Math, error) {
 	if err := p.enter(); err != nil {
 		return nil, err
 	}
@@ -100,9 +100,9 @@ func parseMathTerm(p *parser) (*Math, error) {
 	t := p.next()
 	switch {
 	case t.is("-") && p.peek().kind == tNumber:
-		return parseMathConst(p, t, "-"+p.next().text)
+		return p.parseMathConst(t, "-"+p.next().text)
 	case t.is("-"):
-		m, err := parseMathTerm(p)
+		m, err := p.parseMathTerm()
 		if err != nil {
 			return nil, err
 		}
@@ -111,7 +111,7 @@ func parseMathTerm(p *parser) (*Math, error) {
 		if p.peek().is(")") {
 			return nil, p.failAt(t, "Empty () not allowed in math block")
 		}
-		m, err := parseMathExpr(p, 1)
+		m, err := p.parseMathExpr(1)
 		if err != nil {
 			return nil, err
 		}
@@ -120,13 +120,13 @@ func parseMathTerm(p *parser) (*Math, error) {
 		}
 		return m, nil
 	case t.kind == tNumber:
-		return parseMathConst(p, t, t.text)
+		return p.parseMathConst(t, t.text)
 	case t.kind == tVar:
-		return parseMathParam(p, t)
+		return p.parseMathParam(t)
 	case t.kind == tName && p.peek().is("("):
-		return parseMathCall(p, t)
+		return p.parseMathCall(t)
 	case t.kind == tName && (t.text == "true" || t.text == "false"):
-		return parseMathConst(p, t, t.text)
+		return p.parseMathConst(t, t.text)
 	case t.kind == tName:
 		p.useVar(t.text)
 		return &Math{Pos: t.pos, Var: t.text}, nil
@@ -135,13 +135,13 @@ func parseMathTerm(p *parser) (*Math, error) {
 }
 
 // parseMathParam parses the value of a query variable as a constant. Only a variable of type float32vector may contain a vector.
-func parseMathParam(p *parser, t *token) (*Math, error) {
-	text, err := parseValue(p, t)
+func (p *parser) parseMathParam(t *token) (*Math, error) {
+	text, err := p.parseValue(t)
 	if err != nil {
 		return nil, err
 	}
 	if !p.vectorParams[t.text] {
-		return parseMathConst(p, t, text)
+		return p.parseMathConst(t, text)
 	}
 	v, ok := types.ParseVector(text)
 	if !ok {
@@ -155,7 +155,7 @@ func parseMathParam(p *parser, t *token) (*Math, error) {
 }
 
 // parseMathConst parses a constant as an int, float or bool, in this order.
-func parseMathConst(p *parser, t *token, s string) (*Math, error) {
+func (p *parser) parseMathConst(t *token, s string) (*Math, error) {
 	m := &Math{Pos: t.pos}
 	if i, err := strconv.ParseInt(s, 0, 64); err == nil {
 		m.Const = types.OfInt(i)
@@ -173,7 +173,7 @@ func parseMathConst(p *parser, t *token, s string) (*Math, error) {
 }
 
 // parseMathCall parses the operands of a function. Its name is already consumed.
-func parseMathCall(p *parser, name *token) (*Math, error) {
+func (p *parser) parseMathCall(name *token) (*Math, error) {
 	op := strings.ToLower(name.text)
 	if op == Distance || op == Score {
 		p.i++
@@ -192,7 +192,7 @@ func parseMathCall(p *parser, name *token) (*Math, error) {
 		if len(m.Args) > 0 && !p.accept(",") {
 			return nil, p.failAt(p.peek(), "Unexpected %s in math", p.peek().quoted())
 		}
-		arg, err := parseMathExpr(p, 1)
+		arg, err := p.parseMathExpr(1)
 		if err != nil {
 			return nil, err
 		}

@@ -1,11 +1,11 @@
 package dql
 
 // parseSchemaQuery parses schema(pred: [a, b]) { type index }. It ignores the text after it (docs/dql-facts.md, fact 40).
-func parseSchemaQuery(p *parser) (*Document, error) {
+func (p *parser) parseSchemaQuery() (*Document, error) {
 	p.i++
 	q := &SchemaQuery{}
 	if p.accept("(") {
-		if err := parseSchemaArgs(p, q); err != nil {
+		if err := p.parseSchemaArgs(q); err != nil {
 			return nil, err
 		}
 	}
@@ -27,7 +27,7 @@ func parseSchemaQuery(p *parser) (*Document, error) {
 	return &Document{Schema: q}, nil
 }
 
-func parseSchemaArgs(p *parser, q *SchemaQuery) error {
+func (p *parser) parseSchemaArgs(q *SchemaQuery) error {
 	for !p.accept(")") {
 		if p.accept(",") {
 			continue
@@ -39,7 +39,7 @@ func parseSchemaArgs(p *parser, q *SchemaQuery) error {
 		if err := p.expectColon(key); err != nil {
 			return err
 		}
-		names, err := parseNameList(p)
+		names, err := p.parseNameList()
 		if err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ func parseSchemaArgs(p *parser, q *SchemaQuery) error {
 }
 
 // parseNameList parses a or [a, b].
-func parseNameList(p *parser) ([]string, error) {
+func (p *parser) parseNameList() ([]string, error) {
 	if !p.accept("[") {
 		t := p.next()
 		if t.kind != tName && t.kind != tIRI {

@@ -18,15 +18,15 @@ const highlight = "highlight"
 func (f *Func) IsRanking() bool { return f.Name == Nearest || f.Name == Search || f.Name == Fuse }
 
 // parseFuse parses (k, a, b, ...): the maximum number of graph nodes, and the variables whose rankings it combines.
-func parseFuse(p *parser, f *Func, t *token) error {
+func (p *parser) parseFuse(f *Func, t *token) error {
 	if err := p.expect("("); err != nil {
 		return err
 	}
-	k, err := parseLiteral(p, "a number of graph nodes")
+	k, err := p.parseLiteral("a number of graph nodes")
 	if err != nil {
 		return err
 	}
-	if err := addArg(p, f, Arg{Kind: TextArg, Text: k}); err != nil {
+	if err := p.addArg(f, Arg{Kind: TextArg, Text: k}); err != nil {
 		return err
 	}
 	for !p.accept(")") {
@@ -38,26 +38,26 @@ func parseFuse(p *parser, f *Func, t *token) error {
 			return p.failAt(v, "Expected a variable in fuse, such as a in fuse(10, a, b). Got: %s", v.quoted())
 		}
 		p.useVar(v.text)
-		if err := addArg(p, f, Arg{Kind: UIDVarArg, Text: v.text}); err != nil {
+		if err := p.addArg(f, Arg{Kind: UIDVarArg, Text: v.text}); err != nil {
 			return err
 		}
 	}
 	if len(f.Args) == 1 {
 		return p.failAt(t, "fuse needs the variables of other blocks, as in fuse(10, a, b)")
 	}
-	return checkResultCount(p, f, t)
+	return p.checkResultCount(f, t)
 }
 
 // checkSearchArgs checks the number of graph nodes and the words of search(predicate, k, "words"). Any words are valid.
-func checkSearchArgs(p *parser, f *Func, t *token) error {
+func (p *parser) checkSearchArgs(f *Func, t *token) error {
 	if f.Args[1].Kind != TextArg {
 		return p.failAt(t, "search needs words in quotes or a query variable, such as $q. Got: val(%s)", f.Args[1].Text)
 	}
-	return checkResultCount(p, f, t)
+	return p.checkResultCount(f, t)
 }
 
 // checkResultCount checks the maximum number of graph nodes, the first argument.
-func checkResultCount(p *parser, f *Func, t *token) error {
+func (p *parser) checkResultCount(f *Func, t *token) error {
 	k := f.Args[0]
 	if n, err := strconv.ParseInt(k.Text, 0, 32); k.Kind != TextArg || err != nil || n < 1 {
 		return p.failAt(t, "%s: invalid number of graph nodes: %s. It must be an integer from 1", f.Name, k.Text)

@@ -29,7 +29,7 @@ const (
 func (f *Func) SearchesVectors() bool { return f.Name == SimilarTo || f.Name == Nearest }
 
 // parseVectorOption parses the value of an option such as ef: 64. The name and the colon are already consumed.
-func parseVectorOption(p *parser, f *Func, name *token) error {
+func (p *parser) parseVectorOption(f *Func, name *token) error {
 	key := strings.ToLower(name.text)
 	if key != OptionEF && key != OptionThreshold {
 		return p.failAt(name, "Unknown option %q in %s: the options are %s and %s", name.text, f.Name, OptionEF, OptionThreshold)
@@ -39,7 +39,7 @@ func parseVectorOption(p *parser, f *Func, name *token) error {
 			return p.failAt(name, "Duplicate key %q in %s options", key, f.Name)
 		}
 	}
-	s, err := parseLiteral(p, "a value for ", key)
+	s, err := p.parseLiteral("a value for ", key)
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func checkVectorOption(key, text string) error {
 }
 
 // checkVectorArgs checks the number of neighbors and, unless it is a variable, the vector or uid.
-func checkVectorArgs(p *parser, f *Func, t *token) error {
+func (p *parser) checkVectorArgs(f *Func, t *token) error {
 	k, query := f.Args[0], f.Args[1]
 	if n, err := strconv.ParseInt(k.Text, 0, 32); k.Kind != TextArg || err != nil || n < 1 {
 		return p.failAt(t, "%s: invalid value for number of neighbors: %s. It must be an integer from 1", f.Name, k.Text)
