@@ -101,7 +101,7 @@ func (b *breadthSearch) fetch(
 			tasks[i].Facets = &task.Facets{Filter: n.Facets.Filter}
 		}
 	}
-	return r.enqueue(b.level, tasks, func(_ *level, res []task.Result) error {
+	return r.rounds.enqueue(b.level, tasks, func(_ *level, res []task.Result) error {
 		found := make([]adjacency, len(res))
 		for i := range res {
 			if reverse && res[i].Offsets == nil { // the reverse edges are incomplete
@@ -131,7 +131,7 @@ func (b *breadthSearch) filterTargets(r *execution, found []adjacency, i int) er
 		if b.edges[i].Filter == nil {
 			return keep(fresh)
 		}
-		return r.filterUIDs(b.level, b.edges[i].Filter, fresh, keep)
+		return b.level.filterUIDs(r, b.edges[i].Filter, fresh, keep)
 	}
 	var next []graph.UID
 	for i := range found {
@@ -150,7 +150,7 @@ func (b *breadthSearch) widenEnd(r *execution, i int, src [][]graph.UID) error {
 		if b.edges[i].Filter == nil {
 			return keep(b.end.frontier())
 		}
-		return r.filterUIDs(b.level, b.edges[i].Filter, b.end.frontier(), keep)
+		return b.level.filterUIDs(r, b.edges[i].Filter, b.end.frontier(), keep)
 	}
 	return b.fetch(r, src, true, func(r *execution, found []adjacency) error {
 		var next []graph.UID

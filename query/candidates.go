@@ -16,12 +16,12 @@ const maxIndexCandidates = 1 << 17
 
 // indexCandidates uses an index to find a superset of the graph nodes that satisfy the filter of a level, and passes it to found.
 // If this is not possible, it calls notFound.
-func indexCandidates(r *execution, l *level, found func([]graph.UID) error, notFound func() error) error {
-	fn := indexedCondition(r, l.Filter)
+func (r *execution) indexCandidates(l *level, found func([]graph.UID) error, notFound func() error) error {
+	fn := r.indexedCondition(l.Filter)
 	if fn == nil {
 		return notFound()
 	}
-	texts, ok, err := functionTexts(r, fn)
+	texts, ok, err := r.functionTexts(fn)
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func indexCandidates(r *execution, l *level, found func([]graph.UID) error, notF
 	}
 	t := task.Task{Kind: task.Match, Root: true, Predicate: fn.Pred, Langs: fn.Langs, Func: fn.TaskFunc(texts, nil)}
 	t.Page.First = maxIndexCandidates
-	return r.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error {
+	return r.rounds.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error {
 		if res[0].Set.Len() == maxIndexCandidates {
 			return notFound()
 		}
@@ -40,7 +40,7 @@ func indexCandidates(r *execution, l *level, found func([]graph.UID) error, notF
 
 // indexedCondition returns a function that is true for all graph nodes that satisfy the filter, and that an index evaluates exactly. It
 // returns nil if there is none.
-func indexedCondition(r *execution, f *plan.Filter) *plan.Function {
+func (r *execution) indexedCondition(f *plan.Filter) *plan.Function {
 	switch f.Op {
 	case dql.FilterFunc:
 		if fn := f.Fn; fn.Kind == plan.EvaluatedByTablet && fn.Name == "eq" && !fn.Count {
@@ -51,7 +51,7 @@ func indexedCondition(r *execution, f *plan.Filter) *plan.Function {
 		}
 	case dql.FilterAnd:
 		for _, c := range f.Children {
-			if fn := indexedCondition(r, c); fn != nil {
+			if fn := r.indexedCondition(c); fn != nil {
 				return fn
 			}
 		}

@@ -12,7 +12,7 @@ import (
 
 // computeFields computes the fields of a block that need no data of a tablet, such as math(), in the order of their
 // dependencies.
-func computeFields(r *execution, b *blockExecution) error {
+func (r *execution) computeFields(b *blockExecution) error {
 	awaited := map[string]int{}
 	for _, l := range b.computed {
 		if l.VarName != "" {
@@ -28,7 +28,7 @@ func computeFields(r *execution, b *blockExecution) error {
 				later = append(later, l)
 				continue
 			}
-			if err := computeField(r, l); err != nil {
+			if err := l.compute(r); err != nil {
 				return err
 			}
 			if err := r.canceledError(); err != nil {
@@ -54,7 +54,7 @@ func (l *level) visitReads(visit func(name string)) {
 	plan.VisitVars(l.Field.Math, visit)
 }
 
-func computeField(r *execution, l *level) error {
+func (l *level) compute(r *execution) error {
 	if err := r.reserveMemory(task.ValueBytes * len(l.parent.rows.uids)); err != nil {
 		return err
 	}
@@ -67,12 +67,12 @@ func computeField(r *execution, l *level) error {
 		v := &Var{Constant: types.OfInt(int64(n)), IsConstant: true}
 		return l.block.define(l.VarName, l.parent, v, nil)
 	case dql.ValField:
-		computeVal(r, l)
+		l.computeVal(r)
 		return nil
 	case dql.AggregateField:
-		return computeAggregate(r, l)
+		return l.computeAggregate(r)
 	}
-	return computeMath(r, l)
+	return l.computeMath(r)
 }
 
 // findVariable returns a variable of this block or of a finished one. The second result is set only for a value variable of
@@ -88,7 +88,7 @@ func (r *execution) findVariable(b *blockExecution, name string) (*Var, *localVa
 func (l *level) isEmptyBlock() bool { return l.parent == nil && l.block.Fn == nil }
 
 // computeVal computes a val(x) field (docs/dql-facts.md, fact 20).
-func computeVal(r *execution, l *level) {
+func (l *level) computeVal(r *execution) {
 	v, _ := r.findVariable(l.block, l.Field.ValVar)
 	if l.parent.isEmptyBlock() {
 		if v.IsConstant {
@@ -119,7 +119,7 @@ func (l *level) setRows(n int, valueAt func(i int) (types.Value, bool)) {
 
 // computeAggregate computes an aggregate such as min(val(x)). For each graph node, it aggregates the values at the targets of
 // an edge. In a block without a root function, it aggregates all values of the variable.
-func computeAggregate(r *execution, l *level) error {
+func (l *level) computeAggregate(r *execution) error {
 	v, loc := r.findVariable(l.block, l.Field.ValVar)
 	agg := arith.Aggregate{Op: l.Field.Agg}
 	if l.parent.isEmptyBlock() {
@@ -168,11 +168,11 @@ func (l *level) defineConstant(x types.Value, ok bool) error {
 }
 
 // computeMath evaluates a formula for every graph node of the parent's frontier.
-func computeMath(r *execution, l *level) error {
+func (l *level) computeMath(r *execution) error {
 	m := formula{run: r, columns: map[string]valueColumn{}}
 	plan.VisitVars(l.Field.Math, func(name string) {
 		if _, ok := m.columns[name]; !ok {
-			m.columns[name] = mathOperand(r, l, name)
+			m.columns[name] = l.mathOperand(r, name)
 		}
 	})
 	if v := l.block.rankValues; v != nil {
@@ -207,7 +207,7 @@ func computeMath(r *execution, l *level) error {
 
 // mathOperand returns the values of a variable for the formula at l. If a level above defines the variable, its values are passed
 // down along the edges. Otherwise the values are looked up by uid (docs/dql-facts.md, facts 56 and 57).
-func mathOperand(r *execution, l *level, name string) valueColumn {
+func (l *level) mathOperand(r *execution, name string) valueColumn {
 	v, loc := r.findVariable(l.block, name)
 	at := l.parent
 	if loc == nil || loc.level == nil || loc.level == at || v.IsConstant || l.block.recursion != nil {

@@ -19,6 +19,9 @@
 // for the next round. The number of rounds thus depends on the depth of the query and not on the number of fields or graph
 // nodes. Filters and orders need additional rounds. A block can run when the blocks that define its variables are done.
 //
+// The type execution starts the blocks and fetches their fields, scheduler runs the rounds, and limiter applies the limits. To filter,
+// order, compute and prune are steps of a level.
+//
 // A level stores its edges as rows (offsets and targets), the distinct targets in ascending order, and the index of each target
 // among them. The fields below it are columns over the distinct targets. If only the graph nodes matter (plan.Block.ReachOnly),
 // a level may have a single row.

@@ -29,7 +29,7 @@ func (r *execution) expand(c *level) error {
 		return r.expandTo(c, nil)
 	}
 	t := task.Task{Kind: task.Values, Predicate: pred, Frontier: c.parent.rows.uids}
-	return r.enqueue(c, []task.Task{t}, func(_ *level, res []task.Result) error {
+	return r.rounds.enqueue(c, []task.Task{t}, func(_ *level, res []task.Result) error {
 		var names []string
 		seen := map[string]bool{}
 		for _, v := range res[0].Values {

@@ -28,13 +28,13 @@ type evaluation struct {
 
 // filterUIDs calls continuation with the candidates that satisfy the filter. Both lists are in ascending order. All functions of
 // the filter are evaluated in one round.
-func (r *execution) filterUIDs(l *level, f *plan.Filter, cands []graph.UID, continuation func(passed []graph.UID) error) error {
+func (l *level) filterUIDs(r *execution, f *plan.Filter, cands []graph.UID, continuation func(passed []graph.UID) error) error {
 	var tasks []task.Task
 	e, err := r.prepare(f, cands, &tasks)
 	if err != nil {
 		return err
 	}
-	return r.enqueue(l, tasks, func(_ *level, res []task.Result) error { return continuation(e.eval(res)) })
+	return r.rounds.enqueue(l, tasks, func(_ *level, res []task.Result) error { return continuation(e.eval(res)) })
 }
 
 // prepare evaluates the functions that need no tablet, and adds tasks for all other functions. The local results of an "and"
@@ -50,7 +50,7 @@ func (r *execution) prepare(f *plan.Filter, cands []graph.UID, tasks *[]task.Tas
 			if c.Op != dql.FilterFunc || c.Fn.Kind == plan.EvaluatedByTablet {
 				continue
 			}
-			set, err := localFilter(r, c.Fn, narrow)
+			set, err := r.localFilter(c.Fn, narrow)
 			if err != nil {
 				return nil, err
 			}
@@ -74,13 +74,13 @@ func (r *execution) prepare(f *plan.Filter, cands []graph.UID, tasks *[]task.Tas
 func (r *execution) prepareFunc(e *evaluation, tasks *[]task.Task) (err error) {
 	fn := e.Fn
 	if fn.Kind != plan.EvaluatedByTablet {
-		e.set, err = localFilter(r, fn, e.cands)
+		e.set, err = r.localFilter(fn, e.cands)
 		return err
 	}
 	if fn.Src.SearchesVectors() {
 		return r.prepareVectorSearch(e, tasks)
 	}
-	texts, ok, err := functionTexts(r, fn)
+	texts, ok, err := r.functionTexts(fn)
 	if err != nil || !ok {
 		return err
 	}
@@ -138,7 +138,7 @@ func (r *execution) variable(name string) *Var {
 
 // localRoot evaluates a root function that needs no tablet, such as uid(x). ascending is false if the uids have another order, such
 // as that of a shortest path.
-func localRoot(r *execution, fn *plan.Function) (uids []graph.UID, ascending bool, err error) {
+func (r *execution) localRoot(fn *plan.Function) (uids []graph.UID, ascending bool, err error) {
 	switch fn.Kind {
 	case plan.EvaluatesUIDs:
 		if len(fn.Vars) == 0 {
@@ -155,7 +155,7 @@ func localRoot(r *execution, fn *plan.Function) (uids []graph.UID, ascending boo
 		}
 		return uidset.MergeK(nil, sets...), true, nil
 	case plan.EvaluatesValues:
-		uids, err := compareValues(r, fn, r.variable(fn.Src.Var).UIDs)
+		uids, err := r.compareValues(fn, r.variable(fn.Src.Var).UIDs)
 		return uids, true, err
 	case plan.EvaluatesLength:
 		return nil, true, fmt.Errorf("len(%s) can only be used in the condition of a mutation", fn.Src.Var)
@@ -164,7 +164,7 @@ func localRoot(r *execution, fn *plan.Function) (uids []graph.UID, ascending boo
 }
 
 // localFilter returns the candidates that satisfy a function that needs no tablet, such as uid(x).
-func localFilter(r *execution, fn *plan.Function, cands []graph.UID) ([]graph.UID, error) {
+func (r *execution) localFilter(fn *plan.Function, cands []graph.UID) ([]graph.UID, error) {
 	switch fn.Kind {
 	case plan.EvaluatesUIDs:
 		keep := uidset.Intersect(nil, cands, fn.UIDs)
@@ -173,9 +173,9 @@ func localFilter(r *execution, fn *plan.Function, cands []graph.UID) ([]graph.UI
 		}
 		return keep, nil
 	case plan.EvaluatesValues:
-		return compareValues(r, fn, cands)
+		return r.compareValues(fn, cands)
 	case plan.EvaluatesLength:
-		holds, err := compareLength(r, fn)
+		holds, err := r.compareLength(fn)
 		if holds {
 			return cands, err
 		}
@@ -185,7 +185,7 @@ func localFilter(r *execution, fn *plan.Function, cands []graph.UID) ([]graph.UI
 }
 
 // compareLength evaluates a comparison of len(v).
-func compareLength(r *execution, fn *plan.Function) (bool, error) {
+func (r *execution) compareLength(fn *plan.Function) (bool, error) {
 	n := int64(r.variable(fn.Src.Var).Len())
 	var args []int64
 	for _, a := range fn.Args {
@@ -205,7 +205,7 @@ func compareLength(r *execution, fn *plan.Function) (bool, error) {
 }
 
 // compareValues returns the candidates whose value in the variable satisfies the comparison.
-func compareValues(r *execution, fn *plan.Function, cands []graph.UID) ([]graph.UID, error) {
+func (r *execution) compareValues(fn *plan.Function, cands []graph.UID) ([]graph.UID, error) {
 	v := r.variable(fn.Src.Var)
 	if !v.IsConstant {
 		cands = uidset.Intersect(nil, cands, v.UIDs)
@@ -308,7 +308,7 @@ func (c *comparison) parse(id types.ID) error {
 
 // functionTexts returns the arguments of a tablet function as text. ok is false if a variable has no value; the function then matches
 // no graph node (docs/dql-facts.md, fact 65).
-func functionTexts(r *execution, fn *plan.Function) (texts []string, ok bool, err error) {
+func (r *execution) functionTexts(fn *plan.Function) (texts []string, ok bool, err error) {
 	if fn.Kind == plan.MatchesNone {
 		return nil, false, nil
 	}

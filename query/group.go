@@ -56,7 +56,7 @@ func (r *execution) fetchGroups(l *level) error {
 			tasks = append(tasks, task.Task{Kind: task.Values, Predicate: c.Pred, Langs: c.Attr.Langs, Frontier: src})
 		}
 	}
-	return r.enqueue(l, tasks, func(_ *level, res []task.Result) error {
+	return r.rounds.enqueue(l, tasks, func(_ *level, res []task.Result) error {
 		g := &grouping{level: l}
 		for i, k := range l.GroupBy {
 			g.keys = append(g.keys, keyColumn{&res[i], k.Edges})

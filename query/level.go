@@ -68,7 +68,7 @@ func (r *execution) startBlock(b *blockExecution) error {
 		return r.startFuse(l)
 	}
 	if b.Fn.Kind != plan.EvaluatedByTablet {
-		uids, ascending, err := localRoot(r, b.Fn)
+		uids, ascending, err := r.localRoot(b.Fn)
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (r *execution) startBlock(b *blockExecution) error {
 	if b.Fn.Src.SearchesVectors() || b.Fn.Name == dql.Search {
 		return r.startSearch(l)
 	}
-	texts, ok, err := functionTexts(r, b.Fn)
+	texts, ok, err := r.functionTexts(b.Fn)
 	if err != nil {
 		return err
 	}
@@ -92,15 +92,15 @@ func (r *execution) startBlock(b *blockExecution) error {
 	if paged {
 		t.Page = l.Page
 	}
-	t.TopN = topNFor(r, l, b.Fn)
-	return r.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error {
+	t.TopN = l.topNFor(&r.limiter, b.Fn)
+	return r.rounds.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error {
 		return r.rootFound(l, res[0].Set.Slice(), true, paged)
 	})
 }
 
 // topNFor returns the TopN for the task of a root function. It is zero, so that the task returns all results, unless the results
 // are ordered by the predicate of the function and then paginated.
-func topNFor(r *execution, l *level, fn *plan.Function) task.TopN {
+func (l *level) topNFor(lim *limiter, fn *plan.Function) task.TopN {
 	if l.Filter != nil || l.Cascade != nil || len(l.Order) == 0 || l.Page.After != 0 || fn.Count || fn.Reverse {
 		return task.TopN{}
 	}
@@ -108,7 +108,7 @@ func topNFor(r *execution, l *level, fn *plan.Function) task.TopN {
 	if k.VarName != "" || k.Pred != fn.Pred || len(k.Langs) > 0 || len(fn.Langs) > 0 {
 		return task.TopN{}
 	}
-	return task.TopN{N: pageEnd(r, l), Desc: k.Desc, ByUID: len(l.Order) == 1}
+	return task.TopN{N: l.pageEnd(lim), Desc: k.Desc, ByUID: len(l.Order) == 1}
 }
 
 // rootFound processes the result of the root function. ascending reports that the uids are in ascending order, and paged that
@@ -131,8 +131,8 @@ func (r *execution) filterAndOrder(l *level, paged bool, continuation func(*exec
 	if l.Filter == nil && len(l.Order) == 0 && len(l.FacetOrder) == 0 {
 		return r.cutAndDescend(l, paged, continuation)
 	}
-	return r.filterLevel(l, func() error {
-		return r.orderLevel(l, func() error { return r.cutAndDescend(l, paged, continuation) })
+	return l.filter(r, func() error {
+		return l.order(r, func() error { return r.cutAndDescend(l, paged, continuation) })
 	})
 }
 
@@ -142,7 +142,7 @@ func (r *execution) cutAndDescend(l *level, paged bool, continuation func(*execu
 	case paged:
 		return continuation(r, l)
 	case l.Cascade == nil || len(l.GroupBy) > 0: // @cascade does not prune groups
-		r.applyPage(l)
+		l.applyPage(&r.limiter)
 	case l.Page.After > 0:
 		l.rows.page(0, 0, l.Page.After) // first and offset are applied after @cascade (docs/dql-facts.md, fact 53)
 	}
@@ -151,13 +151,13 @@ func (r *execution) cutAndDescend(l *level, paged bool, continuation func(*execu
 }
 
 // applyPage paginates a level (docs/dql-facts.md, facts 41 and 43). The caller must call rows.compact afterwards.
-func (r *execution) applyPage(l *level) {
+func (l *level) applyPage(lim *limiter) {
 	p := l.Page
 	if len(l.Order) > 0 && l.Order[0].VarName == "" && p.First == 0 {
-		p.First = r.opts.MaxSortedRows
+		p.First = lim.opts.MaxSortedRows
 		for i := range l.rows.len() {
 			if from, to := l.rows.row(i); to-from-p.Offset > p.First {
-				r.result.Truncated = true
+				lim.result.Truncated = true
 			}
 		}
 	}
@@ -167,8 +167,8 @@ func (r *execution) applyPage(l *level) {
 	l.rows.page(p.First, p.Offset, p.After)
 }
 
-// filterLevel removes the targets that do not satisfy the filter of the level.
-func (r *execution) filterLevel(l *level, continuation func() error) error {
+// filter removes the targets that do not satisfy the filter of the level.
+func (l *level) filter(r *execution, continuation func() error) error {
 	if l.Filter == nil {
 		return continuation()
 	}
@@ -177,13 +177,13 @@ func (r *execution) filterLevel(l *level, continuation func() error) error {
 		return continuation()
 	}
 	if !l.filtersInPieces() {
-		return r.filterStages(l, l.Filter, l.rows.uids, keep)
+		return l.filterStages(r, l.Filter, l.rows.uids, keep)
 	}
 	from := 0
 	if l.Page.After > 0 {
 		from, _ = slices.BinarySearch(l.rows.uids, l.Page.After+1)
 	}
-	return r.filterPieces(l, max(firstPiece, pieceMargin*(l.Page.Offset+l.Page.First)), nil, l.rows.uids[from:], keep)
+	return l.filterPieces(r, max(firstPiece, pieceMargin*(l.Page.Offset+l.Page.First)), nil, l.rows.uids[from:], keep)
 }
 
 // descend fetches the fields below a root or an edge.
@@ -206,7 +206,7 @@ func (r *execution) descend(l *level) error {
 		return l.block.recursion.descend(r, l)
 	}
 	r.addChildren(l)
-	r.jobs, r.tasks = slices.Grow(r.jobs, len(l.children)), slices.Grow(r.tasks, len(l.children))
+	r.rounds.grow(len(l.children))
 	for _, c := range l.children {
 		if err := r.fetch(c); err != nil {
 			return err
@@ -290,7 +290,7 @@ func (r *execution) fetchEdges(c *level, src []graph.UID, push bool, continuatio
 	if paged {
 		t.Page = c.Page
 	}
-	return r.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
+	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.takeEdges(&res[0])
 		if !push {
 			return continuation(r, c)
@@ -322,7 +322,7 @@ func (r *execution) fetchValues(c *level, src []graph.UID) error {
 	if c.List {
 		t.Page = dql.Page{First: c.Page.First, Offset: c.Page.Offset}
 	}
-	return r.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
+	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched = true
 		c.values = values{
 			offsets: res[0].Offsets, values: res[0].Values, langs: res[0].Langs, facets: res[0].Facets,
@@ -342,7 +342,7 @@ func (r *execution) fetchCounts(c *level, src []graph.UID) error {
 	switch {
 	case c.Edges && (c.Filter != nil || c.Facets != nil || c.Page.After > 0):
 		return r.fetchEdges(c, src, false, func(r *execution, c *level) error {
-			return r.filterLevel(c, func() error {
+			return c.filter(r, func() error {
 				p := c.Page
 				if c.Filter == nil {
 					p = dql.Page{After: p.After} // without a filter, first and offset do not affect a count
@@ -358,7 +358,7 @@ func (r *execution) fetchCounts(c *level, src []graph.UID) error {
 		return r.fetchValueCounts(c, src)
 	}
 	t := task.Task{Kind: task.Counts, Predicate: c.Pred, Reverse: c.Attr.Reverse, Frontier: src}
-	return r.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
+	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched, c.counts = true, res[0].Counts
 		if c.counts == nil {
 			c.counts = []int64{}
@@ -369,7 +369,7 @@ func (r *execution) fetchCounts(c *level, src []graph.UID) error {
 
 func (r *execution) fetchValueCounts(c *level, src []graph.UID) error {
 	t := task.Task{Kind: task.Values, Predicate: c.Pred, Frontier: src, Langs: c.Attr.Langs, Facets: c.Facets}
-	return r.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
+	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched = true
 		c.takeCounts(res[0].Offsets)
 		return c.valueVariable()

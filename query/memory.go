@@ -5,7 +5,6 @@ import (
 
 	"dragg/internal/slab"
 	"dragg/query/output"
-	"dragg/query/task"
 )
 
 // executionMemory allocates the blocks and levels of an execution.
@@ -27,28 +26,8 @@ func (r *execution) release() {
 	m.blocks.Reset()
 	m.levels.Reset()
 	m.children.Reset()
-	*r = execution{memory: m, jobs: r.jobs[:0], tasks: r.tasks[:0], nextRound: r.nextRound}
+	*r = execution{memory: m, rounds: r.rounds.emptied()}
 	executionPool.Put(r)
-}
-
-// roundMemory holds the slices of a finished round for reuse.
-type roundMemory struct {
-	jobs  []job
-	tasks []task.Task
-}
-
-// keptTasks is the maximum number of tasks of a round whose memory is reused.
-const keptTasks = 128
-
-// reuse keeps the slices of a finished round.
-func (a *roundMemory) reuse(jobs []job, tasks []task.Task) {
-	if len(tasks) > keptTasks {
-		*a = roundMemory{}
-		return
-	}
-	clear(jobs)
-	clear(tasks)
-	*a = roundMemory{jobs[:0], tasks[:0]}
 }
 
 // fieldMemory allocates the fields of a result.

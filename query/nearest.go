@@ -70,24 +70,24 @@ func (r *execution) startSearch(l *level) (err error) {
 	}
 	if fn.Name == dql.SimilarTo {
 		t.Root = true
-		return r.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error {
+		return r.rounds.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error {
 			l.block.rankValues = rankValuesOf(&res[0])
 			return r.rootFound(l, l.block.rankValues.UIDs, true, false)
 		})
 	}
 	search := func() error {
-		return r.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error { return rankingFound(r, l, &res[0]) })
+		return r.rounds.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error { return r.rankingFound(l, &res[0]) })
 	}
 	if l.Filter == nil {
 		t.Root = true
 		return search()
 	}
-	candidates := vectorCandidates
+	candidates := r.vectorCandidates
 	if fn.Name == dql.Search {
-		candidates = textCandidates
+		candidates = r.textCandidates
 	}
-	return candidates(r, l, func(candidates []graph.UID) error {
-		return r.filterStages(l, l.Filter, candidates, func(passed []graph.UID) error {
+	return candidates(l, func(candidates []graph.UID) error {
+		return l.filterStages(r, l.Filter, candidates, func(passed []graph.UID) error {
 			t.Frontier = passed
 			return search()
 		})
@@ -95,18 +95,18 @@ func (r *execution) startSearch(l *level) (err error) {
 }
 
 // vectorCandidates calls continuation with a superset of the graph nodes that satisfy the filter and have the predicate.
-func vectorCandidates(r *execution, l *level, continuation func([]graph.UID) error) error {
-	if uids, ok := superset(r, l.Filter); ok {
+func (r *execution) vectorCandidates(l *level, continuation func([]graph.UID) error) error {
+	if uids, ok := r.superset(l.Filter); ok {
 		return continuation(uids)
 	}
-	return indexCandidates(r, l, continuation, func() error {
+	return r.indexCandidates(l, continuation, func() error {
 		t := task.Task{Kind: task.Match, Root: true, Predicate: l.block.Fn.Pred, Func: task.Func{Name: task.Has}}
-		return r.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error { return continuation(res[0].Set.Slice()) })
+		return r.rounds.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error { return continuation(res[0].Set.Slice()) })
 	})
 }
 
 // superset returns a superset of the graph nodes that satisfy a filter. ok is false unless the filter limits them by uid(...).
-func superset(r *execution, f *plan.Filter) (uids []graph.UID, ok bool) {
+func (r *execution) superset(f *plan.Filter) (uids []graph.UID, ok bool) {
 	switch f.Op {
 	case dql.FilterFunc:
 		if f.Fn.Kind != plan.EvaluatesUIDs {
@@ -119,7 +119,7 @@ func superset(r *execution, f *plan.Filter) (uids []graph.UID, ok bool) {
 		return uids, true
 	case dql.FilterAnd:
 		for _, c := range f.Children {
-			if found, limited := superset(r, c); limited && (!ok || len(found) < len(uids)) {
+			if found, limited := r.superset(c); limited && (!ok || len(found) < len(uids)) {
 				uids, ok = found, true
 			}
 		}
@@ -129,10 +129,10 @@ func superset(r *execution, f *plan.Filter) (uids []graph.UID, ok bool) {
 }
 
 // rankingFound sets the root graph nodes of a block that ranks them, the best first.
-func rankingFound(r *execution, l *level, res *task.Result) error {
+func (r *execution) rankingFound(l *level, res *task.Result) error {
 	l.block.rankValues = rankValuesOf(res)
 	l.rows, l.fetched = oneRow(res.Targets, false), true
-	return r.orderLevel(l, func() error { return r.cutAndDescend(l, false, (*execution).descend) })
+	return l.order(r, func() error { return r.cutAndDescend(l, false, (*execution).descend) })
 }
 
 // rankValuesOf returns the distances or scores in a result as a variable.

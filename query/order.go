@@ -17,55 +17,55 @@ import (
 	"dragg/query/task"
 )
 
-// orderLevel sorts the graph nodes in each row of a level, by the sort keys of the query or by facets.
-func (r *execution) orderLevel(l *level, continuation func() error) error {
+// order sorts the graph nodes in each row of a level, by the sort keys of the query or by facets.
+func (l *level) order(r *execution, continuation func() error) error {
 	switch {
 	case len(l.Order) == 0:
 		if len(l.FacetOrder) > 0 {
-			orderByFacets(r, l)
+			l.orderByFacets(&r.limiter)
 		}
-		return finishOrder(r, continuation)
+		return finishOrder(&r.limiter, continuation)
 	case l.Order[0].VarName != "":
-		orderByVariable(r, l)
-		return finishOrder(r, continuation)
+		l.orderByVariable(r)
+		return finishOrder(&r.limiter, continuation)
 	}
 	tasks := make([]task.Task, len(l.Order))
 	for i, k := range l.Order {
 		tasks[i] = task.Task{Kind: task.Values, Predicate: k.Pred, Langs: k.Langs, Frontier: l.rows.uids}
 	}
-	n := rowsNeeded(r, l)
+	n := l.rowsNeeded(&r.limiter)
 	if n > 0 {
 		tasks[0].TopN = task.TopN{N: n, Desc: l.Order[0].Desc, ByUID: len(tasks) == 1}
 	}
 	if n == 0 || len(l.rows.uids) < max(stageCandidates, 2*n) {
-		return r.enqueue(l, tasks, func(l *level, res []task.Result) error { return orderByKeys(r, l, res, continuation) })
+		return r.rounds.enqueue(l, tasks, func(l *level, res []task.Result) error { return l.orderByKeys(&r.limiter, res, continuation) })
 	}
 	// Request only the first key, because it may exclude most graph nodes from the page.
-	return r.enqueue(l, tasks[:1], func(l *level, res []task.Result) error {
+	return r.rounds.enqueue(l, tasks[:1], func(l *level, res []task.Result) error {
 		first, others := l.dropMissing(n, res[0]), tasks[1:]
 		for i := range others {
 			others[i].Frontier = l.rows.uids
 		}
-		return r.enqueue(l, others, func(l *level, res []task.Result) error {
-			return orderByKeys(r, l, append([]task.Result{first}, res...), continuation)
+		return r.rounds.enqueue(l, others, func(l *level, res []task.Result) error {
+			return l.orderByKeys(&r.limiter, append([]task.Result{first}, res...), continuation)
 		})
 	})
 }
 
 // orderByKeys sorts the graph nodes in each row by the values of the sort keys.
-func orderByKeys(r *execution, l *level, values []task.Result, continuation func() error) error {
+func (l *level) orderByKeys(lim *limiter, values []task.Result, continuation func() error) error {
 	keys := make([]sortKey, len(l.Order))
 	for i, k := range l.Order {
-		keys[i] = newSortKey(k, &values[i], r.isCanceled)
+		keys[i] = newSortKey(k, &values[i], lim.isCanceled)
 	}
-	n, most := len(l.rows.uids), rowsNeeded(r, l)
+	n, most := len(l.rows.uids), l.rowsNeeded(lim)
 	if l.rows.isSingleRow() && needsFew(most, n) {
-		l.rows = l.rows.pick(topRows(n, keys, most, r.isCanceled))
-		return finishOrder(r, continuation)
+		l.rows = l.rows.pick(topRows(n, keys, most, lim.isCanceled))
+		return finishOrder(lim, continuation)
 	}
 	l.rows.ensureOwned()
-	l.rows.order(ranks(n, keys, most, r.isCanceled), r.isCanceled)
-	return finishOrder(r, continuation)
+	l.rows.order(ranks(n, keys, most, lim.isCanceled), lim.isCanceled)
+	return finishOrder(lim, continuation)
 }
 
 // dropMissing removes the graph nodes without a value from a single row if at least n graph nodes remain. The removed graph nodes
@@ -90,8 +90,8 @@ func (l *level) dropMissing(n int, res task.Result) task.Result {
 }
 
 // finishOrder calls continuation, unless the query was canceled during the sort.
-func finishOrder(r *execution, continuation func() error) error {
-	if err := r.canceledError(); err != nil {
+func finishOrder(lim *limiter, continuation func() error) error {
+	if err := lim.canceledError(); err != nil {
 		return err
 	}
 	return continuation()
@@ -329,32 +329,32 @@ func smallest(list []ranked, n int, compare func(a, b ranked) int) []ranked {
 
 // rowsNeeded returns how many of the first elements in sort order are needed to fill the page. It returns 0 if all are needed, for
 // example if the level has several rows.
-func rowsNeeded(r *execution, l *level) int {
+func (l *level) rowsNeeded(lim *limiter) int {
 	if l.rows.len() != 1 || l.Cascade != nil || l.Page.First < 0 || l.Page.After != 0 {
 		return 0
 	}
-	return pageEnd(r, l)
+	return l.pageEnd(lim)
 }
 
 // pageEnd returns the end of the page in a sorted list, or 0 if there is no end.
-func pageEnd(r *execution, l *level) int {
+func (l *level) pageEnd(lim *limiter) int {
 	p := l.Page
 	switch {
 	case p.First > 0:
 		return p.Offset + p.First
 	case l.Order[0].VarName == "":
-		return p.Offset + r.opts.MaxSortedRows + 1 // one more, to detect that the list is longer
+		return p.Offset + lim.opts.MaxSortedRows + 1 // one more, to detect that the list is longer
 	}
 	return 0
 }
 
 // orderByVariable sorts by val(x). It removes graph nodes without a value (docs/dql-facts.md, fact 45). If the variable is empty,
 // it keeps all graph nodes, in the order of their uids.
-func orderByVariable(r *execution, l *level) {
+func (l *level) orderByVariable(r *execution) {
 	k := l.Order[0]
 	v := r.variable(k.VarName)
 	s := sortKey{valueColumn: v.column(l.rows.uids), desc: k.Desc}
-	rank := ranks(len(l.rows.uids), []sortKey{s}, rowsNeeded(r, l), r.isCanceled)
+	rank := ranks(len(l.rows.uids), []sortKey{s}, l.rowsNeeded(&r.limiter), r.isCanceled)
 	for i := range rank {
 		if _, ok := s.at(i); !ok && len(v.Values) > 0 {
 			rank[i] = rankDropped
@@ -365,7 +365,7 @@ func orderByVariable(r *execution, l *level) {
 }
 
 // orderByFacets sorts the edges in each row by their facets, and edges with equal facets by uid.
-func orderByFacets(r *execution, l *level) {
+func (l *level) orderByFacets(lim *limiter) {
 	l.rows.ensureOwned()
 	var buf []element
 	for i := range l.rows.len() {
@@ -375,7 +375,7 @@ func orderByFacets(r *execution, l *level) {
 			buf = append(buf, l.rows.element(e))
 		}
 		slices.SortStableFunc(buf, func(a, b element) int {
-			if r.isCanceled() {
+			if lim.isCanceled() {
 				return 0
 			}
 			for _, o := range l.FacetOrder {

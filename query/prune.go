@@ -11,17 +11,17 @@ import (
 // pruneBlock applies @cascade. From the leaves up, it removes graph nodes without a required field, and then applies first and
 // offset, which count only the remaining graph nodes (docs/dql-facts.md, facts 51 to 53). Rows lose elements, but frontiers stay
 // unchanged, so that the columns below remain valid. If the query was canceled, the result is invalid.
-func pruneBlock(r *execution, b *blockExecution) {
+func (r *execution) pruneBlock(b *blockExecution) {
 	if b.root == nil || b.Fn == nil {
 		return
 	}
-	pruneLevel(r, b.root)
+	b.root.prune(&r.limiter)
 }
 
-func pruneLevel(r *execution, l *level) {
+func (l *level) prune(lim *limiter) {
 	for _, c := range l.children {
 		if c.Kind == dql.PredicateField && c.Edges || c.Kind == dql.ExpandField {
-			pruneLevel(r, c)
+			c.prune(lim)
 		}
 	}
 	if l.Cascade == nil || l.Kind == dql.ExpandField || !l.fetched || len(l.GroupBy) > 0 {
@@ -29,10 +29,10 @@ func pruneLevel(r *execution, l *level) {
 	}
 	alive := make([]bool, len(l.rows.uids))
 	for i := range alive {
-		alive[i] = !r.isCanceled() && l.complete(l, i)
+		alive[i] = !lim.isCanceled() && l.complete(l, i)
 	}
 	l.rows.keep(func(i int) bool { return alive[l.rows.index[i]] })
-	r.applyPage(l)
+	l.applyPage(lim)
 }
 
 // complete reports whether graph node i of l has every field that @cascade requires. It checks the fields below the given level,

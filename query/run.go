@@ -3,7 +3,6 @@ package query
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"dragg/graph"
@@ -11,36 +10,19 @@ import (
 	"dragg/query/task"
 )
 
-// execution is one execution of a plan.
+// execution is one execution of a plan. It starts and finishes the blocks, and fetches the fields of their levels. A level filters,
+// orders and computes its own rows.
 type execution struct {
-	ctx    context.Context //nolint:containedctx // an execution does not outlive the call of Execute
+	limiter
+	rounds scheduler
 	plan   *plan.Plan
-	runner task.Runner
-	readTs graph.Timestamp
-	opts   Options
+	blocks []blockExecution
+	memory executionMemory
 	now    time.Time // time for since(), which currentTime sets
-
-	blocks    []blockExecution
-	jobs      []job
-	tasks     []task.Task // tasks of jobs, in order
-	nextRound roundMemory // memory for the next round
-	edges     int         // number of followed edges
-	steps     int         // steps of long loops; see isCanceled
-	canceled  bool
-	result    *Result
-	profile   profile
-	memory    executionMemory
 	// expansions caches the fields of expands, which are the same at every level of a @recurse.
 	expansions map[expansion]*plan.Node
 	// neighbors contains the results of similar_to in filters.
 	neighbors map[*plan.Function]*neighborSet
-}
-
-// job describes tasks of one level: their number, and the continuation that processes their results.
-type job struct {
-	level *level
-	tasks int
-	then  func(*level, []task.Result) error
 }
 
 // blockExecution is the execution of one block.
@@ -70,9 +52,6 @@ type uidVarSource struct {
 	level *level
 }
 
-// errRunner reports that a runner violated its contract.
-var errRunner = errors.New("query: result of a tablet does not match its task")
-
 // Execute executes a plan on the snapshot at readTs. If it fails, the result is nil, and the error is one of these: an error of the
 // runner, with the path of the field; a *fault.LimitError; the cause of a cancellation; or a message that the query is not possible
 // with the stored data.
@@ -85,9 +64,10 @@ func Execute(
 		return result, nil
 	}
 	r := newExecution()
-	r.ctx, r.plan, r.runner, r.readTs, r.opts, r.result = ctx, plan, runner, readTs, opts.withDefaults(), result
+	r.plan, r.limiter = plan, limiter{ctx: ctx, opts: opts.withDefaults(), result: result}
+	r.rounds.limiter, r.rounds.runner, r.rounds.readTs = &r.limiter, runner, readTs
 	if opts.Profile {
-		r.profile = newProfile(plan)
+		r.rounds.profile = newProfile(plan)
 	}
 	r.blocks = r.memory.blocks.Alloc(len(plan.Blocks))
 	for i, b := range plan.Blocks {
@@ -101,7 +81,7 @@ func Execute(
 		r.addToOutput(&r.blocks[i])
 	}
 	if opts.Profile {
-		result.Profile = plan.Steps(r.profile)
+		result.Profile = plan.Steps(r.rounds.profile)
 	}
 	total := uint64(0)
 	for _, n := range result.NumUIDs {
@@ -127,8 +107,8 @@ func (r *execution) runRounds() error {
 		if err != nil || done {
 			return err
 		}
-		if len(r.jobs) > 0 {
-			if err := r.runRound(); err != nil {
+		if r.rounds.hasJobs() {
+			if err := r.rounds.runRound(); err != nil {
 				return err
 			}
 			continue
@@ -168,196 +148,12 @@ func (r *execution) isReady(b *blockExecution) bool {
 	return b.doneNeeds == len(b.Needs)
 }
 
-// enqueue adds tasks to the next round. Without tasks, it calls the continuation immediately.
-func (r *execution) enqueue(l *level, tasks []task.Task, continuation func(*level, []task.Result) error) error {
-	if len(tasks) == 0 {
-		return continuation(l, nil)
-	}
-	l.block.pendingJobs++
-	r.tasks = append(r.tasks, tasks...)
-	r.jobs = append(r.jobs, job{level: l, tasks: len(tasks), then: continuation})
-	return nil
-}
-
-// runRound sends all pending tasks in one batch and passes the results to their jobs.
-func (r *execution) runRound() error {
-	jobs, tasks := r.jobs, r.tasks
-	r.jobs, r.tasks = r.nextRound.jobs, r.nextRound.tasks
-	start := r.profile.clock()
-	results, err := r.runBatch(r.batch(tasks), jobs)
-	if err != nil {
-		return err
-	}
-	elapsed := r.profile.clock().Sub(start)
-	left := tasks
-	for _, j := range jobs {
-		own, err := r.takeResults(left[:j.tasks], &results)
-		if err != nil {
-			return err
-		}
-		left = left[j.tasks:]
-		j.level.block.pendingJobs--
-		r.profile.addRound(j.level, own, elapsed)
-		thinking := r.profile.clock()
-		if err := j.then(j.level, own); err != nil {
-			return err
-		}
-		r.profile.addTime(j.level, thinking)
-	}
-	r.nextRound.reuse(jobs, tasks)
-	return nil
-}
-
-// batch returns the tasks for the runner. It omits tasks with an empty frontier.
-func (r *execution) batch(tasks []task.Task) []task.Task {
-	limits, all := r.limits(), true
-	for i := range tasks {
-		t := &tasks[i]
-		t.Limits = limits
-		all = all && needed(t)
-		if !t.Root {
-			r.result.NumUIDs[t.Predicate.Name] += uint64(len(t.Frontier))
-		}
-	}
-	if all {
-		return tasks
-	}
-	return slices.DeleteFunc(slices.Clone(tasks), func(t task.Task) bool { return !needed(&t) })
-}
-
-func needed(t *task.Task) bool { return t.Root || len(t.Frontier) > 0 }
-
-// takeResults removes the results of a job's tasks from the front of results.
-func (r *execution) takeResults(tasks []task.Task, results *[]task.Result) ([]task.Result, error) {
-	all := true
-	for i := range tasks {
-		all = all && needed(&tasks[i])
-	}
-	n := len(tasks)
-	var own []task.Result
-	if all {
-		own, *results = (*results)[:n:n], (*results)[n:]
-	} else {
-		own = make([]task.Result, n)
-	}
-	for i := range tasks {
-		t := &tasks[i]
-		if !needed(t) {
-			own[i].Offsets = []uint32{0}
-			continue
-		}
-		if !all {
-			own[i], *results = (*results)[0], (*results)[1:]
-		}
-		if err := r.checkResult(t, &own[i]); err != nil {
-			return nil, err
-		}
-	}
-	return own, nil
-}
-
-// PathError is an error of a task.
-type PathError struct {
-	// Path contains the keys from the root to the field of the task, separated by dots. It is empty for the root of a block, and if
-	// the batch had tasks of several fields.
-	Path string
-	Err  error
-}
-
-// Error returns the path and the message. Clients expect the colon even without a path.
-func (e *PathError) Error() string { return e.Path + ": " + e.Err.Error() }
-
-// Unwrap returns the error without the path.
-func (e *PathError) Unwrap() error { return e.Err }
-
-func (r *execution) runBatch(batch []task.Task, jobs []job) ([]task.Result, error) {
-	if err := r.canceledError(); err != nil {
-		return nil, err
-	}
-	if len(batch) == 0 {
-		return nil, nil
-	}
-	results, err := r.runner.Run(r.ctx, r.readTs, batch)
-	if err != nil {
-		path := ""
-		if len(jobs) == 1 {
-			path = jobs[0].level.path()
-		}
-		return nil, &PathError{path, err}
-	}
-	if len(results) != len(batch) {
-		return nil, errRunner
-	}
-	r.result.Rounds++
-	for i := range results {
-		r.result.Lists += results[i].Lists
-	}
-	return results, nil
-}
-
-// checkResult checks that a result matches its task, and reserves its memory.
-func (r *execution) checkResult(t *task.Task, res *task.Result) error {
-	elements := 0
-	switch t.Kind {
-	case task.Edges, task.Values:
-		if res.Offsets == nil && (t.Optional || t.Distinct && len(res.Counts) == 1) {
-			break
-		}
-		elements = max(len(res.Targets), len(res.Values))
-		if len(res.Offsets) != len(t.Frontier)+1 || res.Offsets[0] != 0 || int(res.Offsets[len(t.Frontier)]) != elements {
-			return errRunner
-		}
-		if res.Facets != nil && len(res.Facets) != elements || res.Langs != nil && len(res.Langs) != elements {
-			return errRunner
-		}
-	case task.Counts:
-		if len(res.Counts) != len(t.Frontier) {
-			return errRunner
-		}
-	case task.Nearest, task.Search:
-		if len(res.Targets) != len(res.Values) {
-			return errRunner
-		}
-	}
-	if t.Kind == task.Edges {
-		n := len(res.Targets)
-		if res.Offsets == nil && len(res.Counts) == 1 {
-			n = int(res.Counts[0])
-		}
-		if err := r.limits().Edges.Check(n, task.QuotaEdges); err != nil {
-			return err
-		}
-		r.edges += n
-	}
-	return r.reserveMemory(res.Bytes())
-}
-
-// limits returns the limits for the next batch.
-func (r *execution) limits() task.Limits {
-	return task.Limits{
-		Edges: task.Quota{Limit: r.opts.MaxEdges, Used: r.edges},
-		Bytes: task.Quota{Limit: r.opts.MemoryBytes, Used: r.result.dataBytes},
-	}
-}
-
-// reserveMemory reserves memory of this query and of the shared budget.
-func (r *execution) reserveMemory(bytes int) error {
-	if err := r.limits().Bytes.Check(bytes, task.QuotaBytes); err != nil {
-		return err
-	}
-	if !r.opts.Budget.reserve(bytes) {
-		return r.opts.Budget.exhaustedError()
-	}
-	r.result.dataBytes += bytes
-	return nil
-}
-
 // finishBlock computes the values of a block, applies @cascade and makes its variables visible to other blocks.
 func (r *execution) finishBlock(b *blockExecution) error {
-	if err := computeFields(r, b); err != nil {
+	if err := r.computeFields(b); err != nil {
 		return err
 	}
-	pruneBlock(r, b)
+	r.pruneBlock(b)
 	b.recount()
 	if err := r.canceledError(); err != nil {
 		return err

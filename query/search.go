@@ -21,13 +21,13 @@ func textTask(fn *plan.Function) (t task.Task, ok bool) {
 }
 
 // textCandidates calls continuation with a superset of the graph nodes that satisfy the filter and that search can find.
-func textCandidates(r *execution, l *level, continuation func([]graph.UID) error) error {
-	if uids, ok := superset(r, l.Filter); ok {
+func (r *execution) textCandidates(l *level, continuation func([]graph.UID) error) error {
+	if uids, ok := r.superset(l.Filter); ok {
 		return continuation(uids)
 	}
 	t, _ := textTask(l.block.Fn)
 	t.Kind, t.Root, t.Page = task.Match, true, dql.Page{}
-	return r.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error { return continuation(res[0].Set.Slice()) })
+	return r.rounds.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error { return continuation(res[0].Set.Slice()) })
 }
 
 // fuseDamping is the constant k of reciprocal rank fusion (Cormack, Clarke and Büttcher 2009): the graph node at rank r of a list
@@ -57,12 +57,12 @@ func (r *execution) startFuse(l *level) error {
 		for _, u := range res.Targets {
 			res.Values = append(res.Values, types.OfFloat(scores[u]))
 		}
-		return rankingFound(r, l, &res)
+		return r.rankingFound(l, &res)
 	}
 	if l.Filter == nil {
 		return rank(nodes)
 	}
-	return r.filterStages(l, l.Filter, nodes, rank)
+	return l.filterStages(r, l.Filter, nodes, rank)
 }
 
 // setRanking sets the order in which fuse and uid(...) read the variable of a block.

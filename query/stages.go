@@ -12,16 +12,16 @@ import (
 const stageCandidates = 128
 
 // filterStages filters candidates. It evaluates the cheap operands first, so that the expensive ones have fewer candidates.
-func (r *execution) filterStages(l *level, f *plan.Filter, cands []graph.UID, continuation func(passed []graph.UID) error) error {
+func (l *level) filterStages(r *execution, f *plan.Filter, cands []graph.UID, continuation func(passed []graph.UID) error) error {
 	cheap, dear := f.SplitByCost()
 	if len(cands) < stageCandidates || cheap == nil || dear == nil {
-		return r.filterUIDs(l, f, cands, continuation)
+		return l.filterUIDs(r, f, cands, continuation)
 	}
-	return r.filterUIDs(l, cheap, cands, func(passed []graph.UID) error {
+	return l.filterUIDs(r, cheap, cands, func(passed []graph.UID) error {
 		if len(passed) == 0 {
 			return continuation(nil)
 		}
-		return r.filterUIDs(l, dear, passed, continuation)
+		return l.filterUIDs(r, dear, passed, continuation)
 	})
 }
 
@@ -34,14 +34,14 @@ const (
 
 // filterPieces filters the candidates of a single list in pieces until the page of the level is full. Candidates after the page
 // are not tested (docs/dql-facts.md, fact 42).
-func (r *execution) filterPieces(l *level, piece int, passed, rest []graph.UID, continuation func(passed []graph.UID) error) error {
+func (l *level) filterPieces(r *execution, piece int, passed, rest []graph.UID, continuation func(passed []graph.UID) error) error {
 	need := l.Page.Offset + l.Page.First
 	if len(passed) >= need || len(rest) == 0 {
 		return continuation(passed)
 	}
 	n := min(piece, len(rest))
-	return r.filterStages(l, l.Filter, rest[:n], func(more []graph.UID) error {
-		return r.filterPieces(l, piece*piecesGrow, append(passed, more...), rest[n:], continuation)
+	return l.filterStages(r, l.Filter, rest[:n], func(more []graph.UID) error {
+		return l.filterPieces(r, piece*piecesGrow, append(passed, more...), rest[n:], continuation)
 	})
 }
 

@@ -207,7 +207,7 @@ func (s *weightSearch) read(r *execution) error {
 	for i, n := range s.edges {
 		tasks[i] = task.Task{Kind: task.Edges, Predicate: n.Pred, Reverse: n.Attr.Reverse, Frontier: src, Facets: n.Facets}
 	}
-	return r.enqueue(s.level, tasks, func(_ *level, res []task.Result) error { return s.filter(r, src, res, 0) })
+	return r.rounds.enqueue(s.level, tasks, func(_ *level, res []task.Result) error { return s.filter(r, src, res, 0) })
 }
 
 // filter applies the filters of predicate i and all later predicates, adds the edges that satisfy them, and continues the search.
@@ -228,7 +228,7 @@ func (s *weightSearch) filter(r *execution, src []graph.UID, res []task.Result, 
 	if n.Filter == nil {
 		return take(x.uids)
 	}
-	return r.filterUIDs(s.level, n.Filter, x.uids, take)
+	return s.level.filterUIDs(r, n.Filter, x.uids, take)
 }
 
 // addArcs adds the edges with a valid weight.
