@@ -14,7 +14,7 @@ import (
 	"dragg/storage"
 )
 
-// Config has the settings of an Alpha. A zero value means the default.
+// Config has the settings of an Alpha. A zero value means the default; see DefaultConfig.
 type Config struct {
 	// Dir is the directory of the posting lists and the Raft log.
 	Dir string
@@ -39,22 +39,21 @@ type Config struct {
 	Version string
 	// Engine stores the posting lists instead of Badger in Dir. The node closes it.
 	Engine storage.Engine
-	// MemoryBytes is the memory limit for caches, pending transactions and requests together. Default 1 GiB.
+	// MemoryBytes is the memory limit for caches, pending transactions and requests together.
 	MemoryBytes int64
 	// DiskReserveBytes is the free disk space below which client writes are refused. Changes that were accepted before may use
-	// the rest. At least MinDiskReserve; default 256 MiB.
+	// the rest. At least MinDiskReserve.
 	DiskReserveBytes int64
 	// TxnAbortAfter is the idle time after which a transaction is aborted. It is also the time for which a snapshot remains
-	// readable. Default 5 min.
+	// readable.
 	TxnAbortAfter time.Duration
 	// MaxStaleness is the maximum age of the data that a best-effort read returns. If the replica may be older, the read fails.
-	// Default 5 min, the time for which a snapshot remains readable; negative for no limit.
+	// Negative for no limit.
 	MaxStaleness time.Duration
-	// CompareInterval is the pause between two comparisons of replicas, each of which covers one predicate. Default 1 min;
-	// negative to disable comparisons.
-	// It is also the pause between two comparisons of all data with another site.
+	// CompareInterval is the pause between two comparisons of replicas, each of which covers one predicate. It is also the
+	// pause between two comparisons of all data with another site. Negative to disable comparisons.
 	CompareInterval time.Duration
-	// MoveBytesPerSecond limits the rate at which tablets move to this group. Default 64 MiB/s.
+	// MoveBytesPerSecond limits the rate at which tablets move to this group.
 	MoveBytesPerSecond int
 	// Access enables access control if it was never enabled in the cluster.
 	Access bool
@@ -65,16 +64,16 @@ type Config struct {
 	AdminToken string
 	// GraphQL contains the options of the GraphQL API.
 	GraphQL graphql.Options
-	// AccessTokenLifetime is the time after which clients must renew their login. Default 6 h.
+	// AccessTokenLifetime is the time after which clients must renew their login.
 	AccessTokenLifetime time.Duration
 	Limits              txn.Limits
 	// History is the time for which queries of the past and change streams are available, if it is longer than TxnAbortAfter.
 	// For this time, old versions and dropped predicates remain on the disk.
 	History time.Duration
-	// MaxHistory is the maximum age of the history that is kept for named followers, if it is longer than History. Default 72 h; if
+	// MaxHistory is the maximum age of the history that is kept for named followers, if it is longer than History. If
 	// it is negative, nothing is kept for followers.
 	MaxHistory time.Duration
-	// MaxHistoryDisk is the usage of the disk in percent above which followers no longer keep the history. Default 80.
+	// MaxHistoryDisk is the usage of the disk in percent above which followers no longer keep the history.
 	MaxHistoryDisk int
 	// Audit is the audit log. Default: none.
 	Audit *audit.Log
@@ -96,15 +95,28 @@ type Config struct {
 // disk preallocate, and for the changes that were already accepted when the disk became full.
 const MinDiskReserve = 128 << 20
 
+// DefaultConfig returns the defaults that do not depend on other settings.
+func DefaultConfig() Config {
+	c := Config{
+		MemoryBytes: 1 << 30, DiskReserveBytes: 256 << 20, MoveBytesPerSecond: 64 << 20,
+		TxnAbortAfter: 5 * time.Minute, MaxStaleness: 5 * time.Minute, CompareInterval: time.Minute,
+		AccessTokenLifetime: 6 * time.Hour, MaxHistory: 72 * time.Hour, MaxHistoryDisk: 80,
+	}
+	c.Limits.SetDefaults(0) // the limits that are a share of the memory remain 0
+	return c
+}
+
 func (c *Config) setDefaults() {
-	c.MemoryBytes = cmp.Or(c.MemoryBytes, 1<<30)
-	c.DiskReserveBytes = cmp.Or(c.DiskReserveBytes, 256<<20)
-	c.TxnAbortAfter = cmp.Or(c.TxnAbortAfter, 5*time.Minute)
-	c.MaxStaleness = cmp.Or(c.MaxStaleness, 5*time.Minute)
-	c.MoveBytesPerSecond = cmp.Or(c.MoveBytesPerSecond, 64<<20)
-	c.CompareInterval = cmp.Or(c.CompareInterval, time.Minute)
-	c.AccessTokenLifetime = cmp.Or(c.AccessTokenLifetime, 6*time.Hour)
-	c.MaxHistory, c.MaxHistoryDisk = cmp.Or(c.MaxHistory, 72*time.Hour), cmp.Or(c.MaxHistoryDisk, 80)
+	d := DefaultConfig()
+	c.MemoryBytes = cmp.Or(c.MemoryBytes, d.MemoryBytes)
+	c.DiskReserveBytes = cmp.Or(c.DiskReserveBytes, d.DiskReserveBytes)
+	c.TxnAbortAfter = cmp.Or(c.TxnAbortAfter, d.TxnAbortAfter)
+	c.MaxStaleness = cmp.Or(c.MaxStaleness, d.MaxStaleness)
+	c.MoveBytesPerSecond = cmp.Or(c.MoveBytesPerSecond, d.MoveBytesPerSecond)
+	c.CompareInterval = cmp.Or(c.CompareInterval, d.CompareInterval)
+	c.AccessTokenLifetime = cmp.Or(c.AccessTokenLifetime, d.AccessTokenLifetime)
+	c.MaxHistory = cmp.Or(c.MaxHistory, d.MaxHistory)
+	c.MaxHistoryDisk = cmp.Or(c.MaxHistoryDisk, d.MaxHistoryDisk)
 	c.Limits.SetDefaults(c.MemoryBytes)
 	c.ZeroName = cmp.Or(c.ZeroName, "zero")
 	c.ExportDir = cmp.Or(c.ExportDir, filepath.Join(c.Dir, "export"))

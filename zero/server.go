@@ -1,6 +1,7 @@
 package zero
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,7 +29,7 @@ import (
 	"dragg/zero/state"
 )
 
-// Config configures a Zero. Zero values select the defaults.
+// Config configures a Zero. Zero values select the defaults; see DefaultConfig.
 type Config struct {
 	// Dir is the directory of the log and the snapshot.
 	Dir string
@@ -36,7 +37,7 @@ type Config struct {
 	EncryptionKey string
 	// My is the address of this Zero's gRPC service for other nodes.
 	My string
-	// ID is the node id, which is unique among the Zeros. Default: 1.
+	// ID is the node id, which is unique among the Zeros.
 	ID uint64
 	// Zeros contains the addresses of all initial Zeros of a new cluster by id, including this one. All of them must have the
 	// same list. If it is empty, this Zero is the only one.
@@ -52,15 +53,15 @@ type Config struct {
 	// Pool provides the connections to other Zeros. The caller must close it. A single Zero needs none.
 	Pool *rpc.Pool
 	// RebalanceInterval is the time between two moves that balance the groups, until an operator sets a policy. A negative value
-	// disables rebalancing. Default: 8 min.
+	// disables rebalancing.
 	RebalanceInterval time.Duration
 	// ConflictRetention is the minimum time for which the conflict keys of a committed transaction are kept. Transactions that
 	// stay open for longer are aborted. If the Alphas allow transactions to be idle for longer, the keys are kept for a minute
-	// more than that. Default: 6 min.
+	// more than that.
 	ConflictRetention time.Duration
 	// Clock returns the current time, from which timestamps are derived. Default: time.Now.
 	Clock func() time.Time
-	// DiskReserveBytes is the free disk space below which this Zero is not ready. Default: 256 MiB.
+	// DiskReserveBytes is the free disk space below which this Zero is not ready.
 	DiskReserveBytes int64
 	// Audit is the audit log. Default: none.
 	Audit *audit.Log
@@ -73,21 +74,19 @@ type Config struct {
 	Logger  *slog.Logger
 }
 
+// DefaultConfig returns the defaults of the numbers and durations.
+func DefaultConfig() Config {
+	return Config{ID: 1, RebalanceInterval: defaultInterval, ConflictRetention: 6 * time.Minute, DiskReserveBytes: 256 << 20}
+}
+
 func (c *Config) setDefaults() {
-	if c.ID == 0 {
-		c.ID = 1
-	}
-	if c.RebalanceInterval == 0 {
-		c.RebalanceInterval = defaultInterval
-	}
-	if c.ConflictRetention == 0 {
-		c.ConflictRetention = 6 * time.Minute
-	}
+	d := DefaultConfig()
+	c.ID = cmp.Or(c.ID, d.ID)
+	c.RebalanceInterval = cmp.Or(c.RebalanceInterval, d.RebalanceInterval)
+	c.ConflictRetention = cmp.Or(c.ConflictRetention, d.ConflictRetention)
+	c.DiskReserveBytes = cmp.Or(c.DiskReserveBytes, d.DiskReserveBytes)
 	if c.Clock == nil {
 		c.Clock = time.Now
-	}
-	if c.DiskReserveBytes == 0 {
-		c.DiskReserveBytes = 256 << 20
 	}
 	if c.Metrics == nil {
 		c.Metrics = metrics.New("")

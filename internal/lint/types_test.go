@@ -12,13 +12,12 @@ const maxFields = 20
 
 // largeStructs has the structs with more than maxFields fields, and their numbers. Do not add a struct, or raise a number.
 var largeStructs = map[string]int{
-	"alpha.Config":                  33,
-	"alpha.Node":                    25,
-	"alpha/server.Config":           24,
-	"alpha/shard.State":             21,
-	"cmd/internal/serve.AlphaFlags": 25,
-	"query/plan.Node":               25,
-	"raftgroup.Group":               30,
+	"alpha.Config":        33,
+	"alpha.Node":          25,
+	"alpha/server.Config": 24,
+	"alpha/shard.State":   21,
+	"query/plan.Node":     25,
+	"raftgroup.Group":     30,
 }
 
 // No struct of the product has too many fields.

@@ -23,6 +23,22 @@ func (s *Size) Set(text string) error {
 	return err
 }
 
+// IntSize is a Size for a variable of type int.
+type IntSize int
+
+// String implements pflag.Value.
+func (s *IntSize) String() string { return FormatSize(int64(*s)) }
+
+// Type implements pflag.Value.
+func (s *IntSize) Type() string { return "size" }
+
+// Set implements pflag.Value.
+func (s *IntSize) Set(text string) error {
+	n, err := parseSize(text)
+	*s = IntSize(min(n, math.MaxInt))
+	return err
+}
+
 var sizeUnits = []struct { //nolint:gochecknoglobals // a table
 	suffix string
 	bytes  float64

@@ -87,7 +87,7 @@ func TestLocalClusterPassesFlagsOn(t *testing.T) {
 	if err := cmd.ParseFlags([]string{"--max-staleness", "7s", "--limit-request-size", "1500000", "--log-level", "warn", "--groups", "2"}); err != nil {
 		t.Fatal(err)
 	}
-	got := serve.ChangedAlphaFlags(cmd.Flags(), &serve.AlphaFlags{})
+	got := serve.ChangedAlphaFlags(cmd.Flags())
 	slices.Sort(got)
 	if want := []string{"--limit-request-size=1500000", "--max-staleness=7s"}; !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)

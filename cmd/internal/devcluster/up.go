@@ -1,7 +1,6 @@
 package devcluster
 
 import (
-	"context"
 	"errors"
 	"fmt"
 
@@ -42,19 +41,16 @@ func Up() *cobra.Command {
 			case (l.isCluster() || l.sites > 0) && single() != "":
 				return fmt.Errorf("%s needs a database in one process: omit --zeros, --groups, --replicas and --sites", single())
 			case l.sites > 0:
-				l.alphaFlags = serve.ChangedAlphaFlags(cmd.Flags(), a)
+				l.alphaFlags = serve.ChangedAlphaFlags(cmd.Flags())
 				return runSites(cmd.Context(), f, l, cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 			case l.isCluster():
-				l.alphaFlags = serve.ChangedAlphaFlags(cmd.Flags(), a)
+				l.alphaFlags = serve.ChangedAlphaFlags(cmd.Flags())
 				return runLocal(cmd.Context(), f, l, cmd.OutOrStdout(), cmd.ErrOrStderr())
 			}
 			if err := checkSingleNodeDir(f.Data); err != nil {
 				return err
 			}
-			ctx, shutDown := context.WithCancel(cmd.Context())
-			defer shutDown()
-			a.ShutDown = shutDown
-			return cli.UntilStopped(ctx, serve.RunUp(ctx, f, a, example, cmd.OutOrStdout(), cmd.ErrOrStderr()))
+			return serve.RunUp(cmd.Context(), f, a, example, cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
 	f.Add(cmd.Flags(), "data")

@@ -15,6 +15,7 @@ import (
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/serve"
 	"dragg/load/live"
+	"dragg/zero"
 )
 
 // Bulk returns the command that loads data into a new database.
@@ -69,7 +70,7 @@ func Bulk() *cobra.Command {
 			memory := serve.LimitMemory(cmd.Context(), f.Memory)
 			cfg.Logger = lg
 			err = bulk.Run(cmd.Context(), bulk.Config{
-				Live: cfg, Zero: f.Zero(zeroDir, lg), Alpha: a.Config(f, alphaDir, memory, lg),
+				Live: cfg, Zero: f.Zero(zero.DefaultConfig(), zeroDir, lg), Alpha: a.Config(f, alphaDir, memory, lg),
 				TempDir: temp, Workers: runtime.GOMAXPROCS(0),
 			})
 			if cfg.DryRun {

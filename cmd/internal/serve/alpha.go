@@ -32,7 +32,7 @@ func Alpha() *cobra.Command {
 			}
 			ctx, shutDown := context.WithCancel(cmd.Context())
 			defer shutDown()
-			a.ShutDown = shutDown
+			a.cfg.ShutDown = shutDown
 			return cli.UntilStopped(ctx, runAlpha(ctx, f, a, zeros, cmd.ErrOrStderr()))
 		},
 	}
@@ -40,8 +40,8 @@ func Alpha() *cobra.Command {
 	f.Parent.Add(cmd.Flags())
 	a.Add(cmd.Flags())
 	cmd.Flags().StringVar(&f.ownAddress, "my", "", "host:port of this node for other nodes")
-	cmd.Flags().Uint32Var(&a.group, "group", 0, "group of a new Alpha; 0 lets Zero choose")
-	cmd.Flags().BoolVar(&a.learner, "learner", false, "make a new Alpha a learner, which serves reads and has no vote")
+	cmd.Flags().Uint32Var(&a.cfg.Group, "group", 0, "group of a new Alpha; 0 lets Zero choose")
+	cmd.Flags().BoolVar(&a.cfg.Learner, "learner", false, "make a new Alpha a learner, which serves reads and has no vote")
 	cmd.Flags().StringSliceVarP(&zeros, "zero", "z", []string{"localhost:5080"}, "gRPC host:port of one or more Zeros")
 	return cli.Configurable(cmd)
 }

@@ -46,16 +46,16 @@ func (f *AlphaFlags) Check(security *securityFlags) error {
 				"with dragg cert and pass them with --certs, or accept this with --insecure", f.siteAddress)
 		}
 	}
-	if f.maxStaleness != 0 && f.maxStaleness < time.Second {
-		return fmt.Errorf("--max-staleness %s: must be at least 1s, or 0 for no limit", f.maxStaleness)
+	if f.cfg.MaxStaleness != 0 && f.cfg.MaxStaleness < time.Second {
+		return fmt.Errorf("--max-staleness %s: must be at least 1s, or 0 for no limit", f.cfg.MaxStaleness)
 	}
-	if f.tokenLifetime < time.Minute || f.tokenLifetime > schema.TokenLifetime {
-		return fmt.Errorf("--access-token-lifetime %s: must be from 1m to %s", f.tokenLifetime, schema.TokenLifetime)
+	if f.cfg.AccessTokenLifetime < time.Minute || f.cfg.AccessTokenLifetime > schema.TokenLifetime {
+		return fmt.Errorf("--access-token-lifetime %s: must be from 1m to %s", f.cfg.AccessTokenLifetime, schema.TokenLifetime)
 	}
 	if f.security != "" && (!strings.HasPrefix(f.security, securityPrefix) || strings.ContainsAny(f.security, "; ")) {
 		return errors.New("--security: must have the form token=SECRET")
 	}
-	if f.rootPassword != "" && !f.access {
+	if f.cfg.RootPasswordFile != "" && !f.cfg.Access {
 		return errors.New("--root-password-file needs --access")
 	}
 	return nil
@@ -63,15 +63,15 @@ func (f *AlphaFlags) Check(security *securityFlags) error {
 
 // check returns an error if one of the flags of a Zero is invalid.
 func (f *zeroFlags) check() error {
-	problems := []error{checkAddresses("zeros", f.zeros...), checkAddresses("peer", f.peers...)}
-	if f.id == 0 {
+	problems := []error{checkAddresses("zeros", f.zeros...), checkAddresses("peer", f.cfg.JoinAddresses...)}
+	if f.cfg.ID == 0 {
 		problems = append(problems, errors.New("--idx: must be at least 1"))
 	}
-	if f.replicas < 0 {
-		problems = append(problems, fmt.Errorf("--replicas %d: must not be negative", f.replicas))
+	if f.cfg.Replicas < 0 {
+		problems = append(problems, fmt.Errorf("--replicas %d: must not be negative", f.cfg.Replicas))
 	}
-	if f.rebalance < 0 {
-		problems = append(problems, fmt.Errorf("--rebalance-interval %s: must not be negative; 0 disables moves", f.rebalance))
+	if f.cfg.RebalanceInterval < 0 {
+		problems = append(problems, fmt.Errorf("--rebalance-interval %s: must not be negative; 0 disables moves", f.cfg.RebalanceInterval))
 	}
 	return errors.Join(problems...)
 }

@@ -8,10 +8,9 @@ import (
 )
 
 // ChangedAlphaFlags returns the flags of an Alpha that the user has set, as arguments.
-func ChangedAlphaFlags(set *pflag.FlagSet, a *AlphaFlags) (out []string) {
+func ChangedAlphaFlags(set *pflag.FlagSet) (out []string) {
 	of := pflag.NewFlagSet("alpha", pflag.ContinueOnError)
-	scratch := *a
-	scratch.Add(of)
+	new(AlphaFlags).Add(of)
 	of.VisitAll(func(f *pflag.Flag) {
 		f = set.Lookup(f.Name)
 		if f == nil || !f.Changed {

@@ -14,13 +14,13 @@ func TestNodesHaveTheFlagsOfUp(t *testing.T) {
 	values := map[string]string{
 		"bool": "true", "duration": "7m0s", "int": "7", "size": "7340032", "string": "x", "stringSlice": "a:1,b:2",
 	}
-	set := func() (*Flags, *AlphaFlags, *pflag.FlagSet) {
+	set := func() (*Flags, *pflag.FlagSet) {
 		f, a, flags := &Flags{}, &AlphaFlags{}, pflag.NewFlagSet("", pflag.ContinueOnError)
 		f.Add(flags, "data")
 		a.Add(flags)
-		return f, a, flags
+		return f, flags
 	}
-	f, a, up := set()
+	f, up := set()
 	up.VisitAll(func(flag *pflag.Flag) {
 		value, ok := values[flag.Value.Type()]
 		if flag.DefValue == value {
@@ -30,8 +30,8 @@ func TestNodesHaveTheFlagsOfUp(t *testing.T) {
 			t.Fatalf("--%s: %v", flag.Name, err)
 		}
 	})
-	_, _, node := set()
-	if err := node.Parse(append(f.NodeArgs("node", 1, 1<<30), ChangedAlphaFlags(up, a)...)); err != nil {
+	_, node := set()
+	if err := node.Parse(append(f.NodeArgs("node", 1, 1<<30), ChangedAlphaFlags(up)...)); err != nil {
 		t.Fatal(err)
 	}
 	up.VisitAll(func(flag *pflag.Flag) {

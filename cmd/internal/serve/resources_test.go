@@ -13,6 +13,7 @@ import (
 	"dragg/cmd/internal/cli"
 	"dragg/internal/await"
 	"dragg/internal/ports"
+	"dragg/zero"
 )
 
 // If a port is in use, the node reports this before it creates data or calls a Zero. In the test, no Zero is available.
@@ -56,7 +57,7 @@ func TestDirectoryLock(t *testing.T) {
 	if err := runAlpha(ctx, f, &AlphaFlags{}, []string{ports.Address(t)}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
 		t.Errorf("Alpha on a locked directory: error %v", err)
 	}
-	if err := runZero(ctx, f, &zeroFlags{id: 1}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
+	if err := runZero(ctx, f, &zeroFlags{cfg: zero.DefaultConfig()}, os.Stderr); err == nil || !strings.Contains(err.Error(), "another process runs on") {
 		t.Errorf("Zero on a locked directory: error %v", err)
 	}
 	if err := first.Release(); err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"dragg/alpha"
 	"dragg/cmd/internal/cli"
 	"dragg/internal/metrics"
 	"dragg/raftgroup/raftlog"
@@ -45,7 +46,7 @@ func (f *Flags) Add(flags *pflag.FlagSet, data string) {
 	flags.StringVar(&f.Profile, "cpu-profile", "", "file for a CPU profile of the whole run, for pprof")
 	flags.StringVar(&f.collector, "otlp", "",
 		"URL of an OpenTelemetry collector for traces and metrics, such as http://collector:4317; default OTEL_EXPORTER_OTLP_ENDPOINT")
-	f.reserve = 256 << 20
+	f.reserve = cli.Size(alpha.DefaultConfig().DiskReserveBytes)
 	flags.Var(&f.reserve, "disk-reserve", "free disk space below which writes are rejected")
 }
 
@@ -86,14 +87,13 @@ func (f *Flags) address(p int) string {
 	return net.JoinHostPort("localhost", strconv.Itoa(p+f.Offset))
 }
 
-// Zero returns the configuration of a Zero with its data in dir.
-func (f *Flags) Zero(dir string, lg *slog.Logger) zero.Config {
-	return zero.Config{
-		Dir: dir, EncryptionKey: f.KeyFile, My: f.address(cli.ZeroNodePort), DiskReserveBytes: int64(f.reserve),
-		Metrics: metrics.New(cli.Version()), Logger: lg, Warnings: f.Security.warnings, Audit: f.audit.log, Hosts: f.Security.hosts,
-	}
-}
-
 // nodeMessageBytes is the maximum size of a message between nodes. A message can contain the largest client request, or several
 // of the largest log entries.
 const nodeMessageBytes = 256 << 20
+
+// Zero returns c with the settings that all servers share, for a Zero with its data in dir.
+func (f *Flags) Zero(c zero.Config, dir string, lg *slog.Logger) zero.Config {
+	c.Dir, c.EncryptionKey, c.My, c.DiskReserveBytes = dir, f.KeyFile, f.address(cli.ZeroNodePort), int64(f.reserve)
+	c.Metrics, c.Logger, c.Warnings, c.Audit, c.Hosts = metrics.New(cli.Version()), lg, f.Security.warnings, f.audit.log, f.Security.hosts
+	return c
+}

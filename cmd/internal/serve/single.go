@@ -13,7 +13,10 @@ import (
 )
 
 // RunUp runs a database in one process until ctx ends, and shows the example, if there is one.
-func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout io.Writer, stderr io.Writer) error {
+func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout, stderr io.Writer) (err error) {
+	ctx, a.cfg.ShutDown = context.WithCancel(ctx)
+	defer a.cfg.ShutDown()
+	defer func() { err = cli.UntilStopped(ctx, err) }()
 	lg, err := f.Log.Logger(stderr)
 	if err != nil {
 		return err
@@ -29,7 +32,7 @@ func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout 
 // serveUp runs a Zero and an Alpha in this process.
 func serveUp(ctx context.Context, f *Flags, a *AlphaFlags, tour *tour) error {
 	lg, memory := tour.lg, LimitMemory(ctx, f.Memory)
-	cfg := f.Zero(filepath.Join(f.Data, "zero"), lg)
+	cfg := f.Zero(zero.DefaultConfig(), filepath.Join(f.Data, "zero"), lg)
 	z, err := zero.Open(ctx, cfg)
 	if err != nil {
 		return err

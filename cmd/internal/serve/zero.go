@@ -1,11 +1,12 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"time"
+	"log/slog"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -36,40 +37,36 @@ func Zero() *cobra.Command {
 	return cli.Configurable(cmd)
 }
 
-// zeroFlags are the flags of a Zero.
+// zeroFlags are the flags of a Zero. Most of them set a field of cfg, and have its default.
 type zeroFlags struct {
-	id        uint64
-	zeros     []string
-	peers     []string
-	replicas  int
-	rebalance time.Duration
+	cfg   zero.Config
+	zeros []string
 }
 
 func (f *zeroFlags) add(flags *pflag.FlagSet) {
-	flags.Uint64Var(&f.id, "idx", 1, "id of this Zero: its position in --zeros, starting at 1")
+	f.cfg = zero.DefaultConfig()
+	flags.Uint64Var(&f.cfg.ID, "idx", f.cfg.ID, "id of this Zero: its position in --zeros, starting at 1")
 	flags.StringSliceVar(&f.zeros, "zeros", nil,
 		"gRPC host:port of every initial Zero of a new cluster, in the same order on each; default only this one")
-	flags.StringSliceVar(&f.peers, "peer", nil,
+	flags.StringSliceVar(&f.cfg.JoinAddresses, "peer", nil,
 		"gRPC host:port of Zeros of a running cluster to join, with an --idx that was never used there")
-	flags.IntVar(&f.replicas, "replicas", 0, "number of voters per group; 0 keeps the cluster's value, initially 1")
-	flags.DurationVar(&f.rebalance, "rebalance-interval", 8*time.Minute,
+	flags.IntVar(&f.cfg.Replicas, "replicas", 0, "number of voters per group; 0 keeps the cluster's value, initially 1")
+	flags.DurationVar(&f.cfg.RebalanceInterval, "rebalance-interval", f.cfg.RebalanceInterval,
 		"time between two moves that rebalance the groups; 0 disables them; a policy set with the API takes precedence")
 }
 
-// config returns cfg with the fields that these flags configure.
-func (f *zeroFlags) config(cfg zero.Config, pool *rpc.Pool) (zero.Config, error) {
-	cfg.ID, cfg.Replicas, cfg.Pool, cfg.RebalanceInterval = f.id, f.replicas, pool, f.rebalance
-	if f.rebalance == 0 {
-		cfg.RebalanceInterval = -1
-	}
-	if cfg.JoinAddresses = f.peers; len(f.peers) > 0 && len(f.zeros) > 0 {
+// config returns the configuration of a Zero that runs in a process of its own.
+func (f *zeroFlags) config(s *Flags, pool *rpc.Pool, lg *slog.Logger) (zero.Config, error) {
+	cfg := s.Zero(f.cfg, s.Data, lg)
+	cfg.Pool, cfg.RebalanceInterval = pool, cmp.Or(cfg.RebalanceInterval, -1) // 0 would select the default
+	if len(f.cfg.JoinAddresses) > 0 && len(f.zeros) > 0 {
 		return cfg, errors.New("--peer joins a running cluster and --zeros starts a new one: specify only one of them")
 	}
 	if len(f.zeros) == 0 {
 		return cfg, nil
 	}
-	if f.id < 1 || f.id > uint64(len(f.zeros)) {
-		return cfg, fmt.Errorf("--idx %d: --zeros has only %d entries", f.id, len(f.zeros))
+	if f.cfg.ID < 1 || f.cfg.ID > uint64(len(f.zeros)) {
+		return cfg, fmt.Errorf("--idx %d: --zeros has only %d entries", f.cfg.ID, len(f.zeros))
 	}
 	cfg.Zeros = map[uint64]string{}
 	for i, address := range f.zeros {
@@ -83,10 +80,10 @@ func runZero(ctx context.Context, f *Flags, zf *zeroFlags, stderr io.Writer) err
 	if err != nil {
 		return err
 	}
-	if f.ownAddress == "" && zf.id <= uint64(len(zf.zeros)) {
-		f.ownAddress = zf.zeros[zf.id-1] // the address in --zeros, at which the other Zeros call this one
+	if f.ownAddress == "" && zf.cfg.ID <= uint64(len(zf.zeros)) {
+		f.ownAddress = zf.zeros[zf.cfg.ID-1] // the address in --zeros, at which the other Zeros call this one
 	}
-	nodeLog := lg.With("node", "zero", "id", zf.id)
+	nodeLog := lg.With("node", "zero", "id", zf.cfg.ID)
 	if err := f.checkOwnAddress(ctx, cli.ZeroNodePort, nodeLog); err != nil {
 		return err
 	}
@@ -99,7 +96,7 @@ func runZero(ctx context.Context, f *Flags, zf *zeroFlags, stderr io.Writer) err
 	}
 	LimitMemory(ctx, f.Memory)
 	pool := f.newPool()
-	cfg, err := zf.config(f.Zero(f.Data, lg), pool)
+	cfg, err := zf.config(f, pool, lg)
 	if err == nil {
 		err = serveZero(ctx, f, cfg)
 	}
