@@ -27,7 +27,7 @@ func (f *File) checkRow(r *row) (omitted string, err error) {
 	fits := len(r.cells) >= width && isEmpty(r.cells[width:]) || len(r.cells) < width && isEmpty(f.names[len(r.cells):])
 	switch {
 	case r.isComment() && (!fits || r.err != nil || f.isEdgeList || strings.HasPrefix(r.text, "```")):
-		return "comments", nil
+		return "comments", nil //nolint:nilerr // a comment may have any quotes
 	case r.err != nil:
 		return "", r.err
 	case !utf8.ValidString(r.text):
