@@ -1,35 +1,19 @@
 package deploy
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
-
-	"google.golang.org/protobuf/encoding/protojson"
-	"google.golang.org/protobuf/proto"
-	security "istio.io/api/security/v1beta1"
 )
 
-// The rules for Istio follow its schema. They close all ports of the Kubernetes services, except those of the service for clients. Each
-// port name begins with the protocol, which Istio reads from it.
+// The rules for Istio close all ports of the Kubernetes services, except those of the service for clients. Each port name begins with the
+// protocol, which Istio reads from it. tools/istio checks the rules against Istio's schema.
 func TestIstioRules(t *testing.T) {
 	var closed []string
 	for _, d := range documents(t, "istio", "dragg.yaml") {
-		spec, err := json.Marshal(d["spec"])
-		if err != nil {
-			t.Fatal(err)
-		}
-		kind := map[any]proto.Message{"PeerAuthentication": &security.PeerAuthentication{}, "AuthorizationPolicy": &security.AuthorizationPolicy{}}[d["kind"]]
-		if kind == nil || d["apiVersion"] != "security.istio.io/v1" {
-			t.Fatalf("there is no %v %v", d["apiVersion"], d["kind"])
-		}
-		if err := protojson.Unmarshal(spec, kind); err != nil {
-			t.Errorf("%v: %v", d["kind"], err)
-		}
-		if policy, ok := kind.(*security.AuthorizationPolicy); ok {
-			closed = policy.Rules[0].To[0].Operation.Ports
+		if rules, ok := at(d, "spec", "rules").([]any); ok {
+			closed = texts(at(at(rules[0], "to").([]any)[0], "operation", "ports"))
 		}
 	}
 	for _, d := range documents(t, "kubernetes", "dragg.yaml") {

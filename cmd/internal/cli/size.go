@@ -5,6 +5,9 @@ import (
 	"math"
 	"strconv"
 	"strings"
+	"unicode"
+
+	"github.com/dustin/go-humanize"
 )
 
 // Size is the value of a flag for a number of bytes, such as 512MiB, 2GiB or 1073741824.
@@ -39,38 +42,21 @@ func (s *IntSize) Set(text string) error {
 	return err
 }
 
-var sizeUnits = []struct { //nolint:gochecknoglobals // a table
-	suffix string
-	bytes  float64
-}{
-	{"KIB", 1 << 10},
-	{"MIB", 1 << 20},
-	{"GIB", 1 << 30},
-	{"TIB", 1 << 40},
-	{"KB", 1e3},
-	{"MB", 1e6},
-	{"GB", 1e9},
-	{"TB", 1e12},
-	{"K", 1 << 10},
-	{"M", 1 << 20},
-	{"G", 1 << 30},
-	{"T", 1 << 40},
-	{"B", 1},
-}
-
+// parseSize parses a number with an optional unit. humanize gets only the unit, because it would refuse 1e+09, which a number in a YAML
+// file becomes, and would read 1,5GiB as 15GiB.
 func parseSize(text string) (int64, error) {
-	number, unit := strings.ToUpper(strings.TrimSpace(text)), 1.0
-	for _, u := range sizeUnits {
-		if rest, ok := strings.CutSuffix(number, u.suffix); ok {
-			number, unit = strings.TrimSpace(rest), u.bytes
-			break
-		}
+	trimmed := strings.TrimSpace(text)
+	number := strings.TrimRightFunc(trimmed, unicode.IsLetter)
+	unit := trimmed[len(number):]
+	if len(unit) == 1 && !strings.EqualFold(unit, "B") {
+		unit += "iB" // K is 1024
 	}
-	f, err := strconv.ParseFloat(number, 64)
-	if err != nil || f < 0 || f*unit > math.MaxInt64 || math.IsNaN(f) {
+	factor, unitErr := humanize.ParseBytes("1" + unit)
+	f, err := strconv.ParseFloat(strings.TrimSpace(number), 64)
+	if f *= float64(factor); err != nil || unitErr != nil || f < 0 || f >= math.MaxInt64 {
 		return 0, fmt.Errorf("%q is not a size: write a number of bytes, or a value such as 512MiB", text)
 	}
-	return int64(f * unit), nil
+	return int64(f), nil
 }
 
 // FormatSize formats a size such that parsing it gives the same number.

@@ -2,10 +2,9 @@ package serve
 
 import (
 	"context"
-	"os"
 	"runtime/debug"
-	"strconv"
-	"strings"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
 
 	"dragg/cmd/internal/cli"
 )
@@ -32,36 +31,15 @@ func LimitMemory(ctx context.Context, flag cli.Size) int64 {
 	return limit
 }
 
-// availableMemory returns the memory limit of the container or, if there is none, the memory of the machine. If it can read
-// neither, it returns 4 GiB.
-func availableMemory() int64 {
-	have := int64(4 << 30)
-	if n, ok := memTotal(); ok {
-		have = n
+// availableMemory returns the memory of the machine, or the limit of the process's cgroup if it is lower. A container has such a limit,
+// and so may a systemd unit. If the memory of the machine is unknown, it counts as 4 GiB.
+func availableMemory() uint64 {
+	have, err := memlimit.FromSystem()
+	if err != nil {
+		have = 4 << 30
 	}
-	for _, path := range []string{"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"} {
-		b, err := os.ReadFile(path)
-		if err != nil {
-			continue
-		}
-		if n, err := strconv.ParseInt(strings.TrimSpace(string(b)), 10, 64); err == nil && n > 0 {
-			have = min(have, n)
-		}
+	if limit, err := memlimit.FromCgroup(); err == nil && limit > 0 {
+		have = min(have, limit)
 	}
 	return have
-}
-
-// memTotal reads the size of the memory from /proc/meminfo.
-func memTotal() (int64, bool) {
-	b, err := os.ReadFile("/proc/meminfo")
-	if err != nil {
-		return 0, false
-	}
-	for line := range strings.Lines(string(b)) {
-		if f := strings.Fields(line); len(f) == 3 && f[0] == "MemTotal:" {
-			n, err := strconv.ParseInt(f[1], 10, 64)
-			return n << 10, err == nil
-		}
-	}
-	return 0, false
 }
