@@ -90,9 +90,6 @@ func (s *Server) SetFollower(ctx context.Context, ch *pb.FollowerChange) (*pb.Fo
 	if err != nil {
 		return nil, err
 	}
-	if refusal, ok := res.(error); ok {
-		return nil, refusal
-	}
 	f := res.(*pb.Follower)
 	if ch.Remove {
 		age := s.clock.now().Sub(graph.Timestamp(f.Position).Time())

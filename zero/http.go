@@ -70,14 +70,7 @@ func (s *httpAPI) state(w http.ResponseWriter, r *http.Request) {
 		st = s.server.overview.describe()
 	}
 	b, err := admin.MembershipJSON(st)
-	if err != nil {
-		writeError(w, http.StatusInternalServerError, err.Error())
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	if _, err := w.Write(b); err != nil {
-		s.lg.Debug("writing the response of /state failed", "err", err)
-	}
+	s.replyJSON(w, b, err)
 }
 
 // assigned is the response of /assign. The caller owns the ids from startId to endId, both inclusive.
@@ -103,14 +96,7 @@ func (s *httpAPI) assign(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	b, err := json.Marshal(a)
-	if err != nil {
-		writeError(w, http.StatusInternalServerError, err.Error())
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	if _, err := w.Write(b); err != nil {
-		s.lg.Debug("writing the response of /assign failed", "err", err)
-	}
+	s.replyJSON(w, b, err)
 }
 
 func (s *httpAPI) assignTo(ctx context.Context, kind, num string) (assigned, error) {
@@ -146,6 +132,18 @@ func (s *httpAPI) removeNode(w http.ResponseWriter, r *http.Request) {
 		return []any{"removed_from", params.Get("group")}, err
 	})
 	s.replyText(w, message, err)
+}
+
+// replyJSON responds with b or, if err is not nil, with the error of its encoding.
+func (s *httpAPI) replyJSON(w http.ResponseWriter, b []byte, err error) {
+	if err != nil {
+		writeError(w, http.StatusInternalServerError, err.Error())
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	if _, err := w.Write(b); err != nil {
+		s.lg.Debug("writing a response failed", "err", err)
+	}
 }
 
 // replyText responds with the message or, if err is not nil, with the error.

@@ -48,7 +48,7 @@ func (s *joiner) identity(ctx context.Context) (raftlog.Identity, error) {
 		return id, fault.New(fault.Invalid, "Zero %d is not in the list of initial Zeros", s.cfg.ID)
 	}
 	if s.cfg.ID == slices.Min(slices.Collect(maps.Keys(s.cfg.Zeros))) {
-		if name := s.clusterIDOfPeers(ctx); name != "" {
+		if name := clusterIDIn(s.identifyPeers(ctx)); name != "" {
 			return id, fault.New(fault.Invalid, "the other Zeros already belong to cluster %s, but Zero %d has no log in %s: if its data is lost, "+
 				"remove it from the cluster and start a new Zero with another id (--idx) and --peer", name, s.cfg.ID, s.walDir())
 		}
@@ -174,12 +174,8 @@ func (s *Server) JoinZero(ctx context.Context, m *pb.Member) (*pb.ZeroState, err
 	if s.raftSender == nil {
 		return nil, fault.New(fault.Disabled, "this Zero shares a process with an Alpha, so no other Zero can join it")
 	}
-	res, err := s.propose(ctx, &pb.ZeroEntry{JoinZero: m})
-	if err != nil {
+	if _, err := s.propose(ctx, &pb.ZeroEntry{JoinZero: m}); err != nil {
 		return nil, err
-	}
-	if refusal, ok := res.(error); ok {
-		return nil, refusal
 	}
 	if m.Started {
 		s.lg.Info("Zero started", "zero", m.Id, "address", m.Address)
@@ -237,11 +233,7 @@ func (s *membership) changeMembers(ctx context.Context, desired map[uint64]bool)
 // identifyTimeout is the timeout for requests that ask other Zeros for the name of their cluster.
 const identifyTimeout = time.Second
 
-// clusterIDOfPeers returns the name of the cluster to which the other Zeros belong, or "" if none responds with a name.
-func (s *joiner) clusterIDOfPeers(ctx context.Context) string {
-	return clusterIDIn(s.identifyPeers(ctx))
-}
-
+// clusterIDIn returns the name of the cluster to which the other Zeros belong, or "" if none has responded with a name.
 func clusterIDIn(replies []*pb.IdentifyReply) string {
 	for _, r := range replies {
 		if r.ClusterId != "" {
@@ -434,9 +426,6 @@ func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb
 	res, err := s.propose(ctx, &pb.ZeroEntry{Remove: r})
 	if err != nil {
 		return nil, err
-	}
-	if refusal, ok := res.(error); ok {
-		return nil, refusal
 	}
 	s.lg.Info("removed a node from the cluster", "removed", r.Id, "removed_from", r.Group)
 	return res.(*pb.RemoveReply), nil

@@ -44,10 +44,7 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 	if err != nil {
 		return nil, err
 	}
-	reply, ok := res.(*pb.MoveReply)
-	if !ok {
-		return nil, res.(error)
-	}
+	reply := res.(*pb.MoveReply)
 	s.logStep(m, reply.Tablet)
 	return reply, nil
 }

@@ -55,9 +55,6 @@ func (s *Server) SetDrain(ctx context.Context, d *pb.DrainRequest) (*pb.RemoveRe
 	if err != nil {
 		return nil, err
 	}
-	if refusal, ok := res.(error); ok {
-		return nil, refusal
-	}
 	s.lg.Info("draining of a node changed", "drained", d.Id, "drained_group", d.Group, "draining", d.Draining)
 	return res.(*pb.RemoveReply), nil
 }

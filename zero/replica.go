@@ -56,12 +56,17 @@ func openReplica(j *joiner, id raftlog.Identity, keys *keyring.Keyring, machine 
 	return r, err
 }
 
+// propose replicates and applies an entry. If the state machine refuses it, the error is the refusal.
 func (r *replica) propose(ctx context.Context, e *pb.ZeroEntry) (any, error) {
 	b, err := proto.Marshal(e)
 	if err != nil {
 		return nil, err
 	}
-	return r.group.Propose(ctx, b)
+	res, err := r.group.Propose(ctx, b)
+	if refusal, ok := res.(error); ok && err == nil {
+		return nil, refusal
+	}
+	return res, err
 }
 
 // confirmLeadership returns nil if a quorum has confirmed that this node is still the leader in the given term.

@@ -271,9 +271,6 @@ func (s *Server) JoinAlpha(ctx context.Context, j *pb.JoinRequest) (*pb.JoinRepl
 	if err != nil {
 		return nil, err
 	}
-	if refusal, ok := res.(error); ok {
-		return nil, refusal
-	}
 	reply := res.(*pb.JoinReply)
 	s.lg.Info("Alpha connected", "alpha", reply.NodeId, "alpha_group", reply.Group, "address", j.Address)
 	return reply, nil

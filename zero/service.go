@@ -89,10 +89,7 @@ func (v *service) Stream(r *pb.StreamRequest, out grpc.ServerStreamingServer[pb.
 }
 
 func (v *service) Acknowledge(ctx context.Context, a *pb.StreamAck) (*pb.AckReply, error) {
-	if err := v.s.Acknowledge(ctx, a); err != nil {
-		return nil, fault.ToPeer(err)
-	}
-	return &pb.AckReply{}, nil
+	return &pb.AckReply{}, fault.ToPeer(v.s.Acknowledge(ctx, a))
 }
 
 func (v *service) Promote(ctx context.Context, r *pb.TransferLeaderRequest) (*pb.TransferLeaderReply, error) {
@@ -105,10 +102,7 @@ func (v *service) Move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, erro
 }
 
 func (v *service) Report(ctx context.Context, r *pb.GroupReport) (*pb.AckReply, error) {
-	if err := v.s.Report(ctx, r); err != nil {
-		return nil, fault.ToPeer(err)
-	}
-	return &pb.AckReply{}, nil
+	return &pb.AckReply{}, fault.ToPeer(v.s.Report(ctx, r))
 }
 
 func (v *service) SetDrain(ctx context.Context, d *pb.DrainRequest) (*pb.RemoveReply, error) {
@@ -117,10 +111,7 @@ func (v *service) SetDrain(ctx context.Context, d *pb.DrainRequest) (*pb.RemoveR
 }
 
 func (v *service) SetPolicy(ctx context.Context, p *pb.RebalancePolicy) (*pb.AckReply, error) {
-	if err := v.s.SetPolicy(ctx, p); err != nil {
-		return nil, fault.ToPeer(err)
-	}
-	return &pb.AckReply{}, nil
+	return &pb.AckReply{}, fault.ToPeer(v.s.SetPolicy(ctx, p))
 }
 
 func (v *service) SetFollower(ctx context.Context, c *pb.FollowerChange) (*pb.Follower, error) {
