@@ -1,7 +1,6 @@
 package adminapi
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -9,45 +8,17 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/alpha/users"
 	"dragg/internal/fault"
 	"dragg/schema"
 )
 
-// directory contains the users and groups that the sender of a request may see. Resolvers add their changes to set and del.
+// directory contains the users and groups that the sender of a request may see. Resolvers change it.
 type directory struct {
 	*call
-	user    *access.User // the sender of the request
-	startTs uint64
-	hash    string
-	users   []*userNode
-	groups  []*groupNode
-
-	set, del []*api.NQuad
+	*users.Directory
+	user *access.User // the sender of the request
 }
-
-type userNode struct {
-	UID, Name string
-	Groups    []struct{ Name string }
-}
-
-type groupNode struct {
-	UID, Name string
-	Rules     []ruleNode
-	Users     []struct{ Name string }
-}
-
-type ruleNode struct {
-	UID, Predicate string
-	Permission     int64
-}
-
-const directoryQuery = `{
-	users(func: type(dgraph.type.User)) { uid name: dgraph.xid groups: dgraph.user.group { name: dgraph.xid } }
-	groups(func: type(dgraph.type.Group)) {
-		uid name: dgraph.xid users: ~dgraph.user.group { name: dgraph.xid }
-		rules: dgraph.acl.rule { uid predicate: dgraph.rule.predicate permission: dgraph.rule.permission }
-	}
-}`
 
 // maxAttempts is the maximum number of attempts of an operation whose transaction conflicts with others.
 const maxAttempts = 10
@@ -59,7 +30,7 @@ func (d *directory) execute(resolver func(arguments) (any, error), args argument
 		if err = d.load(); err != nil {
 			return nil, err
 		}
-		if value, err = resolver(args); err != nil || len(d.set)+len(d.del) == 0 {
+		if value, err = resolver(args); err != nil || d.Commit() == nil {
 			return value, err
 		}
 		if err = d.commit(); err == nil {
@@ -74,24 +45,17 @@ func (d *directory) execute(resolver func(arguments) (any, error), args argument
 
 // load reads the directory in a new transaction.
 func (d *directory) load() error {
-	*d = directory{call: d.call, user: d.user}
 	identity := d.identity
 	if !d.user.IsGuardian() {
 		identity = access.SystemFor(identity, d.user.Namespace)
 	}
-	resp, err := d.Txns.Execute(d.ctx, identity, &api.Request{Query: directoryQuery}, txn.Options{})
+	resp, err := d.Txns.Execute(d.ctx, identity, &api.Request{Query: users.Query}, txn.Options{})
 	if err != nil {
 		return err
 	}
-	var found struct {
-		Users  []*userNode
-		Groups []*groupNode
-	}
-	if err := json.Unmarshal(resp.Json, &found); err != nil {
+	if d.Directory, err = users.Read(resp); err != nil {
 		return err
 	}
-	found.Users = slices.DeleteFunc(found.Users, func(u *userNode) bool { return u.Name == "" }) // without a name, it is not a user
-	d.startTs, d.hash, d.users, d.groups = resp.Txn.StartTs, resp.Txn.Hash, found.Users, found.Groups
 	if !d.user.IsGuardian() {
 		d.hideOthers()
 	}
@@ -100,10 +64,10 @@ func (d *directory) load() error {
 
 // hideOthers removes everything except the sender and its groups.
 func (d *directory) hideOthers() {
-	isOther := func(u struct{ Name string }) bool { return u.Name != d.user.Name }
-	d.users = slices.DeleteFunc(d.users, func(u *userNode) bool { return u.Name != d.user.Name })
-	d.groups = slices.DeleteFunc(d.groups, func(g *groupNode) bool { return !slices.Contains(d.user.Groups, g.Name) })
-	for _, g := range d.groups {
+	isOther := func(u users.Ref) bool { return u.Name != d.user.Name }
+	d.Users = slices.DeleteFunc(d.Users, func(u *users.User) bool { return u.Name != d.user.Name })
+	d.Groups = slices.DeleteFunc(d.Groups, func(g *users.Group) bool { return !slices.Contains(d.user.Groups, g.Name) })
+	for _, g := range d.Groups {
 		g.Users = slices.DeleteFunc(g.Users, isOther)
 	}
 }
@@ -114,35 +78,19 @@ func (d *directory) commit() error {
 	if !d.user.IsGuardian() {
 		identity = access.SystemFor(identity, d.user.Namespace) // the resolver has checked that the user may make the change
 	}
-	_, err := d.Txns.Execute(d.ctx, identity, &api.Request{
-		StartTs: d.startTs, Hash: d.hash, CommitNow: true, Mutations: []*api.Mutation{{Set: d.set, Del: d.del}},
-	}, txn.Options{})
+	_, err := d.Txns.Execute(d.ctx, identity, d.Commit(), txn.Options{})
 	return err
 }
 
-func (d *directory) userCalled(name string) *userNode {
-	if i := slices.IndexFunc(d.users, func(u *userNode) bool { return u.Name == name }); i >= 0 {
-		return d.users[i]
-	}
-	return nil
-}
-
-func (d *directory) groupCalled(name string) *groupNode {
-	if i := slices.IndexFunc(d.groups, func(g *groupNode) bool { return g.Name == name }); i >= 0 {
-		return d.groups[i]
-	}
-	return nil
-}
-
 // userObject returns a user with its groups.
-func (d *directory) userObject(u *userNode) object {
+func (d *directory) userObject(u *users.User) object {
 	if u == nil {
 		return nil
 	}
 	return object{"name": u.Name, "groups": func(args arguments) any {
 		out := []object{}
 		for _, g := range u.Groups {
-			if found := d.groupCalled(g.Name); found != nil {
+			if found := d.Group(g.Name); found != nil {
 				out = append(out, d.groupObject(found))
 			}
 		}
@@ -151,7 +99,7 @@ func (d *directory) userObject(u *userNode) object {
 }
 
 // groupObject returns a group with its users and permissions. The API calls permissions rules.
-func (d *directory) groupObject(g *groupNode) object {
+func (d *directory) groupObject(g *users.Group) object {
 	if g == nil {
 		return nil
 	}
@@ -162,7 +110,7 @@ func (d *directory) groupObject(g *groupNode) object {
 	return object{"name": g.Name, "rules": rules, "users": func(args arguments) any {
 		out := []object{}
 		for _, u := range g.Users {
-			if found := d.userCalled(u.Name); found != nil {
+			if found := d.User(u.Name); found != nil {
 				out = append(out, d.userObject(found))
 			}
 		}

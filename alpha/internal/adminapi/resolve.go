@@ -193,7 +193,7 @@ func (c *call) resetPassword(user *access.User, args arguments) (any, error) {
 	other.identity = access.SystemFor(c.identity, graph.Namespace(ns))
 	d := &directory{call: &other, user: user}
 	_, err := d.execute(func(arguments) (any, error) {
-		u := d.userCalled(name)
+		u := d.User(name)
 		if u == nil {
 			return nil, fault.New(fault.NotFound, "Failed to reset password, user doesn't exist")
 		}

@@ -1,29 +1,25 @@
 package adminapi
 
 import (
-	"slices"
-
-	"github.com/dgraph-io/dgo/v250/protos/api"
-
+	"dragg/alpha/users"
 	"dragg/internal/fault"
-	"dragg/schema"
 )
 
 func (d *directory) getCurrentUser(arguments) (any, error) {
-	return d.userObject(d.userCalled(d.user.Name)), nil
+	return d.userObject(d.User(d.user.Name)), nil
 }
 
 func (d *directory) getUser(args arguments) (any, error) {
-	return d.userObject(d.userCalled(args.text("name"))), nil
+	return d.userObject(d.User(args.text("name"))), nil
 }
 
 func (d *directory) getGroup(args arguments) (any, error) {
-	return d.groupObject(d.groupCalled(args.text("name"))), nil
+	return d.groupObject(d.Group(args.text("name"))), nil
 }
 
 func (d *directory) queryUser(args arguments) (any, error) {
 	out := []object{}
-	for _, u := range d.users {
+	for _, u := range d.Users {
 		out = append(out, d.userObject(u))
 	}
 	return selectObjects(out, args)
@@ -31,7 +27,7 @@ func (d *directory) queryUser(args arguments) (any, error) {
 
 func (d *directory) queryGroup(args arguments) (any, error) {
 	out := []object{}
-	for _, g := range d.groups {
+	for _, g := range d.Groups {
 		out = append(out, d.groupObject(g))
 	}
 	return selectObjects(out, args)
@@ -40,63 +36,35 @@ func (d *directory) queryGroup(args arguments) (any, error) {
 // minPassword is the minimum length of a password.
 const minPassword = 6
 
-func (d *directory) setPassword(u *userNode, password string) error {
+func (d *directory) setPassword(u *users.User, password string) error {
 	if len(password) < minPassword {
 		return fault.New(fault.Invalid, "Password too short, i.e. should have at least %d chars", minPassword)
 	}
-	d.setText(u.UID, schema.UserPassword, password)
+	d.SetPassword(u, password)
 	return nil
 }
 
-func (d *directory) setText(subject, predicate, text string) {
-	d.set = append(d.set, &api.NQuad{Subject: subject, Predicate: predicate, ObjectValue: &api.Value{Val: &api.Value_StrVal{StrVal: text}}})
-}
-
-func (d *directory) setEdge(subject, predicate, object string) {
-	d.set = append(d.set, &api.NQuad{Subject: subject, Predicate: predicate, ObjectId: object})
-}
-
-func (d *directory) deleteEdge(subject, predicate, object string) {
-	d.del = append(d.del, &api.NQuad{Subject: subject, Predicate: predicate, ObjectId: object})
-}
-
-// deleteAll deletes the given predicates and the type of the graph node of a user, group or permission.
-func (d *directory) deleteAll(subject string, predicates ...string) {
-	for _, p := range append(predicates, schema.TypePredicate) {
-		all := &api.Value{Val: &api.Value_DefaultVal{DefaultVal: "_STAR_ALL"}}
-		d.del = append(d.del, &api.NQuad{Subject: subject, Predicate: p, ObjectValue: all})
-	}
-}
-
 // join adds a user to groups. It creates missing groups.
-func (d *directory) join(u *userNode, groups []any) error {
+func (d *directory) join(u *users.User, groups []any) error {
 	for _, ref := range groups {
 		name := arguments(ref.(map[string]any)).text("name")
-		g := d.groupCalled(name)
+		g := d.Group(name)
 		if g == nil {
 			var err error
 			if g, err = d.newGroup(name); err != nil {
 				return err
 			}
 		}
-		if slices.Contains(u.Groups, struct{ Name string }{name}) {
-			continue
-		}
-		d.setEdge(u.UID, schema.UserGroup, g.UID)
-		u.Groups, g.Users = append(u.Groups, struct{ Name string }{name}), append(g.Users, struct{ Name string }{u.Name})
+		d.Join(u, g)
 	}
 	return nil
 }
 
-func (d *directory) newGroup(name string) (*groupNode, error) {
+func (d *directory) newGroup(name string) (*users.Group, error) {
 	if err := checkName(name, "group"); err != nil {
 		return nil, err
 	}
-	g := &groupNode{UID: "_:group-" + name, Name: name}
-	d.setText(g.UID, schema.UserName, name)
-	d.setText(g.UID, schema.TypePredicate, schema.GroupType)
-	d.groups = append(d.groups, g)
-	return g, nil
+	return d.AddGroup(name), nil
 }
 
 func checkName(name, kind string) error {
@@ -117,19 +85,17 @@ func (d *directory) addUser(args arguments) (any, error) {
 	out := []object{}
 	for _, x := range args.list("input") {
 		in := arguments(x.(map[string]any))
-		u := &userNode{UID: "_:user-" + in.text("name"), Name: in.text("name")}
-		if err := checkName(u.Name, "user"); err != nil {
+		name := in.text("name")
+		if err := checkName(name, "user"); err != nil {
 			return nil, err
 		}
-		if d.userCalled(u.Name) != nil {
-			return nil, exists(u.Name, "User")
+		if d.User(name) != nil {
+			return nil, exists(name, "User")
 		}
+		u := d.AddUser(name)
 		if err := d.setPassword(u, in.text("password")); err != nil {
 			return nil, err
 		}
-		d.setText(u.UID, schema.UserName, u.Name)
-		d.setText(u.UID, schema.TypePredicate, schema.UserType)
-		d.users = append(d.users, u)
 		if err := d.join(u, in.list("groups")); err != nil {
 			return nil, err
 		}
@@ -151,7 +117,7 @@ func (d *directory) updateUser(args arguments) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range d.users {
+	for _, u := range d.Users {
 		if !matches(u.Name) {
 			continue
 		}
@@ -161,13 +127,9 @@ func (d *directory) updateUser(args arguments) (any, error) {
 			}
 		}
 		for _, ref := range remove.list("groups") {
-			g := d.groupCalled(arguments(ref.(map[string]any)).text("name"))
-			if g == nil {
-				continue
+			if g := d.Group(arguments(ref.(map[string]any)).text("name")); g != nil {
+				d.Leave(u, g)
 			}
-			d.deleteEdge(u.UID, schema.UserGroup, g.UID)
-			u.Groups = slices.DeleteFunc(u.Groups, func(o struct{ Name string }) bool { return o.Name == g.Name })
-			g.Users = slices.DeleteFunc(g.Users, func(o struct{ Name string }) bool { return o.Name == u.Name })
 		}
 		if err := d.join(u, set.list("groups")); err != nil {
 			return nil, err
@@ -186,9 +148,9 @@ func (d *directory) deleteUser(args arguments) (any, error) {
 		return nil, err
 	}
 	n := 0
-	for _, u := range d.users {
+	for _, u := range d.Users {
 		if matches(u.Name) {
-			d.deleteAll(u.UID, schema.UserName, schema.UserPassword, schema.UserGroup)
+			d.DeleteUser(u)
 			n++
 		}
 	}
@@ -209,7 +171,7 @@ func (d *directory) addGroup(args arguments) (any, error) {
 	out := []object{}
 	for _, x := range args.list("input") {
 		in := arguments(x.(map[string]any))
-		if d.groupCalled(in.text("name")) != nil {
+		if d.Group(in.text("name")) != nil {
 			return nil, exists(in.text("name"), "Group")
 		}
 		g, err := d.newGroup(in.text("name"))
@@ -226,27 +188,14 @@ func (d *directory) addGroup(args arguments) (any, error) {
 
 // setRules gives a group permissions, which the API calls rules. A new permission replaces an existing one for the same
 // predicate.
-func (d *directory) setRules(g *groupNode, rules []any) error {
+func (d *directory) setRules(g *users.Group, rules []any) error {
 	for _, x := range rules {
 		in := arguments(x.(map[string]any))
-		r := ruleNode{Predicate: in.text("predicate"), Permission: in.number("permission")}
-		if r.Permission < 0 || r.Permission > 7 {
-			return fault.New(fault.Invalid, "the permission on %s must be from 0 to 7, not %d", r.Predicate, r.Permission)
+		predicate, permission := in.text("predicate"), in.number("permission")
+		if permission < 0 || permission > 7 {
+			return fault.New(fault.Invalid, "the permission on %s must be from 0 to 7, not %d", predicate, permission)
 		}
-		i := slices.IndexFunc(g.Rules, func(o ruleNode) bool { return o.Predicate == r.Predicate })
-		if i < 0 {
-			r.UID = "_:rule-" + g.Name + "-" + r.Predicate
-			d.setText(r.UID, schema.RulePredicate, r.Predicate)
-			d.setText(r.UID, schema.TypePredicate, schema.RuleType)
-			d.setEdge(g.UID, schema.GroupRule, r.UID)
-			g.Rules = append(g.Rules, r)
-		} else {
-			r.UID = g.Rules[i].UID
-			g.Rules[i] = r
-		}
-		d.set = append(d.set, &api.NQuad{
-			Subject: r.UID, Predicate: schema.RulePermission, ObjectValue: &api.Value{Val: &api.Value_IntVal{IntVal: r.Permission}},
-		})
+		d.SetRule(g, predicate, permission)
 	}
 	return nil
 }
@@ -260,18 +209,14 @@ func (d *directory) updateGroup(args arguments) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, g := range d.groups {
+	for _, g := range d.Groups {
 		if !matches(g.Name) {
 			continue
 		}
 		for _, name := range in.nested("remove").list("rules") {
-			for _, r := range g.Rules {
-				if r.Predicate == name {
-					d.deleteEdge(g.UID, schema.GroupRule, r.UID)
-					d.deleteAll(r.UID, schema.RulePredicate, schema.RulePermission)
-				}
+			if predicate, ok := name.(string); ok {
+				d.DeleteRule(g, predicate)
 			}
-			g.Rules = slices.DeleteFunc(g.Rules, func(r ruleNode) bool { return r.Predicate == name })
 		}
 		if err := d.setRules(g, in.nested("set").list("rules")); err != nil {
 			return nil, err
@@ -290,20 +235,11 @@ func (d *directory) deleteGroup(args arguments) (any, error) {
 		return nil, err
 	}
 	n := 0
-	for _, g := range d.groups {
-		if !matches(g.Name) {
-			continue
+	for _, g := range d.Groups {
+		if matches(g.Name) {
+			d.DeleteGroup(g)
+			n++
 		}
-		n++
-		for _, r := range g.Rules {
-			d.deleteAll(r.UID, schema.RulePredicate, schema.RulePermission)
-		}
-		for _, u := range g.Users {
-			if member := d.userCalled(u.Name); member != nil {
-				d.deleteEdge(member.UID, schema.UserGroup, g.UID)
-			}
-		}
-		d.deleteAll(g.UID, schema.UserName, schema.GroupRule)
 	}
 	return deleted(n), nil
 }

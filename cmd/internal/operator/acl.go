@@ -2,7 +2,6 @@ package operator
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -12,9 +11,9 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/spf13/cobra"
 
+	"dragg/alpha/users"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
-	"dragg/schema"
 )
 
 // ACL returns the command that manages users, user groups and their permissions.
@@ -39,6 +38,7 @@ type aclCommand struct {
 	user, group string
 	out         io.Writer
 	c           *client.Client
+	directory   *users.Directory
 }
 
 // add adds the flags that all acl commands share.
@@ -59,62 +59,50 @@ func (a *aclCommand) add(cmd *cobra.Command, run func(ctx context.Context) error
 		a.out = cmd.OutOrStdout()
 		return client.WithClient(cmd.Context(), &a.at, false, func(c *client.Client) error {
 			a.c = c
+			if err := a.read(cmd.Context()); err != nil {
+				return err
+			}
 			return run(cmd.Context())
 		})
 	}
 	return cli.Configurable(cmd)
 }
 
-// aclNode is a user or user group in a response. Rules are the permissions of a group.
-type aclNode struct {
-	UID   string    `json:"uid"`
-	Name  string    `json:"dgraph.xid"`
-	Group []aclNode `json:"dgraph.user.group"`
-	Users []aclNode `json:"~dgraph.user.group"`
-	Rules []struct {
-		UID        string `json:"uid"`
-		Predicate  string `json:"dgraph.rule.predicate"`
-		Permission int    `json:"dgraph.rule.permission"`
-	} `json:"dgraph.acl.rule"`
-}
-
-const aclQuery = `query q($name: string) { q(func: eq(dgraph.xid, $name)) @filter(type(%s)) {
-	uid dgraph.xid
-	dgraph.user.group { uid dgraph.xid }
-	~dgraph.user.group { uid dgraph.xid }
-	dgraph.acl.rule { uid dgraph.rule.predicate dgraph.rule.permission }
-} }`
-
-// find begins a transaction and returns the user or group called name, or nil. The caller can continue the transaction with
-// write.
-func (a *aclCommand) find(ctx context.Context, typeName, name string) (*aclNode, *api.TxnContext, error) {
-	r, err := a.c.Query(ctx, &api.Request{Query: fmt.Sprintf(aclQuery, typeName), Vars: map[string]string{"$name": name}})
-	if err != nil {
-		return nil, nil, err
+// read begins a transaction and reads the users and groups.
+func (a *aclCommand) read(ctx context.Context) error {
+	resp, err := a.c.Query(ctx, &api.Request{Query: users.Query})
+	if err == nil {
+		a.directory, err = users.Read(resp)
 	}
-	var found struct{ Q []*aclNode }
-	if err := json.Unmarshal(r.Json, &found); err != nil || len(found.Q) == 0 {
-		return nil, r.Txn, err
-	}
-	return found.Q[0], r.Txn, nil
-}
-
-// write executes a mutation in the transaction t and commits it.
-func (a *aclCommand) write(ctx context.Context, t *api.TxnContext, m *api.Mutation) error {
-	_, err := a.c.Query(ctx, &api.Request{StartTs: t.StartTs, Hash: t.Hash, CommitNow: true, Mutations: []*api.Mutation{m}})
 	return err
 }
 
-// subject returns the graph type, the name and the kind of the user or group that the flags select.
-func (a *aclCommand) subject() (typeName, name, kind string) {
-	if a.user != "" {
-		return schema.UserType, a.user, "user"
+// commit writes the changes of the directory, and then prints a text.
+func (a *aclCommand) commit(ctx context.Context, format string, args ...any) error {
+	_, err := a.c.Query(ctx, a.directory.Commit())
+	if err == nil {
+		_, err = fmt.Fprintf(a.out, format, args...)
 	}
-	return schema.GroupType, a.group, "group"
+	return err
 }
 
-func text(subject, predicate, value string) *api.NQuad {
-	return &api.NQuad{Subject: subject, Predicate: predicate, ObjectValue: &api.Value{Val: &api.Value_StrVal{StrVal: value}}}
+// commitAndShow is like commit, and then shows the user or group.
+func (a *aclCommand) commitAndShow(ctx context.Context, text string) error {
+	if err := a.commit(ctx, "%s", text); err != nil {
+		return err
+	}
+	if err := a.read(ctx); err != nil {
+		return err
+	}
+	return a.show(ctx)
+}
+
+// subject returns the name and the kind of the user or group that the flags select, and whether it exists.
+func (a *aclCommand) subject() (name, kind string, exists bool) {
+	if a.user != "" {
+		return a.user, "user", a.directory.User(a.user) != nil
+	}
+	return a.group, "group", a.directory.Group(a.group) != nil
 }
 
 func addACL() *cobra.Command {
@@ -122,45 +110,34 @@ func addACL() *cobra.Command {
 	cmd := &cobra.Command{Use: "add", Short: "Add a user or a group"}
 	cmd.Flags().StringVarP(&password, "password", "p", "", "password of the new user")
 	return a.add(cmd, func(ctx context.Context) error {
-		typeName, name, kind := a.subject()
-		if a.user != "" && password == "" {
+		name, kind, exists := a.subject()
+		switch {
+		case a.user != "" && password == "":
 			return errors.New("--password: a new user needs a password")
-		}
-		found, txn, err := a.find(ctx, typeName, name)
-		if err != nil {
-			return err
-		}
-		if found != nil {
+		case exists:
 			return fmt.Errorf("unable to create %s because of conflict: %s", kind, name)
+		case a.user != "":
+			a.directory.SetPassword(a.directory.AddUser(name), password)
+		default:
+			a.directory.AddGroup(name)
 		}
-		set := []*api.NQuad{text("_:new"+kind, schema.UserName, name), text("_:new"+kind, schema.TypePredicate, typeName)}
-		if a.user != "" {
-			set = append(set, text("_:newuser", schema.UserPassword, password))
-		}
-		if err := a.write(ctx, txn, &api.Mutation{Set: set}); err != nil {
-			return err
-		}
-		_, err = fmt.Fprintf(a.out, "Created new %s with id %s\n", kind, name)
-		return err
+		return a.commit(ctx, "Created new %s with id %s\n", kind, name)
 	})
 }
 
 func deleteACL() *cobra.Command {
 	a := &aclCommand{}
 	return a.add(&cobra.Command{Use: "del", Short: "Delete a user or a group"}, func(ctx context.Context) error {
-		typeName, name, kind := a.subject()
-		found, txn, err := a.find(ctx, typeName, name)
-		if err != nil {
-			return err
-		}
-		if found == nil {
+		name, kind, exists := a.subject()
+		switch {
+		case !exists:
 			return fmt.Errorf("unable to delete the %s: unable to delete %q since it does not exist", kind, name)
+		case a.user != "":
+			a.directory.DeleteUser(a.directory.User(name))
+		default:
+			a.directory.DeleteGroup(a.directory.Group(name))
 		}
-		if err := a.write(ctx, txn, &api.Mutation{DelNquads: fmt.Appendf(nil, "<%s> * * .", found.UID)}); err != nil {
-			return err
-		}
-		_, err = fmt.Fprintf(a.out, "Successfully deleted %q\n", name)
-		return err
+		return a.commit(ctx, "Successfully deleted %q\n", name)
 	})
 }
 
@@ -183,87 +160,50 @@ func modifyACL() *cobra.Command {
 
 // setGroups makes a user a member of exactly the named groups.
 func (a *aclCommand) setGroups(ctx context.Context, names []string) error {
-	user, txn, err := a.find(ctx, schema.UserType, a.user)
-	if err != nil {
-		return err
-	}
+	d := a.directory
+	user := d.User(a.user)
 	if user == nil {
 		return fmt.Errorf("unable to modify the user: the user %q does not exist", a.user)
 	}
-	m := &api.Mutation{}
 	for _, name := range names {
-		if slices.ContainsFunc(user.Group, func(g aclNode) bool { return g.Name == name }) {
-			continue
-		}
-		group, _, err := a.find(ctx, schema.GroupType, name)
-		if err != nil {
-			return err
-		}
+		group := d.Group(name)
 		if group == nil {
 			return fmt.Errorf("unable to modify the user: the group %q does not exist", name)
 		}
-		fmt.Fprintf(a.out, "Adding user %s to group %s\n", a.user, name)
-		m.Set = append(m.Set, &api.NQuad{Subject: user.UID, Predicate: schema.UserGroup, ObjectId: group.UID})
-	}
-	for _, g := range user.Group {
-		if !slices.Contains(names, g.Name) {
-			fmt.Fprintf(a.out, "Removing user %s from group %s\n", a.user, g.Name)
-			m.Del = append(m.Del, &api.NQuad{Subject: user.UID, Predicate: schema.UserGroup, ObjectId: g.UID})
+		if d.Join(user, group) {
+			fmt.Fprintf(a.out, "Adding user %s to group %s\n", a.user, name)
 		}
 	}
-	if len(m.Set)+len(m.Del) == 0 {
+	for _, g := range d.Groups {
+		if slices.Contains(user.Groups, users.Ref{Name: g.Name}) && !slices.Contains(names, g.Name) {
+			fmt.Fprintf(a.out, "Removing user %s from group %s\n", a.user, g.Name)
+			d.Leave(user, g)
+		}
+	}
+	if d.Commit() == nil {
 		_, err := fmt.Fprintf(a.out, "Nothing needs to be changed for the groups of user: %s\n", a.user)
 		return err
 	}
-	if err := a.write(ctx, txn, m); err != nil {
-		return err
-	}
-	fmt.Fprintf(a.out, "Successfully modified groups for user %s.\nThe latest info is:\n", a.user)
-	return a.show(ctx)
+	return a.commitAndShow(ctx, "Successfully modified groups for user "+a.user+".\nThe latest info is:\n")
 }
 
 // setPermission sets the permission of a group on a predicate, or removes it if permission is negative.
 func (a *aclCommand) setPermission(ctx context.Context, predicate string, permission int) error {
 	const all = 7
+	group := a.directory.Group(a.group)
 	switch {
 	case predicate == "":
 		return errors.New("--pred: specify the predicate of the permission")
 	case permission > all:
 		return fmt.Errorf("Unable to modify: the perm value must be less than or equal to %d, the provided value is %d", all, permission)
-	}
-	group, txn, err := a.find(ctx, schema.GroupType, a.group)
-	if err != nil {
-		return err
-	}
-	if group == nil {
+	case group == nil:
 		return fmt.Errorf("unable to modify the group: the group %q does not exist", a.group)
-	}
-	rule, m := "_:newrule", &api.Mutation{}
-	for _, r := range group.Rules {
-		if r.Predicate == predicate {
-			rule = r.UID
-		}
-	}
-	isNew := strings.HasPrefix(rule, "_:")
-	switch {
-	case permission < 0 && isNew:
+	case permission >= 0:
+		a.directory.SetRule(group, predicate, int64(permission))
+	case !a.directory.DeleteRule(group, predicate):
 		return fmt.Errorf("unable to modify the group: it has no rule for %q", predicate)
-	case permission < 0:
-		m.Del = append(m.Del, &api.NQuad{Subject: group.UID, Predicate: schema.GroupRule, ObjectId: rule})
-		m.DelNquads = fmt.Appendf(nil, "<%s> <%s> * .\n<%s> <%s> * .", rule, schema.RulePredicate, rule, schema.RulePermission)
-	case isNew:
-		m.Set = append(m.Set, text(rule, schema.RulePredicate, predicate), text(rule, schema.TypePredicate, schema.RuleType),
-			&api.NQuad{Subject: group.UID, Predicate: schema.GroupRule, ObjectId: rule})
 	}
-	if permission >= 0 {
-		m.Set = append(m.Set, &api.NQuad{
-			Subject: rule, Predicate: schema.RulePermission, ObjectValue: &api.Value{Val: &api.Value_IntVal{IntVal: int64(permission)}},
-		})
-	}
-	if err := a.write(ctx, txn, m); err != nil {
-		return err
-	}
-	return a.show(ctx)
+	return a.commitAndShow(ctx, "")
 }
 
 func showACL() *cobra.Command {
@@ -271,32 +211,30 @@ func showACL() *cobra.Command {
 	return a.add(&cobra.Command{Use: "info", Short: "Show a user or a group"}, a.show)
 }
 
-func (a *aclCommand) show(ctx context.Context) error {
-	typeName, name, kind := a.subject()
-	found, _, err := a.find(ctx, typeName, name)
-	if err != nil {
-		return err
-	}
-	if found == nil {
+func (a *aclCommand) show(context.Context) error {
+	name, kind, exists := a.subject()
+	if !exists {
 		return fmt.Errorf("Unable to show info: the %s %q does not exist", kind, name)
 	}
 	var b strings.Builder
 	if a.user != "" {
+		found := a.directory.User(name)
 		fmt.Fprintf(&b, "User  : %s\nUID   : %s\n", found.Name, found.UID)
-		for _, g := range found.Group {
+		for _, g := range found.Groups {
 			fmt.Fprintf(&b, "Group : %s\n", g.Name)
 		}
 	} else {
+		found := a.directory.Group(name)
 		fmt.Fprintf(&b, "Group: %s\nUID  : %s\nID   : %s\n", found.Name, found.UID, found.Name)
-		var users []string
+		var members []string
 		for _, u := range found.Users {
-			users = append(users, u.Name)
+			members = append(members, u.Name)
 		}
-		fmt.Fprintf(&b, "Users: %s\n", strings.Join(users, " "))
+		fmt.Fprintf(&b, "Users: %s\n", strings.Join(members, " "))
 		for _, r := range found.Rules {
 			fmt.Fprintf(&b, "ACL: {%s %d}\n", r.Predicate, r.Permission)
 		}
 	}
-	_, err = io.WriteString(a.out, b.String())
+	_, err := io.WriteString(a.out, b.String())
 	return err
 }
