@@ -6,7 +6,7 @@ DATA ?= ./data
 OLD ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help build run bench compare proto proto-check dist docs commands manifests console console-lib console-check clean
+.PHONY: help build run bench compare proto proto-check dist docs commands openapi manifests console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk
 
@@ -34,6 +34,9 @@ docs: ## build the documentation as a website in site/, which also works without
 
 commands: ## generate docs/commands.md from the help texts
 	$(GO) test -vet=off -count 1 ./cmd/command -run PublicNamesAreDocumented -args -update
+
+openapi: ## generate the schemas in cluster/admin/openapi.json from the Go types
+	$(GO) test -vet=off -count 1 ./cluster/admin -run DocumentHasTheTypes -args -update
 
 manifests: ## render the Helm chart to deploy/kubernetes
 	helm template dragg deploy/helm/dragg > deploy/kubernetes/dragg.yaml

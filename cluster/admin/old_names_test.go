@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"encoding/json"
 	"log/slog"
 	"strings"
 	"testing"
@@ -25,16 +24,4 @@ func TestPolicyWithOldNames(t *testing.T) {
 			t.Errorf("%s: the log is %s", body, log.String())
 		}
 	}
-}
-
-// isOldField reports whether a property of the OpenAPI document is deprecated. If so, it checks that the encoding of v has the field.
-func isOldField(t *testing.T, v any, field string, property any) bool {
-	t.Helper()
-	if p, ok := property.(map[string]any); !ok || p["deprecated"] != true {
-		return false
-	}
-	if b, err := json.Marshal(v); err != nil || !strings.Contains(string(b), `"`+field+`":`) {
-		t.Errorf("%T lacks the field %s: %s, %v", v, field, b, err)
-	}
-	return true
 }

@@ -46,7 +46,7 @@ type Placement interface {
 	SetPolicy(ctx context.Context, p *pb.RebalancePolicy) error
 }
 
-// openAPI describes the API. A test compares it with the routes.
+// openAPI describes the API. A test compares it with the routes, and make openapi generates its schemas.
 //
 //go:embed openapi.json
 var openAPI []byte

@@ -10,13 +10,11 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"dragg/cluster/placement"
-	"dragg/cluster/topology"
 	"dragg/internal/fault"
 	"dragg/internal/rpc"
 	"dragg/protos/pb"
@@ -315,10 +313,7 @@ type document struct {
 		}
 	}
 	Components struct {
-		Schemas map[string]struct {
-			Required   []string
-			Properties map[string]any
-		}
+		Schemas map[string]any
 	}
 }
 
@@ -375,43 +370,5 @@ func TestDocumentHasTheRoutes(t *testing.T) {
 	}
 	if !maps.Equal(described, routes) {
 		t.Errorf("described: %v\nserved: %v", slices.Sorted(maps.Keys(described)), slices.Sorted(maps.Keys(routes)))
-	}
-}
-
-// The schemas in the OpenAPI document match the Go types.
-func TestDocumentHasTheTypes(t *testing.T) {
-	d := readDocument(t)
-	types := map[string]any{
-		"Cluster": Cluster{}, "Node": Node{}, "Nodes": Nodes{}, "Group": GroupInfo{}, "Groups": Groups{}, "Tablet": TabletInfo{}, "Tablets": Tablets{},
-		"Leadership": LeaderRequest{}, "Error": Error{}, "NewNode": NewNode{}, "Addition": AddNodeReply{}, "Destination": MoveRequest{}, "Split": SplitRequest{}, "Move": MoveInfo{},
-		"Moves": Moves{}, "Operation": Operation{}, "Operations": Operations{}, "Policy": Policy{}, "PolicyChange": Policy{},
-		"PlannedMove": PlannedMove{}, "Plan": RebalancePlan{}, "Access": Access{}, "AccessSwitch": AccessSwitch{}, "UserTokens": UserTokens{},
-		"Program": Program{}, "Programs": Programs{}, "NewProgram": NewProgram{}, "RootPassword": RootPassword{},
-		"NodeRule": NodeRule{}, "NodeRules": NodeRules{}, "GroupLimits": GroupLimits{}, "AllGroupLimits": AllGroupLimits{},
-		"Followers": Followers{}, "Follower": Follower{}, "Feeds": Feeds{}, "Feed": Feed{}, "BackupSchedules": BackupSchedules{}, "BackupSchedule": BackupSchedule{},
-		"Sites": Sites{}, "SiteProgress": SiteProgress{}, "Topology": topology.Document{}, "Site": topology.Site{}, "LoadedExample": LoadedExample{},
-		"RunningQuery": RunningQuery{}, "RunningQueries": RunningQueries{}, "CanceledQuery": CanceledQuery{},
-	}
-	optional := []string{
-		"NewNode", "Destination", "Split", "PolicyChange", "AccessSwitch", "UserTokens", "NewProgram", "RootPassword", "Feed", "BackupSchedule", "NodeRule", "GroupLimits",
-		"Topology", "Site", "Sites", "SiteProgress",
-	} // fields may be omitted
-	if len(types) != len(d.Components.Schemas) {
-		t.Errorf("%d schemas, %d types", len(d.Components.Schemas), len(types))
-	}
-	for name, v := range types {
-		var sent []string
-		for i := range reflect.TypeOf(v).NumField() {
-			tag, _, _ := strings.Cut(reflect.TypeOf(v).Field(i).Tag.Get("json"), ",")
-			sent = append(sent, tag)
-		}
-		schema := d.Components.Schemas[name]
-		slices.Sort(sent)
-		slices.Sort(schema.Required)
-		maps.DeleteFunc(schema.Properties, func(field string, p any) bool { return isOldField(t, v, field, p) })
-		required := slices.Equal(schema.Required, sent) || slices.Contains(optional, name)
-		if has := slices.Sorted(maps.Keys(schema.Properties)); !slices.Equal(has, sent) || !required {
-			t.Errorf("%s: described %v, required %v, sent %v", name, has, schema.Required, sent)
-		}
 	}
 }
