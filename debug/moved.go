@@ -1,4 +1,6 @@
-// Package debug has moved to cluster/inspect.
+// Package debug has moved.
+//
+// Deprecated: Use dragg/cluster/inspect.
 package debug
 
 import (

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"dragg/cluster/rpc"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 )
 

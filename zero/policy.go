@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
+	"dragg/cluster/placement"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
-	"dragg/zero/placement"
 )
 
 // defaultInterval is the default time between two moves that balance the groups.

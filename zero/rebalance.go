@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
-	"dragg/zero/placement"
 )
 
 // rebalanceInterval is the time between checks whether a move is due.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/protos/pb"
-	"dragg/zero/placement"
 )
 
 // A node no longer counts as the leader if its group has sent no reports for some time, or if the node was removed.

@@ -8,11 +8,11 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/schema"
-	"dragg/zero/placement"
 )
 
 // ChangeSchema implements cluster.Catalog.

@@ -17,12 +17,12 @@ import (
 
 	"dragg/cluster"
 	"dragg/cluster/admin"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/internal/audit"
 	"dragg/internal/fault"
 	"dragg/internal/logattr"
 	"dragg/internal/metrics"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 	"dragg/storage/keyring"
 	"dragg/zero/oracle"

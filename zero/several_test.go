@@ -18,11 +18,11 @@ import (
 	"google.golang.org/grpc/test/bufconn"
 
 	"dragg/cluster"
-	"dragg/cluster/rpc"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/await"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/internal/simtime"
 	"dragg/protos/pb"
 	"dragg/raftgroup/raftlog"

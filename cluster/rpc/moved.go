@@ -1,4 +1,4 @@
-// Package rpc has moved to internal/rpc.
+// Package rpc gives programs the connections between nodes, which are implemented in internal/rpc.
 package rpc
 
 import (
@@ -17,22 +17,22 @@ type (
 	Pool         = rpc.Pool
 )
 
-// NewHealthServer has moved.
+// NewHealthServer is rpc.NewHealthServer of the internal package.
 func NewHealthServer(version string) *HealthServer {
 	return rpc.NewHealthServer(version)
 }
 
-// CheckHealth has moved.
+// CheckHealth is rpc.CheckHealth of the internal package.
 func CheckHealth(ctx context.Context, conn grpc.ClientConnInterface) (Health, error) {
 	return rpc.CheckHealth(ctx, conn)
 }
 
-// HostOf has moved.
+// HostOf is rpc.HostOf of the internal package.
 func HostOf(address string) string {
 	return rpc.HostOf(address)
 }
 
-// NewPool has moved.
+// NewPool is rpc.NewPool of the internal package.
 func NewPool(cfg Config) *Pool {
 	return rpc.NewPool(cfg)
 }

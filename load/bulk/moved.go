@@ -1,4 +1,6 @@
-// Package bulk has moved to bulk.
+// Package bulk has moved.
+//
+// Deprecated: Use dragg/bulk.
 package bulk
 
 import (

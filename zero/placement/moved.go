@@ -1,4 +1,6 @@
-// Package placement has moved to cluster/placement.
+// Package placement has moved.
+//
+// Deprecated: Use dragg/cluster/placement.
 package placement
 
 import (

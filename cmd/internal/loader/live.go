@@ -9,9 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"dragg/cluster"
-	"dragg/cluster/rpc"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
+	"dragg/internal/rpc"
 	"dragg/load/live"
 )
 

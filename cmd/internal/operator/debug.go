@@ -16,10 +16,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"dragg/alpha/shard"
+	"dragg/cluster/inspect"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
 	"dragg/cmd/internal/serve"
-	"dragg/debug"
 	"dragg/fsck"
 	"dragg/graph"
 	"dragg/storage"
@@ -152,20 +152,20 @@ func debugList() *cobra.Command {
 		Args: cobra.MaximumNArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params := url.Values{}
-			for i, name := range []string{debug.ParamPredicate, debug.ParamUID} {
+			for i, name := range []string{inspect.ParamPredicate, inspect.ParamUID} {
 				if i < len(args) {
 					params.Set(name, args[i])
 				}
 			}
 			for name, value := range map[string]string{
-				debug.ParamToken: token, debug.ParamCount: count, debug.ParamLang: lang, debug.ParamKey: key,
+				inspect.ParamToken: token, inspect.ParamCount: count, inspect.ParamLang: lang, inspect.ParamKey: key,
 			} {
 				if value != "" {
 					params.Set(name, value)
 				}
 			}
 			if reverse {
-				params.Set(debug.ParamReverse, "true")
+				params.Set(inspect.ParamReverse, "true")
 			}
 			return s.print(cmd, params)
 		},
@@ -190,7 +190,7 @@ func debugLog() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params := url.Values{}
 			if len(args) > 0 {
-				params.Set(debug.ParamIndex, args[0])
+				params.Set(inspect.ParamIndex, args[0])
 			}
 			return s.print(cmd, params)
 		},
@@ -248,7 +248,7 @@ func logStopped(ctx context.Context, out io.Writer, params url.Values, node stop
 	if err != nil {
 		return err
 	}
-	return debug.Log(ctx, out, params, filepath.Join(dir, "wal"), keys)
+	return inspect.Log(ctx, out, params, filepath.Join(dir, "wal"), keys)
 }
 
 func zeroStopped(_ context.Context, out io.Writer, _ url.Values, node stoppedNode) (err error) {
@@ -265,7 +265,7 @@ func zeroStopped(_ context.Context, out io.Writer, _ url.Values, node stoppedNod
 	if err != nil {
 		return err
 	}
-	return debug.Zero(out, z.Inspect(debug.MaxEvents))
+	return inspect.Zero(out, z.Inspect(inspect.MaxEvents))
 }
 
 // withReplica opens the replica of a stopped Alpha and calls fn. If the posting lists can be opened, but the state of the
@@ -300,13 +300,13 @@ func shardStopped(ctx context.Context, out io.Writer, _ url.Values, node stopped
 		if err != nil {
 			return err
 		}
-		return debug.Shard(ctx, out, s)
+		return inspect.Shard(ctx, out, s)
 	})
 }
 
 func listStopped(ctx context.Context, out io.Writer, params url.Values, node stoppedNode) error {
 	return withReplica(ctx, node, func(s *shard.Shard, engine storage.Engine, err error) error {
-		var st *shard.State
+		var st inspect.Tablets
 		if err == nil {
 			st = s.State()
 		} else {
@@ -314,6 +314,6 @@ func listStopped(ctx context.Context, out io.Writer, params url.Values, node sto
 		}
 		r := engine.ReaderAt(graph.MaxTimestamp)
 		defer r.Close()
-		return debug.List(ctx, out, params, st, r)
+		return inspect.List(ctx, out, params, st, r)
 	})
 }

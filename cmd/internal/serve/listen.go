@@ -21,8 +21,8 @@ import (
 	"google.golang.org/grpc/reflection"
 	"google.golang.org/grpc/status"
 
-	"dragg/cluster/rpc"
 	"dragg/cmd/internal/cli"
+	"dragg/internal/rpc"
 	"dragg/internal/telemetry"
 )
 

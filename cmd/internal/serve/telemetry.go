@@ -10,9 +10,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc"
 
-	"dragg/cluster/rpc"
 	"dragg/cmd/internal/cli"
 	"dragg/internal/metrics"
+	"dragg/internal/rpc"
 	"dragg/internal/telemetry"
 )
 

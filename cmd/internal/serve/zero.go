@@ -13,8 +13,8 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
 
-	"dragg/cluster/rpc"
 	"dragg/cmd/internal/cli"
+	"dragg/internal/rpc"
 	"dragg/zero"
 )
 
