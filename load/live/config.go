@@ -188,6 +188,8 @@ type Summary struct {
 	Skipped  int64 // records that could not be loaded, or are no data
 	Resumed  int64 // records that an earlier run had loaded
 	Duration time.Duration
+	// PartlyChecked counts the predicates with too many statements to find all that replace an earlier one.
+	PartlyChecked int64
 }
 
 // String formats the summary as one line.
@@ -203,6 +205,9 @@ func (s Summary) String() string {
 	}
 	if rest := s.Records - s.Loaded - s.Skipped - s.Resumed; rest > 0 {
 		text += fmt.Sprintf(" + %d unfinished", rest)
+	}
+	if s.PartlyChecked > 0 {
+		text += fmt.Sprintf("; the check for replaced statements was partial for %d predicates", s.PartlyChecked)
 	}
 	return text
 }

@@ -267,3 +267,35 @@ func TestWrittenMapping(t *testing.T) {
 		t.Errorf("%s\n%s", plans[0], plans[1])
 	}
 }
+
+// A load says that it may have missed replaced statements if, and only if, a predicate has more than it compares.
+func TestPartialCheck(t *testing.T) {
+	const window = 1 << 16
+	client := embedded.ForTest(t).Server().Loader()
+	if err := client.Alter(t.Context(), &api.Operation{Schema: "age: int ."}); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		line, last, want string
+		lines            int
+		partial          int64
+	}{
+		{"_:%d <age> \"1\" .\n", `_:0 <age> "2" .`, "replace at least 1", window - 1, 0},
+		{"_:%d <age> \"1\" .\n", `_:0 <age> "2" .`, "is partial for age", window, 1},
+		{"_:%d <knows> _:b (w=1) .\n", "_:0 <knows> _:b (w=2) .", "is partial for knows", window, 1},
+		{"_:%d <knows> _:b (w=1) .\n", "_:0 <knows> _:b .", "with other facets", 1, 0},
+	} {
+		var text []byte
+		for i := range c.lines {
+			text = fmt.Appendf(text, c.line, i)
+		}
+		var said strings.Builder
+		cfg := live.Config{Files: fstest.MapFS{"a.rdf": {Data: append(text, c.last...)}}, Paths: []string{"a.rdf"}, DryRun: true}
+		cfg.OnPlan = func(p *live.Plan) error { return p.Print(&said, true) }
+		s, err := live.Run(t.Context(), cfg, client)
+		isSaid := strings.Contains(s.String(), "was partial")
+		if err != nil || !strings.Contains(said.String(), c.want) || s.PartlyChecked != c.partial || isSaid != (c.partial > 0) {
+			t.Errorf("%s after %d lines: %v, %s\n%s", c.last, c.lines, err, s, &said)
+		}
+	}
+}

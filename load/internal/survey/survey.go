@@ -198,6 +198,8 @@ type Result struct {
 	// Overwritten contains the predicates that exist and are no lists, but get several values or edges for a graph node from converted
 	// records or from lists.
 	Overwritten []string
+	// PartlyChecked contains the predicates with too many statements to find all that replace an earlier one.
+	PartlyChecked []string
 	// Keys contains the keys that identify graph nodes.
 	Keys []Keys
 }
@@ -207,6 +209,10 @@ func (s *Survey) Decide(indexes map[string]string) (*Result, error) {
 	out := &Result{}
 	for _, u := range s.sorted() {
 		s.decide(u, out)
+	}
+	if len(out.PartlyChecked) > 0 {
+		s.cfg.Notes.Add("the check for replaced statements is partial for %s: it compares only runs of %d statements, so a second value "+
+			"for a node, or a second edge with other facets, may replace the first without a note", record.Names(out.PartlyChecked), windowPairs)
 	}
 	var err error
 	if out.Keys, err = s.decideKeys(); err != nil {

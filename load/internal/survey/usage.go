@@ -30,6 +30,7 @@ type usage struct {
 	langs                 map[string]bool
 	hasPlain              bool // whether a value has no language
 	hasEdges, isConverted bool
+	hasFacets             bool // whether an edge has facets
 	needsBigFloat         bool // whether a float would round one of the numbers
 	list                  listCheck
 }
@@ -54,7 +55,7 @@ func (u *usage) add(st *record.Statement, isConverted bool, seed maphash.Seed) {
 		u.addValue(st)
 	} else {
 		m, u.hasEdges = &u.edges, true
-		if len(st.Facets) > 0 {
+		if u.hasFacets = u.hasFacets || len(st.Facets) > 0; u.hasFacets { // an edge without facets also replaces those of an earlier one
 			u.parallel.add(hashOf(st.Subject)*31+hashOf(st.Object), hashFacets(st.Facets, seed), true)
 		}
 	}
@@ -114,6 +115,9 @@ func (s *Survey) decide(u *usage, out *Result) {
 		notes.Add("%s: a list keeps neither the order nor the repetitions of its elements; for vectors, define it as float32vector", u.name)
 	}
 	values, edges := u.values.count(), u.edges.count()
+	if u.parallel.isPartial || u.values.isPartial || u.edges.isPartial {
+		out.PartlyChecked = append(out.PartlyChecked, u.name)
+	}
 	if u.exists {
 		if values+edges > 0 && (u.values.isList || u.edges.isList) {
 			out.Overwritten = append(out.Overwritten, u.name)
@@ -204,6 +208,8 @@ type repeats struct {
 	pairs []pair
 	next  int // length of pairs at which they are compared
 	found int
+	// isPartial is set if a pair was added after earlier ones were discarded, which isCut records.
+	isPartial, isCut bool
 }
 
 type pair struct{ key, value uint64 }
@@ -212,11 +218,12 @@ type pair struct{ key, value uint64 }
 const windowPairs = 1 << 16
 
 func (r *repeats) add(key, value uint64, isWindow bool) {
+	r.isPartial = r.isCut
 	if r.pairs = append(r.pairs, pair{key, value}); len(r.pairs) < max(r.next, windowPairs) {
 		return
 	}
 	if r.count(); isWindow {
-		r.pairs = r.pairs[:0]
+		r.pairs, r.isCut = r.pairs[:0], true
 	}
 	r.next = 4 * len(r.pairs)
 }
