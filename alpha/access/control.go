@@ -111,6 +111,9 @@ func (c *Control) begin(identity Identity) (Session, error) {
 	}
 }
 
+// IsSystem reports whether the node itself makes the request.
+func (s Session) IsSystem() bool { return s.identity.kind == system }
+
 // User returns the user of a request that began at the given timestamp. It takes into account every change of users and
 // permissions that was acknowledged before.
 func (c *Control) User(ctx context.Context, s Session, start cluster.StartTimestamp) (*User, error) {

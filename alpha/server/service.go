@@ -84,6 +84,7 @@ func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 		return ""
 	}
 	opts.Debug, opts.FloatFacets = first("debug") == "true", first(txn.FloatFacetsWord) == "true"
+	opts.PasswordHashes = first(txn.PasswordHashesWord) == "true" && s.checkAdminMetadata(ctx) == nil // as for a backup
 	opts.Explain, opts.Profile = first(txn.ExplainWord) == "true", first(txn.ProfileWord) == "true"
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {
 		return opts, fault.Wrap(fault.Invalid, err)

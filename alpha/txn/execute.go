@@ -29,8 +29,11 @@ func (e *Executor) Execute(ctx context.Context, identity access.Identity, req *a
 }
 
 // QueryForExport is like Execute, but its response keeps the types of facets. If maxBytes is not 0, it limits the size of the response.
-func (e *Executor) QueryForExport(ctx context.Context, identity access.Identity, req *api.Request, maxBytes int) (*api.Response, error) {
-	return e.Execute(ctx, identity, req, Options{FloatFacets: true, Limits: QueryLimits{ResponseBytes: maxBytes}})
+// withPasswords is Options.PasswordHashes.
+func (e *Executor) QueryForExport(
+	ctx context.Context, identity access.Identity, req *api.Request, maxBytes int, withPasswords bool,
+) (*api.Response, error) {
+	return e.Execute(ctx, identity, req, Options{FloatFacets: true, PasswordHashes: withPasswords, Limits: QueryLimits{ResponseBytes: maxBytes}})
 }
 
 // admit executes a request if the node has the capacity for it, and its token is valid.

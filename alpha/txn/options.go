@@ -14,6 +14,9 @@ type Options struct {
 	Debug bool
 	// FloatFacets makes float facets differ from ints in a JSON response: 1.0 instead of 1. Exports need it to keep the types of facets.
 	FloatFacets bool
+	// PasswordHashes makes a query return the hashes of the passwords that are fields of its root blocks, for an export. It has no effect
+	// in a request with mutations, or if the sender may not read secrets.
+	PasswordHashes bool
 	// Explain returns the plan of a query without running it. Profile runs the query and returns the plan with the cost of each
 	// step. See PlanHeader for the place of the plan in the response.
 	Explain, Profile bool
@@ -37,6 +40,9 @@ type Options struct {
 
 // FloatFacetsWord is the name of the gRPC metadata for Options.FloatFacets.
 const FloatFacetsWord = "float-facets"
+
+// PasswordHashesWord is the name of the gRPC metadata for Options.PasswordHashes.
+const PasswordHashesWord = "password-hashes"
 
 // AsOfWord is the name of the request parameter for Options.AsOf.
 const AsOfWord = "as-of"

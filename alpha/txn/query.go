@@ -94,6 +94,9 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 		}
 		r.addHeader(UnknownPredicatesKey, unknown...)
 	}
+	if r.opts.PasswordHashes && len(r.quads) == 0 && (r.opts.session.IsSystem() || r.user.RequireSecrets() == nil) {
+		plan.ShowPasswordHashes()
+	}
 	if r.opts.Explain {
 		return r.addPlan(ExplainWord, plan.Explain())
 	}

@@ -22,7 +22,7 @@ import (
 type QueryFunc func(ctx context.Context, text string, maxBytes int) ([]byte, error)
 
 // Dgraph converts everything that queries return from a cluster with the API of Dgraph. Graph nodes keep their uids. The returned
-// schema is the schema of the cluster. Queries do not return passwords, and Dgraph rounds floats to six decimals.
+// schema is the schema of the cluster. Passwords are omitted unless query returns their hashes. Dgraph rounds floats to six decimals.
 func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string, err error) {
 	query = withRetries(query)
 	raw, err := query(ctx, "schema {}", 0)
@@ -95,8 +95,10 @@ const noUID = "0x0"
 func dgraphPredicate(ctx context.Context, query QueryFunc, p schema.JSONPredicate, o *Output) error {
 	typ, _ := types.ParseID(p.Type)
 	if typ == types.Password {
-		o.Omitted[p.Name]++
-		return nil
+		if isHidden, err := hidesPasswords(ctx, query, p.Name); err != nil || isHidden {
+			o.Omitted[p.Name] = 1
+			return err
+		}
 	}
 	has := "<" + p.Name + ">"
 	if p.Lang {
@@ -117,6 +119,17 @@ func dgraphPredicate(ctx context.Context, query QueryFunc, p schema.JSONPredicat
 			return nil
 		}
 	}
+}
+
+// hidesPasswords reports whether a predicate has passwords whose hashes query does not return.
+func hidesPasswords(ctx context.Context, query QueryFunc, name string) (bool, error) {
+	raw, err := query(ctx, fmt.Sprintf("{ q(func: has(<%s>), first: 1) { uid <%[1]s> } }", name), 0)
+	if err != nil {
+		return false, err
+	}
+	var result struct{ Q []map[string]json.RawMessage }
+	err = json.Unmarshal(raw, &result)
+	return len(result.Q) > 0 && result.Q[0][name] == nil, err
 }
 
 // pageReader reads the values or edges of a predicate in pages. A page has few graph nodes if they have many values. If a graph node has
@@ -228,6 +241,9 @@ func (r *pageReader) writeObject(uid string, object json.RawMessage, n map[strin
 			return err
 		}
 	}
+	if r.typ == types.Password && n[r.p.Name] == nil { // the user has lost the permission, or another server has responded
+		o.Omitted[r.p.Name] = 1
+	}
 	if !o.JSON {
 		return dgraphNode(nquad.Node{Kind: nquad.Named, Name: uid}, r.p, r.typ, n, o)
 	}
@@ -280,7 +296,9 @@ func dgraphNode(subject nquad.Node, p schema.JSONPredicate, typ types.ID, fields
 						return err
 					}
 				}
-				q.Value = types.OfDefault(text)
+				if q.Value = types.OfDefault(text); typ == types.Password {
+					q.Value = types.OfPassword(text)
+				}
 			}
 			var err error
 			if q.Facets, err = dgraphFacets(facets, key+"|", i); err != nil {

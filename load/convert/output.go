@@ -21,7 +21,7 @@ import (
 type Output struct {
 	// Quads counts the written N-Quads.
 	Quads int64
-	// Omitted counts the values of each predicate that were left out, because they do not fit its type. For passwords, which cannot be
+	// Omitted counts the values of each predicate that were left out, because they do not fit its type. For passwords that cannot be
 	// read, it counts one value per predicate.
 	Omitted map[string]int
 	// JSON makes Dgraph write an array of JSON objects instead of N-Quads. Quads then counts the objects.

@@ -1,6 +1,7 @@
 package convert_test
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -50,8 +52,10 @@ func randomValue(r *rand.Rand, typ string) types.Value {
 	return v
 }
 
-// randomDatabase returns a schema and data with all types but passwords, as single values, lists and translations, with facets.
-func randomDatabase(r *rand.Rand) (defs string, data []byte) {
+// randomDatabase returns a schema and data with all types, as single values, lists and translations, with facets.
+// The graph node 0x32 has the given password in pin.
+func randomDatabase(r *rand.Rand, password string) (defs string, data []byte) {
+	defs, data = "pin: password .\n", fmt.Appendf(nil, "<0x32> <pin> %q (tries=%d) .\n", password, r.IntN(9))
 	node := func() nquad.Node { return nquad.Node{Kind: nquad.Named, Name: fmt.Sprintf("%#x", 50+r.IntN(6))} }
 	for i, typ := range strings.Fields("string default int float bool datetime bigfloat geo float32vector uid string string uid") {
 		name := []string{"namespace", "set", "type", "é", "http://e/p#", "a.b-"}[i%6] + strings.Repeat("x", i/6)
@@ -90,7 +94,11 @@ func TestExportAndLoad(t *testing.T) {
 		}
 	}
 	export := func(asJSON bool) (data, defs, graphQL string) {
-		query := queryFunc(d, txn.QueryLimits{})
+		query := func(ctx context.Context, text string, _ int) ([]byte, error) {
+			opts := txn.Options{FloatFacets: true, PasswordHashes: true}
+			resp, err := d.Executor().Execute(ctx, access.Client(""), &api.Request{Query: text, ReadOnly: true}, opts)
+			return resp.GetJson(), err
+		}
 		data, defs = read(t, query, asJSON)
 		graphQL, err := convert.GraphQLSchema(t.Context(), query)
 		must(err)
@@ -99,7 +107,8 @@ func TestExportAndLoad(t *testing.T) {
 	_, err := d.Lease(t.Context(), 100)
 	must(err)
 	for round := range seed.Rounds(10, 300) {
-		defs, data := randomDatabase(r)
+		password := fmt.Sprint("secret", r.Int())
+		defs, data := randomDatabase(r, password)
 		must(client.Alter(t.Context(), &api.Operation{DropAll: true}))
 		must(client.UploadGraphQL(t.Context(), "type Boat { id: ID! name: String! @search(by: [exact]) }"))
 		must(client.Alter(t.Context(), &api.Operation{Schema: defs}))
@@ -113,6 +122,10 @@ func TestExportAndLoad(t *testing.T) {
 			"export.schema": {Data: []byte(wantDefs)}, "export.graphql": {Data: []byte(wantGraphQL)},
 		}}, client)
 		must(err)
+		check, err := client.Query(t.Context(), &api.Request{Query: fmt.Sprintf("{ q(func: has(pin)) { pin ok: checkpwd(pin, %q) } }", password)})
+		if string(check.GetJson()) != `{"q":[{"ok":true}]}` || !strings.Contains(want, `"^^<xs:password> (tries=`) {
+			t.Fatalf("round %d: the password: %s, %v, after the export\n%s", round, check.GetJson(), err, want)
+		}
 		got, gotDefs, gotGraphQL := export(false)
 		if gotDefs != wantDefs || gotGraphQL != wantGraphQL || wantGraphQL == "" {
 			t.Fatalf("round %d: got\n%s%s\nwant\n%s%s", round, gotDefs, gotGraphQL, wantDefs, wantGraphQL)

@@ -7,6 +7,7 @@ import (
 
 	"dragg/dql"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/query/output"
 	"dragg/query/task"
 	"dragg/schema"
@@ -25,6 +26,21 @@ type Plan struct {
 // UnknownPredicates returns the predicates of the document that do not exist, in the order of the document. Their names may be
 // misspelled. The result stays valid after Release.
 func (p *Plan) UnknownPredicates() []string { return p.unknownPredicates }
+
+// ShowPasswordHashes adds the hashes of passwords to the response, where they are fields of a root block and define no variable. The caller
+// must have checked that the user may read secrets.
+func (p *Plan) ShowPasswordHashes() {
+	for _, b := range p.Blocks {
+		if b.Root == nil {
+			continue
+		}
+		for _, n := range b.Root.Children {
+			if n.Kind == dql.PredicateField && n.Def != nil && n.Def.Type == types.Password && n.VarName == "" && len(n.FacetVars) == 0 {
+				n.Shown, n.ShowsHash = true, true
+			}
+		}
+	}
+}
 
 // Release makes the memory of the plan available to later plans. The plan must not be in use and must not be used afterwards.
 // Calling Release is optional.
@@ -58,6 +74,8 @@ type Node struct {
 	List  bool          // the field is an array in the response
 	// Shown reports whether the field appears in the response.
 	Shown bool
+	// ShowsHash reports that the field is a password whose hash appears in the response; see Plan.ShowPasswordHashes.
+	ShowsHash bool
 	// Aliased reports whether the query specifies the Key.
 	Aliased   bool
 	Normalize bool

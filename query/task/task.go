@@ -157,7 +157,7 @@ const (
 	Fuzzy      FuncName = "match"
 	UIDIn      FuncName = "uid_in"
 	CheckPwd   FuncName = "checkpwd"
-	// PasswordHash makes a Values task return the hashes of passwords, which queries never see.
+	// PasswordHash makes a Values task return the hashes of passwords, which only access control and exports see.
 	PasswordHash FuncName = "password hash"
 	Near         FuncName = "near"
 	Within       FuncName = "within"

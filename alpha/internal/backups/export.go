@@ -49,9 +49,12 @@ func (s *Service) NewExport(r ExportRequest) (Job, error) {
 			return nil, err
 		}
 	}
+	// The rule of access.User.RequireSecrets, which also applies to operators, who are no users.
+	control := s.Shard.State().Access()
+	withPasswords := r.Tenant == 0 && (control == nil || control.Enabled)
 	e := &Export{
 		JSON: r.JSON, Namespaces: r.Namespaces, Destination: r.To.Text, Credentials: r.To.Credentials, Dir: s.ExportDir,
-		Node: fmt.Sprintf("%s-%d", s.ID.Cluster, s.ID.Node), Source: s.ExportSource(r.Sender), Logger: s.Logger,
+		Node: fmt.Sprintf("%s-%d", s.ID.Cluster, s.ID.Node), Source: s.ExportSource(r.Sender, withPasswords), Logger: s.Logger,
 	}
 	return e.Run, nil
 }
@@ -159,7 +162,11 @@ func (e *Export) writeNamespace(ctx context.Context, ns graph.Namespace, dir str
 	})
 	if err == nil {
 		_, err = convert.WriteFiles(filepath.Join(dir, data), filepath.Join(dir, schema), func(o *convert.Output) (string, error) {
-			return convert.Dgraph(ctx, query, o)
+			text, err := convert.Dgraph(ctx, query, o)
+			for name := range o.Omitted {
+				e.Logger.Warn("the export leaves out passwords, because its sender may not read them", "namespace", ns, "predicate", name)
+			}
+			return text, err
 		})
 	}
 	return []string{data, schema, graphQL}, err

@@ -17,13 +17,16 @@ import (
 	"dragg/protos/pb"
 )
 
-// ExportSource returns the data of the cluster. The audit log names sender as its reader.
-func (s *Service) ExportSource(sender access.Identity) Source { return exportSource{s, sender} }
+// ExportSource returns the data of the cluster. The audit log names sender as its reader. withPasswords adds the hashes of passwords.
+func (s *Service) ExportSource(sender access.Identity, withPasswords bool) Source {
+	return exportSource{s, sender, withPasswords}
+}
 
 // exportSource implements Source. The audit log names the sender of the request.
 type exportSource struct {
-	service *Service
-	sender  access.Identity
+	service       *Service
+	sender        access.Identity
+	withPasswords bool
 }
 
 // CheckSpace implements Source.
@@ -36,7 +39,7 @@ func (e exportSource) Query(
 	ctx context.Context, ns graph.Namespace, text string, startTs uint64, maxBytes int,
 ) (json []byte, ts uint64, err error) {
 	request := &api.Request{Query: text, ReadOnly: true, StartTs: startTs}
-	r, err := e.service.Txns.QueryForExport(ctx, access.SystemFor(e.sender, ns), request, maxBytes)
+	r, err := e.service.Txns.QueryForExport(ctx, access.SystemFor(e.sender, ns), request, maxBytes, e.withPasswords)
 	if fault.ClassOf(err) == fault.Aborted {
 		return nil, startTs, fault.New(fault.Aborted, "the Alphas no longer keep the snapshot of the export: free disk space, or start "+
 			"them with a higher --max-history-disk or --max-history: %w", err)

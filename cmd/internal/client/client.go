@@ -83,11 +83,11 @@ func (c *Client) Query(ctx context.Context, r *api.Request) (*api.Response, erro
 	return resp, fault.FromGRPC(err)
 }
 
-// Snapshot returns a function that runs queries in one snapshot.
+// Snapshot returns a function that runs queries in one snapshot. They return the hashes of passwords if the user may read secrets.
 func (c *Client) Snapshot() convert.QueryFunc {
 	at := uint64(0)
 	return func(ctx context.Context, text string, maxBytes int) ([]byte, error) {
-		ctx = metadata.AppendToOutgoingContext(ctx, txn.FloatFacetsWord, "true")
+		ctx = metadata.AppendToOutgoingContext(ctx, txn.FloatFacetsWord, "true", txn.PasswordHashesWord, "true")
 		if maxBytes > 0 {
 			ctx = metadata.AppendToOutgoingContext(ctx, "response-size", strconv.Itoa(maxBytes))
 		}

@@ -22,8 +22,8 @@ func Export() *cobra.Command {
 	dst, stopped, dir, format := &client.Target{}, &operator.StoppedFlags{}, "", "rdf"
 	cmd := &cobra.Command{
 		Use: "export [DIR...]", Short: "Write the data and schema of a cluster to files",
-		Long: "Write one snapshot of everything that the user may read, with languages, facets and types. Passwords cannot be read,\n" +
-			"so they are missing; a backup contains them. An export may take as long as the servers keep old snapshots: see\n" +
+		Long: "Write one snapshot of everything that the user may read, with languages, facets and types. The files contain the hashes\n" +
+			"of passwords if the user may make a backup. An export may take as long as the servers keep old snapshots: see\n" +
 			"--history of dragg alpha.\n\n" +
 			"With arguments, read the data directories of stopped nodes instead of a running cluster, as dragg recover does.",
 		Example: "  dragg export --to export\n" +
@@ -54,7 +54,8 @@ func Export() *cobra.Command {
 					return err
 				}
 				for _, name := range slices.Sorted(maps.Keys(o.Omitted)) {
-					_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "left out the passwords in %s, which only a backup contains\n", name)
+					_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "left out the passwords in %s: only a current version of Dragg returns their hashes, "+
+						"and only to a user who may make a backup\n", name)
 				}
 				_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote %d %s; load them with: dragg live -s %s -f %s\n", o.Quads, unitOf(o), schema, data)
 				return errors.Join(err, exportGraphQL(cmd, query, filepath.Join(dir, "export.graphql")))

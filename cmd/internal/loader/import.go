@@ -60,8 +60,8 @@ func importDgraph() *cobra.Command {
 	i, from := &importer{}, client.Target{}
 	cmd := &cobra.Command{
 		Use: "dgraph HOST[:PORT]", Short: "Load everything from a running cluster with the API of Dgraph", Args: cobra.ExactArgs(1),
-		Long: "Copy the schema and data of a running cluster in one snapshot. Nodes keep their uids. Passwords are not copied, and floats\n" +
-			"have six decimals, because queries return no more. For exact floats, export from that cluster and use dragg live.",
+		Long: "Copy the schema and data of a running cluster in one snapshot. Nodes keep their uids. From Dgraph, passwords are not copied,\n" +
+			"and floats have six decimals, because its queries return no more. To keep both, export from that cluster and use dragg live.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			from.Alpha = args[0]
 			return client.WithClient(cmd.Context(), &from, true, func(c *client.Client) error {
