@@ -261,7 +261,7 @@ func (r *execution) fetch(c *level) error {
 			return nil
 		case c.Edges && (c.Shown || c.VarName != "" || len(c.FacetVars) > 0 || c.parent.Cascade != nil):
 			return r.fetchEdges(c, src, true, (*execution).descend)
-		case c.Edges, c.Def.Type == types.Password && !c.ShowsHash:
+		case c.Edges, c.Def.Type == types.Password && !c.ShowsHash():
 			return nil
 		}
 		return r.fetchValues(c, src)
@@ -318,7 +318,7 @@ func (r *execution) fetchValues(c *level, src []graph.UID) error {
 	t := task.Task{Kind: task.Values, Predicate: c.Pred, Frontier: src, Langs: c.Attr.Langs, Facets: c.Facets}
 	if c.Kind == dql.CheckPwdField {
 		t.Func = task.Func{Name: task.CheckPwd, Args: []string{c.Field.Password}}
-	} else if c.ShowsHash {
+	} else if c.ShowsHash() {
 		t.Func.Name = task.PasswordHash
 	}
 	if c.List {
@@ -329,7 +329,7 @@ func (r *execution) fetchValues(c *level, src []graph.UID) error {
 		c.values = values{
 			offsets: res[0].Offsets, values: res[0].Values, langs: res[0].Langs, facets: res[0].Facets,
 		}
-		if c.ShowsHash { // as texts, because responses omit passwords
+		if c.ShowsHash() { // as texts, because responses omit passwords
 			c.values.values = make([]types.Value, len(res[0].Values))
 			for i, v := range res[0].Values {
 				c.values.values[i] = types.OfString(v.Text())

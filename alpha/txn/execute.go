@@ -33,7 +33,8 @@ func (e *Executor) Execute(ctx context.Context, identity access.Identity, req *a
 func (e *Executor) QueryForExport(
 	ctx context.Context, identity access.Identity, req *api.Request, maxBytes int, withPasswords bool,
 ) (*api.Response, error) {
-	return e.Execute(ctx, identity, req, Options{FloatFacets: true, PasswordHashes: withPasswords, Limits: QueryLimits{ResponseBytes: maxBytes}})
+	opts := Options{FloatFacets: true, PasswordHashes: withPasswords, Limits: QueryLimits{ResponseBytes: maxBytes}}
+	return e.Execute(ctx, identity, req, opts)
 }
 
 // admit executes a request if the node has the capacity for it, and its token is valid.

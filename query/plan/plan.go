@@ -35,8 +35,8 @@ func (p *Plan) ShowPasswordHashes() {
 			continue
 		}
 		for _, n := range b.Root.Children {
-			if n.Kind == dql.PredicateField && n.Def != nil && n.Def.Type == types.Password && n.VarName == "" && len(n.FacetVars) == 0 {
-				n.Shown, n.ShowsHash = true, true
+			if n.isPassword() && n.VarName == "" && len(n.FacetVars) == 0 {
+				n.Shown = true
 			}
 		}
 	}
@@ -74,8 +74,6 @@ type Node struct {
 	List  bool          // the field is an array in the response
 	// Shown reports whether the field appears in the response.
 	Shown bool
-	// ShowsHash reports that the field is a password whose hash appears in the response; see Plan.ShowPasswordHashes.
-	ShowsHash bool
 	// Aliased reports whether the query specifies the Key.
 	Aliased   bool
 	Normalize bool
@@ -104,6 +102,13 @@ type Node struct {
 	Searches    []string // texts of the searches whose words a highlight field marks
 
 	Children []*Node
+}
+
+// ShowsHash reports whether the field is a password whose hash appears in the response. Only Plan.ShowPasswordHashes shows passwords.
+func (n *Node) ShowsHash() bool { return n.Shown && n.isPassword() }
+
+func (n *Node) isPassword() bool {
+	return n.Kind == dql.PredicateField && n.Def != nil && n.Def.Type == types.Password
 }
 
 // cascade specifies the fields that a graph node must have for @cascade. If Names is nil, it must have all. A nil cascade has
