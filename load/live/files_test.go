@@ -170,6 +170,14 @@ func TestFormats(t *testing.T) {
 	const xsd, xml = "^^<http://www.w3.org/2001/XMLSchema#", `<?xml version="1.0"?>`
 	const tenants = "<0x1> <name> \"Ann\" <0x0> .\n<0x2> <name> \"Bob\" <0x2> .\n<0x3> <dgraph.xid> \"groot\" <0x2> ."
 	runCases(t, map[string]fileCase{
+		"numbers in quotes": {
+			loads: one("d.jsonl", `{"n":"97.0"}`+"\n"+`{"n":"263.5"}`), says: "n has only numbers in quotes",
+			query: "q(func: has(n), orderasc: n) { n }", want: `"q":[{"n":"263.5"},{"n":"97.0"}]`,
+		},
+		"numbers in quotes with a type": {
+			schema: "n: float .", loads: one("d.jsonl", `{"n":"97.0"}`+"\n"+`{"n":"263.5"}`),
+			query: "q(func: has(n), orderasc: n) { n }", want: `"q":[{"n":97},{"n":263.5}]`,
+		},
 		"widening": {
 			loads: one("d.json", `[{"n":5,"zip":12209,"tag":"x"},{"n":4.75,"zip":"01581","tag":["p","q"]}]`),
 			query: "q(func: has(n), orderasc: n) { n zip count(tag) }",

@@ -9,6 +9,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/load/internal/cell"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
 	"dragg/schema"
@@ -31,6 +32,7 @@ type usage struct {
 	hasPlain              bool // whether a value has no language
 	hasEdges, isConverted bool
 	hasFacets             bool // whether an edge has facets
+	hasText               bool // whether a value is anything but a number in quotes in JSON
 	needsBigFloat         bool // whether a float would round one of the numbers
 	list                  listCheck
 }
@@ -90,6 +92,13 @@ func (u *usage) addValue(st *record.Statement) {
 	}
 	v := st.Value
 	u.types |= 1 << v.Type()
+	if !u.hasText {
+		isQuotedNumber := false
+		if v.Type().IsString() && st.Origin != nquad.FromRDF && !u.isConverted {
+			_, isQuotedNumber = cell.Number(v.Str(), '.', false)
+		}
+		u.hasText = !isQuotedNumber
+	}
 	if u.hasPlain = u.hasPlain || st.Lang == ""; st.Lang != "" && !u.langs[st.Lang] {
 		if u.langs == nil {
 			u.langs = map[string]bool{}
@@ -142,6 +151,9 @@ func (s *Survey) decide(u *usage, out *Result) {
 	} else if isList && (typ == types.Bool || typ == types.Password) {
 		notes.Add("%s has several values for a node, and there are no lists of %s, so it stores them as text", target.name, typ)
 		typ = types.String
+	}
+	if u.types != 0 && !u.hasText && u.name != s.cfg.KeyPredicate {
+		notes.Add("%s has only numbers in quotes, so it stores and sorts them as text; for numbers, give it a type with --schema", target.name)
 	}
 	if len(u.langs) > 0 && isList {
 		for lang := range u.langs {
