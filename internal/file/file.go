@@ -11,7 +11,9 @@ import (
 
 // Replace durably replaces the content of a file by b. Only the owner of the file can read it. If Replace returns an error,
 // replaced reports whether the file may have the content b nevertheless.
-func Replace(path string, b []byte) (replaced bool, err error) { return ReplaceWithMode(path, b, 0o600) }
+func Replace(path string, b []byte) (replaced bool, err error) {
+	return ReplaceWithMode(path, b, 0o600)
+}
 
 // ReplaceWithMode is like Replace, but creates the file with the given permissions, reduced by the umask.
 func ReplaceWithMode(path string, b []byte, mode os.FileMode) (replaced bool, err error) {
