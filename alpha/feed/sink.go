@@ -30,6 +30,12 @@ type destination struct {
 	open func(ctx context.Context, d *destination) (sink, error)
 }
 
+// Destinations describes the destinations for users.
+const Destinations = "" +
+	"  kafka://BROKER,BROKER/TOPIC  options after ?: tls=true, ca, cert, key, sasl, user and password-file, as in\n" +
+	"                               kafka://broker:9093/shop?tls=true&sasl=scram-sha-512&user=ann&password-file=/etc/dragg/kafka\n" +
+	"  file:///DIRECTORY            on the Alphas, which also read the files of the options"
+
 // parse parses the destination and format of a feed. It does not connect to the destination.
 func parse(f *pb.Feed) (d *destination, err error) {
 	d = &destination{}

@@ -36,10 +36,7 @@ func addFeed() *cobra.Command {
 	o, in, after := &Operation{}, admin.Feed{}, ""
 	cmd := &cobra.Command{
 		Use: "add NAME", Short: "Add a feed, or change its destination", Args: cobra.ExactArgs(1),
-		Long: "Destinations:\n" +
-			"  kafka://BROKER,BROKER/TOPIC  options after ?: tls=true, ca, cert, key, sasl, user and password-file, as in\n" +
-			"                               kafka://broker:9093/shop?tls=true&sasl=scram-sha-512&user=ann&password-file=/etc/dragg/kafka\n" +
-			"  file:///DIRECTORY            on the Alphas, which also read the files of the options",
+		Long: "Destinations:\n" + feed.Destinations,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in.Name = args[0]
 			if err := feed.Check(&pb.Feed{To: in.To, Format: in.Format}); err != nil {
