@@ -59,11 +59,15 @@ func TestChangeStreamOfCluster(t *testing.T) {
 		t.Cleanup(func() { _ = conn.Close() })
 		alphas, addresses = append(alphas, conn), append(addresses, n.GRPC())
 	}
-	client, err := dgo.NewRoundRobinClient(addresses, dgo.WithGrpcOption(grpc.WithTransportCredentials(insecure.NewCredentials())))
-	if err != nil {
-		t.Fatal(err)
+	connect := func() *dgo.Dgraph {
+		client, err := dgo.NewRoundRobinClient(addresses, dgo.WithGrpcOption(grpc.WithTransportCredentials(insecure.NewCredentials())))
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(client.Close)
+		return client
 	}
-	t.Cleanup(client.Close)
+	client := connect()
 	await.Until(t, "uids", func() error { return c.Zeros[0].AssignUIDs(ctx, 1000) })
 	if err := client.Alter(ctx, &api.Operation{Schema: writerSchema}); err != nil {
 		t.Fatal(err)
@@ -100,8 +104,9 @@ func TestChangeStreamOfCluster(t *testing.T) {
 	if err := c.Await(ctx); err != nil {
 		t.Fatal(err)
 	}
+	client = connect() // the first client connects to each restarted Alpha again only after a pause
 	var last *api.Response
-	await.Until(t, "the last write", func() (err error) { // the client connects again after a pause
+	await.Until(t, "the last write", func() (err error) {
 		last, err = client.NewTxn().Mutate(ctx, &api.Mutation{SetNquads: []byte(`<0x1> <name> "last" .`), CommitNow: true})
 		return err
 	})
