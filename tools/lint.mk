@@ -30,8 +30,9 @@ vet:
 staticcheck:
 	$(TOOL) staticcheck -tags systest ./...
 
+# The files moved.go have released names, which only other modules use.
 deadcode:
-	@out=$$($(TOOL) deadcode -tags systest -test ./...) && test -z "$$out" || { echo "unused functions:"; echo "$$out"; exit 1; }
+	@all=$$($(TOOL) deadcode -tags systest -test ./...) && out=$$(sed '/\/moved\.go:/d' <<<"$$all") && test -z "$$out" || { echo "unused functions:"; echo "$$out"; exit 1; }
 
 # golangci-lint has its own module, because it would decide the versions of the other tools.
 golangci-lint:
