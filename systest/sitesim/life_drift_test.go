@@ -19,6 +19,16 @@ type drift struct {
 	most      facts // values that no site has replaced or deleted after it had seen them
 	// A list cannot have translations, so a drift tries only one of both.
 	hadList, hadLang bool
+	// repeated has the values that were written while another write of them was not yet deleted. A site that deletes such a value may have
+	// seen only one of the writes, and the other one may keep it.
+	repeated facts
+}
+
+// remove records that a site has replaced or deleted a value that it had.
+func (d *drift) remove(f fact) {
+	if !d.repeated.has(f) {
+		delete(d.most, f)
+	}
 }
 
 // beginDrift begins a drift of a predicate, with two sites or, for an odd number, three. No list becomes a single value again, so
@@ -47,7 +57,7 @@ func (l *life) beginDrift(a arguments) error {
 		return err
 	}
 	d, values := l.model.definitions[predicate], l.model.facts.of(predicate)
-	l.drift = &drift{predicate, values, maps.Clone(values), d.list, d.lang}
+	l.drift = &drift{predicate, values, maps.Clone(values), d.list, d.lang, facts{}}
 	return nil
 }
 
@@ -130,8 +140,11 @@ func (l *life) setAt(s *site, d definition, a arguments) error {
 	}
 	for _, old := range seen {
 		if !d.list && old.lang == f.lang {
-			delete(l.drift.most, old)
+			l.drift.remove(old)
 		}
+	}
+	if l.drift.most.has(f) {
+		l.drift.repeated[f] = ""
 	}
 	l.drift.least.unset(f, d)
 	l.drift.least[f], l.drift.most[f] = "", ""
@@ -153,7 +166,7 @@ func (l *life) deleteAt(s *site, d definition, a arguments) error {
 	}
 	for _, f := range seen {
 		l.drift.least.unset(f, d)
-		delete(l.drift.most, f)
+		l.drift.remove(f)
 	}
 	_, err = l.mutate(s, "", text+" .")
 	return err
@@ -189,6 +202,9 @@ func (l *life) endDrift() error {
 		if err := l.alterAll(d.text(predicate)); err != nil {
 			return err
 		}
+	}
+	if d.list {
+		l.awaitEqual() // the comparisons may still have to repair the list
 	}
 	got, err := l.read(l.as(l.sites[0], root), l.sites[0], predicate, d)
 	if err != nil {
