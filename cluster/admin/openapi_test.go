@@ -33,13 +33,13 @@ var schemaTypes = map[string]any{
 	"CanceledQuery": CanceledQuery{},
 }
 
-// partialSchemas may omit fields. Their lists of required fields are written by hand.
+// partialSchemas may omit fields. Their lists of required fields are not generated.
 var partialSchemas = []string{
 	"NewNode", "Destination", "Split", "PolicyChange", "AccessSwitch", "UserTokens", "NewProgram", "RootPassword",
 	"Feed", "BackupSchedule", "NodeRule", "GroupLimits", "Topology", "Site", "Sites", "SiteProgress",
 }
 
-// jsonSchema is a schema of OpenAPI. Description, Enum and Deprecated are written by hand, and generating keeps them.
+// jsonSchema is a schema of OpenAPI. Description, Enum and Deprecated are not generated, and keep their stored values.
 type jsonSchema struct {
 	Ref                  string                 `json:"$ref,omitempty"`
 	Type                 string                 `json:"type,omitempty"`
@@ -90,7 +90,7 @@ func TestDocumentHasTheTypes(t *testing.T) {
 	}
 }
 
-// objectSchema returns the schema with a name, with the parts of the stored one that are written by hand.
+// objectSchema returns the schema with a name, with the parts of the stored one that are not generated.
 func objectSchema(t *testing.T, name string, stored jsonSchema) jsonSchema {
 	t.Helper()
 	s := jsonSchema{Type: "object", Properties: map[string]*jsonSchema{}, Description: stored.Description}

@@ -12,7 +12,7 @@ import (
 	"dragg/internal/sleep"
 )
 
-// Policy says which errors are retried, how often and how long.
+// Policy specifies the retried errors, the delays between attempts, and the limits.
 type Policy struct {
 	// Delay is the first delay between two attempts. If MaxDelay is set, the delays double up to it. They vary randomly by 20%, so that
 	// nodes that have lost the same peer do not all call it at the same time.

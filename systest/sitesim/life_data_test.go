@@ -24,8 +24,8 @@ func (l *life) apply(s *site, change func(*model)) {
 }
 
 // claim reports whether a site may write a predicate of a graph node, and records the write. During a cut, the later of two writes
-// or deletions of a value wins, which the model knows. What a CRDT keeps, and what a deletion of all values removes, depends on what the
-// site has seen, so these meet no write of the other side. In a drift, deletions of all values do.
+// or deletions of a value wins, which the model knows. The effect of a CRDT's write, or of a deletion of all values, depends on the
+// earlier writes at its site. So claim permits no concurrent write for them. Drifts test concurrent deletions of all values.
 func (l *life) claim(s *site, uid, predicate string, deletes bool) bool {
 	if l.cut == nil {
 		return true
