@@ -147,12 +147,15 @@ func (MoveOutcome) EnumDescriptor() ([]byte, []int) {
 type MoveKind int32
 
 const (
-	MoveKind_MOVE_NONE    MoveKind = 0
-	MoveKind_MOVE_BEGIN   MoveKind = 1
-	MoveKind_MOVE_FENCE   MoveKind = 2
-	MoveKind_MOVE_UNFENCE MoveKind = 3
-	MoveKind_MOVE_CUTOVER MoveKind = 4
-	MoveKind_MOVE_ABORT   MoveKind = 5
+	MoveKind_MOVE_NONE       MoveKind = 0
+	MoveKind_MOVE_BEGIN      MoveKind = 1
+	MoveKind_MOVE_FENCE      MoveKind = 2
+	MoveKind_MOVE_UNFENCE    MoveKind = 3
+	MoveKind_MOVE_CUTOVER    MoveKind = 4
+	MoveKind_MOVE_ABORT      MoveKind = 5
+	MoveKind_MOVE_PIN        MoveKind = 6 // sets Tablet.pin
+	MoveKind_MOVE_WANT_JOIN  MoveKind = 7 // sets Tablet.wants_join
+	MoveKind_MOVE_BEGIN_JOIN MoveKind = 8 // like MOVE_BEGIN, for a move that joins the tablet and the next part
 )
 
 // Enum value maps for MoveKind.
@@ -164,14 +167,20 @@ var (
 		3: "MOVE_UNFENCE",
 		4: "MOVE_CUTOVER",
 		5: "MOVE_ABORT",
+		6: "MOVE_PIN",
+		7: "MOVE_WANT_JOIN",
+		8: "MOVE_BEGIN_JOIN",
 	}
 	MoveKind_value = map[string]int32{
-		"MOVE_NONE":    0,
-		"MOVE_BEGIN":   1,
-		"MOVE_FENCE":   2,
-		"MOVE_UNFENCE": 3,
-		"MOVE_CUTOVER": 4,
-		"MOVE_ABORT":   5,
+		"MOVE_NONE":       0,
+		"MOVE_BEGIN":      1,
+		"MOVE_FENCE":      2,
+		"MOVE_UNFENCE":    3,
+		"MOVE_CUTOVER":    4,
+		"MOVE_ABORT":      5,
+		"MOVE_PIN":        6,
+		"MOVE_WANT_JOIN":  7,
+		"MOVE_BEGIN_JOIN": 8,
 	}
 )
 
@@ -2673,8 +2682,13 @@ type Tablet struct {
 	Base           uint64                 `protobuf:"varint,9,opt,name=base,proto3" json:"base,omitempty"`                                          // timestamp at which the last move began; the copy has no older versions. 0 if the tablet never moved
 	Fence          uint64                 `protobuf:"varint,10,opt,name=fence,proto3" json:"fence,omitempty"`                                       // while a schema change checks the data: nothing commits to the tablet from this timestamp on; otherwise 0
 	Since          uint64                 `protobuf:"varint,11,opt,name=since,proto3" json:"since,omitempty"`                                       // for a part of a split predicate: timestamp of the split. Older snapshots find its data in another part
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The parts that were joined into this tablet, for older snapshots. Each has only a name, since and previous_copies, the last of which
+	// ended with the join.
+	FormerParts   []*Tablet `protobuf:"bytes,12,rep,name=former_parts,json=formerParts,proto3" json:"former_parts,omitempty"`
+	Pin           uint32    `protobuf:"varint,13,opt,name=pin,proto3" json:"pin,omitempty"`                              // the group to which an operator has pinned the tablet, or 0. Groups are not told of changes
+	WantsJoin     bool      `protobuf:"varint,14,opt,name=wants_join,json=wantsJoin,proto3" json:"wants_join,omitempty"` // for the first part of a predicate: Zero joins all parts. Groups are not told of changes
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Tablet) Reset() {
@@ -2784,6 +2798,27 @@ func (x *Tablet) GetSince() uint64 {
 	return 0
 }
 
+func (x *Tablet) GetFormerParts() []*Tablet {
+	if x != nil {
+		return x.FormerParts
+	}
+	return nil
+}
+
+func (x *Tablet) GetPin() uint32 {
+	if x != nil {
+		return x.Pin
+	}
+	return 0
+}
+
+func (x *Tablet) GetWantsJoin() bool {
+	if x != nil {
+		return x.WantsJoin
+	}
+	return false
+}
+
 // Move is the transfer of a tablet to another group. While it runs, no replica deletes versions above base.
 type Move struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2794,6 +2829,9 @@ type Move struct {
 	FenceAttempts uint32                 `protobuf:"varint,5,opt,name=fence_attempts,json=fenceAttempts,proto3" json:"fence_attempts,omitempty"` // number of fences that were lifted without a cutover
 	StartedMs     int64                  `protobuf:"varint,6,opt,name=started_ms,json=startedMs,proto3" json:"started_ms,omitempty"`             // time when the move started, by the clock of the leading Zero; only displayed
 	SplitAt       uint64                 `protobuf:"varint,7,opt,name=split_at,json=splitAt,proto3" json:"split_at,omitempty"`                   // if it is not 0, the graph nodes from this uid on become another tablet, with the incarnation id+1
+	// If it is not 0, the new copy also receives the next part, which begins with this uid. Both parts have this Move, and are in the
+	// destination group already.
+	JoinAt        uint64 `protobuf:"varint,8,opt,name=join_at,json=joinAt,proto3" json:"join_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2877,6 +2915,13 @@ func (x *Move) GetSplitAt() uint64 {
 	return 0
 }
 
+func (x *Move) GetJoinAt() uint64 {
+	if x != nil {
+		return x.JoinAt
+	}
+	return 0
+}
+
 // EndedMove is a completed or aborted move.
 type EndedMove struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2889,6 +2934,7 @@ type EndedMove struct {
 	Reason        string                 `protobuf:"bytes,7,opt,name=reason,proto3" json:"reason,omitempty"`                         // only displayed
 	StartedMs     int64                  `protobuf:"varint,8,opt,name=started_ms,json=startedMs,proto3" json:"started_ms,omitempty"` // by the clock of the leading Zero at that time; only displayed
 	EndedMs       int64                  `protobuf:"varint,9,opt,name=ended_ms,json=endedMs,proto3" json:"ended_ms,omitempty"`
+	JoinAt        uint64                 `protobuf:"varint,10,opt,name=join_at,json=joinAt,proto3" json:"join_at,omitempty"` // see Move.join_at
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2986,6 +3032,13 @@ func (x *EndedMove) GetEndedMs() int64 {
 	return 0
 }
 
+func (x *EndedMove) GetJoinAt() uint64 {
+	if x != nil {
+		return x.JoinAt
+	}
+	return 0
+}
+
 // PreviousCopy is a copy from before a move. It is read for snapshots from before cutover_ts, and kept as long as they are in
 // use.
 type PreviousCopy struct {
@@ -3056,7 +3109,7 @@ type MoveStep struct {
 	Predicate   string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
 	Id          uint64                 `protobuf:"varint,4,opt,name=id,proto3" json:"id,omitempty"` // id of the move; 0 to start one
 	Kind        MoveKind               `protobuf:"varint,5,opt,name=kind,proto3,enum=dragg.MoveKind" json:"kind,omitempty"`
-	To          uint32                 `protobuf:"varint,6,opt,name=to,proto3" json:"to,omitempty"`        // for MOVE_BEGIN: the destination group
+	To          uint32                 `protobuf:"varint,6,opt,name=to,proto3" json:"to,omitempty"`        // for MOVE_BEGIN: the destination group; for MOVE_PIN: see Tablet.pin
 	Epoch       uint64                 `protobuf:"varint,7,opt,name=epoch,proto3" json:"epoch,omitempty"`  // for MOVE_UNFENCE and MOVE_CUTOVER: epoch of the fenced tablet; the step has no effect on a newer fence
 	Source      *Digest                `protobuf:"bytes,8,opt,name=source,proto3" json:"source,omitempty"` // for MOVE_CUTOVER: digests of both copies up to the fence
 	Destination *Digest                `protobuf:"bytes,9,opt,name=destination,proto3" json:"destination,omitempty"`
@@ -4044,10 +4097,12 @@ func (x *DrainRequest) GetDraining() bool {
 type RebalancePolicy struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Off           bool                   `protobuf:"varint,1,opt,name=off,proto3" json:"off,omitempty"`
-	IntervalMs    uint64                 `protobuf:"varint,2,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"` // time between two moves
+	IntervalMs    uint64                 `protobuf:"varint,2,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"` // time between two moves between the same groups
 	MinGain       uint32                 `protobuf:"varint,3,opt,name=min_gain,json=minGain,proto3" json:"min_gain,omitempty"`          // see placement.Policy.MinGain
 	MinBytes      int64                  `protobuf:"varint,4,opt,name=min_bytes,json=minBytes,proto3" json:"min_bytes,omitempty"`       // minimum difference in size between two groups
 	Split         bool                   `protobuf:"varint,5,opt,name=split,proto3" json:"split,omitempty"`                             // a predicate with most of the data of its group may be split
+	Apart         bool                   `protobuf:"varint,6,opt,name=apart,proto3" json:"apart,omitempty"`                             // placement ignores which predicates are used together
+	MaxMoves      uint32                 `protobuf:"varint,7,opt,name=max_moves,json=maxMoves,proto3" json:"max_moves,omitempty"`       // maximum number of groups that receive tablets at the same time; 0 for the default
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4115,6 +4170,20 @@ func (x *RebalancePolicy) GetSplit() bool {
 		return x.Split
 	}
 	return false
+}
+
+func (x *RebalancePolicy) GetApart() bool {
+	if x != nil {
+		return x.Apart
+	}
+	return false
+}
+
+func (x *RebalancePolicy) GetMaxMoves() uint32 {
+	if x != nil {
+		return x.MaxMoves
+	}
+	return 0
 }
 
 // RemoveNodeRequest removes a node from its group permanently.
@@ -4251,6 +4320,9 @@ type ZeroState struct {
 	LastDrops       map[uint32]uint64      `protobuf:"bytes,32,rep,name=last_drops,json=lastDrops,proto3" json:"last_drops,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // by group: the newest commit that may have changed data that was dropped since
 	UidBounds       []uint64               `protobuf:"varint,36,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"`                                                                     // uids of restored or loaded data, and of the cluster before it became a site; see graph.UIDBounds
 	Joining         []*Member              `protobuf:"bytes,50,rep,name=joining,proto3" json:"joining,omitempty"`                                                                                                  // members that will be voters, but do not have the data of their group yet; not replicated
+	UsedTogether    []*PredicateSet        `protobuf:"bytes,51,rep,name=used_together,json=usedTogether,proto3" json:"used_together,omitempty"`                                                                    // not replicated
+	Busy            map[uint32]float64     `protobuf:"bytes,52,rep,name=busy,proto3" json:"busy,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"`                           // by group: see GroupReport.busy; not replicated
+	Waiting         []string               `protobuf:"bytes,53,rep,name=waiting,proto3" json:"waiting,omitempty"`                                                                                                  // reasons why the rebalancer delays moves; not replicated
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -4519,6 +4591,27 @@ func (x *ZeroState) GetUidBounds() []uint64 {
 func (x *ZeroState) GetJoining() []*Member {
 	if x != nil {
 		return x.Joining
+	}
+	return nil
+}
+
+func (x *ZeroState) GetUsedTogether() []*PredicateSet {
+	if x != nil {
+		return x.UsedTogether
+	}
+	return nil
+}
+
+func (x *ZeroState) GetBusy() map[uint32]float64 {
+	if x != nil {
+		return x.Busy
+	}
+	return nil
+}
+
+func (x *ZeroState) GetWaiting() []string {
+	if x != nil {
+		return x.Waiting
 	}
 	return nil
 }
@@ -5371,8 +5464,11 @@ type GroupReport struct {
 	LogFormat       uint32                 `protobuf:"varint,7,opt,name=log_format,json=logFormat,proto3" json:"log_format,omitempty"`                       // newest format of log entries that all members can apply; see fsm.LogFormat
 	OldestSnapshot  uint64                 `protobuf:"varint,8,opt,name=oldest_snapshot,json=oldestSnapshot,proto3" json:"oldest_snapshot,omitempty"`        // oldest timestamp at which the leader can be read
 	Voters          []uint64               `protobuf:"varint,9,rep,packed,name=voters,proto3" json:"voters,omitempty"`                                       // ids of the voters in Raft; a new member becomes one when it has the data
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	Busy            float64                `protobuf:"fixed64,20,opt,name=busy,proto3" json:"busy,omitempty"`                                                // only with tablets: the part of its processors that the leader has used recently, from 0 to 1
+	// The requests of one Alpha since its last such report. Any Alpha sends them, in a report that has no other field.
+	UsedTogether  []*PredicateSet `protobuf:"bytes,21,rep,name=used_together,json=usedTogether,proto3" json:"used_together,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *GroupReport) Reset() {
@@ -5468,6 +5564,81 @@ func (x *GroupReport) GetVoters() []uint64 {
 	return nil
 }
 
+func (x *GroupReport) GetBusy() float64 {
+	if x != nil {
+		return x.Busy
+	}
+	return 0
+}
+
+func (x *GroupReport) GetUsedTogether() []*PredicateSet {
+	if x != nil {
+		return x.UsedTogether
+	}
+	return nil
+}
+
+// PredicateSet contains the predicates that one kind of request reads or writes.
+type PredicateSet struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Namespace     uint64                 `protobuf:"varint,1,opt,name=namespace,proto3" json:"namespace,omitempty"`
+	Predicates    []string               `protobuf:"bytes,2,rep,name=predicates,proto3" json:"predicates,omitempty"` // ascending
+	Requests      float64                `protobuf:"fixed64,3,opt,name=requests,proto3" json:"requests,omitempty"`   // estimated number of requests; in ZeroState, older ones count less
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PredicateSet) Reset() {
+	*x = PredicateSet{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PredicateSet) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PredicateSet) ProtoMessage() {}
+
+func (x *PredicateSet) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PredicateSet.ProtoReflect.Descriptor instead.
+func (*PredicateSet) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+}
+
+func (x *PredicateSet) GetNamespace() uint64 {
+	if x != nil {
+		return x.Namespace
+	}
+	return 0
+}
+
+func (x *PredicateSet) GetPredicates() []string {
+	if x != nil {
+		return x.Predicates
+	}
+	return nil
+}
+
+func (x *PredicateSet) GetRequests() float64 {
+	if x != nil {
+		return x.Requests
+	}
+	return 0
+}
+
 type TabletLoad struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Incarnation   uint64                 `protobuf:"varint,1,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
@@ -5483,7 +5654,7 @@ type TabletLoad struct {
 
 func (x *TabletLoad) Reset() {
 	*x = TabletLoad{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5495,7 +5666,7 @@ func (x *TabletLoad) String() string {
 func (*TabletLoad) ProtoMessage() {}
 
 func (x *TabletLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5508,7 +5679,7 @@ func (x *TabletLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
 func (*TabletLoad) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *TabletLoad) GetIncarnation() uint64 {
@@ -5571,7 +5742,7 @@ type MoveProgress struct {
 
 func (x *MoveProgress) Reset() {
 	*x = MoveProgress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5583,7 +5754,7 @@ func (x *MoveProgress) String() string {
 func (*MoveProgress) ProtoMessage() {}
 
 func (x *MoveProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5596,7 +5767,7 @@ func (x *MoveProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProgress.ProtoReflect.Descriptor instead.
 func (*MoveProgress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *MoveProgress) GetId() uint64 {
@@ -5631,7 +5802,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5643,7 +5814,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5656,7 +5827,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *TransferLeaderRequest) GetGroup() uint32 {
@@ -5681,7 +5852,7 @@ type TransferLeaderReply struct {
 
 func (x *TransferLeaderReply) Reset() {
 	*x = TransferLeaderReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5693,7 +5864,7 @@ func (x *TransferLeaderReply) String() string {
 func (*TransferLeaderReply) ProtoMessage() {}
 
 func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5706,7 +5877,7 @@ func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderReply.ProtoReflect.Descriptor instead.
 func (*TransferLeaderReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
 }
 
 type IdentifyRequest struct {
@@ -5717,7 +5888,7 @@ type IdentifyRequest struct {
 
 func (x *IdentifyRequest) Reset() {
 	*x = IdentifyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5729,7 +5900,7 @@ func (x *IdentifyRequest) String() string {
 func (*IdentifyRequest) ProtoMessage() {}
 
 func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5742,7 +5913,7 @@ func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyRequest.ProtoReflect.Descriptor instead.
 func (*IdentifyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
 }
 
 type IdentifyReply struct {
@@ -5756,7 +5927,7 @@ type IdentifyReply struct {
 
 func (x *IdentifyReply) Reset() {
 	*x = IdentifyReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5768,7 +5939,7 @@ func (x *IdentifyReply) String() string {
 func (*IdentifyReply) ProtoMessage() {}
 
 func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5781,7 +5952,7 @@ func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyReply.ProtoReflect.Descriptor instead.
 func (*IdentifyReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *IdentifyReply) GetClusterId() string {
@@ -5814,7 +5985,7 @@ type TimestampsRequest struct {
 
 func (x *TimestampsRequest) Reset() {
 	*x = TimestampsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5826,7 +5997,7 @@ func (x *TimestampsRequest) String() string {
 func (*TimestampsRequest) ProtoMessage() {}
 
 func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5839,7 +6010,7 @@ func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsRequest.ProtoReflect.Descriptor instead.
 func (*TimestampsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *TimestampsRequest) GetCount() uint32 {
@@ -5859,7 +6030,7 @@ type TimestampsReply struct {
 
 func (x *TimestampsReply) Reset() {
 	*x = TimestampsReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5871,7 +6042,7 @@ func (x *TimestampsReply) String() string {
 func (*TimestampsReply) ProtoMessage() {}
 
 func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5884,7 +6055,7 @@ func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsReply.ProtoReflect.Descriptor instead.
 func (*TimestampsReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *TimestampsReply) GetFirst() uint64 {
@@ -5910,7 +6081,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5922,7 +6093,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5935,7 +6106,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -5955,7 +6126,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5967,7 +6138,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5980,7 +6151,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -6006,7 +6177,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6018,7 +6189,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6031,7 +6202,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -6051,7 +6222,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6063,7 +6234,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6076,7 +6247,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -6101,7 +6272,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6113,7 +6284,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6126,7 +6297,7 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 type StreamRequest struct {
@@ -6139,7 +6310,7 @@ type StreamRequest struct {
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6151,7 +6322,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6164,7 +6335,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -6189,7 +6360,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6201,7 +6372,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6214,7 +6385,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 // RaftBatch contains Raft messages from one member of a group to another, in order.
@@ -6231,7 +6402,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6243,7 +6414,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6256,7 +6427,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -6302,7 +6473,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6314,7 +6485,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6327,7 +6498,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
 }
 
 type SnapshotRequest struct {
@@ -6342,7 +6513,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6354,7 +6525,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6367,7 +6538,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -6407,7 +6578,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6419,7 +6590,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6432,7 +6603,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -6452,7 +6623,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6464,7 +6635,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6477,7 +6648,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -6502,7 +6673,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6514,7 +6685,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6527,7 +6698,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 type FollowRequest struct {
@@ -6547,7 +6718,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6559,7 +6730,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6572,7 +6743,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -6638,7 +6809,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6650,7 +6821,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6663,7 +6834,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -6711,7 +6882,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6723,7 +6894,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6736,7 +6907,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -6807,7 +6978,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6819,7 +6990,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6832,7 +7003,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Object) GetType() string {
@@ -6867,7 +7038,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6879,7 +7050,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6892,7 +7063,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -6929,7 +7100,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6941,7 +7112,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6954,7 +7125,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -7005,7 +7176,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7017,7 +7188,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7030,7 +7201,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -7077,7 +7248,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7089,7 +7260,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7102,7 +7273,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -7171,7 +7342,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7183,7 +7354,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7196,7 +7367,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -7214,7 +7385,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7226,7 +7397,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7239,7 +7410,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -7260,7 +7431,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7272,7 +7443,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7285,7 +7456,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -7346,7 +7517,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7358,7 +7529,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7371,7 +7542,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -7394,7 +7565,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7406,7 +7577,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7419,7 +7590,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *JobReply) GetKind() string {
@@ -7461,7 +7632,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7473,7 +7644,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7486,7 +7657,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -7526,7 +7697,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7538,7 +7709,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7551,7 +7722,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -7609,7 +7780,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7621,7 +7792,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7634,7 +7805,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -7682,7 +7853,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7694,7 +7865,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7707,7 +7878,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -7770,7 +7941,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7782,7 +7953,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7795,7 +7966,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -7828,7 +7999,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7840,7 +8011,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7853,7 +8024,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -7878,7 +8049,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7890,7 +8061,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7903,7 +8074,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -7965,7 +8136,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7977,7 +8148,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7990,7 +8161,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -8020,7 +8191,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8032,7 +8203,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8045,7 +8216,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -8090,7 +8261,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8102,7 +8273,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8115,7 +8286,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -8162,7 +8333,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8174,7 +8345,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8187,7 +8358,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -8227,7 +8398,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8239,7 +8410,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8252,7 +8423,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -8412,7 +8583,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8424,7 +8595,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8437,7 +8608,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -8460,7 +8631,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8472,7 +8643,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8485,7 +8656,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -8528,7 +8699,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8540,7 +8711,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8553,7 +8724,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -8588,7 +8759,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8600,7 +8771,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8613,7 +8784,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -8642,7 +8813,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8654,7 +8825,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8667,7 +8838,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -8709,7 +8880,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8721,7 +8892,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8734,7 +8905,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -8771,7 +8942,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8783,7 +8954,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8796,7 +8967,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -8855,7 +9026,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8867,7 +9038,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8880,7 +9051,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -8976,7 +9147,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8988,7 +9159,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9001,7 +9172,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -9030,7 +9201,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9042,7 +9213,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9055,7 +9226,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -9137,7 +9308,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9149,7 +9320,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9162,7 +9333,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -9196,7 +9367,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9208,7 +9379,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9221,7 +9392,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -9319,7 +9490,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9331,7 +9502,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9344,7 +9515,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Value) GetType() uint32 {
@@ -9371,7 +9542,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9383,7 +9554,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9396,7 +9567,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Facet) GetKey() string {
@@ -9426,7 +9597,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9438,7 +9609,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9451,7 +9622,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -9502,7 +9673,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9514,7 +9685,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9527,7 +9698,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -9577,7 +9748,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9589,7 +9760,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9602,7 +9773,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -9651,7 +9822,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9663,7 +9834,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9676,7 +9847,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -9761,7 +9932,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9773,7 +9944,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9786,7 +9957,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -9833,7 +10004,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9845,7 +10016,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9858,7 +10029,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -9912,7 +10083,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9924,7 +10095,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9937,7 +10108,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -9959,7 +10130,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9971,7 +10142,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9984,7 +10155,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -10029,7 +10200,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10041,7 +10212,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10054,7 +10225,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -10116,7 +10287,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10128,7 +10299,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10141,7 +10312,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -10219,7 +10390,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10231,7 +10402,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10244,7 +10415,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -10283,7 +10454,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10295,7 +10466,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10308,7 +10479,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 type HomeLease struct {
@@ -10321,7 +10492,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10333,7 +10504,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10346,7 +10517,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -10606,7 +10777,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04seqs\x18\x04 \x03(\v2\x1b.dragg.AlterReply.SeqsEntryR\x04seqs\x1a7\n" +
 	"\tSeqsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xc9\x02\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xac\x03\n" +
 	"\x06Tablet\x12\x1c\n" +
 	"\tnamespace\x18\x01 \x01(\x04R\tnamespace\x12\x1c\n" +
 	"\tpredicate\x18\x02 \x01(\tR\tpredicate\x12\x14\n" +
@@ -10619,7 +10790,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04base\x18\t \x01(\x04R\x04base\x12\x14\n" +
 	"\x05fence\x18\n" +
 	" \x01(\x04R\x05fence\x12\x14\n" +
-	"\x05since\x18\v \x01(\x04R\x05since\"\xb1\x01\n" +
+	"\x05since\x18\v \x01(\x04R\x05since\x120\n" +
+	"\fformer_parts\x18\f \x03(\v2\r.dragg.TabletR\vformerParts\x12\x10\n" +
+	"\x03pin\x18\r \x01(\rR\x03pin\x12\x1d\n" +
+	"\n" +
+	"wants_join\x18\x0e \x01(\bR\twantsJoin\"\xca\x01\n" +
 	"\x04Move\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x0e\n" +
 	"\x02to\x18\x02 \x01(\rR\x02to\x12\x12\n" +
@@ -10628,7 +10803,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x0efence_attempts\x18\x05 \x01(\rR\rfenceAttempts\x12\x1d\n" +
 	"\n" +
 	"started_ms\x18\x06 \x01(\x03R\tstartedMs\x12\x19\n" +
-	"\bsplit_at\x18\a \x01(\x04R\asplitAt\"\xfb\x01\n" +
+	"\bsplit_at\x18\a \x01(\x04R\asplitAt\x12\x17\n" +
+	"\ajoin_at\x18\b \x01(\x04R\x06joinAt\"\x94\x02\n" +
 	"\tEndedMove\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -10639,7 +10815,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06reason\x18\a \x01(\tR\x06reason\x12\x1d\n" +
 	"\n" +
 	"started_ms\x18\b \x01(\x03R\tstartedMs\x12\x19\n" +
-	"\bended_ms\x18\t \x01(\x03R\aendedMs\"e\n" +
+	"\bended_ms\x18\t \x01(\x03R\aendedMs\x12\x17\n" +
+	"\ajoin_at\x18\n" +
+	" \x01(\x04R\x06joinAt\"e\n" +
 	"\fPreviousCopy\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12 \n" +
 	"\vincarnation\x18\x02 \x01(\x04R\vincarnation\x12\x1d\n" +
@@ -10737,14 +10915,16 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\fDrainRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05group\x18\x02 \x01(\rR\x05group\x12\x1a\n" +
-	"\bdraining\x18\x03 \x01(\bR\bdraining\"\x92\x01\n" +
+	"\bdraining\x18\x03 \x01(\bR\bdraining\"\xc5\x01\n" +
 	"\x0fRebalancePolicy\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\x12\x1f\n" +
 	"\vinterval_ms\x18\x02 \x01(\x04R\n" +
 	"intervalMs\x12\x19\n" +
 	"\bmin_gain\x18\x03 \x01(\rR\aminGain\x12\x1b\n" +
 	"\tmin_bytes\x18\x04 \x01(\x03R\bminBytes\x12\x14\n" +
-	"\x05split\x18\x05 \x01(\bR\x05split\"9\n" +
+	"\x05split\x18\x05 \x01(\bR\x05split\x12\x14\n" +
+	"\x05apart\x18\x06 \x01(\bR\x05apart\x12\x1b\n" +
+	"\tmax_moves\x18\a \x01(\rR\bmaxMoves\"9\n" +
 	"\x11RemoveNodeRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05group\x18\x02 \x01(\rR\x05group\"x\n" +
@@ -10752,7 +10932,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04seqs\x18\x01 \x03(\v2\x1c.dragg.RemoveReply.SeqsEntryR\x04seqs\x1a7\n" +
 	"\tSeqsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xc1\v\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xfe\f\n" +
 	"\tZeroState\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\aapplied\x18\x02 \x01(\x04R\aapplied\x12\x1d\n" +
@@ -10794,13 +10974,19 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"last_drops\x18  \x03(\v2\x1f.dragg.ZeroState.LastDropsEntryR\tlastDrops\x12\x1d\n" +
 	"\n" +
 	"uid_bounds\x18$ \x03(\x04R\tuidBounds\x12'\n" +
-	"\ajoining\x182 \x03(\v2\r.dragg.MemberR\ajoining\x1a:\n" +
+	"\ajoining\x182 \x03(\v2\r.dragg.MemberR\ajoining\x128\n" +
+	"\rused_together\x183 \x03(\v2\x13.dragg.PredicateSetR\fusedTogether\x12.\n" +
+	"\x04busy\x184 \x03(\v2\x1a.dragg.ZeroState.BusyEntryR\x04busy\x12\x18\n" +
+	"\awaiting\x185 \x03(\tR\awaiting\x1a:\n" +
 	"\fLeadersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\x1a<\n" +
 	"\x0eLastDropsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"d\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\x1a7\n" +
+	"\tBusyEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"d\n" +
 	"\vGroupStream\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x19\n" +
 	"\bnext_seq\x18\x02 \x01(\x04R\anextSeq\x12$\n" +
@@ -10876,7 +11062,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\aearlier\x18\x04 \x03(\v2\x13.dragg.PendingBuildR\aearlier\"4\n" +
 	"\fPendingBuild\x12\x14\n" +
 	"\x05names\x18\x01 \x03(\tR\x05names\x12\x0e\n" +
-	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\xc4\x02\n" +
+	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\x92\x03\n" +
 	"\vGroupReport\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12+\n" +
@@ -10887,7 +11073,15 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"log_format\x18\a \x01(\rR\tlogFormat\x12'\n" +
 	"\x0foldest_snapshot\x18\b \x01(\x04R\x0eoldestSnapshot\x12\x16\n" +
-	"\x06voters\x18\t \x03(\x04R\x06voters\"\xb8\x01\n" +
+	"\x06voters\x18\t \x03(\x04R\x06voters\x12\x12\n" +
+	"\x04busy\x18\x14 \x01(\x01R\x04busy\x128\n" +
+	"\rused_together\x18\x15 \x03(\v2\x13.dragg.PredicateSetR\fusedTogether\"h\n" +
+	"\fPredicateSet\x12\x1c\n" +
+	"\tnamespace\x18\x01 \x01(\x04R\tnamespace\x12\x1e\n" +
+	"\n" +
+	"predicates\x18\x02 \x03(\tR\n" +
+	"predicates\x12\x1a\n" +
+	"\brequests\x18\x03 \x01(\x01R\brequests\"\xb8\x01\n" +
 	"\n" +
 	"TabletLoad\x12 \n" +
 	"\vincarnation\x18\x01 \x01(\x04R\vincarnation\x12\x14\n" +
@@ -11302,7 +11496,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x15ENDED_FENCE_TIMED_OUT\x10\x04\x12\x19\n" +
 	"\x15ENDED_DIGEST_MISMATCH\x10\x05\x12\x18\n" +
 	"\x14ENDED_SCHEMA_CHANGED\x10\x06\x12\x16\n" +
-	"\x12ENDED_BASE_TOO_OLD\x10\a*m\n" +
+	"\x12ENDED_BASE_TOO_OLD\x10\a*\xa4\x01\n" +
 	"\bMoveKind\x12\r\n" +
 	"\tMOVE_NONE\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -11312,7 +11506,10 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\fMOVE_UNFENCE\x10\x03\x12\x10\n" +
 	"\fMOVE_CUTOVER\x10\x04\x12\x0e\n" +
 	"\n" +
-	"MOVE_ABORT\x10\x052\xcd\a\n" +
+	"MOVE_ABORT\x10\x05\x12\f\n" +
+	"\bMOVE_PIN\x10\x06\x12\x12\n" +
+	"\x0eMOVE_WANT_JOIN\x10\a\x12\x13\n" +
+	"\x0fMOVE_BEGIN_JOIN\x10\b2\xcd\a\n" +
 	"\x04Zero\x12/\n" +
 	"\aConnect\x12\x12.dragg.JoinRequest\x1a\x10.dragg.JoinReply\x12>\n" +
 	"\n" +
@@ -11379,7 +11576,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 143)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 145)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -11444,89 +11641,91 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*LocalBuild)(nil),            // 60: dragg.LocalBuild
 	(*PendingBuild)(nil),          // 61: dragg.PendingBuild
 	(*GroupReport)(nil),           // 62: dragg.GroupReport
-	(*TabletLoad)(nil),            // 63: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 64: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 65: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 66: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 67: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 68: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 69: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 70: dragg.TimestampsReply
-	(*OutcomeRequest)(nil),        // 71: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 72: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 73: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 74: dragg.LeaseReply
-	(*StateRequest)(nil),          // 75: dragg.StateRequest
-	(*StreamRequest)(nil),         // 76: dragg.StreamRequest
-	(*AckReply)(nil),              // 77: dragg.AckReply
-	(*RaftBatch)(nil),             // 78: dragg.RaftBatch
-	(*RaftAck)(nil),               // 79: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 80: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 81: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 82: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 83: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 84: dragg.FollowRequest
-	(*Transaction)(nil),           // 85: dragg.Transaction
-	(*Change)(nil),                // 86: dragg.Change
-	(*Object)(nil),                // 87: dragg.Object
-	(*ObjectFacet)(nil),           // 88: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 89: dragg.BackupRequest
-	(*BackupPart)(nil),            // 90: dragg.BackupPart
-	(*BackupBegin)(nil),           // 91: dragg.BackupBegin
-	(*BackupFile)(nil),            // 92: dragg.BackupFile
-	(*RestoreReply)(nil),          // 93: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 94: dragg.SchemaChange
-	(*JobRequest)(nil),            // 95: dragg.JobRequest
-	(*JobReply)(nil),              // 96: dragg.JobReply
-	(*ContentsRequest)(nil),       // 97: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 98: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 99: dragg.ChangeList
-	(*CopyRequest)(nil),           // 100: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 101: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 102: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 103: dragg.InspectRequest
-	(*InspectReply)(nil),          // 104: dragg.InspectReply
-	(*Survey)(nil),                // 105: dragg.Survey
-	(*TaskRequest)(nil),           // 106: dragg.TaskRequest
-	(*TaskReply)(nil),             // 107: dragg.TaskReply
-	(*Task)(nil),                  // 108: dragg.Task
-	(*TextFrequencies)(nil),       // 109: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 110: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 111: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 112: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 113: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 114: dragg.FacetSelection
-	(*FacetTree)(nil),             // 115: dragg.FacetTree
-	(*TaskResult)(nil),            // 116: dragg.TaskResult
-	(*FacetRow)(nil),              // 117: dragg.FacetRow
-	(*WriteRequest)(nil),          // 118: dragg.WriteRequest
-	(*WriteStep)(nil),             // 119: dragg.WriteStep
-	(*Edge)(nil),                  // 120: dragg.Edge
-	(*Value)(nil),                 // 121: dragg.Value
-	(*Facet)(nil),                 // 122: dragg.Facet
-	(*WriteReply)(nil),            // 123: dragg.WriteReply
-	(*LostWrite)(nil),             // 124: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 125: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 126: dragg.Greeting
-	(*PullRequest)(nil),           // 127: dragg.PullRequest
-	(*Window)(nil),                // 128: dragg.Window
-	(*SiteCopyRequest)(nil),       // 129: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 130: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 131: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 132: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 133: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 134: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 135: dragg.HomeLease
-	nil,                           // 136: dragg.Topology.HomesEntry
-	nil,                           // 137: dragg.Topology.ResolversEntry
-	nil,                           // 138: dragg.AlterReply.SeqsEntry
-	nil,                           // 139: dragg.MoveReply.SeqsEntry
-	nil,                           // 140: dragg.RemoveReply.SeqsEntry
-	nil,                           // 141: dragg.ZeroState.LeadersEntry
-	nil,                           // 142: dragg.ZeroState.LastDropsEntry
-	nil,                           // 143: dragg.Task.FrequenciesEntry
-	nil,                           // 144: dragg.PullRequest.HasEntry
-	nil,                           // 145: dragg.Window.HasEntry
+	(*PredicateSet)(nil),          // 63: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 64: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 65: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 66: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 67: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 68: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 69: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 70: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 71: dragg.TimestampsReply
+	(*OutcomeRequest)(nil),        // 72: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 73: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 74: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 75: dragg.LeaseReply
+	(*StateRequest)(nil),          // 76: dragg.StateRequest
+	(*StreamRequest)(nil),         // 77: dragg.StreamRequest
+	(*AckReply)(nil),              // 78: dragg.AckReply
+	(*RaftBatch)(nil),             // 79: dragg.RaftBatch
+	(*RaftAck)(nil),               // 80: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 81: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 82: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 83: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 84: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 85: dragg.FollowRequest
+	(*Transaction)(nil),           // 86: dragg.Transaction
+	(*Change)(nil),                // 87: dragg.Change
+	(*Object)(nil),                // 88: dragg.Object
+	(*ObjectFacet)(nil),           // 89: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 90: dragg.BackupRequest
+	(*BackupPart)(nil),            // 91: dragg.BackupPart
+	(*BackupBegin)(nil),           // 92: dragg.BackupBegin
+	(*BackupFile)(nil),            // 93: dragg.BackupFile
+	(*RestoreReply)(nil),          // 94: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 95: dragg.SchemaChange
+	(*JobRequest)(nil),            // 96: dragg.JobRequest
+	(*JobReply)(nil),              // 97: dragg.JobReply
+	(*ContentsRequest)(nil),       // 98: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 99: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 100: dragg.ChangeList
+	(*CopyRequest)(nil),           // 101: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 102: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 103: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 104: dragg.InspectRequest
+	(*InspectReply)(nil),          // 105: dragg.InspectReply
+	(*Survey)(nil),                // 106: dragg.Survey
+	(*TaskRequest)(nil),           // 107: dragg.TaskRequest
+	(*TaskReply)(nil),             // 108: dragg.TaskReply
+	(*Task)(nil),                  // 109: dragg.Task
+	(*TextFrequencies)(nil),       // 110: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 111: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 112: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 113: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 114: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 115: dragg.FacetSelection
+	(*FacetTree)(nil),             // 116: dragg.FacetTree
+	(*TaskResult)(nil),            // 117: dragg.TaskResult
+	(*FacetRow)(nil),              // 118: dragg.FacetRow
+	(*WriteRequest)(nil),          // 119: dragg.WriteRequest
+	(*WriteStep)(nil),             // 120: dragg.WriteStep
+	(*Edge)(nil),                  // 121: dragg.Edge
+	(*Value)(nil),                 // 122: dragg.Value
+	(*Facet)(nil),                 // 123: dragg.Facet
+	(*WriteReply)(nil),            // 124: dragg.WriteReply
+	(*LostWrite)(nil),             // 125: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 126: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 127: dragg.Greeting
+	(*PullRequest)(nil),           // 128: dragg.PullRequest
+	(*Window)(nil),                // 129: dragg.Window
+	(*SiteCopyRequest)(nil),       // 130: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 131: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 132: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 133: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 134: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 135: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 136: dragg.HomeLease
+	nil,                           // 137: dragg.Topology.HomesEntry
+	nil,                           // 138: dragg.Topology.ResolversEntry
+	nil,                           // 139: dragg.AlterReply.SeqsEntry
+	nil,                           // 140: dragg.MoveReply.SeqsEntry
+	nil,                           // 141: dragg.RemoveReply.SeqsEntry
+	nil,                           // 142: dragg.ZeroState.LeadersEntry
+	nil,                           // 143: dragg.ZeroState.LastDropsEntry
+	nil,                           // 144: dragg.ZeroState.BusyEntry
+	nil,                           // 145: dragg.Task.FrequenciesEntry
+	nil,                           // 146: dragg.PullRequest.HasEntry
+	nil,                           // 147: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -11556,8 +11755,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	136, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	137, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	137, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	138, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -11574,197 +11773,201 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	138, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	139, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
-	1,   // 48: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
-	2,   // 49: dragg.MoveStep.kind:type_name -> dragg.MoveKind
-	39,  // 50: dragg.MoveStep.source:type_name -> dragg.Digest
-	39,  // 51: dragg.MoveStep.destination:type_name -> dragg.Digest
-	1,   // 52: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
-	33,  // 53: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	139, // 54: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
-	41,  // 55: dragg.Event.decision:type_name -> dragg.Decision
-	42,  // 56: dragg.Event.tablet_set:type_name -> dragg.TabletSet
-	43,  // 57: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
-	31,  // 58: dragg.Event.type_change:type_name -> dragg.TypeChange
-	47,  // 59: dragg.Event.member:type_name -> dragg.Member
-	47,  // 60: dragg.Event.removed_member:type_name -> dragg.Member
-	21,  // 61: dragg.Event.access:type_name -> dragg.Access
-	17,  // 62: dragg.Event.site:type_name -> dragg.OwnSite
-	33,  // 63: dragg.TabletSet.tablet:type_name -> dragg.Tablet
-	40,  // 64: dragg.StreamBatch.events:type_name -> dragg.Event
-	140, // 65: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
-	47,  // 66: dragg.ZeroState.members:type_name -> dragg.Member
-	33,  // 67: dragg.ZeroState.tablets:type_name -> dragg.Tablet
-	31,  // 68: dragg.ZeroState.types:type_name -> dragg.TypeChange
-	53,  // 69: dragg.ZeroState.streams:type_name -> dragg.GroupStream
-	54,  // 70: dragg.ZeroState.oracle:type_name -> dragg.OracleState
-	47,  // 71: dragg.ZeroState.removed:type_name -> dragg.Member
-	141, // 72: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
-	49,  // 73: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	63,  // 74: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	64,  // 75: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
-	47,  // 76: dragg.ZeroState.unresponsive:type_name -> dragg.Member
-	35,  // 77: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
-	29,  // 78: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
-	21,  // 79: dragg.ZeroState.access:type_name -> dragg.Access
-	4,   // 80: dragg.ZeroState.followers:type_name -> dragg.Follower
-	17,  // 81: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	142, // 82: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
-	47,  // 83: dragg.ZeroState.joining:type_name -> dragg.Member
-	40,  // 84: dragg.GroupStream.events:type_name -> dragg.Event
-	57,  // 85: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
-	44,  // 86: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
-	56,  // 87: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
-	42,  // 88: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
-	31,  // 89: dragg.ShardMeta.types:type_name -> dragg.TypeChange
-	57,  // 90: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
-	43,  // 91: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
-	47,  // 92: dragg.ShardMeta.members:type_name -> dragg.Member
-	60,  // 93: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
-	59,  // 94: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
-	42,  // 95: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
-	21,  // 96: dragg.ShardMeta.access:type_name -> dragg.Access
-	94,  // 97: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
-	17,  // 98: dragg.ShardMeta.site:type_name -> dragg.OwnSite
-	61,  // 99: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	61,  // 100: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	63,  // 101: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	64,  // 102: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	47,  // 103: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	86,  // 104: dragg.Transaction.changes:type_name -> dragg.Change
-	94,  // 105: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	87,  // 106: dragg.Change.before:type_name -> dragg.Object
-	87,  // 107: dragg.Change.after:type_name -> dragg.Object
-	120, // 108: dragg.Change.edge:type_name -> dragg.Edge
-	88,  // 109: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	85,  // 110: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	91,  // 111: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 112: dragg.BackupPart.access:type_name -> dragg.Access
-	90,  // 113: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	21,  // 114: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	21,  // 115: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	86,  // 116: dragg.ChangeList.changes:type_name -> dragg.Change
-	94,  // 117: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 118: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	105, // 119: dragg.InspectReply.survey:type_name -> dragg.Survey
-	108, // 120: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	116, // 121: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	113, // 122: dragg.Task.func:type_name -> dragg.TaskFunc
-	114, // 123: dragg.Task.facets:type_name -> dragg.FacetSelection
-	112, // 124: dragg.Task.edges:type_name -> dragg.TaskQuota
-	112, // 125: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	111, // 126: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	110, // 127: dragg.Task.search:type_name -> dragg.VectorSearch
-	143, // 128: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	115, // 129: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	115, // 130: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	117, // 131: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	122, // 132: dragg.FacetRow.facets:type_name -> dragg.Facet
-	119, // 133: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	120, // 134: dragg.WriteStep.edges:type_name -> dragg.Edge
-	121, // 135: dragg.Edge.value:type_name -> dragg.Value
-	122, // 136: dragg.Edge.facets:type_name -> dragg.Facet
-	121, // 137: dragg.Facet.value:type_name -> dragg.Value
-	124, // 138: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	120, // 139: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 140: dragg.Greeting.topology:type_name -> dragg.Topology
-	144, // 141: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	94,  // 142: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	120, // 143: dragg.Window.edges:type_name -> dragg.Edge
-	145, // 144: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	120, // 145: dragg.SiteDigest.found:type_name -> dragg.Edge
-	109, // 146: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 147: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	69,  // 148: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 149: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	71,  // 150: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	73,  // 151: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 152: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	75,  // 153: dragg.Zero.State:input_type -> dragg.StateRequest
-	76,  // 154: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 155: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 156: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 157: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 158: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 159: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 160: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 161: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 162: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	65,  // 163: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	67,  // 164: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	78,  // 165: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	80,  // 166: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	84,  // 167: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	82,  // 168: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	89,  // 169: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	90,  // 170: dragg.Backup.Write:input_type -> dragg.BackupPart
-	118, // 171: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	125, // 172: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	106, // 173: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	103, // 174: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	100, // 175: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	100, // 176: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	65,  // 177: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	98,  // 178: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	97,  // 179: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	98,  // 180: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	95,  // 181: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	126, // 182: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	127, // 183: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	129, // 184: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	130, // 185: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	132, // 186: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	134, // 187: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	132, // 188: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 189: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	70,  // 190: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 191: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	72,  // 192: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	74,  // 193: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 194: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 195: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 196: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	77,  // 197: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 198: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 199: dragg.Zero.Move:output_type -> dragg.MoveReply
-	77,  // 200: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 201: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 202: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	77,  // 203: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 204: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	66,  // 205: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	68,  // 206: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 207: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	81,  // 208: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	85,  // 209: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	83,  // 210: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	90,  // 211: dragg.Backup.Read:output_type -> dragg.BackupPart
-	93,  // 212: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	123, // 213: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	123, // 214: dragg.Peer.Close:output_type -> dragg.WriteReply
-	107, // 215: dragg.Peer.Run:output_type -> dragg.TaskReply
-	104, // 216: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	101, // 217: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	102, // 218: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	66,  // 219: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	99,  // 220: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	99,  // 221: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	99,  // 222: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	96,  // 223: dragg.Jobs.Find:output_type -> dragg.JobReply
-	126, // 224: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	128, // 225: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	128, // 226: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	131, // 227: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	133, // 228: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	135, // 229: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	133, // 230: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	189, // [189:231] is the sub-list for method output_type
-	147, // [147:189] is the sub-list for method input_type
-	147, // [147:147] is the sub-list for extension type_name
-	147, // [147:147] is the sub-list for extension extendee
-	0,   // [0:147] is the sub-list for field type_name
+	33,  // 48: dragg.Tablet.former_parts:type_name -> dragg.Tablet
+	1,   // 49: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
+	2,   // 50: dragg.MoveStep.kind:type_name -> dragg.MoveKind
+	39,  // 51: dragg.MoveStep.source:type_name -> dragg.Digest
+	39,  // 52: dragg.MoveStep.destination:type_name -> dragg.Digest
+	1,   // 53: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
+	33,  // 54: dragg.MoveReply.tablet:type_name -> dragg.Tablet
+	140, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	41,  // 56: dragg.Event.decision:type_name -> dragg.Decision
+	42,  // 57: dragg.Event.tablet_set:type_name -> dragg.TabletSet
+	43,  // 58: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
+	31,  // 59: dragg.Event.type_change:type_name -> dragg.TypeChange
+	47,  // 60: dragg.Event.member:type_name -> dragg.Member
+	47,  // 61: dragg.Event.removed_member:type_name -> dragg.Member
+	21,  // 62: dragg.Event.access:type_name -> dragg.Access
+	17,  // 63: dragg.Event.site:type_name -> dragg.OwnSite
+	33,  // 64: dragg.TabletSet.tablet:type_name -> dragg.Tablet
+	40,  // 65: dragg.StreamBatch.events:type_name -> dragg.Event
+	141, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	47,  // 67: dragg.ZeroState.members:type_name -> dragg.Member
+	33,  // 68: dragg.ZeroState.tablets:type_name -> dragg.Tablet
+	31,  // 69: dragg.ZeroState.types:type_name -> dragg.TypeChange
+	53,  // 70: dragg.ZeroState.streams:type_name -> dragg.GroupStream
+	54,  // 71: dragg.ZeroState.oracle:type_name -> dragg.OracleState
+	47,  // 72: dragg.ZeroState.removed:type_name -> dragg.Member
+	142, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	49,  // 74: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
+	64,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	65,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	47,  // 77: dragg.ZeroState.unresponsive:type_name -> dragg.Member
+	35,  // 78: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
+	29,  // 79: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
+	21,  // 80: dragg.ZeroState.access:type_name -> dragg.Access
+	4,   // 81: dragg.ZeroState.followers:type_name -> dragg.Follower
+	17,  // 82: dragg.ZeroState.site:type_name -> dragg.OwnSite
+	143, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	47,  // 84: dragg.ZeroState.joining:type_name -> dragg.Member
+	63,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	144, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	40,  // 87: dragg.GroupStream.events:type_name -> dragg.Event
+	57,  // 88: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
+	44,  // 89: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
+	56,  // 90: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
+	42,  // 91: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
+	31,  // 92: dragg.ShardMeta.types:type_name -> dragg.TypeChange
+	57,  // 93: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
+	43,  // 94: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
+	47,  // 95: dragg.ShardMeta.members:type_name -> dragg.Member
+	60,  // 96: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
+	59,  // 97: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
+	42,  // 98: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
+	21,  // 99: dragg.ShardMeta.access:type_name -> dragg.Access
+	95,  // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	17,  // 101: dragg.ShardMeta.site:type_name -> dragg.OwnSite
+	61,  // 102: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
+	61,  // 103: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	64,  // 104: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	65,  // 105: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	63,  // 106: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	47,  // 107: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	87,  // 108: dragg.Transaction.changes:type_name -> dragg.Change
+	95,  // 109: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	88,  // 110: dragg.Change.before:type_name -> dragg.Object
+	88,  // 111: dragg.Change.after:type_name -> dragg.Object
+	121, // 112: dragg.Change.edge:type_name -> dragg.Edge
+	89,  // 113: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	86,  // 114: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	92,  // 115: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	21,  // 116: dragg.BackupPart.access:type_name -> dragg.Access
+	91,  // 117: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	21,  // 118: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	21,  // 119: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	87,  // 120: dragg.ChangeList.changes:type_name -> dragg.Change
+	95,  // 121: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 122: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	106, // 123: dragg.InspectReply.survey:type_name -> dragg.Survey
+	109, // 124: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	117, // 125: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	114, // 126: dragg.Task.func:type_name -> dragg.TaskFunc
+	115, // 127: dragg.Task.facets:type_name -> dragg.FacetSelection
+	113, // 128: dragg.Task.edges:type_name -> dragg.TaskQuota
+	113, // 129: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	112, // 130: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	111, // 131: dragg.Task.search:type_name -> dragg.VectorSearch
+	145, // 132: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	116, // 133: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	116, // 134: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	118, // 135: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	123, // 136: dragg.FacetRow.facets:type_name -> dragg.Facet
+	120, // 137: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	121, // 138: dragg.WriteStep.edges:type_name -> dragg.Edge
+	122, // 139: dragg.Edge.value:type_name -> dragg.Value
+	123, // 140: dragg.Edge.facets:type_name -> dragg.Facet
+	122, // 141: dragg.Facet.value:type_name -> dragg.Value
+	125, // 142: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	121, // 143: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 144: dragg.Greeting.topology:type_name -> dragg.Topology
+	146, // 145: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	95,  // 146: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	121, // 147: dragg.Window.edges:type_name -> dragg.Edge
+	147, // 148: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	121, // 149: dragg.SiteDigest.found:type_name -> dragg.Edge
+	110, // 150: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 151: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	70,  // 152: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 153: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	72,  // 154: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	74,  // 155: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 156: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	76,  // 157: dragg.Zero.State:input_type -> dragg.StateRequest
+	77,  // 158: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 159: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 160: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 161: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 162: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 163: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 164: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 165: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 166: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	66,  // 167: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	68,  // 168: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	79,  // 169: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	81,  // 170: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	85,  // 171: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	83,  // 172: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	90,  // 173: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	91,  // 174: dragg.Backup.Write:input_type -> dragg.BackupPart
+	119, // 175: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	126, // 176: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	107, // 177: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	104, // 178: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	101, // 179: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	101, // 180: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	66,  // 181: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	99,  // 182: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	98,  // 183: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	99,  // 184: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	96,  // 185: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	127, // 186: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	128, // 187: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	130, // 188: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	131, // 189: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	133, // 190: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	135, // 191: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	133, // 192: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 193: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	71,  // 194: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 195: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	73,  // 196: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	75,  // 197: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 198: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 199: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 200: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	78,  // 201: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 202: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 203: dragg.Zero.Move:output_type -> dragg.MoveReply
+	78,  // 204: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 205: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 206: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	78,  // 207: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 208: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	67,  // 209: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	69,  // 210: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	80,  // 211: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	82,  // 212: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	86,  // 213: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	84,  // 214: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	91,  // 215: dragg.Backup.Read:output_type -> dragg.BackupPart
+	94,  // 216: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	124, // 217: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	124, // 218: dragg.Peer.Close:output_type -> dragg.WriteReply
+	108, // 219: dragg.Peer.Run:output_type -> dragg.TaskReply
+	105, // 220: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	102, // 221: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	103, // 222: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	67,  // 223: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	100, // 224: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	100, // 225: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	100, // 226: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	97,  // 227: dragg.Jobs.Find:output_type -> dragg.JobReply
+	127, // 228: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	129, // 229: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	129, // 230: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	132, // 231: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	134, // 232: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	136, // 233: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	134, // 234: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	193, // [193:235] is the sub-list for method output_type
+	151, // [151:193] is the sub-list for method input_type
+	151, // [151:151] is the sub-list for extension type_name
+	151, // [151:151] is the sub-list for extension extendee
+	0,   // [0:151] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -11778,7 +11981,7 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   143,
+			NumMessages:   145,
 			NumExtensions: 0,
 			NumServices:   9,
 		},
