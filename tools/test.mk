@@ -11,6 +11,10 @@ endif
 # random-seed is a command that sets SEED to a random number, unless the caller has chosen one.
 random-seed = export SEED=$(or $(filter-out 0,$(SEED)),$$((RANDOM * 32768 + RANDOM + 1))); echo "SEED=$$SEED"
 
+# left-out is a command that names the servers whose tests did not run.
+left-out = missing=$$(tools/install-servers --missing | xargs); test -z "$$missing" || \
+  echo "== left out, unless the system has a version of its own: the tests against $$missing; see tools/install-servers"
+
 # make lint runs vet.
 TEST := $(GO) test -vet=off
 
@@ -22,6 +26,7 @@ RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/.
 test: ## everything that CI runs, with a fixed seed: lint, unit tests, race detector, system tests, documentation
 	@for stage in lint-short test-unit test-race test-system docs; do \
 	  began=$$SECONDS; $(MAKE) --no-print-directory -j1 $$stage || exit; echo "== $$stage took $$((SECONDS - began)) s"; done
+	@$(left-out)
 
 test-short: ## the unit tests without the slow ones
 	$(TEST) -short ./...
@@ -43,6 +48,7 @@ TIMEOUT ?= 20m
 
 test-long: ## everything at length, with a random seed: also all other servers, planted bugs and fuzz targets
 	@$(random-seed); $(MAKE) --no-print-directory -j1 -k lint test-long-go test-fuzz FUZZTIME=$(or $(FUZZTIME),10s)
+	@$(left-out)
 
 test-long-go:
 	TEST_LONG=1 $(MAKE) --no-print-directory -j1 -k test-unit test-system TIMEOUT=2h

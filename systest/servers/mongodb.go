@@ -3,7 +3,6 @@ package servers
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
@@ -30,13 +29,7 @@ type MongoDB struct {
 // StartMongoDB starts a server with the empty database shop. If MongoDB is not installed, it skips the test, or fails it in CI.
 func StartMongoDB(t *testing.T) *MongoDB {
 	t.Helper()
-	program, err := exec.LookPath("mongod")
-	if err != nil && os.Getenv("CI") == "" {
-		t.Skip("MongoDB is not installed")
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	program := Program(t, "mongodb", "mongod", "mongod")
 	port := ports.One(t)
 	address := fmt.Sprint("127.0.0.1:", port)
 	dir := t.TempDir()

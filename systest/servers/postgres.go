@@ -25,19 +25,20 @@ type Postgres struct {
 	server  *exec.Cmd
 }
 
-// StartPostgres starts a server with an empty database. If PostgreSQL is not installed, it skips the test, or fails it in CI.
+// StartPostgres starts a server with an empty database: version 18, or else any that is installed. See Program for a missing server.
 func StartPostgres(t testing.TB) *Postgres {
 	t.Helper()
-	bin, err := exec.LookPath("initdb")
-	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb"); err != nil && len(found) > 0 { // Debian
-		bin, err = found[len(found)-1], nil
-	}
-	if err != nil && os.Getenv("CI") == "" {
-		t.Skip("PostgreSQL is not installed")
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	return startPostgres(t, Program(t, "postgres-18", "initdb", "initdb", "/usr/lib/postgresql/*/bin/initdb"))
+}
+
+// StartPostgresVersion is like StartPostgres, for a major version.
+func StartPostgresVersion(t testing.TB, version string) *Postgres {
+	t.Helper()
+	return startPostgres(t, Program(t, "postgres-"+version, "initdb", "/usr/lib/postgresql/"+version+"/bin/initdb"))
+}
+
+func startPostgres(t testing.TB, bin string) *Postgres {
+	t.Helper()
 	dir, err := os.MkdirTemp("/tmp", "pg") // the path of a socket must be short
 	if err != nil {
 		t.Fatal(err)
