@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -22,6 +23,7 @@ type Network struct {
 	cancel  context.CancelFunc
 	ctx     context.Context // parent of the contexts of all connections
 	workers sync.WaitGroup
+	pieces  atomic.Int64 // number of pieces since the start
 
 	mu           sync.Mutex
 	listeners    []net.Listener         // guarded by mu
@@ -76,6 +78,9 @@ func (m *Network) Resolve(name string) string {
 	}
 	return name
 }
+
+// Messages returns the number of messages since the start. A message is what arrives from a node at once, and has at most 32 KiB.
+func (m *Network) Messages() int64 { return m.pieces.Load() }
 
 // Carried returns the number of connections since the start.
 func (m *Network) Carried() int {
@@ -151,7 +156,7 @@ func (m *Network) connect(from string, near net.Conn) {
 		respond(near, http.StatusNotFound)
 		return
 	}
-	t := &tunnel{near: near, forward: m.flow(from, to.node), backward: m.flow(to.node, from), cancel: cancel}
+	t := &tunnel{near: near, forward: m.flow(from, to.node), backward: m.flow(to.node, from), cancel: cancel, pieces: &m.pieces}
 	if t.far, err = dial(ctx, t, to.address); err != nil {
 		respond(near, http.StatusBadGateway)
 		return

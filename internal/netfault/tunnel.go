@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -13,6 +14,7 @@ type tunnel struct {
 	near, far         net.Conn
 	forward, backward *flow
 	cancel            context.CancelFunc
+	pieces            *atomic.Int64 // counts the pieces of both directions
 }
 
 // pieceBytes is the maximum size of a piece. maxDelayedPieces is the maximum number of delayed pieces per direction.
@@ -49,6 +51,7 @@ func (t *tunnel) carry(ctx context.Context, from, to net.Conn, forward, backward
 	defer reader.Wait()
 	defer t.cancel() // run then closes both connections, which ends the reader
 	for p := range pieces {
+		t.pieces.Add(1)
 		pause(ctx, time.Until(p.due))
 		if !forward.passable(ctx) {
 			return

@@ -36,6 +36,11 @@ func startCluster(b *testing.B, zeros, alphas, replicas int) *systest.Cluster {
 	must(b, err)
 	c, err := systest.NewCluster(bin, b.TempDir(), zeros, alphas, replicas)
 	must(b, err)
+	return runCluster(b, c)
+}
+
+func runCluster(b *testing.B, c *systest.Cluster) *systest.Cluster {
+	b.Helper()
 	b.Cleanup(func() { _ = c.Kill() }) // the benchmark may have killed it already
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()

@@ -121,7 +121,13 @@ func runTimed(b *testing.B, cs []*systest.Client, window time.Duration, fn func(
 // survey queries the data that the shapes refer to.
 func survey(b *testing.B, c *systest.Client) World {
 	b.Helper()
-	return Survey(*people, func(text string) []string { return uids(b, c, text) }, rand.New(rand.NewPCG(1, 0)))
+	return surveyOf(b, c, *people)
+}
+
+// surveyOf is like survey, for a graph with n people.
+func surveyOf(b *testing.B, c *systest.Client, n int) World {
+	b.Helper()
+	return Survey(n, func(text string) []string { return uids(b, c, text) }, rand.New(rand.NewPCG(1, 0)))
 }
 
 func uids(b *testing.B, c *systest.Client, text string) []string {
