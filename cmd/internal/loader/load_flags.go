@@ -47,7 +47,7 @@ func (l *loadFlags) addTables(f *pflag.FlagSet, cfg *live.Config) {
 	f.IntVar(&t.Header, "header", 0, "line with the names of the columns; detected by default")
 	f.StringSliceVar(&t.Names, "names", nil, "names of the columns of tables without a header")
 	f.StringVar(&t.Decimal, "decimal", "", "decimal mark in tables: point or comma; detected by default")
-	f.StringVar(&t.Dates, "dates", "", "order of dates such as 01/02/2024: dmy or mdy; detected by default")
+	f.StringVar(&t.Dates, "dates", "", "dates such as 01/02/2024: dmy or mdy, detected by default; such as 45322: excel or excel1904")
 	f.StringSliceVar(&t.Missing, "missing", nil, "texts of cells that stand for no value, such as NULL")
 }
 

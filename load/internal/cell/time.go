@@ -1,6 +1,7 @@
 package cell
 
 import (
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -96,6 +97,28 @@ func number(digits string) int {
 	}
 	n, _ := strconv.Atoi(digits)
 	return n
+}
+
+// SerialTime returns the time, to the second, that a spreadsheet stores as a number of days. from1904 selects the system that counts from
+// 1904-01-01 instead of 1900.
+func SerialTime(text string, from1904 bool) (types.Value, bool) {
+	const leapDay, secondsPerDay = 60, 24 * 60 * 60 // Excel counts 29 February 1900, which did not exist
+	whole, fraction, _ := strings.Cut(strings.Replace(text, ",", ".", 1), ".")
+	if whole == "" || len(whole) > 6 || !areDigits(whole+fraction) {
+		return types.Value{}, false
+	}
+	days := number(whole)
+	part, _ := strconv.ParseFloat("0."+fraction, 64)
+	epoch := time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
+	switch {
+	case from1904:
+		epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
+	case days == 0 || days == leapDay:
+		return types.Value{}, false
+	case days < leapDay:
+		days++
+	}
+	return types.OfTime(epoch.AddDate(0, 0, days).Add(time.Duration(math.Round(part*secondsPerDay)) * time.Second)), true
 }
 
 // ISOTime is like Time, but reads only the forms of ISO 8601, as other databases write their temporal values.

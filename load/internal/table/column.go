@@ -36,7 +36,9 @@ const (
 	readTime // without dates such as 01/02/2024
 	readDayFirst
 	readMonthFirst
-	readings
+	readings // the number of the readings that are tried; the user selects the following ones
+	readSerial
+	readSerial1904
 )
 
 // column is a column of a file.
@@ -66,6 +68,7 @@ type profile struct {
 	missing     example             // the first word for a missing value
 	hasFraction [readComma + 1]bool // whether a number is no int
 	isHuge      bool                // whether an integer has more than 64 bits
+	hasNoDay    bool                // whether a number is no likely serial date
 	spelling    string              // of the booleans; "?" if they have several
 	booleans    [2]bool             // whether false and true occur
 }
@@ -128,7 +131,7 @@ func (c *column) count(r reading, v types.Value, line int, text string) {
 			c.marked.keep(line, text)
 		}
 		isHuge := v.Type() == types.BigFloat && !strings.ContainsAny(text, ".,eE")
-		c.isHuge = c.isHuge || isHuge
+		c.isHuge, c.hasNoDay = c.isHuge || isHuge, c.hasNoDay || !isLikelyDay(v)
 		c.hasFraction[r] = c.hasFraction[r] || v.Type() != types.Int && !isHuge
 	case r == readBool:
 		_, spelling, _ := cell.Bool(text)
@@ -156,6 +159,11 @@ func (c *column) read(r reading, text string) (types.Value, bool) {
 		return cell.Time(text, cell.DayFirst)
 	case readMonthFirst:
 		return cell.Time(text, cell.MonthFirst)
+	case readSerial, readSerial1904:
+		if v, ok := cell.SerialTime(text, r == readSerial1904); ok {
+			return v, true
+		}
+		return cell.Time(text, cell.Unknown)
 	default:
 		return types.OfString(text), true
 	}
@@ -170,7 +178,8 @@ func (c *column) shows(r reading) bool {
 type conventions struct {
 	file        string
 	mark, order reading
-	isMarkSet   bool // whether the user has set the mark
+	serial      reading // of numbers that are dates
+	isMarkSet   bool    // whether the user has set the mark
 	isOrderSet  bool
 	isSemicolon bool
 }
@@ -181,6 +190,8 @@ func (c *column) choose(in conventions, notes *record.Notes) error {
 	time, timeDoubt := c.chooseTime(in)
 	doubt := ""
 	switch isNumber := c.typ == types.Int || c.typ == types.Float || c.typ == types.BigFloat; {
+	case c.chooseSerial(in, notes):
+		c.reading = in.serial
 	case c.typ == types.Bool:
 		c.reading = readBool
 	case isNumber || c.typ == types.Default && c.values > 0 && c.fits[number] == c.values && (!c.isHuge || c.hasFraction[number]):
@@ -304,6 +315,8 @@ func (c *column) value(text string) (types.Value, error) {
 		return types.Parse(v.Text(), types.BigFloat)
 	case ok && err == nil && (isRounded || types.IsLossless(v, converted)):
 		return converted, nil
+	case c.typ == types.DateTime && c.reading < readSerial && serialNumber.MatchString(text):
+		return v, fmt.Errorf("column %s: %.60q is no datetime; if it is a date of a spreadsheet, use --dates excel", c.name, text)
 	case c.isFromSchema:
 		return v, fmt.Errorf("column %s: %.60q does not fit the predicate %s, which has the type %s: change its type with dragg schema, "+
 			"or choose another predicate in a mapping", c.name, text, c.predicate, c.typ)

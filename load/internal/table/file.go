@@ -362,10 +362,12 @@ func (f *File) profile(ctx context.Context) error {
 // conventions returns the forms of numbers and dates that the user has set, or that the columns show.
 func (f *File) conventions() conventions {
 	in := conventions{
-		file: f.path, isSemicolon: f.separator == ";", isMarkSet: f.table.Decimal != "", isOrderSet: f.table.Dates != "",
-		mark:  map[string]reading{"point": readPoint, "comma": readComma}[f.table.Decimal],
-		order: map[string]reading{"dmy": readDayFirst, "mdy": readMonthFirst}[f.table.Dates],
+		file: f.path, isSemicolon: f.separator == ";", isMarkSet: f.table.Decimal != "",
+		mark:   map[string]reading{"point": readPoint, "comma": readComma}[f.table.Decimal],
+		order:  map[string]reading{"dmy": readDayFirst, "mdy": readMonthFirst}[f.table.Dates],
+		serial: map[string]reading{"excel": readSerial, "excel1904": readSerial1904}[f.table.Dates],
 	}
+	in.isOrderSet = in.order != readText
 	if !in.isMarkSet && isNeo4jHeader(f.names) {
 		in.mark, in.isMarkSet = readPoint, true
 	}

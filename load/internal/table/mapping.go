@@ -34,7 +34,7 @@ type Table struct {
 	Header    int      `yaml:"header,omitempty"`       // line with the names of the columns
 	Names     []string `yaml:"names,omitempty,flow"`   // names of the columns of a file without a header
 	Decimal   string   `yaml:"decimal,omitempty"`      // point or comma
-	Dates     string   `yaml:"dates,omitempty"`        // dmy or mdy
+	Dates     string   `yaml:"dates,omitempty"`        // dmy or mdy; excel or excel1904 for numbers of days
 	Missing   []string `yaml:"missing,omitempty,flow"` // texts that stand for no value
 
 	Columns map[string]Column `yaml:"columns,omitempty"`
@@ -86,8 +86,8 @@ func (t *Table) check() error {
 	switch {
 	case !slices.Contains([]string{"", "point", "comma"}, t.Decimal):
 		return fmt.Errorf("decimal must be point or comma, not %q", t.Decimal)
-	case !slices.Contains([]string{"", "dmy", "mdy"}, t.Dates):
-		return fmt.Errorf("dates must be dmy or mdy, not %q", t.Dates)
+	case !slices.Contains([]string{"", "dmy", "mdy", "excel", "excel1904"}, t.Dates):
+		return fmt.Errorf("dates must be dmy, mdy, excel or excel1904, not %q", t.Dates)
 	case strings.ContainsAny(t.Separator, "\"\r\n"):
 		return fmt.Errorf("%q cannot be the separator", t.Separator)
 	case t.Header < 0:
