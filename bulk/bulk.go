@@ -45,6 +45,7 @@ type Config struct {
 // Run loads files into the new directories of a Zero and an Alpha.
 func Run(ctx context.Context, cfg Config) (err error) {
 	start := time.Now()
+	cfg.Live.TempDir = cfg.TempDir
 	loader := posting.NewBulkLoader(cfg.TempDir, cfg.Alpha.MemoryBytes/3)
 	defer func() { err = errors.Join(err, loader.Close()) }()
 	ts, sum, err := read(ctx, cfg, loader)

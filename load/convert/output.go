@@ -7,6 +7,7 @@ package convert
 import (
 	"bufio"
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -101,7 +102,8 @@ func (o *Output) Finish() error {
 			return err
 		}
 	}
-	return o.w.Flush()
+	_, err := o.survey.Decide(o.indexes) // it needs the temporary file
+	return errors.Join(err, o.survey.Close(), o.w.Flush())
 }
 
 // Schema returns the schema of everything that was written.

@@ -114,6 +114,8 @@ type Reading struct {
 	Namespaces string
 	// MaxFileBytes is the maximum size of a file after its decompression; 0 if there is no limit.
 	MaxFileBytes int64
+	// TempDir is the directory for the temporary file of the check; "" for the default one.
+	TempDir string
 }
 
 // Hooks are the functions that a load calls. Each may be nil.
@@ -188,8 +190,6 @@ type Summary struct {
 	Skipped  int64 // records that could not be loaded, or are no data
 	Resumed  int64 // records that an earlier run had loaded
 	Duration time.Duration
-	// PartlyChecked counts the predicates with too many statements to find all that replace an earlier one.
-	PartlyChecked int64
 }
 
 // String formats the summary as one line.
@@ -205,9 +205,6 @@ func (s Summary) String() string {
 	}
 	if rest := s.Records - s.Loaded - s.Skipped - s.Resumed; rest > 0 {
 		text += fmt.Sprintf(" + %d unfinished", rest)
-	}
-	if s.PartlyChecked > 0 {
-		text += fmt.Sprintf("; the check for replaced statements was partial for %d predicates", s.PartlyChecked)
 	}
 	return text
 }

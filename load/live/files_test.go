@@ -12,6 +12,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/seed"
 	"dragg/load/live"
 	"dragg/systest/embedded"
 )
@@ -118,6 +119,9 @@ func TestFormsOfTables(t *testing.T) {
 func TestTables(t *testing.T) {
 	const annBob = `"q":[{"name":"Ann"},{"name":"Bob"}]`
 	skip := live.Config{SkipErrors: true}
+	dates := func(form string) live.Config {
+		return live.Config{Reading: live.Reading{Table: live.Table{Dates: form}}}
+	}
 	runCases(t, map[string]fileCase{
 		"repeated key":   {loads: one("t.csv", "land,name\nDE,Ann\nDE,Bob\n"), query: names, want: annBob, says: "t.csv:3: the first column"},
 		"two years":      {loads: []texts{{"s.1.csv": "id,name\n1,Ann", "s.2.csv": "id,name\n1,Bob"}}, query: names, want: annBob},
@@ -127,8 +131,22 @@ func TestTables(t *testing.T) {
 			loads: one("t.csv", "name,n\r\n5\" pipe,4\n\"x \"\"y\"\",\nz\" ,5\n\"nut\"\t,\"\""), query: names,
 			want: `"q":[{"name":"5\" pipe"},{"name":"nut"},{"name":"x \"y\",\nz"}]`,
 		},
-		"unit":      {loads: one("t.csv", "id,n\n1,$5\n"), says: "has a unit"},
-		"no header": {loads: one("t.csv", "1,Ann\n2,Bob\n"), says: "--names", fails: true},
+		"serial dates without a choice": {
+			loads: one("t.csv", "id,orderDate\n1,45322\n"), query: "q(func: type(t)) { orderDate }", want: `"q":[{"orderDate":45322}]`,
+			says: `t.csv:2: column orderDate: "45322" is read as a number, but may be the date 2024-01-31`,
+		},
+		"serial dates": {
+			schema: "x: datetime .", loads: one("t.csv", "id;paid_at;x;candidate;date_id;born\n1;45322,41667;59;45322;45322;1990\n"),
+			cfg: dates("excel"), query: "q(func: type(t)) { paid_at x candidate date_id born }",
+			want: `"q":[{"paid_at":"2024-01-31T10:00:00Z","x":"1900-02-28T00:00:00Z","candidate":45322,"date_id":45322,"born":1990}]`,
+		},
+		"serial dates from 1904": {
+			loads: one("t.csv", "id,date\n1,43860\n"), cfg: dates("excel1904"), query: "q(func: type(t)) { date }",
+			want: `"q":[{"date":"2024-01-31T00:00:00Z"}]`,
+		},
+		"serial date for a datetime": {schema: "x: datetime .", loads: one("t.csv", "id,x\n1,45322\n"), says: "--dates excel", fails: true},
+		"unit":                       {loads: one("t.csv", "id,n\n1,$5\n"), says: "has a unit"},
+		"no header":                  {loads: one("t.csv", "1,Ann\n2,Bob\n"), says: "--names", fails: true},
 		"open quote": {
 			loads: one("t.csv", "id,name\n1,Ann\n2,\"Cid\n3,Bob\n4,Dan,Jr.\n"), cfg: skip, query: names, want: annBob,
 			says: "4 records read = 2 loaded + 2 skipped",
@@ -276,34 +294,31 @@ func TestWrittenMapping(t *testing.T) {
 	}
 }
 
-// A load says that it may have missed replaced statements if, and only if, a predicate has more than it compares.
-func TestPartialCheck(t *testing.T) {
-	const window = 1 << 16
+// A load finds a replaced statement at any distance from the first one, and reports none if there is none.
+func TestReplacedStatements(t *testing.T) {
 	client := embedded.ForTest(t).Server().Loader()
 	if err := client.Alter(t.Context(), &api.Operation{Schema: "age: int ."}); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
 		line, last, want string
-		lines            int
-		partial          int64
+		notes            int
 	}{
-		{"_:%d <age> \"1\" .\n", `_:0 <age> "2" .`, "replace at least 1", window - 1, 0},
-		{"_:%d <age> \"1\" .\n", `_:0 <age> "2" .`, "is partial for age", window, 1},
-		{"_:%d <knows> _:b (w=1) .\n", "_:0 <knows> _:b (w=2) .", "is partial for knows", window, 1},
-		{"_:%d <knows> _:b (w=1) .\n", "_:0 <knows> _:b .", "with other facets", 1, 0},
+		{"_:%d <age> \"1\" .\n", `_:0 <age> "1" .`, "age: int", 0},
+		{"_:%d <age> \"1\" .\n", `_:0 <age> "2" .`, "replace 1 earlier", 1},
+		{"_:%d <new> \"1\" .\n", `_:0 <new> "2" .`, "new: [default]", 0},
+		{"_:%d <knows> _:b (w=1) .\n", "_:0 <knows> _:b (w=2) .\n_:1 <knows> _:b .", "at least 2 edges connect the same nodes", 1},
 	} {
 		var text []byte
-		for i := range c.lines {
+		for i := range seed.Rounds(70_000, 700_000) {
 			text = fmt.Appendf(text, c.line, i)
 		}
 		var said strings.Builder
 		cfg := live.Config{Files: fstest.MapFS{"a.rdf": {Data: append(text, c.last...)}}, Paths: []string{"a.rdf"}, DryRun: true}
 		cfg.OnPlan = func(p *live.Plan) error { return p.Print(&said, true) }
-		s, err := live.Run(t.Context(), cfg, client)
-		isSaid := strings.Contains(s.String(), "was partial")
-		if err != nil || !strings.Contains(said.String(), c.want) || s.PartlyChecked != c.partial || isSaid != (c.partial > 0) {
-			t.Errorf("%s after %d lines: %v, %s\n%s", c.last, c.lines, err, s, &said)
+		_, err := live.Run(t.Context(), cfg, client)
+		if err != nil || !strings.Contains(said.String(), c.want) || strings.Count(said.String(), "note: ") != c.notes {
+			t.Errorf("%s: %v\n%s", c.last, err, &said)
 		}
 	}
 }

@@ -68,7 +68,7 @@ func Run(ctx context.Context, cfg Config, client Client) (_ Summary, err error) 
 	}
 	defer func() { err = errors.Join(err, l.files.Close()) }()
 	if err := l.plan(ctx); err != nil || cfg.DryRun {
-		return Summary{PartlyChecked: l.counters.partlyChecked.Load()}, err
+		return Summary{}, err
 	}
 	if l.xids, err = openXIDs(cfg.XIDDir, l.lease); err != nil {
 		return Summary{}, err

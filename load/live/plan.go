@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -97,8 +98,8 @@ func (l *loader) reserve(bytes int) error {
 	return l.cfg.ReserveMemory(l.memory)
 }
 
-func (l *loader) planPart(ctx context.Context, p *part, out *Plan) error {
-	ctx, err := l.contextOf(ctx, p)
+func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
+	ctx, err = l.contextOf(ctx, p)
 	if err != nil {
 		return err
 	}
@@ -119,7 +120,9 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) error {
 		return err
 	}
 	p.known.KeyPredicate, p.known.IRIPredicate, p.known.Notes = l.cfg.UpsertPredicate, l.cfg.IRIPredicate, &l.files.Notes
+	p.known.TempDir, p.known.InMemory = l.cfg.TempDir, l.cfg.ReserveMemory != nil // statementBytes includes the hashes
 	p.survey = survey.New(p.known)
+	defer func() { err = errors.Join(err, p.survey.Close()) }()
 	blanks := map[string]*datafile.File{}
 	for _, f := range l.files.Data {
 		if err := l.checkFile(ctx, p, f, blanks, out); err != nil {
@@ -129,7 +132,6 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) error {
 	if p.result, err = p.survey.Decide(p.reader.Tables.Indexes()); err != nil {
 		return err
 	}
-	l.counters.partlyChecked.Add(int64(len(p.result.PartlyChecked)))
 	if lost := p.result.Overwritten; len(lost) > 0 && !l.cfg.SkipErrors {
 		return fmt.Errorf("the files have several values or edges of %s for one node, but the predicate is no list: "+
 			"change it with dragg schema, or keep only the last with --on-error skip", record.Names(lost))

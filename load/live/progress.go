@@ -14,7 +14,6 @@ type counters struct {
 	total   int64     // records of all files; set before writing
 
 	checked                           atomic.Int64 // records read before writing
-	partlyChecked                     atomic.Int64 // predicates
 	quads, nodes, matched, aborts     atomic.Int64
 	records, loaded, skipped, resumed atomic.Int64
 }
@@ -23,7 +22,6 @@ func (t *counters) summary() Summary {
 	return Summary{
 		Quads: t.quads.Load(), Nodes: t.nodes.Load(), Matched: t.matched.Load(), Aborts: t.aborts.Load(), Loaded: t.loaded.Load(),
 		Skipped: t.skipped.Load(), Resumed: t.resumed.Load(), Records: t.records.Load(), Duration: time.Since(t.began),
-		PartlyChecked: t.partlyChecked.Load(),
 	}
 }
 

@@ -4,16 +4,12 @@ import (
 	"testing"
 
 	"dragg/internal/dataset"
-	"dragg/internal/seed"
 	"dragg/load/live"
 	"dragg/systest/embedded"
 )
 
 // One load with a mapping stores all rows of the tables of LDBC.
 func TestTablesOfLDBC(t *testing.T) {
-	if seed.Rounds(0, 1) == 0 {
-		t.Skip("takes seconds: set TEST_LONG=1")
-	}
 	cfg := live.Config{Paths: []string{dataset.Require(t, "snb/data")}, Reading: live.Reading{Mapping: "testdata/snb.yaml"}}
 	client := embedded.ForTest(t).Server().Loader()
 	if s, err := live.Run(t.Context(), cfg, client); err != nil || s.Loaded != 55_566 || s.Records != s.Loaded {

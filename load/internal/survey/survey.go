@@ -23,29 +23,40 @@ type Config struct {
 	// KeyPredicate identifies graph nodes, and IRIPredicate receives their IRIs. Both may be "".
 	KeyPredicate, IRIPredicate string
 	Notes                      *record.Notes
+	// TempDir is the directory for a temporary file; "" for the default one. With InMemory, there is no such file.
+	TempDir  string
+	InMemory bool
 }
 
 // Survey describes the statements of a load. It is not safe for concurrent use.
 type Survey struct {
-	cfg    Config
-	seed   maphash.Seed
-	usages map[string]*usage          // by the name in the files, and by the name of the predicate
-	fields map[string]map[string]bool // predicates by type
-	last   *usage                     // of the last statement
-	nodes  nodeKeys
+	cfg     Config
+	seed    maphash.Seed
+	usages  map[string]*usage          // by the name in the files, and by the name of the predicate
+	fields  map[string]map[string]bool // predicates by type
+	last    *usage                     // of the last statement
+	nodes   nodeKeys
+	repeats repeats
 	// hasMisfits is set if a text does not convert to the type of its predicate. Otherwise Fit need not convert texts again.
 	hasMisfits bool
 	isDecided  bool
 }
 
-// New returns a Survey without statements.
+// New returns a Survey without statements. Call Close after the last Decide.
 func New(cfg Config) *Survey {
 	cfg.Predicates = maps.Collect(maps.All(cfg.Predicates))
 	if cfg.Predicates[schema.TypePredicate] == nil {
 		cfg.Predicates[schema.TypePredicate] = &schema.Predicate{Name: graph.Pred(schema.TypePredicate), Type: types.String, List: true}
 	}
-	return &Survey{cfg: cfg, seed: maphash.MakeSeed(), usages: map[string]*usage{}, fields: map[string]map[string]bool{}}
+	s := &Survey{cfg: cfg, seed: maphash.MakeSeed(), usages: map[string]*usage{}, fields: map[string]map[string]bool{}}
+	if s.repeats = (repeats{dir: cfg.TempDir, maxKeys: maxKeys}); !cfg.InMemory {
+		s.repeats.blockBytes = blockBytes
+	}
+	return s
 }
+
+// Close removes the temporary file. All methods but Add may still be called.
+func (s *Survey) Close() error { return s.repeats.close() }
 
 // Add adds the statements of a record, which it may change. It returns an error, and adds nothing, if the record cannot be loaded.
 func (s *Survey) Add(r *record.Record) error {
@@ -60,7 +71,7 @@ func (s *Survey) Add(r *record.Record) error {
 			u = s.usages[st.Predicate]
 			s.last = u
 		}
-		u.add(st, r.IsConverted, s.seed)
+		u.add(st, r.IsConverted, s.seed, &s.repeats)
 		for _, name := range st.Types {
 			if s.fields[name] == nil {
 				s.fields[name] = map[string]bool{}
@@ -198,21 +209,18 @@ type Result struct {
 	// Overwritten contains the predicates that exist and are no lists, but get several values or edges for a graph node from converted
 	// records or from lists.
 	Overwritten []string
-	// PartlyChecked contains the predicates with too many statements to find all that replace an earlier one.
-	PartlyChecked []string
 	// Keys contains the keys that identify graph nodes.
 	Keys []Keys
 }
 
 // Decide chooses the definitions. indexes contains tokenizers by predicate, with commas. It may be called again after further records.
 func (s *Survey) Decide(indexes map[string]string) (*Result, error) {
+	if err := s.repeats.count(); err != nil {
+		return nil, err
+	}
 	out := &Result{}
 	for _, u := range s.sorted() {
 		s.decide(u, out)
-	}
-	if len(out.PartlyChecked) > 0 {
-		s.cfg.Notes.Add("the check for replaced statements is partial for %s: it compares only runs of %d statements, so a second value "+
-			"for a node, or a second edge with other facets, may replace the first without a note", record.Names(out.PartlyChecked), windowPairs)
 	}
 	var err error
 	if out.Keys, err = s.decideKeys(); err != nil {

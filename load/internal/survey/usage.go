@@ -26,8 +26,8 @@ type usage struct {
 	parts             map[string]*usage // predicates for some of the statements, by the end of their names
 
 	values, edges         multiplicity
-	parallel              repeats // edges between the same graph nodes with different facets
-	types                 uint32  // a bit for the type of each value
+	parallel              series // edges between the same graph nodes with different facets
+	types                 uint32 // a bit for the type of each value
 	langs                 map[string]bool
 	hasPlain              bool // whether a value has no language
 	hasEdges, isConverted bool
@@ -40,7 +40,7 @@ type usage struct {
 // multiplicity finds out whether a graph node has several values, or several edges.
 type multiplicity struct {
 	isList bool // whether a statement is written as an element of a list
-	repeats
+	series
 }
 
 func (u *usage) setPart(suffix string, part *usage) {
@@ -50,7 +50,7 @@ func (u *usage) setPart(suffix string, part *usage) {
 	u.parts[suffix] = part
 }
 
-func (u *usage) add(st *record.Statement, isConverted bool, seed maphash.Seed) {
+func (u *usage) add(st *record.Statement, isConverted bool, seed maphash.Seed, all *repeats) {
 	u.isUsed, u.isConverted = true, u.isConverted || isConverted
 	m, hashOf := &u.values, func(n nquad.Node) uint64 { return maphash.String(seed, n.Name) + uint64(n.Kind) }
 	if st.HasValue() {
@@ -58,21 +58,20 @@ func (u *usage) add(st *record.Statement, isConverted bool, seed maphash.Seed) {
 	} else {
 		m, u.hasEdges = &u.edges, true
 		if u.hasFacets = u.hasFacets || len(st.Facets) > 0; u.hasFacets { // an edge without facets also replaces those of an earlier one
-			u.parallel.add(hashOf(st.Subject)*31+hashOf(st.Object), hashFacets(st.Facets, seed), true)
+			all.add(&u.parallel, hashOf(st.Subject)*31+hashOf(st.Object), hashFacets(st.Facets, seed))
 		}
 	}
 	m.isList = m.isList || st.Origin == nquad.FromArray || st.Origin == nquad.FromRDF && !st.HasValue() && !u.exists
-	if u.exists && u.def.List || !u.exists && (m.isList || m.found > 0) {
-		m.pairs = nil
+	if u.exists && u.def.List || !u.exists && (m.isList || m.hasRepeat) {
 		return
 	}
 	if record.IsAnonymous(st.Subject) && st.Origin != nquad.FromRDF {
 		return // only a list can repeat the predicate
 	}
 	if st.HasValue() {
-		m.add(hashOf(st.Subject)^maphash.String(seed, st.Lang), types.Fingerprint(st.Value), u.exists)
+		all.add(&m.series, hashOf(st.Subject)*31+maphash.String(seed, st.Lang), maphash.Comparable(seed, types.Fingerprint(st.Value)))
 	} else {
-		m.add(hashOf(st.Subject), hashOf(st.Object), u.exists)
+		all.add(&m.series, hashOf(st.Subject), hashOf(st.Object))
 	}
 }
 
@@ -117,22 +116,19 @@ func (u *usage) addValue(st *record.Statement) {
 // decide chooses the definition of a new predicate, and reports what a predicate cannot keep.
 func (s *Survey) decide(u *usage, out *Result) {
 	notes := s.cfg.Notes
-	if n := u.parallel.count(); n > 0 {
+	if n := u.parallel.replaced; n > 0 {
 		notes.Add("%s: at least %d edges connect the same nodes as another one, with other facets; only the last one remains", u.name, n)
 	}
 	if u.list.hasRepeats || u.list.isUnordered {
 		notes.Add("%s: a list keeps neither the order nor the repetitions of its elements; for vectors, define it as float32vector", u.name)
 	}
-	values, edges := u.values.count(), u.edges.count()
-	if u.parallel.isPartial || u.values.isPartial || u.edges.isPartial {
-		out.PartlyChecked = append(out.PartlyChecked, u.name)
-	}
+	values, edges := u.values.replaced, u.edges.replaced
 	if u.exists {
 		if values+edges > 0 && (u.values.isList || u.edges.isList) {
 			out.Overwritten = append(out.Overwritten, u.name)
 		}
 		if values+edges > 0 {
-			notes.Add("%s is no list, so later statements replace at least %d earlier ones of the same node", u.name, values+edges)
+			notes.Add("%s is no list, so later statements replace %d earlier ones of the same node", u.name, values+edges)
 		}
 		return
 	}
@@ -213,46 +209,6 @@ func (u *usage) typeNames() string {
 		}
 	}
 	return strings.Join(slices.Compact(names), ", ")
-}
-
-// repeats counts the keys that occur with different values.
-type repeats struct {
-	pairs []pair
-	next  int // length of pairs at which they are compared
-	found int
-	// isPartial is set if a pair was added after earlier ones were discarded, which isCut records.
-	isPartial, isCut bool
-}
-
-type pair struct{ key, value uint64 }
-
-// windowPairs is the number of pairs that are compared with each other if the result need not be complete.
-const windowPairs = 1 << 16
-
-func (r *repeats) add(key, value uint64, isWindow bool) {
-	r.isPartial = r.isCut
-	if r.pairs = append(r.pairs, pair{key, value}); len(r.pairs) < max(r.next, windowPairs) {
-		return
-	}
-	if r.count(); isWindow {
-		r.pairs, r.isCut = r.pairs[:0], true
-	}
-	r.next = 4 * len(r.pairs)
-}
-
-// count returns the number of the values that differ from another one of the same key. It keeps one pair for each key.
-func (r *repeats) count() int {
-	slices.SortFunc(r.pairs, func(a, b pair) int {
-		if a.key != b.key {
-			return cmp.Compare(a.key, b.key)
-		}
-		return cmp.Compare(a.value, b.value)
-	})
-	r.pairs = slices.Compact(r.pairs)
-	distinct := len(r.pairs)
-	r.pairs = slices.CompactFunc(r.pairs, func(a, b pair) bool { return a.key == b.key })
-	r.found += distinct - len(r.pairs)
-	return r.found
 }
 
 // listCheck finds arrays that are more than a set: they repeat an element, or have numbers that do not ascend.
