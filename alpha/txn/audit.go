@@ -82,6 +82,18 @@ func (a *auditor) recordAction(identity access.Identity, action, target string, 
 	}
 }
 
+// recordHashes adds to the audit log that a query may return the hashes of the passwords in some predicates, unless there are none. If it
+// returns an error, the query must not run.
+func (a *auditor) recordHashes(identity access.Identity, predicates []string) error {
+	if len(predicates) == 0 {
+		return nil
+	}
+	if err := a.log.Record(a.event(identity, "export password hashes", strings.Join(uniqueSorted(predicates), " ")), nil); err != nil {
+		return fault.New(fault.Unavailable, "exports of password hashes are refused: %w", err)
+	}
+	return nil
+}
+
 func (a *auditor) event(identity access.Identity, action, target string) audit.Event {
 	event := a.access.Event(identity)
 	event.What, event.On = action, target

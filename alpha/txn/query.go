@@ -95,7 +95,9 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 		r.addHeader(UnknownPredicatesKey, unknown...)
 	}
 	if r.opts.PasswordHashes && len(r.quads) == 0 && (r.opts.session.IsSystem() || r.user.RequireSecrets() == nil) {
-		plan.ShowPasswordHashes()
+		if err := r.exec.audit.recordHashes(r.opts.session.Sender(), plan.ShowPasswordHashes()); err != nil {
+			return err
+		}
 	}
 	if r.opts.Explain {
 		return r.addPlan(ExplainWord, plan.Explain())

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"log/slog"
 	"net"
 	"net/http"
 	"os"
@@ -19,6 +20,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/graph"
+	"dragg/internal/audit"
 	"dragg/internal/await"
 	"dragg/systest/embedded"
 )
@@ -27,13 +29,24 @@ import (
 // change the schema. All users have the password "password".
 type guarded struct {
 	*embedded.Database
-	address, url, exports string
+	address, url, exports, audit string
 }
 
 func startGuarded(t *testing.T) *guarded {
 	t.Helper()
-	g := &guarded{exports: t.TempDir()}
-	g.Database = embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: tempFileWith(t, "p", "password"), ExportDir: g.exports})
+	g := &guarded{exports: t.TempDir(), audit: t.TempDir()}
+	log, err := audit.Open(g.audit, audit.Options{Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := log.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	g.Database = embedded.ForTestWith(t, alpha.Config{
+		Access: true, RootPasswordFile: tempFileWith(t, "p", "password"), ExportDir: g.exports, Audit: log,
+	})
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -148,7 +161,24 @@ func hasHash(t *testing.T, pattern string) bool {
 	return strings.Contains(string(text), "$argon2id$")
 }
 
-// Only a user who may read secrets exports the hashes of passwords, and no query returns them.
+// hashExports returns the number of the lines in the audit log for exports of the hashes in pin.
+func (g *guarded) hashExports(t *testing.T) (n int) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(g.audit, "audit-000000000001.jsonl"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(text)) {
+		if strings.Contains(line, `"what":"export password hashes"`) {
+			if n++; !strings.Contains(line, `"user":"groot"`) || !strings.Contains(line, `"on":"pin"`) {
+				t.Error(line)
+			}
+		}
+	}
+	return n
+}
+
+// Only a user who may read secrets exports the hashes of passwords, which the audit log records, and no query returns them.
 func TestExportOfPasswords(t *testing.T) {
 	g := startGuarded(t)
 	data, defs := tempFileWith(t, "a.rdf", "_:a <name> \"Ann\" .\n_:a <pin> \"secret\" ."), tempFileWith(t, "a.schema", "pin: password .")
@@ -161,7 +191,11 @@ func TestExportOfPasswords(t *testing.T) {
 		mayRead bool
 	}{{"groot", 0, true}, {"rita", 0, false}, {"groot", 1, false}} {
 		dir, token := t.TempDir(), g.token(t, c.user, c.ns)
+		before := g.hashExports(t)
 		out := g.run(t, c.user, c.ns, "export", "--to", dir)
+		if after := g.hashExports(t); (after > before) != c.mayRead {
+			t.Errorf("%+v: the audit log has %d new lines", c, after-before)
+		}
 		if hasHash(t, filepath.Join(dir, "export.rdf.gz")) != c.mayRead || strings.Contains(out, "left out the passwords in pin") == c.mayRead {
 			t.Errorf("%+v: %s", c, out)
 		}
@@ -173,9 +207,10 @@ func TestExportOfPasswords(t *testing.T) {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}
+	before := g.hashExports(t)
 	g.admin(t, g.token(t, "groot", 0), "export(input: {namespace: 1}) { taskId }")
-	if !hasHash(t, filepath.Join(g.exports, "dgraph.r*", "g01.rdf.gz")) {
-		t.Error("the export of a superadmin lacks the password")
+	if !hasHash(t, filepath.Join(g.exports, "dgraph.r*", "g01.rdf.gz")) || g.hashExports(t) == before {
+		t.Error("the export of a superadmin lacks the password, or its line in the audit log")
 	}
 	g.admin(t, g.token(t, "groot", 1), "export(input: {}) { taskId }")
 	if hasHash(t, filepath.Join(g.exports, "namespace-1", "dgraph.r*", "g01.rdf.gz")) {

@@ -28,18 +28,19 @@ type Plan struct {
 func (p *Plan) UnknownPredicates() []string { return p.unknownPredicates }
 
 // ShowPasswordHashes adds the hashes of passwords to the response, where they are fields of a root block and define no variable. The caller
-// must have checked that the user may read secrets.
-func (p *Plan) ShowPasswordHashes() {
+// must have checked that the user may read secrets. It returns the predicates of these fields.
+func (p *Plan) ShowPasswordHashes() (predicates []string) {
 	for _, b := range p.Blocks {
 		if b.Root == nil {
 			continue
 		}
 		for _, n := range b.Root.Children {
 			if n.isPassword() && n.VarName == "" && len(n.FacetVars) == 0 {
-				n.Shown = true
+				n.Shown, predicates = true, append(predicates, n.Def.Name.Name)
 			}
 		}
 	}
+	return predicates
 }
 
 // Release makes the memory of the plan available to later plans. The plan must not be in use and must not be used afterwards.
