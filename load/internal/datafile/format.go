@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -80,6 +81,25 @@ func (f *File) detect() (_ Format, err error) {
 	return "", fmt.Errorf("%s: the file is %s", f.Path, other)
 }
 
+// Advice returns the format of a file with the next step, or "" if neither its name nor its text shows a format of data.
+func Advice(path, text string) string {
+	head := []byte(text[:min(len(text), 64<<10)])
+	format, other := formatOf(path, head)
+	byText, _ := formatOf("", head)
+	switch {
+	case extension(path) == ".schema":
+		return ""
+	case other != "":
+		return other
+	case byText == Table && formatOfName(path) != Table && !tableStart.MatchString(text): // the name alone may be that of a mutation
+		return ""
+	}
+	return cmp.Or(format.title(), "a table") + ": load it with dragg live -f " + path
+}
+
+// tableStart matches a header with several plain names. Any text that has no other format can be read as a table.
+var tableStart = regexp.MustCompile(`^[\pL\d_" ]+(?:[,;\t|][\pL\d_" ]+)+\r?\n`)
+
 const (
 	toTriples = ", which Dragg does not read: convert it to N-Triples or Turtle, for example with riot of Apache Jena"
 	toGraphML = ", which Dragg does not read: convert it to GraphML or CSV"
@@ -104,6 +124,7 @@ var signatures = []signature{
 	{regexp.MustCompile(xmlStart + `(?i:html)[\s>]`), "", "HTML, perhaps the page of a failed download: download the data again"},
 	{regexp.MustCompile(`^<\?xml\s|^<[\w:]+\s+[\w:]+="|^<\w+>\s*<\w+>[^<]*</`), "", "XML, but not GraphML" + toTable},
 	{regexp.MustCompile(`^(?:@prefix|@base|(?i:prefix)\s+[\w.-]*:|(?i:base)\s)\s*\S*\s*<`), Turtle, ""},
+	{regexp.MustCompile(`^\[\s*\]\s*[<:a]`), Turtle, ""},
 	{regexp.MustCompile(`^(?:\[\s*)?\{\s*"@(?:context|graph|id)"`), "", "JSON-LD" + toTriples},
 	{
 		regexp.MustCompile(`^(?:\[\s*)?\{\s*(?:"id"\s*:\s*"?[^",]*"?\s*,\s*)?"type"\s*:\s*"` +

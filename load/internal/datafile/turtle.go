@@ -136,7 +136,8 @@ func (p *turtleParser) match(token *regexp.Regexp) []string {
 }
 
 var (
-	turtleDirective = regexp.MustCompile(`^(?:@(prefix|base)\b|((?i:prefix|base))(?:\s|$))`)
+	turtleDirective = regexp.MustCompile(`^(?:@(prefix|base)\b|((?i:prefix|base))(?:[\s<#]|$))`)
+	turtleBadName   = regexp.MustCompile(`^[^:]*:[-.]|(?:^|[^\\])%(?:$|[^[:xdigit:]]|.$|.[^[:xdigit:]])`)
 	turtleLanguage  = regexp.MustCompile(`^@([a-zA-Z]+(?:-[a-zA-Z0-9]+)*)`)
 	turtleNumber    = regexp.MustCompile(`^[-+]?(?:((?:\d+\.?\d*|\.\d+)[eE][-+]?\d+)|(\d*\.\d+)|\d+)`)
 )
@@ -156,6 +157,10 @@ func (p *turtleParser) word() string {
 			end = i + 1
 		}
 	}
+	if name := p.rest[:end]; strings.ContainsAny(name, "%-.") && turtleBadName.MatchString(name) || name == "_:" {
+		p.fail(fmt.Errorf("invalid Turtle: %.60q is no valid name; write the IRI in angle brackets", name))
+		return ":"
+	}
 	word := strings.ReplaceAll(p.rest[:end], `\`, "")
 	p.rest = p.rest[end:]
 	return word
@@ -163,10 +168,11 @@ func (p *turtleParser) word() string {
 
 // directive parses @prefix or @base, and reports whether there is one.
 func (p *turtleParser) directive() bool {
-	m := p.match(turtleDirective)
+	m := turtleDirective.FindStringSubmatch(p.rest)
 	if m == nil {
 		return false
 	}
+	p.rest = strings.TrimPrefix(p.rest, "@")[len(m[1]+m[2]):]
 	if strings.EqualFold(m[1]+m[2], "base") {
 		p.base = p.bracketedIRI()
 	} else if prefix, ok := strings.CutSuffix(p.word(), ":"); ok {
@@ -219,7 +225,9 @@ func (p *turtleParser) object(subject nquad.Node, predicate string) {
 				s.Value = types.OfBool(c == 't')
 				break
 			}
-			p.rest = before
+			if p.err == nil {
+				p.rest = before
+			}
 		}
 		s.Object = p.node("an object")
 	}
@@ -244,7 +252,7 @@ func (p *turtleParser) number(s *record.Statement) {
 func (p *turtleParser) node(want string) nquad.Node {
 	c := p.peek()
 	if strings.HasPrefix(p.rest, "_:") { // the label applies only in this file
-		return nquad.Node{Kind: nquad.Blank, Name: url.PathEscape(filepath.Clean(p.name)) + "/" + p.word()[len("_:"):]}
+		return nquad.Node{Kind: nquad.Blank, Name: url.PathEscape(filepath.Clean(p.name)) + "/" + strings.TrimPrefix(p.word(), "_:")}
 	}
 	if c != '[' && c != '(' {
 		return nquad.Node{Kind: nquad.Named, Name: p.iri(want, false)}
@@ -322,8 +330,13 @@ func (p *turtleParser) bracketedIRI() string {
 	}
 	text := p.rest[1:end]
 	p.rest = p.rest[end+1:]
-	return resolveIRI(p.base, p.unescape(text))
+	if text = p.unescape(text); strings.ContainsFunc(text, isNotInIRI) {
+		p.fail(fmt.Errorf("invalid Turtle: the IRI %.60q has a character that must be written with %%, such as %%20 for a space", text))
+	}
+	return resolveIRI(p.base, text)
 }
+
+func isNotInIRI(c rune) bool { return c <= ' ' || strings.ContainsRune("<>\"{}|^`\\", c) }
 
 var iriParts = regexp.MustCompile(`(?s)^([^:/?#]+:)?(//[^/?#]*)?([^?#]*)(\?[^#]*)?(#.*)?$`)
 
@@ -387,8 +400,8 @@ func (p *turtleParser) literal(s *record.Statement) {
 	p.rest = p.rest[len(quote):]
 	text := p.unescape(raw.String())
 	s.Value = types.OfDefault(text)
-	if m := turtleLanguage.FindStringSubmatch(p.rest); m != nil {
-		s.Lang, p.rest = m[1], p.rest[len(m[0]):]
+	if m := p.match(turtleLanguage); m != nil {
+		s.Lang = m[1]
 	} else if rest, ok := strings.CutPrefix(p.rest, "^^"); ok {
 		p.rest = rest
 		s.Value, s.Written = nquad.FileLiteral(text, p.iri("a type", false)), text
