@@ -60,16 +60,6 @@ func NewReader(file io.Reader, encoding string) (*Reader, error) {
 	return r, nil
 }
 
-// ReadAll returns the text of a file, as a Reader reads it.
-func ReadAll(file io.Reader) (string, error) {
-	r, err := NewReader(file, "")
-	if err != nil {
-		return "", err
-	}
-	text, err := io.ReadAll(r)
-	return string(text), err
-}
-
 // Limit makes reads fail after a number of bytes of text.
 func (r *Reader) Limit(bytes int64) {
 	r.Reader = bufio.NewReaderSize(io.MultiReader(io.LimitReader(r.Reader, bytes), beyondLimit{r.Reader, bytes}), headBytes)

@@ -21,7 +21,7 @@ func TestReadAll(t *testing.T) {
 		"# a\rb\r\nc\r": "# a\nb\r\nc\n", "a,\"b\rc\"\n": "a,\"b\rc\"\n",
 		packed.String()[:packed.Len()-5]: "incomplete", "\xcf\xf0\xe8\xe2\xe5\xf2\n\n\n\n": "--encoding", "PAR1\x15": "Parquet",
 	} {
-		if got, err := ReadAll(strings.NewReader(text)); err == nil && got != want || err != nil && !strings.Contains(err.Error(), want) {
+		if got, err := readAll(text); err == nil && got != want || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40q: got %.40q, %v", text, got, err)
 		}
 	}
@@ -31,9 +31,18 @@ func TestReadAll(t *testing.T) {
 func FuzzReadAll(f *testing.F) {
 	f.Add("a,ä\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		got, err := ReadAll(strings.NewReader(text))
+		got, err := readAll(text)
 		if err == nil && utf8.ValidString(text) && !strings.ContainsAny(text, "\ufeff\r\x00") && !strings.HasPrefix(text, "BZh") && got != text {
 			t.Errorf("got %q", got)
 		}
 	})
+}
+
+func readAll(text string) (string, error) {
+	r, err := NewReader(strings.NewReader(text), "")
+	if err != nil {
+		return "", err
+	}
+	decoded, err := io.ReadAll(r)
+	return string(decoded), err
 }

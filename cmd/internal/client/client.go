@@ -1,13 +1,11 @@
 package client
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"strconv"
 	"strings"
 	"time"
@@ -29,9 +27,9 @@ import (
 	"dragg/cmd/internal/cli"
 	"dragg/graph"
 	"dragg/internal/fault"
-	"dragg/internal/textfile"
 	"dragg/load/convert"
 	"dragg/load/live"
+	"dragg/schema"
 )
 
 // clientMessageBytes is the maximum size of a request or response.
@@ -207,45 +205,29 @@ func IsReachable(ctx context.Context, conn *grpc.ClientConn, wait bool) bool {
 	}
 }
 
-// input returns the text that a command processes. It is the argument, or the content of the file. If there is neither, or the
-// file is "-", it is the standard input.
-func input(cmd *cobra.Command, args []string, file string) (string, error) {
-	switch {
-	case file != "" && len(args) > 0:
-		return "", errors.New("specify either the text or --file, not both")
-	case file != "" && file != "-":
-		b, err := os.ReadFile(file)
-		if err != nil {
-			return "", err
-		}
-		text, err := textfile.ReadAll(bytes.NewReader(b))
-		if err != nil {
-			return "", fmt.Errorf("%s: %w", file, err)
-		}
-		return text, nil
-	case len(args) > 0 && args[0] != "-":
-		return args[0], nil
-	}
-	return textfile.ReadAll(cmd.InOrStdin())
-}
-
 // Mutate returns the command that changes data.
 func Mutate() *cobra.Command {
-	dst, file := &Target{}, ""
+	dst, in := &Target{}, &input{}
 	cmd := &cobra.Command{
 		Use: "mutate [DOCUMENT | -]", Short: "Change data: { set { N-Quads } delete { N-Quads } }, an upsert block, or JSON",
 		Args: cobra.MaximumNArgs(1),
 		Example: `  dragg mutate '{ set { _:a <name> "Ada" . } }'` + "\n" +
 			`  dragg mutate '{ "set": { "name": "Ada" } }'       # also delete, query, cond, mutations`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			text, err := input(cmd, args, file)
+			text, err := in.read(cmd, args)
 			if err != nil {
 				return err
 			}
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
+				if err := c.checkTypes(cmd.Context(), text); err != nil {
+					return err
+				}
 				resp, err := c.Dgraph.RunDQL(cmd.Context(), &api.RunDQLRequest{DqlQuery: text})
 				if err != nil {
-					return withExcerpt(fault.FromGRPC(err), text)
+					return withAdvice(withExcerpt(fault.FromGRPC(err), text), func() string { return mutationAdvice(in.path(), text) })
+				}
+				if ignored := ignoredFields(text); len(ignored) > 0 {
+					note(cmd, "these fields are ignored, because they are outside of set and delete: %s", strings.Join(ignored, ", "))
 				}
 				out, err := json.Marshal(struct {
 					CommitTs uint64            `json:"commit_ts,omitempty"`
@@ -261,13 +243,13 @@ func Mutate() *cobra.Command {
 	}
 	dst.AddAlpha(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
-	cmd.Flags().StringVarP(&file, "file", "f", "", "file with the document; - for standard input")
+	in.addFlags(cmd, "the document")
 	return cli.Configurable(cmd)
 }
 
 // Schema returns the command that prints or changes the schema.
 func Schema() *cobra.Command {
-	dst, file := &Target{}, ""
+	dst, in := &Target{}, &input{}
 	var background bool
 	cmd := &cobra.Command{
 		Use: "schema [TEXT | -]", Short: "Show or change the schema", Args: cobra.MaximumNArgs(1),
@@ -275,24 +257,28 @@ func Schema() *cobra.Command {
 			"  dragg schema 'name: string @index(term) .'    # change it",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
-				if len(args) == 0 && file == "" {
+				if len(args) == 0 && in.file == "" {
 					resp, err := c.Query(cmd.Context(), &api.Request{Query: "schema {}", ReadOnly: true})
 					if err != nil {
 						return err
 					}
 					return cli.PrintJSON(cmd.OutOrStdout(), resp.Json)
 				}
-				text, err := input(cmd, args, file)
+				text, err := in.read(cmd, args)
 				if err != nil {
 					return err
 				}
-				return withExcerpt(c.Alter(cmd.Context(), &api.Operation{Schema: text, RunInBackground: background}), text)
+				err = c.Alter(cmd.Context(), &api.Operation{Schema: text, RunInBackground: background})
+				if parsed, _ := schema.Parse(text); err == nil && len(parsed.Predicates)+len(parsed.Types) == 0 {
+					note(cmd, "the text has no definitions, so nothing has changed")
+				}
+				return withAdvice(withExcerpt(err, text), func() string { return schemaAdvice(in.path(), text) })
 			})
 		},
 	}
 	dst.AddAlpha(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
-	cmd.Flags().StringVarP(&file, "file", "f", "", "file with schema text; - for standard input")
+	in.addFlags(cmd, "schema text")
 	cmd.Flags().BoolVar(&background, "background", false, "return before the indexes are built")
 	return cli.Configurable(cmd)
 }

@@ -84,7 +84,7 @@ func TestInput(t *testing.T) {
 		{nil, path + ".gone", "!"},
 	} {
 		cmd.SetIn(strings.NewReader("of the pipe"))
-		got, err := input(cmd, c.args, c.file)
+		got, err := (&input{file: c.file}).read(cmd, c.args)
 		if (err != nil) != (c.want == "!") || err == nil && got != c.want {
 			t.Errorf("%q %q: %q %v", c.args, c.file, got, err)
 		}

@@ -23,7 +23,7 @@ import (
 
 // Query returns the command that executes a query, or runs a prompt.
 func Query() *cobra.Command {
-	dst, file, asOf := &Target{}, "", ""
+	dst, in, asOf := &Target{}, &input{}, ""
 	var vars []string
 	var rdf, debug, explain, profile bool
 	cmd := &cobra.Command{
@@ -54,10 +54,10 @@ func Query() *cobra.Command {
 			}
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
 				ask := &executor{client: c, rdf: rdf, debug: debug, asOf: asOf}
-				if len(args) == 0 && file == "" && isInteractive(cmd) {
+				if len(args) == 0 && in.file == "" && isInteractive(cmd) {
 					return runPrompt(cmd, prompt.Config{Executor: ask, Mode: mode, Vars: given})
 				}
-				text, err := input(cmd, args, file)
+				text, err := in.read(cmd, args)
 				if err != nil {
 					return err
 				}
@@ -68,7 +68,7 @@ func Query() *cobra.Command {
 	}
 	dst.AddAlpha(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
-	cmd.Flags().StringVarP(&file, "file", "f", "", "file with the query; - for standard input")
+	in.addFlags(cmd, "the query")
 	cmd.Flags().StringArrayVar(&vars, "var", nil, "query variable as '$name=value'; may be repeated")
 	cmd.Flags().BoolVar(&rdf, "rdf", false, "print the result as RDF")
 	cmd.Flags().BoolVar(&debug, "debug", false, "include the uid of every object")
