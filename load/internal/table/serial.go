@@ -16,7 +16,8 @@ var (
 	wordStart    = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
 	// dateName and otherName match names in lower case, in which a character that is no letter separates the words.
 	dateName = regexp.MustCompile(`(?:^|\PL)(?:(?:birth|due|start|end|order|ship|hire)?date|\pL*datum|fecha|datetime|timestamp|` +
-		`(?:birth)?day|born|dob|created|updated|modified|joined|hired|shipped|since|until|due|deadline|expires|expiry)(?:$|\PL)|\PL(?:at|on)$`)
+		`(?:birth)?day|born|dob|created|updated|modified|joined|hired|shipped|since|until|due|deadline|expires|expiry)` +
+		`(?:$|\PL)|\PL(?:at|on)$`)
 	otherName = regexp.MustCompile(`(?:^|\PL)(?:id|key|by|per|count|amount|total)(?:$|\PL)`)
 )
 
