@@ -280,8 +280,12 @@ func (l *life) comparePastOfUser(at moment) error {
 	if c := fault.ClassOf(fault.FromGRPC(err)); err != nil && c != fault.Invalid && c != fault.Denied {
 		return err
 	}
+	permitted := l.modelOf(at.site).find(visible)
+	if permitted == "" { // a graph node that has been deleted is judged by its values of then
+		permitted = at.model.find(visible)
+	}
 	for f := range got {
-		if f.uid != l.modelOf(at.site).find(visible) {
+		if f.uid != permitted {
 			return fmt.Errorf("as of step %d, a user with the rule %q sees %v", at.step, visible, f)
 		}
 	}
