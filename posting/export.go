@@ -29,6 +29,9 @@ type ExportOptions struct {
 	From  []byte // first key to visit; nil: from the start
 	// Nodes, unless it is nil, restricts the export to a range of graph nodes: their own lists, and their entries in derived lists.
 	Nodes *NodeRange
+	// Upper, unless it is 0, is a copy with graph nodes above those of Incarnation. The export then contains the union of both copies,
+	// under the keys of Incarnation, but no counts of reverse edges. Nodes and EarlierFloors must not be set.
+	Upper graph.Incarnation
 }
 
 // PrefixFloor is the timestamp from which the derived keys with a prefix are complete.
@@ -95,12 +98,16 @@ func (s *Store) Export(ctx context.Context, opts ExportOptions, visit func(stora
 	if from == nil {
 		from = keys.Prefix(opts.Incarnation)
 	}
+	exportSome := s.exportSome
+	if opts.Upper != 0 {
+		exportSome = s.exportSomeJoined
+	}
 	for from != nil {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		var err error
-		if from, err = s.exportSome(opts, from, visit); err != nil {
+		if from, err = exportSome(opts, from, visit); err != nil {
 			return err
 		}
 	}
@@ -111,13 +118,7 @@ func (s *Store) Export(ctx context.Context, opts ExportOptions, visit func(stora
 func (s *Store) exportSome(opts ExportOptions, from []byte, visit func(storage.Op) error) (next []byte, err error) {
 	r := s.engine.ReaderAt(opts.MaxTs)
 	defer r.Close()
-	to := keys.KindPrefix(opts.Incarnation, keys.KindPart)
-	var it storage.Iterator
-	if opts.Since == 0 {
-		it = r.History(from, to, opts.Floor)
-	} else {
-		it = r.Changes(from, to, opts.Since)
-	}
+	it := opts.iterate(r, opts.Incarnation, from)
 	n := 0
 	for it.Next() {
 		key := bytes.Clone(it.Key())
@@ -138,6 +139,15 @@ func (s *Store) exportSome(opts ExportOptions, from []byte, visit func(storage.O
 		}
 	}
 	return nil, it.Close()
+}
+
+// iterate returns an iterator over the versions of a copy that the export needs, beginning with the key from.
+func (o *ExportOptions) iterate(r storage.Reader, inc graph.Incarnation, from []byte) storage.Iterator {
+	to := keys.KindPrefix(inc, keys.KindPart)
+	if o.Since == 0 {
+		return r.History(from, to, o.Floor)
+	}
+	return r.Changes(from, to, o.Since)
 }
 
 // restricted returns a function that calls visit with the part of each change that belongs to the exported graph nodes.
@@ -190,8 +200,20 @@ func exportChanges(
 func (s *Store) exportBase(
 	key []byte, floor graph.Timestamp, versions []mvcc.Version, nodes *NodeRange, visit func(storage.Op) error,
 ) error {
+	c, err := s.contentAt(key, floor, versions)
+	if err != nil {
+		return err
+	}
+	if nodes != nil && keys.KindOf(key) != keys.KindData {
+		c = c.Within(uint64(nodes.First), uint64(nodes.Last))
+	}
+	return s.visitComplete(key, floor, c, visit)
+}
+
+// contentAt returns the list of key as of the floor, given the result of exportChanges.
+func (s *Store) contentAt(key []byte, floor graph.Timestamp, versions []mvcc.Version) (record.Content, error) {
 	if len(versions) == 0 {
-		return nil
+		return record.Content{}, nil
 	}
 	var st *mvcc.State
 	var err error
@@ -201,12 +223,13 @@ func (s *Store) exportBase(
 		st, _, err = stateOf(nil, key, versions)
 	}
 	if err != nil {
-		return err
+		return record.Content{}, err
 	}
-	c := st.Content(floor)
-	if nodes != nil && keys.KindOf(key) != keys.KindData {
-		c = c.Within(uint64(nodes.First), uint64(nodes.Last))
-	}
+	return st.Content(floor), nil
+}
+
+// visitComplete visits the changes that store a complete list at the floor, unless it is empty.
+func (s *Store) visitComplete(key []byte, floor graph.Timestamp, c record.Content, visit func(storage.Op) error) error {
 	if c.Len() == 0 {
 		return nil
 	}
