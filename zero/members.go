@@ -13,6 +13,7 @@ import (
 
 	"dragg/cluster"
 	"dragg/cluster/admin"
+	"dragg/cluster/placement"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/raftgroup/raftlog"
@@ -394,7 +395,7 @@ func checkRemovable(st *pb.ZeroState, r *pb.RemoveNodeRequest, oldestSnapshot ui
 func checkFollowers(st *pb.ZeroState, group uint32, oldestSnapshot uint64) error {
 	lastTs := st.LastDrops[group]
 	for _, t := range st.Tablets {
-		for _, p := range t.PreviousCopies {
+		for _, p := range placement.PreviousCopies(t) {
 			if p.Group == group {
 				lastTs = max(lastTs, p.CutoverTs)
 			}

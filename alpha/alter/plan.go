@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"dragg/alpha/lookup"
+	"dragg/alpha/shard"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -96,6 +97,9 @@ func (a *Alterer) planAlter(ctx context.Context, update schema.Update, data insp
 	defs := withMergePredicates(a.shard.State().Schema(), update.Predicates)
 	tablets := a.tablets(defs) // read before the schema, so that their epochs show a change in between
 	current := a.shard.State().Schema()
+	if !a.hasAllParts(defs, tablets) {
+		return nil, ErrStale
+	}
 	if err := current.Check(update, func(p graph.Predicate) (bool, error) { return data.HasData(ctx, p) }); err != nil {
 		return nil, err
 	}
@@ -150,6 +154,16 @@ func (a *Alterer) planAlter(ctx context.Context, update schema.Update, data insp
 		})
 	}
 	return plan, nil
+}
+
+// hasAllParts reports whether no predicate was split or joined since withParts has returned defs. tablets contains their tablets. Zero
+// notices later changes by the epochs.
+func (a *Alterer) hasAllParts(defs []*schema.Predicate, tablets map[graph.Predicate]*pb.Tablet) bool {
+	st := a.shard.State()
+	return !slices.ContainsFunc(defs, func(def *schema.Predicate) bool {
+		return schema.FirstUID(def.Name.Name) != 0 && tablets[def.Name] == nil ||
+			slices.ContainsFunc(st.Parts(def.Name, graph.MaxTimestamp), func(p shard.Part) bool { return tablets[p.Name] == nil })
+	})
 }
 
 // withMergePredicates adds the existing merge predicates of defs, whose definitions follow from theirs.

@@ -12,5 +12,7 @@
 // 5. Transfer the remaining changes and compare again.
 // 6. Cutover: if the digests are equal, Zero makes the new copy the served one.
 //
+// A move that joins two parts of a predicate has the same steps. Its source is the union of both parts in the destination group.
+//
 // Receive runs one move on one goroutine.
 package move

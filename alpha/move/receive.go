@@ -25,7 +25,7 @@ type Destination interface {
 	Digest(ctx context.Context, part shard.CopyRange) (posting.Digest, error)
 }
 
-// Source is the group that a tablet moves from. Any of its replicas may respond.
+// Source is the group that a tablet moves from. Any of its replicas may respond. For a join, it is the destination itself.
 type Source interface {
 	// Copy calls visit for the chunks of the range part in order. The last chunk has an empty field Next.
 	Copy(ctx context.Context, from graph.GroupID, part shard.CopyRange, visit func(*pb.CopyChunk) error) error
@@ -203,6 +203,7 @@ func (m *receiver) copyRound(ctx context.Context, id uint64, maxTs graph.Timesta
 	}
 	part := shard.CopyRange{
 		Predicate: incoming.Predicate, Copy: id, Since: incoming.CompleteTs, Upto: maxTs, From: incoming.Next,
+		IsJoinSource: m.incoming.Move.JoinAt != 0,
 	}
 	if incoming.RoundTs != 0 {
 		part.Upto = incoming.RoundTs
@@ -249,6 +250,7 @@ func (m *receiver) compare(ctx context.Context, maxTs graph.Timestamp) error {
 		if err != nil {
 			return err
 		}
+		part.IsJoinSource = m.incoming.Move.JoinAt != 0
 		remoteDigest, err := m.Source.Digest(ctx, m.incoming.From, part)
 		if err != nil {
 			return err

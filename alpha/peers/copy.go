@@ -13,7 +13,7 @@ import (
 	"dragg/protos/pb"
 )
 
-// tabletSource copies tablets from other groups.
+// tabletSource copies tablets from other groups, and the parts of a join from this replica.
 type tabletSource struct{ peers *Peers }
 
 var _ move.Source = tabletSource{}
@@ -23,6 +23,9 @@ func (p *Peers) NewTabletSource() move.Source { return tabletSource{p} }
 
 // Copy implements move.Source.
 func (s tabletSource) Copy(ctx context.Context, from graph.GroupID, part shard.CopyRange, visit func(*pb.CopyChunk) error) error {
+	if part.IsJoinSource {
+		return s.peers.shard.Copy(ctx, part, visit)
+	}
 	_, err := callGroup(ctx, s.peers, from, true, func(ctx context.Context, c pb.PeerClient) (struct{}, error) {
 		return struct{}{}, copyFrom(ctx, c, copyRequest(from, part), visit)
 	})
@@ -31,6 +34,9 @@ func (s tabletSource) Copy(ctx context.Context, from graph.GroupID, part shard.C
 
 // Digest implements move.Source.
 func (s tabletSource) Digest(ctx context.Context, from graph.GroupID, part shard.CopyRange) (posting.Digest, error) {
+	if part.IsJoinSource {
+		return s.peers.shard.Digest(ctx, part)
+	}
 	r, err := callGroup(ctx, s.peers, from, false, func(ctx context.Context, c pb.PeerClient) (*pb.CopyDigest, error) {
 		return c.Digest(ctx, copyRequest(from, part))
 	})

@@ -237,6 +237,7 @@ func (b *applyBatch) setTablet(set *pb.TabletSet) error {
 	}
 	b.recordPredicate(t)
 	b.updateIncoming(t)
+	b.removeJoinedParts(t)
 	if graph.GroupID(set.Tablet.Group) != b.s.cfg.Group {
 		b.retainMovedAway(t)
 		b.setRemote(t)
@@ -250,7 +251,11 @@ func (b *applyBatch) setTablet(set *pb.TabletSet) error {
 		set.DerivedSince = since
 		t.source = set
 	}
-	if old != nil && old.incarnation() != t.incarnation() {
+	switch {
+	case old == nil || old.incarnation() == t.incarnation():
+	case cutoverOf(set.Tablet, old) != 0: // a join has replaced the copy
+		b.keepMovedCopy(old, cutoverOf(set.Tablet, old))
+	default:
 		b.dropCopy(old, &pb.TabletDrop{
 			Namespace: set.Tablet.Namespace, Predicate: set.Tablet.Predicate, Incarnation: uint64(old.incarnation()), Ts: set.Ts,
 		})
@@ -339,7 +344,12 @@ func (b *applyBatch) dropCopy(t *tablet, d *pb.TabletDrop) {
 		b.retire(d)
 		return
 	}
-	b.next.movedAway = append(slices.Clone(b.next.movedAway), &movedCopy{t, graph.Timestamp(d.Ts)})
+	b.keepMovedCopy(t, graph.Timestamp(d.Ts))
+}
+
+// keepMovedCopy keeps a copy for the readers below cutoverTs.
+func (b *applyBatch) keepMovedCopy(t *tablet, cutoverTs graph.Timestamp) {
+	b.next.movedAway = append(slices.Clone(b.next.movedAway), &movedCopy{t, cutoverTs})
 	b.wakeWorkers = true
 }
 

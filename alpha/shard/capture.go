@@ -127,6 +127,9 @@ func (s *Shard) collect() *capture {
 		c.meta.Tablets = append(c.meta.Tablets, t.source)
 	}
 	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsSplit(t.Tablet) }) {
+		c.meta.Version = splitMetaVersion
+	}
+	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsJoined(t.Tablet) }) {
 		c.meta.Version = metaVersion
 	}
 	for _, t := range s.log.types {

@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting"
@@ -45,9 +46,7 @@ func (st *State) copiesIn(sinceTs, maxTs graph.Timestamp, dropped bool) (out []s
 // hasMoved reports whether the data of a copy is now in another copy. Otherwise, it was dropped.
 func (st *State) hasMoved(c *movedCopy) bool {
 	t := st.tablet(c.def.Name)
-	return t != nil && slices.ContainsFunc(t.source.Tablet.PreviousCopies, func(p *pb.PreviousCopy) bool {
-		return graph.Incarnation(p.Incarnation) == c.incarnation()
-	})
+	return t != nil && cutoverOf(t.source.Tablet, c.tablet) != 0 || st.former.hadCopy(c.tablet) && st.tablet(wholeOf(c.def.Name)) != nil
 }
 
 // ChangeOptions determine the result of ReadChanges.
@@ -83,8 +82,8 @@ func (s *Shard) ReadChanges(ctx context.Context, sinceTs, maxTs graph.Timestamp,
 		for _, t := range st.copiesIn(sinceTs, maxTs, !o.Writes) {
 			maxTs := min(t.maxTs, w.maxTs)
 			err := read(s.store, ctx, t.incarnation(), t.sinceTs, &maxTs, func(e posting.ElementChange) (err error) {
-				if o.Writes { // a moved copy may have an earlier definition
-					err = w.addWrite(graph.SiteID(st.Site().GetId()), st.tablet(t.def.Name).def, e)
+				if o.Writes { // a moved copy may have an earlier definition, or be that of a former part
+					err = w.addWrite(graph.SiteID(st.Site().GetId()), cmp.Or(st.tablet(t.def.Name), st.tablet(wholeOf(t.def.Name))).def, e)
 				} else {
 					err = w.add(t.def, e)
 				}
@@ -109,7 +108,7 @@ func (st *State) CheckHistory(sinceTs graph.Timestamp, groups []uint32) error {
 	}
 	for _, tablets := range []map[graph.Predicate]*tablet{st.tablets, st.remote} {
 		for _, t := range tablets {
-			for _, p := range t.source.Tablet.PreviousCopies {
+			for _, p := range placement.PreviousCopies(t.source.Tablet) {
 				if graph.Timestamp(p.CutoverTs) > sinceTs && !slices.Contains(groups, p.Group) {
 					return historyLost(sinceTs)
 				}
@@ -278,11 +277,8 @@ func (b *applyBatch) recordSchemaChange(c *pb.SchemaChange) {
 // was dropped.
 func (b *applyBatch) recordPredicate(t *tablet) {
 	if old := b.next.tablet(t.def.Name); old != nil {
-		isMoved := slices.ContainsFunc(t.source.Tablet.PreviousCopies, func(f *pb.PreviousCopy) bool {
-			return graph.Incarnation(f.Incarnation) == old.incarnation()
-		})
 		switch {
-		case old.incarnation() != t.incarnation() && !isMoved:
+		case old.incarnation() != t.incarnation() && cutoverOf(t.source.Tablet, old) == 0:
 			b.recordSchemaChange(&pb.SchemaChange{Ts: t.source.Ts, Namespace: uint64(t.def.Name.Namespace), Predicate: t.def.Name.Name})
 		case old.def.SameDefinition(t.def):
 			return

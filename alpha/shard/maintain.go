@@ -101,6 +101,7 @@ func (s *Shard) runJanitor(ctx context.Context) error {
 func (s *Shard) MaintainOnce(ctx context.Context, now time.Time) error {
 	s.publishOldestReader()
 	s.horizon.advance(now, s.Watermark(), s.cfg.Horizon, s.historyStart(now))
+	s.expireFormerParts()
 	err := errors.Join(s.releaseMovedCopies(), s.deleteRetired(ctx))
 	switch {
 	case errors.Is(err, storage.ErrFull):

@@ -9,6 +9,7 @@ import (
 	"math"
 	"slices"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting"
@@ -59,7 +60,7 @@ func (s *Shard) Incoming() []IncomingTablet {
 	v := s.State()
 	var out []IncomingTablet
 	for name, in := range v.incoming {
-		t := v.remote[in.tablet]
+		t := v.tablet(in.tablet)
 		out = append(out, IncomingTablet{
 			Predicate: name, Copy: in.copyID, Move: t.source.Tablet.Move, Epoch: t.source.Tablet.Epoch, From: graph.GroupID(t.source.Tablet.Group),
 			CompleteTs: in.complete, RoundTs: in.roundEnd, Next: in.next,
@@ -76,6 +77,8 @@ type CopyRange struct {
 	Copy        uint64
 	Since, Upto graph.Timestamp
 	From        []byte // key of the first list; nil for the beginning
+	// IsJoinSource selects the two parts that the move joins, and not the new copy. The same group has all three.
+	IsJoinSource bool
 }
 
 // Copy sends a part of a moving tablet in chunks. The source group can send everything, the destination group only the part
@@ -190,9 +193,9 @@ func skipUndefined(p *schema.Predicate, visit func(storage.Op) error) func(stora
 // exportOf returns the options to export a part of a moving tablet, and the definition of the copy.
 func (st *State) exportOf(part CopyRange) (posting.ExportOptions, *schema.Predicate, error) {
 	opts := posting.ExportOptions{Since: part.Since, MaxTs: part.Upto, From: part.From}
-	if in := st.incoming[part.Predicate]; in != nil && in.copyID == part.Copy {
+	if in := st.incoming[part.Predicate]; in != nil && in.copyID == part.Copy && !part.IsJoinSource {
 		opts.Incarnation, opts.Floor, opts.DerivedFloor = in.incarnation(), in.base, in.base
-		return opts, copyDefinition(st.remote[in.tablet]), nil
+		return opts, copyDefinition(st.tablet(in.tablet)), nil
 	}
 	t := st.leaving(part)
 	if t == nil {
@@ -200,14 +203,18 @@ func (st *State) exportOf(part CopyRange) (posting.ExportOptions, *schema.Predic
 	}
 	m := t.source.Tablet.Move
 	base := graph.Timestamp(m.Base)
-	switch {
-	case len(t.pendingBuilds) > 0:
-		return opts, nil, fault.New(fault.Unavailable, "this replica is still building an index of predicate %s", part.Predicate)
-	case t.builtTs > base:
-		return opts, nil, fault.New(fault.Conflict, "predicate %s got an index after the move's base", part.Predicate)
+	if err := t.checkExportable(base); err != nil {
+		return opts, nil, err
 	}
 	opts.Incarnation, opts.Floor, opts.DerivedFloor = t.incarnation(), base, base
 	switch {
+	case m.JoinAt != 0:
+		upper := st.tablets[partAt(t, m.JoinAt)]
+		if upper == nil || upper.source.Tablet.Move.GetId() != m.Id {
+			return opts, nil, errMoveOver
+		}
+		opts.Upper = upper.incarnation()
+		return opts, copyDefinition(t), upper.checkExportable(base)
 	case m.SplitAt == 0:
 	case part.Copy == m.Id:
 		opts.Nodes = &posting.NodeRange{Last: graph.UID(m.SplitAt) - 1}
@@ -215,6 +222,17 @@ func (st *State) exportOf(part CopyRange) (posting.ExportOptions, *schema.Predic
 		opts.Nodes = &posting.NodeRange{First: graph.UID(m.SplitAt), Last: math.MaxUint64}
 	}
 	return opts, copyDefinition(t), nil
+}
+
+// checkExportable returns an error unless this replica has all derived keys of the tablet as of the base of a move.
+func (t *tablet) checkExportable(base graph.Timestamp) error {
+	switch {
+	case len(t.pendingBuilds) > 0:
+		return fault.New(fault.Unavailable, "this replica is still building an index of predicate %s", t.def.Name)
+	case t.builtTs > base:
+		return fault.New(fault.Conflict, "predicate %s got an index after the move's base", t.def.Name)
+	}
+	return nil
 }
 
 // leaving returns the tablet of this group that a move copies to another group as part.Copy, or nil if there is none.
@@ -230,10 +248,10 @@ func (st *State) leaving(part CopyRange) *tablet {
 	return nil
 }
 
-// copyDefinition returns the definition of the copies of a moving tablet. After a split, neither part knows all incoming edges of a
-// graph node. If the tablet has reverse edges, its copies therefore begin without counts.
+// copyDefinition returns the definition of the copies of a moving tablet. A split or a join changes the number of incoming edges that a
+// part knows. If the tablet has reverse edges, its copies therefore begin without counts.
 func copyDefinition(t *tablet) *schema.Predicate {
-	if t.source.Tablet.Move.GetSplitAt() == 0 || !t.def.Count {
+	if m := t.source.Tablet.Move; m.GetSplitAt() == 0 && m.GetJoinAt() == 0 || !t.def.Count {
 		return t.def
 	}
 	def := *t.def
@@ -306,7 +324,7 @@ func (b *applyBatch) setIncoming(name graph.Predicate, in *incoming) {
 // retires them.
 func (b *applyBatch) updateIncoming(t *tablet) {
 	tb := t.source.Tablet
-	here := graph.GroupID(tb.Move.GetTo()) == b.s.cfg.Group
+	here := graph.GroupID(tb.Move.GetTo()) == b.s.cfg.Group && !placement.IsAbsorbed(tb)
 	b.endIncoming(func(in *incoming) bool {
 		isMoving := here && (in.copyID == tb.Move.Id || in.copyID == tb.Move.Id+1)
 		return in.tablet == t.def.Name && !isMoving || in.incarnation() == t.incarnation()
@@ -348,12 +366,9 @@ func (b *applyBatch) retainMovedAway(t *tablet) {
 	}
 	b.copyTablets()
 	b.next.removeTablet(t.def.Name)
-	for _, f := range t.source.Tablet.PreviousCopies {
-		if graph.Incarnation(f.Incarnation) == old.incarnation() {
-			b.next.movedAway = append(slices.Clone(b.next.movedAway), &movedCopy{old, graph.Timestamp(f.CutoverTs)})
-			b.wakeWorkers = true
-			return
-		}
+	if ts := cutoverOf(t.source.Tablet, old); ts != 0 {
+		b.keepMovedCopy(old, ts)
+		return
 	}
 	b.retire(&pb.TabletDrop{
 		Namespace: t.source.Tablet.Namespace, Predicate: t.source.Tablet.Predicate, Incarnation: uint64(old.incarnation()), Ts: t.source.Ts,

@@ -16,6 +16,12 @@ type Part struct {
 	since graph.Timestamp // timestamp of the split
 }
 
+// partIndex contains the parts of the split predicates.
+type partIndex struct {
+	later  map[graph.Predicate][]Part // the parts of each predicate, except for the first one, in the order of their uids
+	former formerParts
+}
+
 // laterParts returns the parts of all split predicates, except for the first ones.
 func laterParts(all ...map[graph.Predicate]*tablet) map[graph.Predicate][]Part {
 	var out map[graph.Predicate][]Part
@@ -28,7 +34,7 @@ func laterParts(all ...map[graph.Predicate]*tablet) map[graph.Predicate][]Part {
 			if out == nil {
 				out = map[graph.Predicate][]Part{}
 			}
-			whole := graph.Predicate{Namespace: name.Namespace, Name: schema.PredicateOf(name.Name)}
+			whole := wholeOf(name)
 			out[whole] = append(out[whole], Part{name, first, graph.Timestamp(t.source.Tablet.Since)})
 		}
 	}
@@ -38,8 +44,10 @@ func laterParts(all ...map[graph.Predicate]*tablet) map[graph.Predicate][]Part {
 	return out
 }
 
-// HasParts reports whether any predicate is split.
-func (st *State) HasParts() bool { return len(st.later) > 0 }
+// HasParts reports whether any predicate is split, now or in a snapshot that can still be read.
+func (st *State) HasParts() bool {
+	return len(st.later) > 0 || st.former.lastJoinTs > st.former.unreadableTs
+}
 
 // Parts returns the parts of a predicate as seen by readers at ts, in the order of their uids. It returns nil if the predicate was not
 // split then.
@@ -50,6 +58,12 @@ func (st *State) Parts(p graph.Predicate, ts graph.Timestamp) []Part {
 			out = append(out, part)
 		}
 	}
+	for _, t := range st.former.byPredicate[p] {
+		if existsAt(t, ts) {
+			out = append(out, Part{nameOf(t.Namespace, t.Predicate), schema.FirstUID(t.Predicate), graph.Timestamp(t.Since)})
+			slices.SortFunc(out, func(a, b Part) int { return cmp.Compare(a.First, b.First) })
+		}
+	}
 	if len(out) == 1 {
 		return nil
 	}
@@ -58,7 +72,7 @@ func (st *State) Parts(p graph.Predicate, ts graph.Timestamp) []Part {
 
 // moving returns the tablet whose move brings the copy called name to this group, and the id of the copy. It returns nil if there is none.
 func (st *State) moving(name graph.Predicate) (t *tablet, copyID uint64) {
-	if t := st.remote[name]; t != nil && t.source.Tablet.Move != nil {
+	if t := st.tablet(name); t != nil && t.source.Tablet.Move != nil {
 		return t, t.source.Tablet.Move.Id
 	}
 	for _, t := range st.remote {
@@ -70,19 +84,22 @@ func (st *State) moving(name graph.Predicate) (t *tablet, copyID uint64) {
 }
 
 // upperPart returns the name of the upper part of a tablet that is being split.
-func upperPart(t *tablet) graph.Predicate {
-	return graph.Predicate{
-		Namespace: t.def.Name.Namespace, Name: schema.PartName(t.def.Name.Name, graph.UID(t.source.Tablet.Move.SplitAt)),
-	}
+func upperPart(t *tablet) graph.Predicate { return partAt(t, t.source.Tablet.Move.SplitAt) }
+
+// partAt returns the name of the part of t's predicate that begins with a uid.
+func partAt(t *tablet, first uint64) graph.Predicate {
+	return graph.Predicate{Namespace: t.def.Name.Namespace, Name: schema.PartName(t.def.Name.Name, graph.UID(first))}
 }
 
 // checkParts returns an error if a task reads only the first part of a split predicate, because its sender does not know of the split yet.
+// It also refuses a task on a part that was joined into another one, which would appear to be empty.
 func (st *State) checkParts(batch []task.Task, ts graph.Timestamp) error {
 	if !st.HasParts() {
 		return nil
 	}
 	for i := range batch {
-		if t := &batch[i]; !t.IsPart && st.Parts(t.Predicate, ts) != nil {
+		t := &batch[i]
+		if !t.IsPart && st.Parts(t.Predicate, ts) != nil || t.IsPart && st.former.has(t.Predicate) && st.copyAt(t.Predicate, ts) == nil {
 			return errServedElsewhere(t.Predicate)
 		}
 	}
@@ -91,7 +108,7 @@ func (st *State) checkParts(batch []task.Task, ts graph.Timestamp) error {
 
 // partOf returns the name of the tablet that contains a graph node's data of a predicate, as seen by writers.
 func (st *State) partOf(p graph.Predicate, node graph.UID) graph.Predicate {
-	whole := graph.Predicate{Namespace: p.Namespace, Name: schema.PredicateOf(p.Name)}
+	whole := wholeOf(p)
 	found := whole
 	for _, part := range st.later[whole] {
 		if part.First <= node {
@@ -103,7 +120,7 @@ func (st *State) partOf(p graph.Predicate, node graph.UID) graph.Predicate {
 
 // Locate returns the steps with the predicate of each edge replaced by the part that contains the subject of the edge.
 func (st *State) Locate(steps [][]graph.Edge) [][]graph.Edge {
-	if !st.HasParts() {
+	if len(st.later) == 0 {
 		return steps
 	}
 	out := make([][]graph.Edge, len(steps))
@@ -114,4 +131,9 @@ func (st *State) Locate(steps [][]graph.Edge) [][]graph.Edge {
 		}
 	}
 	return out
+}
+
+// wholeOf returns the name of the predicate to which a part belongs.
+func wholeOf(part graph.Predicate) graph.Predicate {
+	return graph.Predicate{Namespace: part.Namespace, Name: schema.PredicateOf(part.Name)}
 }

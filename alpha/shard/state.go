@@ -35,8 +35,7 @@ type State struct {
 	derivedSince graph.Timestamp
 	// lastCutoverTs is the highest cutover of any tablet. Readers at or above it find every tablet in its current group.
 	lastCutoverTs graph.Timestamp
-	// later contains the parts of each split predicate, except for the first one, in the order of their uids.
-	later map[graph.Predicate][]Part
+	partIndex
 }
 
 // Schema returns the schema according to Zero. It does not show which index builds are complete on this replica.
@@ -66,18 +65,26 @@ func (st *State) Site() *pb.OwnSite { return st.site }
 // Route returns the group that serves p to readers at ts, and false if the predicate does not exist. If the watermark has
 // reached ts, the result is final: the event stream contains a move before every later commit.
 func (st *State) Route(p graph.Predicate, ts graph.Timestamp) (graph.GroupID, bool) {
-	t := st.tablet(p)
-	if t == nil || ts < graph.Timestamp(t.source.Tablet.Since) {
+	t := st.tabletAt(p, ts)
+	if t == nil {
 		return 0, false
 	}
 	if ts < st.lastCutoverTs {
-		for _, f := range t.source.Tablet.PreviousCopies {
+		for _, f := range t.PreviousCopies {
 			if ts < graph.Timestamp(f.CutoverTs) {
 				return graph.GroupID(f.Group), true
 			}
 		}
 	}
-	return graph.GroupID(t.source.Tablet.Group), true
+	return graph.GroupID(t.Group), true
+}
+
+// tabletAt returns the tablet or the former part that readers at ts know by a name, or nil.
+func (st *State) tabletAt(name graph.Predicate, ts graph.Timestamp) *pb.Tablet {
+	if t := st.tablet(name); t != nil && ts >= graph.Timestamp(t.source.Tablet.Since) {
+		return t.source.Tablet
+	}
+	return st.former.find(name, ts)
 }
 
 // ServesAll reports whether this group serves every predicate to readers at ts.
@@ -194,6 +201,7 @@ func (st *State) removeTablet(name graph.Predicate) {
 func (st *State) refresh() {
 	st.derivedSince, st.lastCutoverTs = 0, 0
 	st.later = laterParts(st.remote, st.tablets)
+	st.former.refresh(st.remote, st.tablets)
 	var building []*schema.Predicate
 	for _, t := range st.remote {
 		st.lastCutoverTs = max(st.lastCutoverTs, t.servedSince())
@@ -221,11 +229,11 @@ func (st *State) copyAt(name graph.Predicate, ts graph.Timestamp) *tablet {
 	if ts >= st.lastCutoverTs {
 		return st.tablets[name]
 	}
-	t := st.tablet(name)
-	if t == nil || ts < graph.Timestamp(t.source.Tablet.Since) {
+	t := st.tabletAt(name, ts)
+	if t == nil {
 		return nil
 	}
-	for _, f := range t.source.Tablet.PreviousCopies {
+	for _, f := range t.PreviousCopies {
 		if ts < graph.Timestamp(f.CutoverTs) {
 			return st.movedCopy(graph.Incarnation(f.Incarnation))
 		}

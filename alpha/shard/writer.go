@@ -64,7 +64,10 @@ func (s *Writer) ProposeEvents(ctx context.Context, b *pb.StreamBatch) error {
 			e.Format = max(e.Format, fsm.SiteFormat)
 		}
 		if fsm.IsSplit(event.TabletSet.GetTablet()) {
-			e.Format = fsm.SplitFormat
+			e.Format = max(e.Format, fsm.SplitFormat)
+		}
+		if fsm.IsJoined(event.TabletSet.GetTablet()) {
+			e.Format = max(e.Format, fsm.JoinFormat)
 		}
 	}
 	_, err := s.propose(ctx, e)

@@ -154,7 +154,7 @@ const (
 	MoveKind_MOVE_CUTOVER    MoveKind = 4
 	MoveKind_MOVE_ABORT      MoveKind = 5
 	MoveKind_MOVE_PIN        MoveKind = 6 // sets Tablet.pin
-	MoveKind_MOVE_WANT_JOIN  MoveKind = 7 // sets Tablet.wants_join
+	MoveKind_MOVE_WANT_JOIN  MoveKind = 7 // sets Tablet.wants_join, or clears it if the outcome is ENDED_CANCELLED
 	MoveKind_MOVE_BEGIN_JOIN MoveKind = 8 // like MOVE_BEGIN, for a move that joins the tablet and the next part
 )
 
@@ -5464,7 +5464,7 @@ type GroupReport struct {
 	LogFormat       uint32                 `protobuf:"varint,7,opt,name=log_format,json=logFormat,proto3" json:"log_format,omitempty"`                       // newest format of log entries that all members can apply; see fsm.LogFormat
 	OldestSnapshot  uint64                 `protobuf:"varint,8,opt,name=oldest_snapshot,json=oldestSnapshot,proto3" json:"oldest_snapshot,omitempty"`        // oldest timestamp at which the leader can be read
 	Voters          []uint64               `protobuf:"varint,9,rep,packed,name=voters,proto3" json:"voters,omitempty"`                                       // ids of the voters in Raft; a new member becomes one when it has the data
-	Busy            float64                `protobuf:"fixed64,20,opt,name=busy,proto3" json:"busy,omitempty"`                                                // only with tablets: the part of its processors that the leader has used recently, from 0 to 1
+	Busy            float64                `protobuf:"fixed64,20,opt,name=busy,proto3" json:"busy,omitempty"`                                                // the part of its processors that the leader has used recently, up to 1; 0 in most reports
 	// The requests of one Alpha since its last such report. Any Alpha sends them, in a report that has no other field.
 	UsedTogether  []*PredicateSet `protobuf:"bytes,21,rep,name=used_together,json=usedTogether,proto3" json:"used_together,omitempty"`
 	unknownFields protoimpl.UnknownFields

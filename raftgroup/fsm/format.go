@@ -45,6 +45,12 @@ const SplitFormat = 7
 // loads and sites, and only if every Zero supports them.
 const UIDRangeFormat = 8
 
+// JoinFormat is the format of entries about pins and about joined parts of predicates. Zero writes them only if every node supports them.
+const JoinFormat = 8
+
+// IsJoined reports whether a tablet has former parts, or is being joined with another part.
+func IsJoined(t *pb.Tablet) bool { return len(t.GetFormerParts()) > 0 || t.GetMove().GetJoinAt() != 0 }
+
 // IsSplit reports whether a tablet is a part of a split predicate, or is being split.
 func IsSplit(t *pb.Tablet) bool { return t.GetSince() != 0 || t.GetMove().GetSplitAt() != 0 }
 

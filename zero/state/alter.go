@@ -43,16 +43,28 @@ func (c *clusterState) alter(a *pb.AlterRequest) *pb.AlterReply {
 			if p.Namespace != graph.Namespace(a.Namespace) {
 				continue
 			}
+			c.abortJoin(p, "all data was dropped", a.AtMs)
 			c.tablets.ended.add(c.tablets.all[p], pb.MoveOutcome_ENDED_SCHEMA_CHANGED, "all data was dropped", a.AtMs)
 			c.tablets.recordDrop(c.tablets.all[p], c.decided)
 			c.setTablet(withNewIncarnation(c.tablets.all[p], c.tablets.newID()))
 		}
 	}
 	reply := &pb.AlterReply{}
+	pins := map[graph.Predicate]uint32{}
 	for _, ch := range a.Predicates {
-		if t := c.changePredicate(ch, a.AtMs); t != nil {
-			reply.Tablets = append(reply.Tablets, t)
+		if pin := c.tablets.all[predicateOf(ch)].GetPin(); pin != 0 {
+			pins[predicateOf(ch)] = pin
 		}
+	}
+	for _, ch := range a.Predicates {
+		t := c.changePredicate(ch, a.AtMs)
+		if t == nil {
+			continue
+		}
+		if pin := pins[nameOf(t)]; pin != t.Pin { // a change between edges and values drops the predicate and creates it again
+			t = c.tablets.update(t, func(t *pb.Tablet) { t.Pin = pin })
+		}
+		reply.Tablets = append(reply.Tablets, t)
 	}
 	for _, t := range a.Types {
 		c.changeType(t)
@@ -72,6 +84,7 @@ func (c *clusterState) seqs() map[uint32]uint64 {
 
 func (c *clusterState) changePredicate(ch *pb.PredicateChange, atMs int64) *pb.Tablet {
 	p := predicateOf(ch)
+	c.abortJoin(p, "the predicate was redefined or dropped", atMs)
 	old := c.tablets.all[p]
 	switch {
 	case len(ch.Schema) == 0 && old == nil:
@@ -143,7 +156,7 @@ func (c *clusterState) setTablet(t *pb.Tablet) *pb.Tablet {
 func withNewIncarnation(t *pb.Tablet, id uint64) *pb.Tablet {
 	t = proto.CloneOf(t)
 	t.Incarnation, t.Epoch = id, id
-	t.Move, t.PreviousCopies, t.Base, t.Fence = nil, nil, 0, 0
+	t.Move, t.PreviousCopies, t.FormerParts, t.Base, t.Fence = nil, nil, nil, 0, 0
 	return t
 }
 

@@ -93,6 +93,9 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 				e.Move.OldestSnapshot = 0 // older versions do not use it here
 			}
 		}
+		if e.Format < fsm.JoinFormat && e.Move.Kind > pb.MoveKind_MOVE_ABORT {
+			e.Move.Kind = pb.MoveKind_MOVE_NONE // an older leader does not know this kind
+		}
 		return c.applyMove(e.Move)
 	case e.Drain != nil:
 		return c.applyDrain(e.Drain)

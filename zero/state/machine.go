@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
@@ -137,7 +138,7 @@ func (m *Machine) MovingTablets() []*pb.Tablet {
 	defer m.mu.Unlock()
 	var out []*pb.Tablet
 	for _, t := range m.state.tablets.unsettled {
-		if t.Move != nil {
+		if placement.HasOwnMove(t) {
 			out = append(out, t)
 		}
 	}

@@ -118,6 +118,7 @@ func (c *clusterState) applyRemove(r *pb.RemoveNodeRequest) any {
 	if c.members.isDissolved(r.Group) {
 		delete(c.streams, graph.GroupID(r.Group)) // the group has no node that could read it
 		delete(c.tablets.lastDrops, r.Group)
+		c.tablets.unpinAll(r.Group)
 	}
 	c.emitToAll(func() *pb.Event { return &pb.Event{RemovedMember: removed} })
 	return &pb.RemoveReply{Seqs: c.seqs()}

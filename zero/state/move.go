@@ -1,8 +1,6 @@
 package state
 
 import (
-	"slices"
-
 	"google.golang.org/protobuf/proto"
 
 	"dragg/graph"
@@ -26,23 +24,57 @@ func (c *clusterState) applyMove(s *pb.MoveStep) any {
 	if t == nil {
 		return fault.New(fault.NotFound, "there is no predicate %s", name)
 	}
+	if s.Id != 0 {
+		t = c.tablets.ownerOfMove(t)
+	}
+	var next *pb.Tablet
+	var err error
+	switch s.Kind {
+	case pb.MoveKind_MOVE_PIN:
+		next, err = c.pin(t, s.To)
+	case pb.MoveKind_MOVE_WANT_JOIN:
+		next, err = c.tablets.wantJoin(t, s.Outcome != pb.MoveOutcome_ENDED_CANCELLED)
+	default:
+		next, err = c.executeStep(t, s)
+	}
+	if err != nil {
+		return err
+	}
+	return &pb.MoveReply{Tablet: next, Seqs: c.seqs()}
+}
+
+// executeStep changes t and the other parts that its move concerns, and informs the groups. It returns t after the step.
+func (c *clusterState) executeStep(t *pb.Tablet, s *pb.MoveStep) (next *pb.Tablet, err error) {
+	if s.Kind == pb.MoveKind_MOVE_BEGIN_JOIN {
+		next, err = c.beginJoin(t, s)
+	} else {
+		next, err = c.tablets.step(t, s, c.factsOf(t, s))
+	}
+	if err != nil || next == t {
+		return next, err
+	}
+	switch {
+	case t.Move.GetSplitAt() != 0 && next.Incarnation == t.Move.Id:
+		c.addUpperPart(t, next) // before setTablet, so that every graph node belongs to a tablet at any time
+	case t.Move.GetJoinAt() != 0 || next.Move.GetJoinAt() != 0:
+		c.stepUpperPart(t, next)
+	}
+	c.setTablet(next)
+	if next.Move == nil {
+		c.tablets.giveUpJoin(next)
+	}
+	return next, nil
+}
+
+func (c *clusterState) factsOf(t *pb.Tablet, s *pb.MoveStep) moveFacts {
 	f := moveFacts{
 		decided: c.decided, base: c.moveBase(t, s), oldest: min(c.oldestSnapshot, s.OldestSnapshot), hasVoters: len(c.members.voters(s.To)) > 0,
+		isHeld: t.Pin != 0 && !c.members.isDraining(t.Pin),
 	}
 	if position := c.followers.lowest(); position > 0 { // followers may still read snapshots that are older
 		f.oldest = min(f.oldest, position)
 	}
-	next, err := c.tablets.step(t, s, f)
-	if err != nil {
-		return err
-	}
-	if next != t {
-		if at := t.Move.GetSplitAt(); at != 0 && next.Incarnation == t.Move.Id {
-			c.addUpperPart(t, next) // before setTablet, so that every graph node belongs to a tablet at any time
-		}
-		c.setTablet(next)
-	}
-	return &pb.MoveReply{Tablet: next, Seqs: c.seqs()}
+	return f
 }
 
 // moveFacts contains what a step of a move needs to know about the rest of the cluster.
@@ -51,6 +83,7 @@ type moveFacts struct {
 	base      uint64 // base of a move that begins
 	oldest    uint64 // oldest snapshot that may still be read
 	hasVoters bool   // whether the destination of a move that begins has voters
+	isHeld    bool   // whether the tablet is pinned to a group that is not draining
 }
 
 // step returns the tablet after the step. If the step was already executed, it returns t itself.
@@ -115,23 +148,21 @@ func (m *tabletMap) withoutMove(t *pb.Tablet) *pb.Tablet {
 
 func (m *tabletMap) beginMove(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Tablet, error) {
 	name := nameOf(t)
-	if t.Move != nil && t.Move.To == s.To && t.Move.SplitAt == s.SplitAt {
+	if t.Move != nil && t.Move.To == s.To && t.Move.SplitAt == s.SplitAt && t.Move.JoinAt == 0 {
 		return t, nil
 	}
-	def, err := schema.DecodePredicate(t.Schema)
+	def, err := checkMovable(t)
 	switch {
-	case err != nil:
-		return nil, err
 	case t.Move != nil:
-		return nil, fault.New(fault.Conflict, "predicate %s is already moving to group %d; wait, or cancel that move", name, t.Move.To)
+		return nil, err
 	case t.Group == s.To:
 		return nil, fault.New(fault.Invalid, "predicate %s is in group %d already", name, s.To)
 	case !f.hasVoters || s.To == zeroGroup:
 		return nil, fault.New(fault.Invalid, "there is no group %d with voters to which predicate %s could move", s.To, name)
-	case t.Fence != 0:
-		return nil, fault.New(fault.Conflict, "predicate %s cannot move during a schema change; try again", name)
-	case len(def.Building) > 0:
-		return nil, fault.New(fault.Conflict, "predicate %s cannot move during an index build; try again when it is complete", name)
+	case f.isHeld && s.To != t.Pin:
+		return nil, fault.New(fault.Invalid, "predicate %s is pinned to group %d; unpin it, or pin it to group %d", name, t.Pin, s.To)
+	case err != nil:
+		return nil, err
 	}
 	if s.SplitAt != 0 {
 		if err := m.checkSplit(name, def, graph.UID(s.SplitAt)); err != nil {
@@ -147,6 +178,25 @@ func (m *tabletMap) beginMove(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Ta
 	return t, nil
 }
 
+// checkMovable returns the definition of a tablet, or an error if no move of it can begin now.
+func checkMovable(t *pb.Tablet) (*schema.Predicate, error) {
+	name := nameOf(t)
+	def, err := schema.DecodePredicate(t.Schema)
+	switch {
+	case err != nil:
+		return nil, err
+	case t.Move.GetJoinAt() != 0:
+		return nil, fault.New(fault.Conflict, "predicate %s is being joined with another part; wait, or cancel move %d", name, t.Move.Id)
+	case t.Move != nil:
+		return nil, fault.New(fault.Conflict, "predicate %s is already moving to group %d; wait, or cancel that move", name, t.Move.To)
+	case t.Fence != 0:
+		return nil, fault.New(fault.Conflict, "predicate %s cannot move during a schema change; try again", name)
+	case len(def.Building) > 0:
+		return nil, fault.New(fault.Conflict, "predicate %s cannot move during an index build; try again when it is complete", name)
+	}
+	return def, nil
+}
+
 // cutOver makes the new copy the one that is served. It aborts the move if the digests of the two copies differ. Both digests
 // must be from the current fence, because transactions may have committed between an earlier fence and this one.
 func (m *tabletMap) cutOver(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Tablet, error) {
@@ -159,10 +209,10 @@ func (m *tabletMap) cutOver(t *pb.Tablet, s *pb.MoveStep, f moveFacts) (*pb.Tabl
 	}
 	m.ended.add(t, pb.MoveOutcome_ENDED_DONE, "", s.AtMs)
 	return m.withNewEpoch(t, func(t *pb.Tablet) {
-		t.PreviousCopies = slices.DeleteFunc(t.PreviousCopies, func(p *pb.PreviousCopy) bool { return p.CutoverTs <= f.oldest })
+		discardCopies(t, f.oldest)
 		t.PreviousCopies = append(t.PreviousCopies, &pb.PreviousCopy{Group: t.Group, Incarnation: t.Incarnation, CutoverTs: f.decided})
-		if t.Move.SplitAt != 0 {
-			t.Schema = afterSplit(t.Schema, t.Predicate)
+		if t.Move.SplitAt != 0 || t.Move.JoinAt != 0 {
+			t.Schema = partDefinition(t.Schema, t.Predicate)
 		}
 		t.Group, t.Incarnation, t.Base, t.Move = t.Move.To, t.Move.Id, t.Move.Base, nil
 	}), nil

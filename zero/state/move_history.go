@@ -31,7 +31,7 @@ func (e *moveHistory) add(t *pb.Tablet, outcome pb.MoveOutcome, reason string, a
 	e.counts[outcome]++
 	e.moves = append(e.moves, &pb.EndedMove{
 		Id: t.Move.Id, Namespace: t.Namespace, Predicate: t.Predicate, From: t.Group, To: t.Move.To,
-		Outcome: outcome, Reason: reason, StartedMs: t.Move.StartedMs, EndedMs: atMs,
+		Outcome: outcome, Reason: reason, StartedMs: t.Move.StartedMs, EndedMs: atMs, JoinAt: t.Move.JoinAt,
 	})
 	if n := len(e.moves) - maxEnded; n > 0 {
 		e.moves = slices.Delete(e.moves, 0, n)

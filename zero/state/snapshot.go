@@ -31,11 +31,12 @@ const (
 	nodeRuleSnapshotVersion = 3
 	siteSnapshotVersion     = 4
 	splitSnapshotVersion    = 5
-	uidRangeSnapshotVersion = 6
+	uidRangeSnapshotVersion = 6 // also for pins and joins
 )
 
 func versionOf(s *pb.ZeroState) uint16 {
-	if len(s.UidBounds) > 0 {
+	isPinnedOrJoined := func(t *pb.Tablet) bool { return t.Pin != 0 || t.WantsJoin || fsm.IsJoined(t) }
+	if len(s.UidBounds) > 0 || slices.ContainsFunc(s.Tablets, isPinnedOrJoined) {
 		return uidRangeSnapshotVersion
 	}
 	if slices.ContainsFunc(s.Tablets, fsm.IsSplit) {

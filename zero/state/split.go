@@ -18,6 +18,8 @@ func (m *tabletMap) checkSplit(part graph.Predicate, def *schema.Predicate, at g
 	switch {
 	case !def.IsDivisible():
 		return fault.New(fault.Invalid, "predicate %s cannot be split, because it belongs to the system or has the directive @crdt", part)
+	case m.all[graph.Predicate{Namespace: part.Namespace, Name: name}].GetWantsJoin():
+		return fault.New(fault.Conflict, "the parts of predicate %s are being joined; split it afterwards", name)
 	case at <= schema.FirstUID(part.Name):
 		return fault.New(fault.Invalid, "%s begins with %s: split it at a higher uid", part, schema.FirstUID(part.Name))
 	}
@@ -33,15 +35,16 @@ func (m *tabletMap) checkSplit(part graph.Predicate, def *schema.Predicate, at g
 func (c *clusterState) addUpperPart(old, lower *pb.Tablet) {
 	t := proto.CloneOf(lower)
 	t.Predicate = schema.PartName(old.Predicate, graph.UID(old.Move.SplitAt))
-	t.Schema = afterSplit(old.Schema, t.Predicate)
+	t.Schema = partDefinition(old.Schema, t.Predicate)
 	t.Incarnation, t.Epoch = old.Move.Id+1, c.tablets.newID()
-	t.Since, t.PreviousCopies = c.decided, nil
+	t.Since, t.PreviousCopies, t.FormerParts = c.decided, nil, nil
+	t.Pin, t.WantsJoin = 0, false
 	c.setTablet(t)
 }
 
-// afterSplit returns the definition of a part. If the predicate has @count and @reverse, the index of the counts of reverse edges must
-// be built again, because the copies do not contain it.
-func afterSplit(definition []byte, name string) []byte {
+// partDefinition returns the definition of a part after a split or a join. If the predicate has @count and @reverse, the index of the
+// counts of reverse edges must be built again, because the copies do not contain it.
+func partDefinition(definition []byte, name string) []byte {
 	def, err := schema.DecodePredicate(definition)
 	if err != nil { // beginMove has decoded it before
 		return definition

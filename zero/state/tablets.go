@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -139,7 +140,7 @@ func (m *tabletMap) stalePredicate(a *pb.AlterRequest) string {
 // recordDrop updates lastDrops before the data of t is dropped.
 func (m *tabletMap) recordDrop(t *pb.Tablet, decided uint64) {
 	m.lastDrops[t.Group] = decided
-	for _, p := range t.PreviousCopies {
+	for _, p := range placement.PreviousCopies(t) {
 		m.lastDrops[p.Group] = max(m.lastDrops[p.Group], p.CutoverTs)
 	}
 }
