@@ -155,7 +155,7 @@ func (n *Node) build() {
 		Pool: n.cfg.SitePool, Logger: n.lg, Leases: leases,
 	})
 	n.leader = leader.New(leader.Config{
-		Feeds: n.feeds, Sites: n.sites,
+		Feeds: n.feeds, Sites: n.sites, TakeSamples: n.txns.TakeSamples,
 		ID: n.id, Zero: n.zero, Shard: n.shard, Raft: n.raft, Peers: n.peers, Status: n.status, Logger: n.lg, ZeroName: n.cfg.ZeroName,
 		TxnAbortAfter: n.cfg.TxnAbortAfter, CompareInterval: n.cfg.CompareInterval, MoveBytesPerSecond: n.cfg.MoveBytesPerSecond,
 	})
@@ -266,6 +266,7 @@ func (n *Node) Run(ctx context.Context) error {
 	context.AfterFunc(runCtx, func() { n.stop(); n.shard.Stop() })
 	eg.Go(func() error { return n.raft.Run(runCtx) })
 	eg.Go(func() error { return n.leader.Run(runCtx) })
+	eg.Go(func() error { return n.leader.ReportSamples(runCtx) })
 	if n.raftSender != nil {
 		eg.Go(func() error { return n.raftSender.Run(runCtx) })
 	}

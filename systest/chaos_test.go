@@ -80,6 +80,8 @@ func runChaos(t *testing.T, c *Cluster, clients []*Client, disturb func(*chaos, 
 	}
 	if k.mover != nil {
 		workers.Go(func() { k.mover.run(work, newRNG(k.seed, 1), movePause, "") })
+		second := &mover{z: k.mover.z, groups: k.mover.groups, splitUpto: k.mover.splitUpto} // its moves overlap with those of the first
+		workers.Go(func() { second.run(work, newRNG(k.seed, 1<<32), movePause, "") })
 	}
 	disturb(k, ctx)
 	k.recover(ctx)

@@ -113,6 +113,7 @@ func (c *Cluster) prepare(bin, dir string, size Size) error {
 		n.args = []string{
 			"zero", "--idx", strconv.Itoa(i + 1), "--zeros", zeros, "--my", c.advertised(n, 5080), "--replicas", strconv.Itoa(size.Replicas),
 			"--data", n.Data, "--bind", "127.0.0.1", "--port-offset", strconv.Itoa(n.offset),
+			"--rebalance-interval", "0", // predicates are spread and stay apart, so that the requests of a test cross groups
 		}
 	}
 	for i := range size.Alphas {

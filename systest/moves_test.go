@@ -27,7 +27,7 @@ type mover struct {
 	groups    []uint32
 	successes atomic.Int64
 	givenUp   int
-	splitUpto uint64 // highest uid at which to split tablets; 0 disables splits
+	splitUpto uint64 // highest uid at which to split tablets; 0 disables splits and joins
 	durations []time.Duration
 }
 
@@ -72,6 +72,9 @@ func (m *mover) moveOne(ctx context.Context, rng *rand.Rand, prefixes []string) 
 	step := &pb.MoveStep{Predicate: t.Predicate, Kind: pb.MoveKind_MOVE_BEGIN, To: others[rng.IntN(len(others))]}
 	if m.splitUpto > 0 && rng.IntN(2) == 0 {
 		step.SplitAt = 1 + rng.Uint64N(m.splitUpto)
+	}
+	if m.splitUpto > 0 && rng.IntN(3) == 0 {
+		step.Kind = pb.MoveKind_MOVE_BEGIN_JOIN // it fails unless the next part is in the same group
 	}
 	r, err := m.z.Move(ctx, step)
 	if err != nil {

@@ -95,6 +95,8 @@ func httpPermissions() map[string]string {
 		"zero DELETE /v1/nodes/{id}":     "login admin",
 		"zero POST /v1/nodes/{id}/drain": operators, "zero POST /v1/nodes/{id}/undrain": operators, "zero POST /v1/groups/{id}/leader": operators,
 		"zero POST /v1/tablets/{name}/move": operators, "zero POST /v1/tablets/{name}/split": operators, "zero DELETE /v1/moves/{id}": operators, "zero PUT /v1/rebalance/policy": operators,
+		"zero POST /v1/tablets/{name}/join": operators, "zero DELETE /v1/tablets/{name}/join": operators,
+		"zero PUT /v1/tablets/{name}/pin": operators, "zero DELETE /v1/tablets/{name}/pin": operators,
 		"zero POST /v1/rebalance/run": operators, "zero POST /v1/example": operators,
 		"zero GET /v1/queries": operators, "zero DELETE /v1/queries/{id}": operators,
 	}

@@ -23,7 +23,7 @@ import (
 	"dragg/schema"
 )
 
-// splitter splits random predicates, and moves their parts, until ctx ends.
+// splitter splits random predicates, and moves and joins their parts, until ctx ends.
 type splitter struct {
 	zero  *cluster.Client
 	parts atomic.Int64 // number of parts that it has seen, without the first part of each predicate
@@ -47,6 +47,9 @@ func (s *splitter) run(ctx context.Context, rng *rand.Rand) {
 			step := &pb.MoveStep{Namespace: t.Namespace, Predicate: t.Predicate, Kind: pb.MoveKind_MOVE_BEGIN, To: 3 - t.Group}
 			if rng.IntN(3) > 0 {
 				step.SplitAt = uint64(schema.FirstUID(t.Predicate) + graph.UID(1+rng.IntN(20)))
+			}
+			if rng.IntN(4) == 0 {
+				step.Kind = pb.MoveKind_MOVE_BEGIN_JOIN
 			}
 			_, _ = s.zero.Move(ctx, step) // fails if the test has dropped the predicate
 		}
@@ -152,12 +155,22 @@ func TestSplit(t *testing.T) {
 	if err != nil || strings.TrimSpace(string(out)) != "9" {
 		t.Errorf("the export has %s edges, %v", out, err)
 	}
+
+	t.Log("a joined predicate works like one that was never split")
+	for _, p := range []string{"friend", "code", "v"} {
+		if out := command(c.Zeros[0], "cluster", "join", p); !strings.Contains(out, "Predicate "+p+" is one tablet in group") {
+			t.Error(out)
+		}
+	}
+	alter(t, client, &api.Operation{Schema: "code: string @index(exact) @upsert @unique .\nfriend: [uid] @reverse @count ."})
+	query(`{ q(func: eq(count(~friend), 2)) { uid ~friend { uid } } v(func: nearest(v, 1, "[1, 2]")) { uid } }`,
+		`{"q":[{"uid":"0x5","~friend":[{"uid":"0x1"},{"uid":"0x9"}]},{"uid":"0x6","~friend":[{"uid":"0x1"},{"uid":"0x8"}]}],"v":[{"uid":"0x1"}]}`)
 	alter(t, client, &api.Operation{DropAttr: "email"})
 	query(`{ q(func: uid(1, 9)) { email friend { uid } } }`, `{"q":[{"friend":[{"uid":"0x5"},{"uid":"0x6"}]},{"friend":[{"uid":"0x5"}]}]}`)
 }
 
-// The server returns the recorded responses of the query language while their predicates are split, and the parts move between two
-// groups.
+// The server returns the recorded responses of the query language while their predicates are split and joined, and the parts move
+// between two groups.
 func TestGoldenWhileSplitting(t *testing.T) {
 	t.Parallel() // the test mostly waits
 	c, clients := startCluster(t, 1, 2, 1)

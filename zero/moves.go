@@ -37,6 +37,12 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 			format, m.OldestSnapshot = fsm.SplitFormat, s.reports.oldestSnapshot()
 		}
 	}
+	if m.Kind > pb.MoveKind_MOVE_ABORT {
+		if err := admin.CheckJoinSupport(s.describe()); err != nil {
+			return nil, err
+		}
+		format, m.OldestSnapshot = fsm.JoinFormat, s.reports.oldestSnapshot()
+	}
 	res, err := s.commits.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry {
 		m.Ts, m.AtMs = ts, time.Now().UnixMilli()
 		return &pb.ZeroEntry{Move: m, Format: format}
@@ -52,13 +58,19 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 // logStep logs the result of a step of a move.
 func (s *mover) logStep(m *pb.MoveStep, t *pb.Tablet) {
 	id := m.Id
-	if m.Kind == pb.MoveKind_MOVE_BEGIN {
+	if id == 0 {
 		id = t.Move.GetId()
 	}
 	lg := s.lg.With("predicate", t.Predicate, "namespace", t.Namespace, "move", id)
 	switch m.Kind {
 	case pb.MoveKind_MOVE_BEGIN:
 		lg.Info("tablet move started", "from", t.Group, "to", m.To)
+	case pb.MoveKind_MOVE_BEGIN_JOIN:
+		lg.Info("join of two parts started", "group", t.Group)
+	case pb.MoveKind_MOVE_WANT_JOIN:
+		lg.Info("request to join all parts changed", "requested", t.WantsJoin)
+	case pb.MoveKind_MOVE_PIN:
+		lg.Info("pin of a tablet changed", "group", m.To)
 	case pb.MoveKind_MOVE_FENCE:
 		lg.Debug("moving tablet fenced", "timestamp", t.Move.GetFence())
 	case pb.MoveKind_MOVE_UNFENCE:

@@ -37,6 +37,8 @@ func (s *Server) SetPolicy(ctx context.Context, p *pb.RebalancePolicy) error {
 		return fault.New(fault.Invalid, "min_gain: must be 0 to 1000 thousandths of the total weight, not %d", p.MinGain)
 	case p.MinBytes < 0:
 		return fault.New(fault.Invalid, "min_bytes: must not be negative, but is %d", p.MinBytes)
+	case p.MaxMoves > placement.MaxPlanMoves:
+		return fault.New(fault.Invalid, "max_moves: must be 1 to %d, not %d", placement.MaxPlanMoves, p.MaxMoves)
 	case p.IntervalMs < uint64(minInterval/time.Millisecond), p.IntervalMs > uint64(maxInterval/time.Millisecond):
 		return fault.New(fault.Invalid, "interval_ms: must be between %d and %d, not %d",
 			minInterval/time.Millisecond, maxInterval/time.Millisecond, p.IntervalMs)
@@ -45,7 +47,8 @@ func (s *Server) SetPolicy(ctx context.Context, p *pb.RebalancePolicy) error {
 		return err
 	}
 	s.lg.Info("rebalancing policy changed",
-		"off", p.Off, "interval_ms", p.IntervalMs, "min_gain", p.MinGain, "min_bytes", p.MinBytes)
+		"off", p.Off, "interval_ms", p.IntervalMs, "min_gain", p.MinGain, "min_bytes", p.MinBytes,
+		"split", p.Split, "together", !p.Apart, "max_moves", placement.MaxMovesOf(p))
 	return nil
 }
 

@@ -3,9 +3,11 @@ package zero
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/protos/pb"
@@ -17,6 +19,8 @@ type balancerTest struct {
 	st  *pb.ZeroState
 	now time.Time
 	b   *balancer
+
+	waiting []string // result of the last call of next
 }
 
 func newBalancerTest(groups ...uint32) *balancerTest {
@@ -31,21 +35,27 @@ func newBalancerTest(groups ...uint32) *balancerTest {
 	return e
 }
 
-// next advances the time, applies the move that is then due, and returns its description.
+// next advances the time, applies the moves that are then due, and returns their description.
 func (e *balancerTest) next(delay time.Duration) string {
 	e.now = e.now.Add(delay)
-	m, ok := e.b.next(e.now, e.st)
-	if !ok {
-		return ""
+	var moves []placement.Move
+	var texts []string
+	moves, e.waiting = e.b.next(e.now, e.st)
+	for _, m := range moves {
+		i := slices.IndexFunc(e.st.Tablets, func(t *pb.Tablet) bool { return t.Predicate == m.Predicate.Name })
+		e.move(i, uint32(m.To))
+		e.b.recordMove(e.now, m, e.st.Tablets[i].Incarnation)
+		texts = append(texts, fmt.Sprintf("%s to %d", m.Predicate.Name, m.To))
 	}
-	for i, t := range e.st.Tablets {
-		if t.Predicate == m.Predicate.Name {
-			t.Group, t.Incarnation = uint32(m.To), t.Incarnation+100
-			t.PreviousCopies = append(t.PreviousCopies, &pb.PreviousCopy{})
-			e.st.Loads[i].Incarnation = t.Incarnation
-		}
-	}
-	return fmt.Sprintf("%s to %d", m.Predicate.Name, m.To)
+	return strings.Join(texts, ", ")
+}
+
+// move moves the tablet with the given index.
+func (e *balancerTest) move(i int, to uint32) {
+	t := e.st.Tablets[i]
+	t.Group, t.Incarnation = to, t.Incarnation+100
+	t.PreviousCopies = append(t.PreviousCopies, &pb.PreviousCopy{})
+	e.st.Loads[i].Incarnation = t.Incarnation
 }
 
 func (e *balancerTest) expect(t *testing.T, what string, delay time.Duration, want string) {
@@ -55,7 +65,7 @@ func (e *balancerTest) expect(t *testing.T, what string, delay time.Duration, wa
 	}
 }
 
-// The balancer starts one move at a time, at intervals and only in a healthy cluster. It does not move the same tablet again
+// The balancer starts one move at a time between two groups, at intervals and only in a healthy cluster. It does not move the same tablet again
 // soon.
 func TestBalancer(t *testing.T) {
 	e := newBalancerTest(1, 1, 1, 1)
@@ -139,6 +149,58 @@ func TestBalancerWithSmallTablets(t *testing.T) {
 	e.expect(t, "the first", time.Minute, "p0 to 2")
 	e.expect(t, "too early", 3*time.Second, "")
 	e.expect(t, "a third of the interval later", time.Second, "p1 to 2")
+}
+
+// Different pairs of groups move tablets at the same time, up to the limit of the policy. Only the pair rests after a move.
+func TestBalancerWithSeveralPairs(t *testing.T) {
+	e := newBalancerTest(1, 1, 1, 1, 2, 2, 2, 2)
+	e.st.Members = append(e.st.Members, &pb.Member{Id: 9, Group: 3}, &pb.Member{Id: 10, Group: 4})
+	e.expect(t, "too early", time.Second, "")
+	if got := strings.Join(e.waiting, "; "); got != "the next move between the groups 2 and 3 is due in 9s" {
+		t.Errorf("the balancer waits because %q", got)
+	}
+	e.expect(t, "two pairs", 10*time.Second, "p4 to 3, p0 to 4")
+	e.expect(t, "both pairs rest", time.Second, "")
+	e.st.Policy.MaxMoves = 1
+	e.expect(t, "one move at a time", 10*time.Second, "p5 to 3")
+	e.expect(t, "the other pair", time.Second, "p1 to 4")
+}
+
+// Predicates that are used together are gathered without delay, also after a move by an operator, but not if the policy is off. A pin
+// moves a tablet even then.
+func TestBalancerGathersAndFollowsPins(t *testing.T) {
+	e := newBalancerTest(1, 1)
+	e.st.Policy.MinBytes, e.st.Policy.Off = 1<<30, true
+	e.st.UsedTogether = []*pb.PredicateSet{{Predicates: []string{"p0", "p1"}, Requests: 1e6}}
+	e.move(1, 2)
+	e.expect(t, "the policy is off", time.Second, "")
+	e.st.Policy.Off = false
+	e.expect(t, "gathering", time.Second, "p1 to 1")
+	e.move(0, 2)
+	e.expect(t, "the gathered tablet stays", time.Second, "p0 to 1")
+	e.st.Policy.Off, e.st.Tablets[0].Pin = true, 2
+	e.expect(t, "a pin", time.Second, "p0 to 2")
+	e.expect(t, "nothing else", time.Hour, "")
+}
+
+// Zero adds up the requests of all Alphas, forgets them slowly, and keeps only the most frequent sets.
+func TestUsedTogether(t *testing.T) {
+	u, now := usedTogether{}, time.Unix(1000, 0)
+	for range 2 {
+		u.add([]*pb.PredicateSet{{Predicates: []string{"a", "b"}, Requests: 500}}, now)
+	}
+	if got := u.list(now); len(got) > 0 {
+		t.Errorf("a new set counts before its load is known: %v", got)
+	}
+	for i := range 5 * maxSets {
+		u.add([]*pb.PredicateSet{{Predicates: []string{"a", fmt.Sprint(i)}, Requests: 100}}, now)
+	}
+	if got := u.list(now.Add(requestHalfLife)); len(u) > 2*maxSets || len(got) != maxSets || got[0].Requests != 500 {
+		t.Errorf("%d sets are counted and %d listed, beginning with %v", len(u), len(got), got[0])
+	}
+	if got := u.list(now.Add(10 * requestHalfLife)); len(got) > 0 {
+		t.Errorf("%d sets are not forgotten", len(got))
+	}
 }
 
 // The load of a tablet is a smoothed rate per second. It is known after the second report of a leader, because each node has its own

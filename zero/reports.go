@@ -26,6 +26,9 @@ type reports struct {
 	groups  map[uint32]groupReport
 	loads   map[uint64]load       // load of each tablet, by the incarnation of its copy
 	moves   map[uint64]moveReport // last progress report of each move, by its id
+	busy    map[uint32]float64    // average of the last reported uses of the processors, by group
+	sets    usedTogether
+	waiting []string // see pb.ZeroState.Waiting; immutable
 }
 
 type groupReport struct {
@@ -71,6 +74,7 @@ func newReports() *reports {
 	return &reports{
 		acks: map[uint32]uint64{}, leaders: map[uint32]uint64{},
 		groups: map[uint32]groupReport{}, loads: map[uint64]load{}, moves: map[uint64]moveReport{},
+		busy: map[uint32]float64{}, sets: usedTogether{},
 	}
 }
 
@@ -86,7 +90,14 @@ func (s *Server) Report(_ context.Context, r *pb.GroupReport) error {
 func (p *reports) add(r *pb.GroupReport, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if r.Group == 0 {
+		p.sets.add(r.UsedTogether, now)
+		return
+	}
 	p.groups[r.Group], p.leaders[r.Group] = groupReport{r, now}, r.Leader
+	if r.Busy > 0 {
+		p.busy[r.Group] += (r.Busy - p.busy[r.Group]) / 2
+	}
 	for _, t := range r.Tablets {
 		p.loads[t.Incarnation] = p.loads[t.Incarnation].next(t, r.Leader, now)
 	}
@@ -127,6 +138,12 @@ func (p *reports) setLeader(group uint32, id uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.leaders[group] = id
+}
+
+func (p *reports) setWaiting(reasons []string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.waiting = reasons
 }
 
 // leader returns the id of the last known leader of a group.
@@ -179,6 +196,7 @@ func (p *reports) complete(st *pb.ZeroState, status raftgroup.Status, zeros []ui
 	maps.DeleteFunc(st.Leaders, func(group uint32, id uint64) bool { return !p.leads(st, group, id, now) })
 	st.Leaders[0] = status.Leader
 	p.describe(st, zeros, now)
+	st.UsedTogether, st.Busy, st.Waiting = p.sets.list(now), maps.Clone(p.busy), p.waiting
 	st.Joining = p.joining(st, status.Members.GetVoters())
 }
 

@@ -74,9 +74,28 @@ func (s *Server) choosePlacement(a *pb.AlterRequest) {
 		return
 	}
 	st := s.overview.describe()
-	for i, g := range placement.GroupsForNew(responsiveGroups(placement.GroupsOf(st), st), placement.TabletsOf(st), predicates) {
+	c := placement.ClusterOf(st)
+	c.Groups = responsiveGroups(placement.GroupsOf(st), st)
+	c.Policy.Apart = c.Policy.Apart || st.Policy.GetOff() // nothing would spread the predicates when they grow
+	for i, g := range c.GroupsForNew(predicates, fieldsOf(a.Types)) {
 		changes[i].Group = uint32(g)
 	}
+}
+
+// fieldsOf returns the predicates of each type that is defined.
+func fieldsOf(types []*pb.TypeChange) (all [][]graph.Predicate) {
+	for _, ch := range types {
+		t, err := schema.DecodeType(ch.Definition)
+		if err != nil { // the type is dropped
+			continue
+		}
+		fields := make([]graph.Predicate, len(t.Fields))
+		for i, name := range t.Fields {
+			fields[i] = graph.Predicate{Namespace: graph.Namespace(ch.Namespace), Name: name}
+		}
+		all = append(all, fields)
+	}
+	return all
 }
 
 // responsiveGroups removes groups without a responsive voter, because a new predicate would be unusable there. If no group would

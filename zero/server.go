@@ -52,7 +52,7 @@ type Config struct {
 	TickInterval time.Duration
 	// Pool provides the connections to other Zeros. The caller must close it. A single Zero needs none.
 	Pool *rpc.Pool
-	// RebalanceInterval is the time between two moves that balance the groups, until an operator sets a policy. A negative value
+	// RebalanceInterval is the time between two moves that balance two groups, until an operator sets a policy. A negative value
 	// disables rebalancing.
 	RebalanceInterval time.Duration
 	// ConflictRetention is the minimum time for which the conflict keys of a committed transaction are kept. Transactions that

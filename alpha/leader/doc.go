@@ -6,4 +6,5 @@
 // changes with other sites.
 //
 // Each duty runs on its own goroutine. The duties start when every entry of earlier terms is applied, and stop when the term ends.
+// Only ReportSamples runs on every member.
 package leader

@@ -90,11 +90,17 @@ func (p *moveProgress) update(m move.Progress) (receivedBytes int64) {
 	return m.Bytes - oldBytes
 }
 
-func (p *moveProgress) list() (out []*pb.MoveProgress) {
+// list returns the progress of the moves. It includes those that wait for earlier ones, because Zero aborts a move without reports.
+func (p *moveProgress) list(incoming []shard.IncomingTablet) (out []*pb.MoveProgress) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, m := range p.moves {
 		out = append(out, &pb.MoveProgress{Id: m.Move, Step: m.Step, Bytes: m.Bytes})
+	}
+	for _, t := range incoming {
+		if _, hasBegun := p.moves[t.Move.Id]; !hasBegun && t.Copy == t.Move.Id {
+			out = append(out, &pb.MoveProgress{Id: t.Move.Id, Step: "wait"})
+		}
 	}
 	return out
 }

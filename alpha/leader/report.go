@@ -2,8 +2,10 @@ package leader
 
 import (
 	"context"
+	"runtime"
 	"time"
 
+	"dragg/internal/cputime"
 	"dragg/protos/pb"
 )
 
@@ -18,13 +20,19 @@ const (
 func (l *Leader) report(ctx context.Context) error {
 	ticker := time.NewTicker(reportInterval)
 	defer ticker.Stop()
+	measured, used := time.Now(), cputime.Used()
 	for round := 0; ; round++ {
 		r := &pb.GroupReport{
-			Group: uint32(l.group), Leader: l.id.Node, Moves: l.moves.list(), Unresponsive: l.unresponsiveMembers(),
+			Group: uint32(l.group), Leader: l.id.Node, Moves: l.moves.list(l.shard.Incoming()), Unresponsive: l.unresponsiveMembers(),
 			TxnAbortAfterMs: l.cfg.TxnAbortAfter.Milliseconds(), LogFormat: l.raft.LogFormat(),
 			OldestSnapshot: uint64(l.shard.OldestSnapshot()), Voters: l.raft.Status().Members.GetVoters(),
 		}
 		if round%reportsPerLoadReport == 0 {
+			if round > 0 {
+				now, total := time.Now(), cputime.Used()
+				r.Busy = min(float64(total-used)/float64(max(now.Sub(measured), 1))/float64(runtime.GOMAXPROCS(0)), 1)
+				measured, used = now, total
+			}
 			for _, load := range l.shard.TabletLoads() {
 				r.Tablets = append(r.Tablets, &pb.TabletLoad{
 					Incarnation: uint64(load.Incarnation), Bytes: load.Bytes, Reads: load.Reads, Writes: load.Writes,

@@ -10,6 +10,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/internal/admission"
+	"dragg/alpha/internal/sampling"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
@@ -113,6 +114,7 @@ type requestRunner struct {
 	tokens      txnTokens
 	uids        uidPool
 	blanks      blankNamer
+	sampler     sampling.Sampler
 }
 
 // retry executes a request that was admitted by AcquireSlot and whose token was checked. It makes further attempts if necessary.
@@ -164,7 +166,9 @@ func (x *requestRunner) attempt(ctx context.Context, req *api.Request, opts Opti
 	r.exec, r.req, r.opts, r.limits, r.startTime = x, req, opts, x.limits.Query.cappedBy(opts.Limits), startTime
 	r.resp = new(reply)
 	r.resp.Latency = &r.resp.latency
+	r.opts.sample = x.sampler.Begin()
 	err := r.run(ctx)
+	r.opts.sample.End()
 	if r.result != nil {
 		r.result.Release()
 	}

@@ -172,6 +172,7 @@ func (w *write) prewrite(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	w.opts.sample.AddEdges(w.expanded)
 	writing, end := telemetry.Span(ctx, "write", attribute.Int("edges", w.built.Edges))
 	w.written, err = w.exec.peers.Write(writing, request)
 	end(err)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/sampling"
 	"dragg/graph"
 )
 
@@ -36,6 +37,8 @@ type Options struct {
 	session access.Session
 	// predicates receives the predicates that the request reads and writes. It is nil unless the audit log contains all requests.
 	predicates *predicateSet
+	// sample receives the same predicates for placement. It is nil for most requests.
+	sample *sampling.Sample
 }
 
 // FloatFacetsWord is the name of the gRPC metadata for Options.FloatFacets.

@@ -117,7 +117,7 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 	if r.opts.predicates != nil {
 		runner = &auditedReads{runner, r.opts.predicates}
 	}
-	r.result, err = query.Execute(ctx, plan, runner, r.start.Ts, opts)
+	r.result, err = query.Execute(ctx, plan, r.opts.sample.Watch(runner), r.start.Ts, opts)
 	if err != nil {
 		return err
 	}

@@ -2,11 +2,9 @@ package admin
 
 import (
 	"net/http"
-	"strconv"
 	"time"
 
 	"dragg/graph"
-	"dragg/internal/fault"
 	"dragg/protos/pb"
 )
 
@@ -48,12 +46,9 @@ func (v *V1) removeFollower(r *http.Request) (any, error) {
 // remove removes the follower with the name in the path and the namespace in the query. It must be of the same kind as f.
 func (v *V1) remove(r *http.Request, f *pb.Follower) (*pb.Follower, error) {
 	f.Name = r.PathValue("name")
-	if text := r.URL.Query().Get("namespace"); text != "" {
-		ns, err := strconv.ParseUint(text, 0, 64)
-		if err != nil {
-			return nil, fault.New(fault.Invalid, "namespace: %q is not a number", text)
-		}
-		f.Namespace = ns
+	var err error
+	if f.Namespace, err = queryNamespace(r); err != nil {
+		return nil, err
 	}
 	return v.zeros.SetFollower(r.Context(), &pb.FollowerChange{Follower: f, Remove: true})
 }

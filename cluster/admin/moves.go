@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
@@ -21,7 +22,7 @@ type MoveInfo struct {
 	Namespace uint64 `json:"namespace"`
 	Predicate string `json:"predicate"`
 	From      uint32 `json:"from"`
-	To        uint32 `json:"to"`
+	To        uint32 `json:"to"`             // equal to From if the move joins the tablet and its next part
 	Phase     string `json:"phase"`          // "copy", or "fenced" while writes are blocked
 	Step      string `json:"step"`           // last step reported by the destination group
 	Bytes     int64  `json:"bytes"`          // bytes that the current leader of the destination group has received
@@ -37,7 +38,7 @@ type Moves struct {
 func movesOf(s *pb.ZeroState) Moves {
 	out := Moves{Moves: []MoveInfo{}}
 	for _, t := range s.Tablets {
-		if t.Move == nil {
+		if !placement.HasOwnMove(t) {
 			continue
 		}
 		m := MoveInfo{
@@ -82,7 +83,7 @@ func (v *V1) move(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v.beginMove(r, p, want.Group, 0)
+	return v.beginMove(r, beginStep(p, want.Group, 0))
 }
 
 // moveInterval is the interval at which MoveTablet checks whether the move has ended.
@@ -119,7 +120,7 @@ func MoveTablet(ctx context.Context, zeros Operator, p graph.Predicate, to uint3
 	}
 }
 
-// beginStep returns the first step of a move.
+// beginStep returns the first step of a move. If splitAt is not 0, the move splits the tablet at this uid.
 func beginStep(p graph.Predicate, to uint32, splitAt uint64) *pb.MoveStep {
 	return &pb.MoveStep{
 		Kind: pb.MoveKind_MOVE_BEGIN, Namespace: uint64(p.Namespace), Predicate: p.Name, To: to, SplitAt: splitAt,
@@ -144,12 +145,18 @@ func checkDestination(st *pb.ZeroState, p graph.Predicate, group uint32) error {
 		return fault.New(fault.Invalid, "group: specify the destination group of %s; GET /v1/groups lists the groups", p)
 	case !slices.ContainsFunc(st.Members, func(m *pb.Member) bool { return m.Group == group }):
 		return fault.New(fault.NotFound, "group: there is no group %d; GET /v1/groups lists the groups", group)
-	case !slices.ContainsFunc(st.Tablets, func(t *pb.Tablet) bool {
-		return graph.Namespace(t.Namespace) == p.Namespace && t.Predicate == p.Name
-	}):
-		return fault.New(fault.NotFound, "name: there is no predicate %s; GET /v1/tablets lists the predicates", p)
 	}
-	return nil
+	_, err := findTablet(st, p)
+	return err
+}
+
+// findTablet returns the tablet called p, or an error if there is none.
+func findTablet(st *pb.ZeroState, p graph.Predicate) (*pb.Tablet, error) {
+	i := slices.IndexFunc(st.Tablets, func(t *pb.Tablet) bool { return graph.Namespace(t.Namespace) == p.Namespace && t.Predicate == p.Name })
+	if i < 0 {
+		return nil, fault.New(fault.NotFound, "name: there is no predicate %s; GET /v1/tablets lists the predicates", p)
+	}
+	return st.Tablets[i], nil
 }
 
 // SplitRequest is the body of POST /v1/tablets/{name}/split.
@@ -176,7 +183,7 @@ func (v *V1) split(r *http.Request) (any, error) {
 	if err != nil || at == 0 {
 		return nil, fault.New(fault.Invalid, "at: %q is not a uid, such as 0x4e21", want.At)
 	}
-	return v.beginMove(r, p, want.Group, at)
+	return v.beginMove(r, beginStep(p, want.Group, at))
 }
 
 // CheckSplitSupport returns an error if a node cannot serve split predicates, because it runs an older version.
@@ -188,9 +195,9 @@ func CheckSplitSupport(st *pb.ZeroState) error {
 	return nil
 }
 
-// beginMove begins a move. If splitAt is not 0, the move splits the tablet at this uid.
-func (v *V1) beginMove(r *http.Request, p graph.Predicate, to uint32, splitAt uint64) (any, error) {
-	reply, err := v.zeros.Move(r.Context(), beginStep(p, to, splitAt))
+// beginMove executes the first step of a move, and returns its operation.
+func (v *V1) beginMove(r *http.Request, step *pb.MoveStep) (any, error) {
+	reply, err := v.zeros.Move(r.Context(), step)
 	if err != nil {
 		return nil, err
 	}

@@ -10,10 +10,10 @@ import (
 // bytes before.
 func TestPolicyWithOldNames(t *testing.T) {
 	for body, want := range map[string]string{
-		`{"least_gain":7,"least_bytes":0}`:                                 `"min_gain":7,"min_bytes":0,"split":false,"least_gain":7,"least_bytes":0}`,
-		`{"min_gain":30,"min_bytes":100,"least_gain":7,"least_bytes":100}`: `"min_gain":7,"min_bytes":100,"split":false,"least_gain":7,"least_bytes":100}`,
-		`{"min_gain":8,"min_bytes":100,"least_gain":30,"least_bytes":100}`: `"min_gain":8,"min_bytes":100,"split":false,"least_gain":8,"least_bytes":100}`,
-		`{"min_gain":8,"least_gain":7}`:                                    `"min_gain":8,"min_bytes":100,"split":false,"least_gain":8,"least_bytes":100}`,
+		`{"least_gain":7,"least_bytes":0}`:                                 `"min_gain":7,"min_bytes":0,"split":false,"together":true,"max_moves":8,"least_gain":7,"least_bytes":0}`,
+		`{"min_gain":30,"min_bytes":100,"least_gain":7,"least_bytes":100}`: `"min_gain":7,"min_bytes":100,"split":false,"together":true,"max_moves":8,"least_gain":7,"least_bytes":100}`,
+		`{"min_gain":8,"min_bytes":100,"least_gain":30,"least_bytes":100}`: `"min_gain":8,"min_bytes":100,"split":false,"together":true,"max_moves":8,"least_gain":8,"least_bytes":100}`,
+		`{"min_gain":8,"least_gain":7}`:                                    `"min_gain":8,"min_bytes":100,"split":false,"together":true,"max_moves":8,"least_gain":8,"least_bytes":100}`,
 	} {
 		var log strings.Builder
 		code, got := request(someZeros(), slog.New(slog.NewTextHandler(&log, nil)), here, "PUT", "/v1/rebalance/policy", body)

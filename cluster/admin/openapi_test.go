@@ -30,12 +30,12 @@ var schemaTypes = map[string]any{
 	"Feeds": Feeds{}, "Feed": Feed{}, "BackupSchedules": BackupSchedules{}, "BackupSchedule": BackupSchedule{},
 	"Sites": Sites{}, "SiteProgress": SiteProgress{}, "Topology": topology.Document{}, "Site": topology.Site{},
 	"LoadedExample": LoadedExample{}, "RunningQuery": RunningQuery{}, "RunningQueries": RunningQueries{},
-	"CanceledQuery": CanceledQuery{},
+	"CanceledQuery": CanceledQuery{}, "Pin": Pin{}, "Join": JoinRequest{},
 }
 
 // partialSchemas may omit fields. Their lists of required fields are not generated.
 var partialSchemas = []string{
-	"NewNode", "Destination", "Split", "PolicyChange", "AccessSwitch", "UserTokens", "NewProgram", "RootPassword",
+	"NewNode", "Destination", "Split", "Join", "PolicyChange", "AccessSwitch", "UserTokens", "NewProgram", "RootPassword",
 	"Feed", "BackupSchedule", "NodeRule", "GroupLimits", "Topology", "Site", "Sites", "SiteProgress",
 }
 

@@ -16,13 +16,13 @@ import (
 // Operation is a long-running change of the cluster. Operations are derived from Zero's replicated state, so they also exist
 // after a change of the leader.
 type Operation struct {
-	// ID is the id of a move, or "drain-" followed by the id of a node.
+	// ID is the id of a move, "drain-" and the id of a node, or "join-" and the namespace and name of a predicate.
 	ID        string `json:"id"`
-	Kind      string `json:"kind"`   // move or drain
+	Kind      string `json:"kind"`   // move, drain or join
 	State     string `json:"state"`  // running, done or failed
 	Reason    string `json:"reason"` // explains to operators why the operation is not done
 	Namespace uint64 `json:"namespace"`
-	Predicate string `json:"predicate"`  // predicate of a move
+	Predicate string `json:"predicate"`  // predicate of a move or join
 	From      uint32 `json:"from"`       // source group of a move, or group of the drained node
 	To        uint32 `json:"to"`         // destination group of a move
 	Node      uint64 `json:"node"`       // node that is drained
@@ -46,8 +46,11 @@ const (
 func operationsOf(s *pb.ZeroState) Operations {
 	out := Operations{Operations: []Operation{}}
 	for _, t := range s.Tablets {
-		if t.Move != nil {
+		if placement.HasOwnMove(t) {
 			out.Operations = append(out.Operations, runningMove(t))
+		}
+		if t.WantsJoin {
+			out.Operations = append(out.Operations, joinOf(s, t))
 		}
 	}
 	for _, m := range members(s) {
@@ -67,6 +70,9 @@ func (v *V1) operationBy(r *http.Request, id string) (any, error) {
 	st, err := v.zeros.State(r.Context())
 	if err != nil {
 		return nil, err
+	}
+	if t := tabletOfJoin(st, id); t != nil {
+		return joinOf(st, t), nil
 	}
 	all := operationsOf(st).Operations
 	i := slices.IndexFunc(all, func(o Operation) bool { return o.ID == id })

@@ -44,6 +44,7 @@ type Tablet struct {
 	Incarnation string `json:"incarnation"`
 	Epoch       string `json:"epoch"`
 	Space       string `json:"space"` // approximate bytes on disk; 0 until the group reported them
+	PinnedTo    uint32 `json:"pinnedTo,omitempty"`
 }
 
 // MembershipJSON converts Zero's state to the response of /state.
@@ -84,7 +85,7 @@ func MembershipJSON(s *pb.ZeroState) ([]byte, error) {
 		}
 		group(t.Group).Tablets[name] = Tablet{
 			GroupID: t.Group, Predicate: name, Incarnation: number(t.Incarnation), Epoch: number(t.Epoch),
-			Space: strconv.FormatInt(bytes[t.Incarnation], 10),
+			Space: strconv.FormatInt(bytes[t.Incarnation], 10), PinnedTo: t.Pin,
 		}
 	}
 	return json.Marshal(m)

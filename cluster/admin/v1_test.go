@@ -18,6 +18,7 @@ import (
 	"dragg/internal/fault"
 	"dragg/internal/rpc"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 )
 
 // zeros is an Operator that returns a fixed state and records the requests.
@@ -84,7 +85,7 @@ func twoSites(address string) string {
 
 func someZeros() *zeros {
 	return &zeros{st: &pb.ZeroState{
-		ClusterId: "c", TsBound: 101, UidBound: 11, Replicas: 3,
+		ClusterId: "c", TsBound: 101, UidBound: 11, Replicas: 3, LogFormat: fsm.LogFormat, Busy: map[uint32]float64{1: 0.25},
 		Members: []*pb.Member{
 			{Id: 2, Group: 1, Address: "a2:7080"},
 			{Id: 1, Group: 1, Address: "a1:7080"},
@@ -94,7 +95,7 @@ func someZeros() *zeros {
 		Removed: []*pb.Member{{Id: 4, Group: 1, Address: "a4:7080"}},
 		Tablets: []*pb.Tablet{
 			{Predicate: "name", Group: 1, Incarnation: 7, Epoch: 8},
-			{Predicate: "knows", Group: 1, Incarnation: 9, Epoch: 10, Move: &pb.Move{Id: 20, To: 2, Fence: 5, FenceAttempts: 1, StartedMs: 1000}},
+			{Predicate: "knows", Group: 1, Incarnation: 9, Epoch: 10, Pin: 2, Move: &pb.Move{Id: 20, To: 2, Fence: 5, FenceAttempts: 1, StartedMs: 1000}},
 		},
 		Progress: []*pb.MoveProgress{{Id: 20, Step: "cutover", Bytes: 4096}},
 		EndedMoves: []*pb.EndedMove{
@@ -136,7 +137,7 @@ func TestMembershipJSON(t *testing.T) {
 	for _, want := range []string{
 		`"3":{"id":"3","groupId":2,"addr":"a3:7080","learner":true,"amDead":true}`, `"addr":"a1:7080","amDead":false}`,
 		`"removed":[{"id":"4","groupId":1,"addr":"a4:7080","amDead":true}]`,
-		`"predicate":"name","incarnation":"7","epoch":"8","space":"1000"}`, `"predicate":"knows","incarnation":"9","epoch":"10","space":"0"}`,
+		`"predicate":"name","incarnation":"7","epoch":"8","space":"1000"}`, `"predicate":"knows","incarnation":"9","epoch":"10","space":"0","pinnedTo":2}`,
 	} {
 		if !strings.Contains(string(b), want) {
 			t.Errorf("%s is missing in %s", want, b)
@@ -156,18 +157,18 @@ func TestV1Reads(t *testing.T) {
 			`{"id":2,"kind":"alpha","group":1,"address":"a2:7080","leader":true,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false},` +
 			`{"id":3,"kind":"alpha","group":2,"address":"a3:7080","leader":false,"learner":true,"unresponsive":true,"draining":false,"joining":false,"silent":true}],` +
 			`"removed":[{"id":4,"kind":"alpha","group":1,"address":"a4:7080","leader":false,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false}]}`,
-		"/v1/groups": `{"groups":[{"id":0,"leader":1,"voters":[1],"learners":[],"tablets":0,"bytes":0},` +
-			`{"id":1,"leader":2,"voters":[1,2],"learners":[],"tablets":2,"bytes":1000},` +
-			`{"id":2,"leader":0,"voters":[],"learners":[3],"tablets":0,"bytes":0}]}`,
-		"/v1/tablets": `{"tablets":[{"namespace":0,"predicate":"knows","group":1,"incarnation":9,"epoch":10,"bytes":null,"load":null,"moving_to":2},` +
-			`{"namespace":0,"predicate":"name","group":1,"incarnation":7,"epoch":8,"bytes":1000,"load":2.5,"moving_to":0}]}`,
+		"/v1/groups": `{"groups":[{"id":0,"leader":1,"voters":[1],"learners":[],"tablets":0,"bytes":0,"busy":0},` +
+			`{"id":1,"leader":2,"voters":[1,2],"learners":[],"tablets":2,"bytes":1000,"busy":0.25},` +
+			`{"id":2,"leader":0,"voters":[],"learners":[3],"tablets":0,"bytes":0,"busy":0}]}`,
+		"/v1/tablets": `{"tablets":[{"namespace":0,"predicate":"knows","group":1,"incarnation":9,"epoch":10,"bytes":null,"load":null,"moving_to":2,"pinned_to":2},` +
+			`{"namespace":0,"predicate":"name","group":1,"incarnation":7,"epoch":8,"bytes":1000,"load":2.5,"moving_to":0,"pinned_to":0}]}`,
 		"/v1/moves": `{"moves":[{"id":20,"namespace":0,"predicate":"knows","from":1,"to":2,"phase":"fenced","step":"cutover","bytes":4096,"fence_attempts":1,` +
 			`"started_at":"1970-01-01T00:00:01Z","tries":1,"since":"1970-01-01T00:00:01Z"}]}`,
 		"/v1/operations/17": `{"id":"17","kind":"move","state":"failed","reason":"enough","namespace":0,"predicate":"name","from":2,"to":1,"node":0,` +
 			`"outcome":"cancelled","started_at":"1970-01-01T00:00:01Z","ended_at":"1970-01-01T00:00:02.5Z",` +
 			`"why":"enough","began":"1970-01-01T00:00:01Z","ended":"1970-01-01T00:00:02.5Z"}`,
-		"/v1/rebalance/policy": `{"off":true,"interval_ms":5000,"min_gain":30,"min_bytes":100,"split":false,"least_gain":30,"least_bytes":100}`,
-		"/v1/rebalance/plan":   `{"off":true,"blocked":` + string(blocked) + `,"moves":[]}`,
+		"/v1/rebalance/policy": `{"off":true,"interval_ms":5000,"min_gain":30,"min_bytes":100,"split":false,"together":true,"max_moves":8,"least_gain":30,"least_bytes":100}`,
+		"/v1/rebalance/plan":   `{"off":true,"blocked":` + string(blocked) + `,"moves":[],"notes":["fewer than two groups can receive tablets"],"waiting":[]}`,
 	} {
 		if code, body := request(someZeros(), slog.New(slog.DiscardHandler), elsewhere, "GET", path, ""); code != 200 || body != want {
 			t.Errorf("%s: %d\n%s\n%s", path, code, body, want)
@@ -215,6 +216,18 @@ func TestV1Changes(t *testing.T) {
 		{here, "POST", "/v1/tablets/a%2Fb/move", `{"group":2}`, 404, `name: there is no predicate a/b`, ""},
 		{here, "POST", "/v1/tablets/name/move", `{"group":2,"namespace":3}`, 404, `name: there is no predicate`, ""},
 		{elsewhere, "POST", "/v1/tablets/name/move", `{"group":2}`, 403, `use localhost there`, ""},
+		{here, "PUT", "/v1/tablets/name/pin", `{"group":2}`, 200, `"predicate":"name","group":1`, `predicate:"name" kind:MOVE_PIN to:2`},
+		{here, "PUT", "/v1/tablets/name/pin", `{}`, 400, `group: specify the destination`, ""},
+		{elsewhere, "PUT", "/v1/tablets/name/pin", `{"group":2}`, 403, `use localhost there`, ""},
+		{here, "DELETE", "/v1/tablets/name/pin", "", 200, `"pinned_to":0`, `predicate:"name" kind:MOVE_PIN`},
+		{here, "DELETE", "/v1/tablets/name/pin?namespace=3", "", 404, `name: there is no predicate`, ""},
+		{here, "DELETE", "/v1/tablets/name/pin?namespace=x", "", 400, `is not a number`, ""},
+		{here, "POST", "/v1/tablets/name/join", `{}`, 202, `"id":"join-0-name","kind":"join"`, `predicate:"name" kind:MOVE_WANT_JOIN`},
+		{here, "DELETE", "/v1/tablets/name/join", "", 200, `"id":"join-0-name"`, `predicate:"name" kind:MOVE_WANT_JOIN outcome:ENDED_CANCELLED`},
+		{here, "GET", "/v1/operations/join-0-name", "", 200, `"state":"done"`, ""},
+		{here, "GET", "/v1/operations/join-0-nobody", "", 404, `there is no operation`, ""},
+		{here, "PUT", "/v1/rebalance/policy", `{"together":false,"max_moves":2}`, 200, `"together":false`, "off:true interval_ms:5000 min_gain:30 min_bytes:100 apart:true max_moves:2"},
+		{here, "PUT", "/v1/rebalance/policy", `{"max_moves":0}`, 400, `max_moves: must be at least 1`, ""},
 		{here, "DELETE", "/v1/moves/20?reason=late", "", 200, `"id":"20"`, `predicate:"knows" id:20 kind:MOVE_ABORT reason:"late"`},
 		{here, "DELETE", "/v1/moves/20", "", 200, `"id":"20"`, `predicate:"knows" id:20 kind:MOVE_ABORT reason:"cancelled by an operator"`},
 		{here, "DELETE", "/v1/moves/17", "", 409, `id: move 17 has already ended: cancelled`, ""},

@@ -50,6 +50,7 @@ type GroupInfo struct {
 	Learners []uint64 `json:"learners"`
 	Tablets  int      `json:"tablets"`
 	Bytes    int64    `json:"bytes"` // approximate size on disk of the tablets whose size is known
+	Busy     float64  `json:"busy"`  // the part of its processors that the leader of a group of Alphas uses, from 0 to 1
 }
 
 // Groups is the response of GET /v1/groups.
@@ -68,6 +69,7 @@ type TabletInfo struct {
 	// Load is the recent number of reads and writes per second; null until the group reported twice.
 	Load     *float64 `json:"load"`
 	MovingTo uint32   `json:"moving_to"` // destination group; 0 if the tablet is not moving
+	PinnedTo uint32   `json:"pinned_to"` // the group to which the tablet is pinned; 0 if there is none
 }
 
 // Tablets is the response of GET /v1/tablets.
@@ -142,7 +144,7 @@ func groupsOf(s *pb.ZeroState) Groups {
 	bytes, by := Sizes(s), map[uint32]*GroupInfo{}
 	group := func(id uint32) *GroupInfo {
 		if by[id] == nil {
-			by[id] = &GroupInfo{ID: id, Leader: s.Leaders[id], Voters: []uint64{}, Learners: []uint64{}}
+			by[id] = &GroupInfo{ID: id, Leader: s.Leaders[id], Voters: []uint64{}, Learners: []uint64{}, Busy: s.Busy[id]}
 		}
 		return by[id]
 	}
@@ -184,7 +186,7 @@ func tabletsOf(s *pb.ZeroState) Tablets {
 	for _, t := range s.Tablets {
 		one := TabletInfo{
 			Namespace: t.Namespace, Predicate: t.Predicate, Group: t.Group, Incarnation: t.Incarnation, Epoch: t.Epoch,
-			MovingTo: t.GetMove().GetTo(),
+			MovingTo: t.GetMove().GetTo(), PinnedTo: t.Pin,
 		}
 		if l := loads[t.Incarnation]; l != nil {
 			one.Bytes = &l.Bytes

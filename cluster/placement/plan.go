@@ -1,13 +1,20 @@
 package placement
 
 import (
-	"cmp"
-	"fmt"
-	"slices"
-
 	"dragg/graph"
-	"dragg/schema"
+	"dragg/protos/pb"
 )
+
+// Cluster contains everything that a plan depends on.
+type Cluster struct {
+	Groups
+	// Reachable contains the groups that can receive tablets on the request of an operator: the active ones, and those with fewer replicas.
+	Reachable    []graph.GroupID
+	Tablets      []Tablet
+	Policy       Policy
+	UsedTogether []*pb.PredicateSet        // the most frequent set first
+	Busy         map[graph.GroupID]float64 // the part of its processors that the leader of each group uses, from 0 to 1
+}
 
 // Tablet describes a tablet for planning its move.
 type Tablet struct {
@@ -17,6 +24,14 @@ type Tablet struct {
 	Load      float64   // recent reads and writes per second
 	Pinned    bool      // whether the tablet must not be moved now
 	Middle    graph.UID // graph node at which the tablet can be split; 0 if it cannot
+
+	Pin       graph.GroupID // the group to which an operator has pinned it; 0 if there is none, or if that group is draining
+	WantsJoin bool          // it is a part of a predicate whose parts are to be joined
+
+	// A recent move, or its failure, prevents moves of these causes.
+	HasMoved  bool // Balance
+	IsSettled bool // Balance and Gather
+	IsDelayed bool // those that are required
 }
 
 // Policy contains the thresholds below which a move is not worthwhile.
@@ -27,6 +42,8 @@ type Policy struct {
 	MinGain int
 	// MinBytes is the minimum difference in size between two groups, in bytes.
 	MinBytes int64
+	// Apart ignores which predicates are used or declared together.
+	Apart bool
 }
 
 // DefaultPolicy avoids moves with little effect.
@@ -44,7 +61,28 @@ type Move struct {
 	// Share is the ratio of the gain to the minimum of the policy, at most 1. Many small moves together have the effect of a large one.
 	Share  float64
 	Reason string
+	Cause  Cause
+	// WithPrevious is set if the tablet is used together with that of the previous move, so that both moves must begin together.
+	WithPrevious bool
 }
+
+// Cause is the purpose of a move.
+type Cause uint8
+
+// The causes of moves.
+const (
+	Balance Cause = iota // equalizes the weights of two groups
+	Gather               // brings together predicates that requests use together
+	Drain                // empties a draining group
+	Pin                  // brings a tablet to the group to which it is pinned
+	Join                 // brings a part to the group of the first one or, if From equals To, joins it and the next part
+)
+
+// IsRequired reports whether an operator has asked for moves of this cause, so that the policy does not apply to them.
+func (c Cause) IsRequired() bool { return c >= Drain }
+
+// String returns the name of the cause in responses.
+func (c Cause) String() string { return [...]string{"balance", "gather", "drain", "pin", "join"}[c] }
 
 // Groups contains the groups that can receive tablets, and the draining ones, from which all tablets are moved.
 type Groups struct {
@@ -86,143 +124,44 @@ func (w weights) weightOf(t Tablet) float64 {
 	return 500*float64(t.Bytes)/float64(w.bytes) + 500*t.Load/w.load
 }
 
-// groupWeight is a group with its weight.
-type groupWeight struct {
-	group  graph.GroupID
-	weight float64
-	bytes  int64
-	count  int
+// MaxPlanMoves is the number of moves that the rebalancer and operators look ahead.
+const MaxPlanMoves = 100
+
+// Plan returns the moves that would follow one another if sizes and load did not change. It plans no further ones when it has limit
+// moves. notes explains the moves that it omits; it is not empty if moves is. Plan is deterministic.
+func (c Cluster) Plan(limit int) (moves []Move, notes []string) {
+	p := newPlanner(c, limit)
+	var bundles []*bundle
+	if !c.Policy.Apart {
+		bundles = p.formBundles()
+	}
+	p.followPins()
+	p.drain()
+	p.joinParts()
+	for _, b := range bundles {
+		p.gather(b)
+	}
+	for !p.isFull() {
+		if obstacle := p.balance(); obstacle != "" {
+			if len(p.moves) == 0 {
+				p.notes = append([]string{obstacle}, p.notes...)
+			}
+			break
+		}
+	}
+	return p.moves, p.notes
 }
 
-// NextMove returns the next move, or false if none is worthwhile. It is deterministic.
+// NextMove returns the first move of Plan, or false if none is worthwhile.
 func NextMove(groups Groups, tablets []Tablet, policy Policy) (Move, bool) {
-	tablets = slices.SortedFunc(slices.Values(tablets), func(a, b Tablet) int { return a.Predicate.Compare(b.Predicate) })
-	w := weigh(tablets)
-	weights := groupWeights(groups.Active, tablets, w)
-	if len(weights) == 0 {
-		return Move{}, false
-	}
-	lightest := weights[0]
-	for _, t := range tablets {
-		if slices.Contains(groups.Draining, t.Group) && !t.Pinned {
-			return Move{
-				Predicate: t.Predicate, From: t.Group, To: lightest.group, Bytes: t.Bytes, Gain: int(w.weightOf(t)),
-				Reason: fmt.Sprintf("group %d is draining", t.Group),
-			}, true
-		}
-	}
-	heaviest := weights[len(weights)-1]
-	gap := heaviest.weight - lightest.weight
-	if heaviest.bytes-lightest.bytes < policy.MinBytes {
-		return Move{}, false
-	}
-	minGain := float64(max(policy.MinGain, 1)) * 2 / float64(len(weights))
-	// If no move of a whole tablet is worthwhile, a tablet may be too heavy to move. It is then split, and later moves spread the halves.
-	for _, parts := range []float64{1, 2} {
-		var best Tablet
-		bestGain, small := 0.0, 0.0 // small is the total weight of the tablets that are light enough to move several
-		for _, t := range tablets {
-			if t.Group != heaviest.group || t.Pinned || parts > 1 && t.Middle == 0 {
-				continue
-			}
-			x := w.weightOf(t) / parts
-			if gain := min(x, gap-x); gain > bestGain {
-				best, bestGain = t, gain
-			}
-			if parts == 1 && x <= gap/2 {
-				small += x
-			}
-		}
-		if bestGain == 0 || max(bestGain, min(small, gap/2)) < minGain {
-			continue
-		}
-		m := Move{
-			Predicate: best.Predicate, From: heaviest.group, To: lightest.group, Bytes: best.Bytes,
-			Gain: int(bestGain), Share: min(bestGain/minGain, 1),
-			Reason: fmt.Sprintf("group %d has %.1f %% of the total weight, group %d %.1f %%",
-				heaviest.group, heaviest.weight/10, lightest.group, lightest.weight/10),
-		}
-		if parts > 1 {
-			m.SplitAt = best.Middle
-		}
-		return m, true
+	if moves := Plan(groups, tablets, policy, 1); len(moves) > 0 {
+		return moves[0], true
 	}
 	return Move{}, false
 }
 
-// groupWeights returns the groups with their weights, the lightest first. Groups of equal weight are sorted by their number of
-// tablets.
-func groupWeights(groups []graph.GroupID, tablets []Tablet, w weights) []groupWeight {
-	weights, index := make([]groupWeight, len(groups)), make(map[graph.GroupID]int, len(groups))
-	for i, g := range groups {
-		weights[i].group, index[g] = g, i
-	}
-	for _, t := range tablets {
-		if i, ok := index[t.Group]; ok {
-			weights[i].weight += w.weightOf(t)
-			weights[i].bytes += t.Bytes
-			weights[i].count += countOf(t.Predicate)
-		}
-	}
-	slices.SortFunc(weights, func(a, b groupWeight) int {
-		return cmp.Or(cmp.Compare(a.weight, b.weight), cmp.Compare(a.count, b.count), cmp.Compare(a.group, b.group))
-	})
-	return weights
-}
-
-// Plan returns the moves that repeated calls of NextMove would return if sizes and load did not change, but at most limit
-// moves.
+// Plan is like Cluster.Plan, for a cluster of which only sizes and load are known.
 func Plan(groups Groups, tablets []Tablet, policy Policy, limit int) (moves []Move) {
-	tablets = slices.Clone(tablets)
-	for len(moves) < limit {
-		m, ok := NextMove(groups, tablets, policy)
-		if !ok {
-			break
-		}
-		moves = append(moves, m)
-		i := slices.IndexFunc(tablets, func(t Tablet) bool { return t.Predicate == m.Predicate })
-		tablets[i].Group = m.To
-		if m.SplitAt != 0 {
-			t := &tablets[i]
-			t.Bytes, t.Load, t.Middle = t.Bytes/2, t.Load/2, 0
-			upper := *t
-			upper.Predicate.Name = schema.PartName(t.Predicate.Name, m.SplitAt)
-			tablets = append(tablets, upper)
-		}
-	}
+	moves, _ = Cluster{Groups: groups, Reachable: groups.Active, Tablets: tablets, Policy: policy}.Plan(limit)
 	return moves
 }
-
-// countOf returns the number of tablets for which a predicate counts. Reserved predicates are numerous, but almost empty.
-func countOf(p graph.Predicate) int {
-	if schema.IsReserved(p.Name) {
-		return 0
-	}
-	return 1
-}
-
-// GroupsForNew returns a group for each new predicate, or nil if there are no active groups. New tablets have almost no weight yet. So
-// GroupsForNew compares the lightest group and those that are almost as light, and chooses the one with the fewest tablets.
-func GroupsForNew(groups Groups, tablets []Tablet, predicates []graph.Predicate) []graph.GroupID {
-	weights := groupWeights(groups.Active, tablets, weigh(tablets))
-	if len(weights) == 0 {
-		return nil
-	}
-	limit := weights[0].weight + weightTolerance
-	light := slices.DeleteFunc(weights, func(g groupWeight) bool { return g.weight >= limit })
-	out := make([]graph.GroupID, len(predicates))
-	for i, p := range predicates {
-		least := 0
-		for j := range light {
-			if light[j].count < light[least].count {
-				least = j
-			}
-		}
-		out[i] = light[least].group
-		light[least].count += countOf(p)
-	}
-	return out
-}
-
-// weightTolerance is the difference in weight, in thousandths, that is ignored when a new tablet is placed.
-const weightTolerance = 100

@@ -70,7 +70,7 @@ func TestPlanNeverOscillates(t *testing.T) {
 			t.Fatalf("seed %d: the plan has no end", seed)
 		}
 		spread := func() float64 {
-			s := groupWeights(groups.Active, tablets, weigh(tablets))
+			s := newPlanner(Cluster{Groups: groups, Tablets: tablets}, 0).active
 			squares := 0.0
 			for _, x := range s {
 				squares += x.weight * x.weight

@@ -7,8 +7,49 @@ import (
 
 	"dragg/graph"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 	"dragg/schema"
 )
+
+// ClusterOf returns the input of a plan. Its tablets are in the order of st.Tablets. A moving tablet counts for its destination.
+func ClusterOf(st *pb.ZeroState) Cluster {
+	c := Cluster{
+		Groups: BalancedGroups(st), Tablets: TabletsOf(st), Policy: PolicyOf(st.Policy), UsedTogether: st.UsedTogether,
+		Busy: map[graph.GroupID]float64{},
+	}
+	draining, unresponsive := GroupsOf(st).Draining, unresponsiveGroups(st)
+	for _, m := range st.Members {
+		g := graph.GroupID(m.Group)
+		if g != 0 && !m.Learner && !unresponsive[0] && !unresponsive[g] && !slices.Contains(draining, g) && !slices.Contains(c.Reachable, g) {
+			c.Reachable, c.Busy[g] = append(c.Reachable, g), st.Busy[m.Group]
+		}
+	}
+	wantsJoin := map[graph.Predicate]bool{}
+	for _, t := range st.Tablets {
+		if t.WantsJoin {
+			wantsJoin[nameOf(t)] = true
+		}
+	}
+	for i, source := range st.Tablets {
+		t := &c.Tablets[i]
+		t.Group, t.WantsJoin = cmp.Or(graph.GroupID(source.Move.GetTo()), t.Group), wantsJoin[wholeOf(t.Predicate)]
+		if pin := graph.GroupID(source.Pin); !slices.Contains(draining, pin) {
+			t.Pin = pin
+		}
+		if st.LogFormat < fsm.SplitFormat { // a node runs a version that does not support split predicates
+			t.Middle = 0
+		}
+	}
+	return c
+}
+
+// HasRequiredMoves reports whether a plan may contain moves that an operator has asked for.
+func HasRequiredMoves(st *pb.ZeroState) bool {
+	draining := GroupsOf(st).Draining
+	return slices.ContainsFunc(st.Tablets, func(t *pb.Tablet) bool {
+		return t.WantsJoin || t.Pin != 0 && t.Pin != t.Group || slices.Contains(draining, graph.GroupID(t.Group))
+	})
+}
 
 // GroupsOf returns the groups that can receive tablets, and those whose voters are all draining. A group with fewer replicas
 // than others keeps its tablets but receives none, because fewer nodes would store the data.
@@ -62,14 +103,15 @@ func unresponsiveGroups(st *pb.ZeroState) map[graph.GroupID]bool {
 	return out
 }
 
-// TabletsOf returns the tablets with their size and load, in the order of st.Tablets. Tablets that are already moving or have
-// an index build are pinned.
+// TabletsOf returns the tablets with their size and load, in the order of st.Tablets. Tablets that are already moving, or have
+// an index build or a schema change, are Pinned.
 func TabletsOf(st *pb.ZeroState) []Tablet {
 	loads, out := loadsOf(st), make([]Tablet, len(st.Tablets))
 	for i, t := range st.Tablets {
 		l := loads.loadOf(t)
 		out[i] = Tablet{
-			Predicate: nameOf(t), Group: graph.GroupID(t.Group), Bytes: l.GetBytes(), Load: l.GetRate(), Pinned: t.Move != nil || building(t),
+			Predicate: nameOf(t), Group: graph.GroupID(t.Group), Bytes: l.GetBytes(), Load: l.GetRate(),
+			Pinned: t.Move != nil || t.Fence != 0 || building(t),
 		}
 		if st.Policy.GetSplit() {
 			out[i].Middle = graph.UID(l.GetMiddle())
@@ -86,12 +128,17 @@ func building(t *pb.Tablet) bool {
 
 // PolicyOf returns the thresholds in p.
 func PolicyOf(p *pb.RebalancePolicy) Policy {
-	return Policy{MinGain: int(p.GetMinGain()), MinBytes: p.GetMinBytes()}
+	return Policy{MinGain: int(p.GetMinGain()), MinBytes: p.GetMinBytes(), Apart: p.GetApart()}
 }
 
-// BlockingReasons returns the reasons why the groups cannot be balanced now: unresponsive nodes that leave fewer than two groups, a
-// move in progress, or tablets of unknown size and load.
-func BlockingReasons(st *pb.ZeroState) (out []string) {
+// Obstacles returns the reasons why no groups can be balanced now: unresponsive nodes that leave fewer than two groups, or tablets of
+// unknown size and load.
+func Obstacles(st *pb.ZeroState) []string { return obstacles(st, false) }
+
+// BlockingReasons is like Obstacles, but also names the moves in progress.
+func BlockingReasons(st *pb.ZeroState) []string { return obstacles(st, true) }
+
+func obstacles(st *pb.ZeroState, withMoves bool) (out []string) {
 	if len(BalancedGroups(st).Active) < 2 {
 		for _, m := range st.Unresponsive {
 			out = append(out, fmt.Sprintf("node %d of group %d does not respond", m.Id, m.Group))
@@ -100,7 +147,11 @@ func BlockingReasons(st *pb.ZeroState) (out []string) {
 	loads, unresponsive := loadsOf(st), unresponsiveGroups(st)
 	var unknown []graph.Predicate
 	for _, t := range st.Tablets {
-		if t.Move != nil {
+		switch {
+		case !withMoves || !HasOwnMove(t):
+		case t.Move.JoinAt != 0:
+			out = append(out, fmt.Sprintf("predicate %s is being joined with its next part", nameOf(t)))
+		default:
 			out = append(out, fmt.Sprintf("predicate %s is moving to group %d", nameOf(t), t.Move.To))
 		}
 		if loads.loadOf(t).GetReports() == 0 && !unresponsive[graph.GroupID(t.Group)] {

@@ -17,6 +17,7 @@ import (
 	"dragg/internal/await"
 	"dragg/internal/ports"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 	"dragg/schema"
 	"dragg/zero"
 )
@@ -52,6 +53,7 @@ func watchedZero(t *testing.T, served func(*http.Request)) (address string) {
 		t.Fatal(err)
 	}
 	report := &pb.GroupReport{Group: 1, Leader: 2, Tablets: []*pb.TabletLoad{{Incarnation: r.Tablets[0].Incarnation, Bytes: 3 << 19}}}
+	report.LogFormat = fsm.LogFormat
 	if err := z.Report(ctx, report); err != nil {
 		t.Fatal(err)
 	}
@@ -94,7 +96,7 @@ func TestClusterCommands(t *testing.T) {
 		}, false},
 		{"nodes", []string{"ID  KIND   GROUP  ADDRESS  ROLE      NOTES\n", "1   zero   0      z:5080   leader    -\n", "3   alpha  2      a3:7080  follower  unresponsive\n"}, false},
 		{"groups", []string{"1      2       1,2     -         2        1.5 MiB\n"}, false},
-		{"tablets", []string{"PREDICATE  GROUP  SIZE     LOAD  EPOCH  MOVING-TO\n", "name       1      1.5 MiB  ", "film       1      -        "}, false},
+		{"tablets", []string{"PREDICATE  GROUP  SIZE     LOAD  EPOCH  MOVING-TO  PINNED-TO\n", "name       1      1.5 MiB  ", "film       1      -        "}, false},
 		{"remove 9", []string{"!there is no Alpha 9", "!(not_found)"}, true},
 		{"remove 1 --kind zero", []string{"!(invalid)"}, true},
 		{"remove 1 --kind one", []string{"!kind: must be alpha or zero"}, true},
@@ -108,15 +110,16 @@ func TestClusterCommands(t *testing.T) {
 		{"join-command", []string{"dragg alpha --zero z:5080 --my HOST:7080 --data DIR --bind 0.0.0.0 --insecure\n", "an empty directory."}, false},
 		{"join-command --group 1", []string{"!group: group 1 is full"}, true},
 		{"moves", []string{"MOVE  PREDICATE  FROM  TO  PHASE  STEP  RECEIVED  TRIES  SINCE\n"}, false},
-		{"rebalance policy", []string{"STATE  INTERVAL  MIN-GAIN  MIN-BYTES  SPLIT\n", "on     8m0s      3.0 %     64.0 MiB   false\n"}, false},
-		{"rebalance policy --off --interval 90s --min-gain 50 --min-bytes 1GiB", []string{"off    1m30s     50.0 %    1.0 GiB    false\n"}, false},
-		{"rebalance policy --min-gain 0.7% --split", []string{"off    1m30s     0.7 %     1.0 GiB    true\n"}, false},
+		{"rebalance policy", []string{"STATE  INTERVAL  MIN-GAIN  MIN-BYTES  SPLIT  TOGETHER  MAX-MOVES\n", "on     8m0s      3.0 %     64.0 MiB   false  true      8\n"}, false},
+		{"rebalance policy --off --interval 90s --min-gain 50 --min-bytes 1GiB", []string{"off    1m30s     50.0 %    1.0 GiB    false  true      8\n"}, false},
+		{"rebalance policy --min-gain 0.7% --split --together=false --max-moves 2", []string{"off    1m30s     0.7 %     1.0 GiB    true   false     2\n"}, false},
 		{"rebalance policy --min-gain 101", []string{"!such as 5%"}, true},
 		{"rebalance policy --on --off", []string{"!none of the others can be"}, true},
 		{"rebalance policy --interval 1ms", []string{"!interval_ms: must be between 1000 and"}, true},
 		{"rebalance plan", []string{
 			"PREDICATE  FROM  TO  SIZE  GAIN  REASON\n",
-			"! the policy is off; only dragg cluster rebalance run starts moves\n",
+			"! the policy is off; only dragg cluster rebalance run starts moves, apart from drains, pins and joins\n",
+			"! fewer than two groups can receive tablets\n",
 		}, false},
 		{"rebalance run", []string{"!no tablet can be moved now: ", "!(conflict)"}, true},
 		{"drain 1", []string{"Draining node 1 of group 1; dragg cluster operations drain-1 shows the progress.\n"}, false},
@@ -129,6 +132,13 @@ func TestClusterCommands(t *testing.T) {
 		{"move nobody 1", []string{"!name: there is no predicate nobody"}, true},
 		{"move a/b 1", []string{"!name: there is no predicate a/b"}, true},
 		{"move name 1", []string{"!(invalid)"}, true},
+		{"pin name film 1", []string{"Predicate name is pinned to group 1.\nPredicate film is pinned to group 1.\n"}, false},
+		{"tablets", []string{"-          group 1\n"}, false},
+		{"unpin name", []string{"Predicate name is not pinned.\n"}, false},
+		{"pin name 9", []string{"!group: there is no group 9"}, true},
+		{"pin name film", []string{`!GROUP: "film" is not a number`}, true},
+		{"unpin nobody", []string{"!name: there is no predicate nobody"}, true},
+		{"join name", []string{"!predicate name is not split"}, true},
 		{"cancel-move 99", []string{"!id: there is no move 99"}, true},
 		{"operations 99", []string{"!no operation"}, true},
 		{"statu", []string{"!unknown command \"statu\" for \"dragg cluster\""}, true},

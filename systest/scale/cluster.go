@@ -22,8 +22,8 @@ const (
 	// Intervals of a real group's leader; see package alpha/leader.
 	reportInterval       = 500 * time.Millisecond
 	reportsPerLoadReport = 8
-	// copyBytesPerSecond is the speed at which a group receives a tablet.
-	copyBytesPerSecond = 100 << 20
+	// copyBytesPerSecond is the speed at which a group receives a tablet: the default of --move-rate.
+	copyBytesPerSecond = 64 << 20
 	// meanTabletBytes is the mean size of a tablet.
 	meanTabletBytes = 200 << 20
 )
@@ -38,6 +38,10 @@ type modelCluster struct {
 	streamBytes atomic.Int64
 	// streamBatches is the number of these batches.
 	streamBatches atomic.Int64
+
+	movesMu   sync.Mutex
+	moves     int // guarded by movesMu; number of tablets that are being copied
+	peakMoves int // guarded by movesMu; the maximum of moves so far
 }
 
 // group models the Alphas of a group.
@@ -91,6 +95,21 @@ func (g *group) start() {
 
 // wait waits until all groups have ended.
 func (c *modelCluster) wait() { c.wg.Wait() }
+
+// countMoves changes the number of tablets that are being copied.
+func (c *modelCluster) countMoves(change int) {
+	c.movesMu.Lock()
+	defer c.movesMu.Unlock()
+	c.moves += change
+	c.peakMoves = max(c.peakMoves, c.moves)
+}
+
+// mostMoves returns the highest number of tablets that were copied at the same time.
+func (c *modelCluster) mostMoves() int {
+	c.movesMu.Lock()
+	defer c.movesMu.Unlock()
+	return c.peakMoves
+}
 
 // addNode adds an Alpha to the group.
 func (g *group) addNode() error {
@@ -186,6 +205,8 @@ func (g *group) apply(b *pb.StreamBatch) {
 
 // receiveTablet models the move of a tablet to this group.
 func (g *group) receiveTablet(t *pb.Tablet) {
+	g.c.countMoves(1)
+	defer g.c.countMoves(-1)
 	defer func() {
 		g.mu.Lock()
 		defer g.mu.Unlock()

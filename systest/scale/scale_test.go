@@ -15,7 +15,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"dragg/cluster/placement"
 	"dragg/graph"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/zero"
@@ -23,10 +25,11 @@ import (
 	"dragg/zero/state"
 )
 
-// go test -v ./systest/scale -args -sizes 300x10000 -interval 8m measures a cluster.
+// go test -v ./systest/scale -args -sizes 300x10000 measures a cluster.
 var (
-	sizes    = flag.String("sizes", "9x100", "sizes of clusters, as numbers of Alphas and tablets: 9x1000,300x100000")
-	interval = flag.Duration("interval", 5*time.Second, "time between two moves that balance the groups, as in dragg zero --rebalance-interval")
+	sizes    = flag.String("sizes", fmt.Sprintf("9x100,%dx%d", seed.Rounds(60, 300), seed.Rounds(600, 10_000)),
+		"sizes of clusters, as numbers of Alphas and tablets: 9x1000,300x100000")
+	interval = flag.Duration("interval", 0, "time between two moves that balance two groups, as in dragg zero --rebalance-interval; 0 for its default")
 	balance  = flag.Duration("balance", 12*time.Hour, "simulated time after which the groups must be balanced; 0 skips this part")
 )
 
@@ -108,16 +111,24 @@ func measureCluster(t *testing.T, groups, tablets int) {
 	}
 }
 
-// measureBalance logs two durations. First a node of the first group is down, and the last group is new: the first duration ends when the
-// new group has almost as much data as the others. Then the node returns: the second duration ends when all groups have about the same
-// size.
+// maxShareTime is the simulated time in which a new group must have its share with the default policy, if an average group of the cluster
+// has at most maxShareBytes, and if there are at least minShareGroups to give it.
+const (
+	maxShareTime   = 15 * time.Minute
+	maxShareBytes  = 25 << 30
+	minShareGroups = 20
+)
+
+// measureBalance logs three durations. First a node of the first group is down, and the last group is new: the first duration ends when
+// the new group has almost as much data as the others. Then the node returns: the second duration ends when all groups have about the same
+// size. The third one is the time until several further groups have their share, which they must receive at the same time.
 func measureBalance(t *testing.T, c *modelCluster) {
 	total := int64(0)
 	for _, g := range c.groups {
 		total += g.bytes()
 	}
 	average := total / int64(len(c.groups))
-	wait := func(event string, condition func() bool) {
+	wait := func(event string, condition func() bool) time.Duration {
 		t.Helper()
 		started, cpu := time.Now(), cpuTime()
 		for !condition() {
@@ -127,14 +138,30 @@ func measureBalance(t *testing.T, c *modelCluster) {
 			time.Sleep(10 * time.Second)
 		}
 		t.Logf("%s after %v; processor time %.1f s", event, time.Since(started).Round(time.Second), (cpuTime() - cpu).Seconds())
+		return time.Since(started)
 	}
 	first, last := c.groups[0], c.groups[len(c.groups)-1]
 	first.setDown(0, true)
-	wait("a node is down, and the new group has 70 % of the average", func() bool { return last.bytes() > average*7/10 })
+	share := (total - first.bytes()) / int64(len(c.groups)-1)
+	took := wait("a node is down, and the new group has 85 % of its share", func() bool { return last.bytes() > share*85/100 })
+	if *interval == 0 && average <= maxShareBytes && len(c.groups) >= minShareGroups && took > maxShareTime {
+		t.Errorf("the new group has its share only after %v", took)
+	}
 	first.setDown(0, false)
 	wait("the node is back, and no group has more than 120 % of the average", func() bool {
 		return !slices.ContainsFunc(c.groups, func(g *group) bool { return g.bytes() > average*12/10 })
 	})
+	const further = 3
+	if err := c.addGroups(further); err != nil {
+		t.Fatal(err)
+	}
+	added, average := c.groups[len(c.groups)-further:], total/int64(len(c.groups))
+	wait("three further groups have 70 % of the average", func() bool {
+		return !slices.ContainsFunc(added, func(g *group) bool { return g.bytes() <= average*7/10 })
+	})
+	if n := c.mostMoves(); n < further || n > placement.DefaultMaxMoves {
+		t.Errorf("up to %d tablets have moved at the same time, want %d to %d", n, further, placement.DefaultMaxMoves)
+	}
 }
 
 // measureState logs the size of Zero's state, the time to save and to load it, and the time to apply a schema change.

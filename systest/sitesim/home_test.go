@@ -29,9 +29,11 @@ func withSites(t *testing.T, n int, configure func(*alpha.Config), test func(*si
 		}
 		w.define(w.sites[0], "marker: string @index(exact) .\nemail: string @index(exact) @unique .")
 		w.commit(w.sites[0], `_:n <name> "first" .`)
-		w.changeTopology(w.sites[0], w.addMissing)
-		for _, s := range w.sites {
-			w.awaitJoined(s)
+		if n > 1 {
+			w.changeTopology(w.sites[0], w.addMissing)
+			for _, s := range w.sites {
+				w.awaitJoined(s)
+			}
 		}
 		test(w)
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/cluster/placement"
 	"dragg/cluster/topology"
 	"dragg/internal/await"
 	"dragg/protos/pb"
@@ -40,6 +41,38 @@ func (l *life) split(a arguments) error {
 		l.beginMove(l.site(a), a[1], uid)
 	}
 	return nil
+}
+
+// joinParts asks for the join of a predicate. The next steps run while its first move begins, in the middle, or after its end.
+func (l *life) joinParts(a arguments) error {
+	s := l.site(a)
+	if _, err := s.control.Move(l.Context(), &pb.MoveStep{Predicate: a[1], Kind: pb.MoveKind_MOVE_WANT_JOIN}); err != nil {
+		return nil //nolint:nilerr // the predicate is not split
+	}
+	isJoining := func(t *pb.Tablet) bool { return t.Namespace == 0 && t.Predicate == a[1] && t.WantsJoin }
+	switch k := a.number(2); {
+	case k < 3:
+		return nil
+	case k < 7 || l.cut != nil: // a site that is cut off can delay the join
+		for range 50 { // until two parts are being copied into one
+			if tablets := s.state().Tablets; slices.ContainsFunc(tablets, placement.IsAbsorbed) || !slices.ContainsFunc(tablets, isJoining) {
+				break
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+		return nil
+	}
+	return await.Poll("the end of the join", func() bool { return !slices.ContainsFunc(s.state().Tablets, isJoining) })
+}
+
+// pin pins a predicate to a group, and waits until it is there, or unpins it.
+func (l *life) pin(a arguments) error {
+	s, group := l.site(a), uint32(a.number(2)%(1+groups))
+	_, err := s.control.Move(l.Context(), &pb.MoveStep{Predicate: a[1], Kind: pb.MoveKind_MOVE_PIN, To: group})
+	if err != nil || group == 0 || l.cut != nil {
+		return nil //nolint:nilerr // the predicate does not exist
+	}
+	return await.Poll("the move of a pinned predicate", func() bool { return s.groupsOf(a[1])[0] == group })
 }
 
 func (l *life) replaceNode(a arguments) error {

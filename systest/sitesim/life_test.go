@@ -142,6 +142,8 @@ var steps = []stepKind{
 
 	{"move", "sp", 6, (*life).move},
 	{"split", "spn", 5, (*life).split},
+	{"join-parts", "spk", 5, (*life).joinParts},
+	{"pin", "spk", 2, (*life).pin},
 	{"replace", "sk", 2, (*life).replaceNode},
 	{"crash", "sk", 3, (*life).crash},
 	{"restart", "s", 2, (*life).restart},

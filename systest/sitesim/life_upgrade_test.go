@@ -61,7 +61,7 @@ func drawUpgrade(rng *rand.Rand, sites int) []string {
 		script = append(script, fmt.Sprint("upgrade ", node%sites, node/sites, rng.IntN(2)))
 		add(5, writes+changes+"past")
 	}
-	add(30, writes+changes+"past term restore-part")
+	add(30, writes+changes+"past term restore-part join-parts pin")
 	script = append(script, "past 0", "stream 0", "backup 0 1", fmt.Sprint("restore ", rng.IntN(10)))
 	add(5, "create set")
 	return script

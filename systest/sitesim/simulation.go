@@ -192,7 +192,7 @@ func (s *site) hasJoined(ctx context.Context) bool {
 	return err == nil && st.Site.GetJoinedTs() != 0
 }
 
-// move begins to move or to split a random predicate.
+// move begins to move, to split or to join a random predicate.
 func (s *site) move(ctx context.Context, rng *rand.Rand) {
 	st, err := s.zero.State(ctx)
 	if err != nil || len(st.Tablets) == 0 {
@@ -200,7 +200,10 @@ func (s *site) move(ctx context.Context, rng *rand.Rand) {
 	}
 	t := st.Tablets[rng.IntN(len(st.Tablets))]
 	step := &pb.MoveStep{Namespace: t.Namespace, Predicate: t.Predicate, Kind: pb.MoveKind_MOVE_BEGIN, To: 3 - t.Group}
-	if rng.IntN(2) == 0 && !schema.IsReserved(t.Predicate) {
+	switch {
+	case schema.FirstUID(t.Predicate) != 0 && rng.IntN(2) == 0:
+		step.Kind = pb.MoveKind_MOVE_WANT_JOIN
+	case rng.IntN(2) == 0 && !schema.IsReserved(t.Predicate):
 		step.SplitAt = 1 + rng.Uint64N(10)
 	}
 	_, _ = s.zero.Move(ctx, step) // it may be moving already, or have a @crdt

@@ -40,7 +40,8 @@ func Cluster() *cobra.Command {
 		showCommand("groups", "Show the leader, members and size of each group", showGroups),
 		showCommand("tablets", "Show the group, size and load of each tablet", showTablets),
 		addNode(), removeNode(), transferLeader(), drain(), undrain(),
-		moveTablet(), splitTablet(), showCommand("moves", "Show the running moves and their progress", showMoves), cancelMove(),
+		moveTablet(), splitTablet(), joinParts(), pin(), unpin(),
+		showCommand("moves", "Show the running moves and their progress", showMoves), cancelMove(),
 		operations(), rebalance(),
 	)
 	cmd.AddCommand(oldClusterCommands()...)
@@ -226,7 +227,7 @@ func showTablets(ctx context.Context, o *Operation) error {
 	}
 	var rows [][]any
 	for _, t := range a.Tablets {
-		size, load, moving := "", "", ""
+		size, load, moving, pinned := "", "", "", ""
 		if t.Bytes != nil {
 			size = formatBytes(*t.Bytes)
 		}
@@ -236,9 +237,12 @@ func showTablets(ctx context.Context, o *Operation) error {
 		if t.MovingTo != 0 {
 			moving = fmt.Sprintf("group %d", t.MovingTo)
 		}
-		rows = append(rows, []any{t.Predicate, t.Group, size, load, t.Epoch, moving})
+		if t.PinnedTo != 0 {
+			pinned = fmt.Sprintf("group %d", t.PinnedTo)
+		}
+		rows = append(rows, []any{t.Predicate, t.Group, size, load, t.Epoch, moving, pinned})
 	}
-	return o.printTable("PREDICATE GROUP SIZE LOAD EPOCH MOVING-TO", rows)
+	return o.printTable("PREDICATE GROUP SIZE LOAD EPOCH MOVING-TO PINNED-TO", rows)
 }
 
 func showStatus(ctx context.Context, o *Operation) error {

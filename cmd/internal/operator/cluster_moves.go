@@ -193,7 +193,7 @@ func (w *moveWatcher) wait(ctx context.Context, op admin.Operation) error {
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("move %s continues; dragg cluster operations %s shows its outcome: %w", op.ID, op.ID, ctx.Err())
+			return fmt.Errorf("%s %s continues; dragg cluster operations %s shows its outcome: %w", op.Kind, op.ID, op.ID, ctx.Err())
 		case <-ticker.C:
 		}
 	}
@@ -214,6 +214,9 @@ func (w *moveWatcher) printResult(op admin.Operation, raw []byte) error {
 		if err := cli.PrintJSON(w.out, raw); err != nil {
 			return err
 		}
+	}
+	if op.Kind == "join" {
+		return w.printJoin(op)
 	}
 	if op.Outcome == admin.OutcomeName(pb.MoveOutcome_ENDED_BASE_TOO_OLD) {
 		return fmt.Errorf("predicate %s stays in group %d: %s: %w", op.Predicate, op.From, op.Reason, errBaseTooOld)
@@ -240,20 +243,30 @@ func durationBetween(began, ended string) (time.Duration, bool) {
 
 // printProgress prints the progress of a move if it has changed.
 func (w *moveWatcher) printProgress(ctx context.Context, op admin.Operation) {
+	if op.Kind == "join" {
+		w.printLine(op.Reason)
+		return
+	}
 	raw, err := w.Send(ctx, http.MethodGet, "/v1/moves", nil)
 	var all admin.Moves
 	if err != nil || w.Read(raw, &all) != nil {
 		return // the next call requests the progress again
 	}
 	for _, m := range all.Moves {
-		line := fmt.Sprintf("%s: %s received", cmp.Or(m.Step, m.Phase), formatBytes(m.Bytes))
-		if fmt.Sprint(m.ID) != op.ID || line == w.lastMessage {
-			continue
+		if fmt.Sprint(m.ID) == op.ID {
+			w.printLine(fmt.Sprintf("%s: %s received", cmp.Or(m.Step, m.Phase), formatBytes(m.Bytes)))
 		}
-		w.lastMessage = line
-		if _, err := fmt.Fprintln(w.progress, line); err != nil {
-			return // the output is closed, which does not matter
-		}
+	}
+}
+
+// printLine prints a line of the progress, unless it equals the last one.
+func (w *moveWatcher) printLine(line string) {
+	if line == w.lastMessage {
+		return
+	}
+	w.lastMessage = line
+	if _, err := fmt.Fprintln(w.progress, line); err != nil {
+		return // the output is closed, which does not matter
 	}
 }
 
@@ -297,7 +310,7 @@ func cancelMove() *cobra.Command {
 func operations() *cobra.Command {
 	o := &Operation{}
 	return o.add(&cobra.Command{
-		Use: "operations [ID]", Short: "Show moves and drains, with their outcomes", Args: cobra.MaximumNArgs(1),
+		Use: "operations [ID]", Short: "Show moves, drains and joins, with their outcomes", Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var a admin.Operations
 			if len(args) == 0 {
@@ -319,7 +332,12 @@ func (o *Operation) operations(all []admin.Operation) error {
 	var rows [][]any
 	for _, op := range all {
 		what := fmt.Sprintf("node %d of group %d", op.Node, op.From)
-		if op.Kind == "move" {
+		switch {
+		case op.Kind == "join":
+			what = fmt.Sprintf("%s in group %d", op.Predicate, op.To)
+		case op.Kind == "move" && op.From == op.To:
+			what = fmt.Sprintf("%s and its next part in group %d", op.Predicate, op.To)
+		case op.Kind == "move":
 			what = fmt.Sprintf("%s: %d to %d", op.Predicate, op.From, op.To)
 		}
 		took := ""

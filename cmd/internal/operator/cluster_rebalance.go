@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -34,14 +35,17 @@ func showPlan(ctx context.Context, o *Operation) error {
 	}
 	var rows [][]any
 	for _, m := range p.Moves {
+		if m.SplitAt != "" {
+			m.Reason += "; it is split at " + m.SplitAt
+		}
 		rows = append(rows, []any{m.Predicate, m.From, m.To, formatBytes(m.Bytes), permille(m.Gain), m.Reason})
 	}
 	if err := o.printTable("PREDICATE FROM TO SIZE GAIN REASON", rows); err != nil {
 		return err
 	}
-	notes := p.Blocked
+	notes := slices.Concat(p.Blocked, p.Notes, p.Waiting)
 	if p.Off {
-		notes = append(notes, "the policy is off; only dragg cluster rebalance run starts moves")
+		notes = append(notes, "the policy is off; only dragg cluster rebalance run starts moves, apart from drains, pins and joins")
 	}
 	for _, n := range notes {
 		if _, err := fmt.Fprintln(o.out, "\n! "+n); err != nil {
@@ -73,6 +77,8 @@ func (s *permille) Set(text string) error {
 type policyFlags struct {
 	on, off  bool
 	split    bool
+	together bool
+	maxMoves uint32
 	interval time.Duration
 	minGain  permille
 	minBytes cli.Size
@@ -85,6 +91,8 @@ func (f *policyFlags) change(changed func(flag string) bool) map[string]any {
 		"on":        func() { out["off"] = !f.on },
 		"off":       func() { out["off"] = f.off },
 		"split":     func() { out["split"] = f.split },
+		"together":  func() { out["together"] = f.together },
+		"max-moves": func() { out["max_moves"] = f.maxMoves },
 		"interval":  func() { out["interval_ms"] = f.interval.Milliseconds() },
 		"min-gain":  func() { out["min_gain"] = int(f.minGain) },
 		"min-bytes": func() { out["min_bytes"] = int64(f.minBytes) },
@@ -115,16 +123,18 @@ func policy() *cobra.Command {
 				state = "off"
 			}
 			interval := time.Duration(p.IntervalMs) * time.Millisecond
-			return o.printTable("STATE INTERVAL MIN-GAIN MIN-BYTES SPLIT", [][]any{
-				{state, interval, permille(p.MinGain), formatBytes(p.MinBytes), p.Split},
+			return o.printTable("STATE INTERVAL MIN-GAIN MIN-BYTES SPLIT TOGETHER MAX-MOVES", [][]any{
+				{state, interval, permille(p.MinGain), formatBytes(p.MinBytes), p.Split, p.Together, p.MaxMoves},
 			})
 		},
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&f.on, "on", false, "enable automatic moves")
 	flags.BoolVar(&f.off, "off", false, "disable automatic moves")
-	flags.BoolVar(&f.split, "split", false, "split a predicate that has most of the data of its group; a split cannot be undone")
-	flags.DurationVar(&f.interval, "interval", 0, "minimum time between two moves, at least 1s")
+	flags.BoolVar(&f.split, "split", false, "split a predicate that has most of the data of its group")
+	flags.BoolVar(&f.together, "together", false, "place predicates that are used together in one group; --together=false ends this")
+	flags.Uint32Var(&f.maxMoves, "max-moves", 0, "maximum number of groups that receive tablets at the same time")
+	flags.DurationVar(&f.interval, "interval", 0, "time between two moves that balance the same two groups, at least 1s")
 	flags.Var(&f.minGain, "min-gain", "minimum improvement by moves between two groups, in percent of the data and load of two average groups")
 	flags.Var(&f.minBytes, "min-bytes", "minimum size difference between groups, such as 1GiB")
 	cmd.MarkFlagsMutuallyExclusive("on", "off")

@@ -52,7 +52,7 @@ func (f *zeroFlags) add(flags *pflag.FlagSet) {
 		"gRPC host:port of Zeros of a running cluster to join, with an --idx that was never used there")
 	flags.IntVar(&f.cfg.Replicas, "replicas", 0, "number of voters per group; 0 keeps the cluster's value, initially 1")
 	flags.DurationVar(&f.cfg.RebalanceInterval, "rebalance-interval", f.cfg.RebalanceInterval,
-		"time between two moves that rebalance the groups; 0 disables them; a policy set with the API takes precedence")
+		"time between two moves that balance the same two groups; 0 disables them; a policy set with the API takes precedence")
 }
 
 // config returns the configuration of a Zero that runs in a process of its own.

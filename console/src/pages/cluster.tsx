@@ -93,6 +93,8 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
   const { nodes, groups, moves, operations, plan } = state;
   const silent = nodes.filter((n) => n.unresponsive).length;
   const drains = operations.filter((o) => o.kind === "drain" && o.state === "running");
+  const joins = operations.filter((o) => o.kind === "join");
+  const notes = groups.length > 2 ? [...plan.notes, ...plan.waiting] : [];
   return (
     <section class="panel" aria-label="Groups">
       <div class="head">
@@ -112,7 +114,7 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
           plan.moves.length > 0 && (
             <span class="row">
               <span class="dim" title={plan.moves.map((m) => `${m.predicate}: ${m.reason}`).join("\n")}>
-                Groups are uneven:{" "}
+                Planned moves:{" "}
                 {plan.moves
                   .map((m) => `${m.predicate} → group ${m.to}`)
                   .slice(0, 2)
@@ -137,7 +139,8 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
         ))}
         {moves.map((m) => (
           <li class="row" key={m.id}>
-            <code>{m.predicate}</code> moves from group {m.from} to {m.to}
+            <code>{m.predicate}</code>{" "}
+            {m.from === m.to ? `is joined with its next part in group ${m.to}` : `moves from group ${m.from} to ${m.to}`}
             {m.step && `: ${m.step}, ${formatBytes(m.bytes)}`}
             <button disabled={operatorRefusal.value !== ""} onClick={() => act(() => cancelMove(m.id))}>
               Cancel
@@ -147,6 +150,16 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
         {drains.map((o) => (
           <li class="row" key={o.id}>
             Node {o.node} is being drained. {o.reason}
+          </li>
+        ))}
+        {joins.map((o) => (
+          <li class="row" key={o.id}>
+            <code>{o.predicate}</code> is being joined: {o.reason}
+          </li>
+        ))}
+        {notes.map((note) => (
+          <li class="row small dim" key={note}>
+            Rebalancing: {note}
           </li>
         ))}
       </ul>

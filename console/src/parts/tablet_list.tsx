@@ -1,5 +1,5 @@
 import { h, useMemo, useState } from "../../lib/preact.js";
-import { type ClusterState, moveTablet, type Tablet } from "../server/cluster.ts";
+import { type ClusterState, joinParts, moveTablet, pinTablet, type Tablet } from "../server/cluster.ts";
 import { operatorRefusal } from "../server/permissions.ts";
 import { isReserved } from "../server/schema.ts";
 import { formatBytes } from "./format.ts";
@@ -18,7 +18,7 @@ const columns: [Column, string][] = [
   ["load", "Requests a second"],
 ];
 
-/** TabletList shows all tablets, and moves them to other groups. */
+/** TabletList shows all tablets, and moves, pins and joins them. */
 export function TabletList({ state, act }: Properties) {
   const [wanted, setWanted] = useState("");
   const [order, setOrder] = useState<Column>("bytes");
@@ -74,12 +74,21 @@ function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: number[]; act
     <div role="row" class="tablet">
       <div role="cell">
         <code>{t.predicate}</code>
+        {t.predicate.includes("@") && (
+          <button
+            aria-label={`Join ${t.predicate} and the other parts`}
+            disabled={operatorRefusal.value !== ""}
+            onClick={() => act(() => joinParts(t))}
+          >
+            Join parts
+          </button>
+        )}
       </div>
       <div role="cell">
         {groups.length > 1 && !t.moving_to ? (
           <select
             aria-label={`Group of ${t.predicate}`}
-            disabled={operatorRefusal.value !== ""}
+            disabled={operatorRefusal.value !== "" || t.pinned_to === t.group}
             value={t.group}
             onChange={(e) => act(() => moveTablet(t, Number(e.currentTarget.value)))}
           >
@@ -87,10 +96,20 @@ function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: number[]; act
               <option>{g}</option>
             ))}
           </select>
-        ) : t.moving_to ? (
+        ) : t.moving_to && t.moving_to !== t.group ? (
           `${t.group} → ${t.moving_to}`
         ) : (
           t.group
+        )}
+        {(groups.length > 1 || t.pinned_to > 0) && (
+          <button
+            aria-label={`${t.pinned_to ? "Unpin" : "Pin"} ${t.predicate}`}
+            title={t.pinned_to ? `Pinned to group ${t.pinned_to}` : "Keep it in this group"}
+            disabled={operatorRefusal.value !== ""}
+            onClick={() => act(() => pinTablet(t, !t.pinned_to))}
+          >
+            {t.pinned_to ? "Unpin" : "Pin"}
+          </button>
         )}
       </div>
       <div role="cell" class="number">

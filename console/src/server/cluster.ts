@@ -26,6 +26,7 @@ export interface Tablet {
   predicate: string;
   group: number;
   moving_to: number;
+  pinned_to: number; // 0 if it is not pinned
   bytes: number | null;
   load: number | null; // reads and writes per second
 }
@@ -42,7 +43,7 @@ export interface Move {
 
 export interface Operation {
   id: string;
-  kind: "move" | "drain";
+  kind: "move" | "drain" | "join";
   state: "running" | "done" | "failed";
   reason: string;
   predicate: string;
@@ -76,6 +77,8 @@ export interface Sites {
 
 export interface Plan {
   blocked: string[];
+  notes: string[];
+  waiting: string[];
   moves: { predicate: string; from: number; to: number; reason: string }[];
 }
 
@@ -131,6 +134,11 @@ export const drain = (node: number, on: boolean) => change("POST", `nodes/${node
 export const makeLeader = (group: number, node: number) => change("POST", `groups/${group}/leader`, { node });
 export const moveTablet = (t: Tablet, group: number) =>
   change("POST", `tablets/${encodeURIComponent(t.predicate)}/move`, { group, namespace: t.namespace });
+export function pinTablet(t: Tablet, on: boolean) {
+  const path = `tablets/${encodeURIComponent(t.predicate)}/pin`;
+  return on ? change("PUT", path, { group: t.group, namespace: t.namespace }) : change("DELETE", `${path}?namespace=${t.namespace}`);
+}
+export const joinParts = (t: Tablet) => change("POST", `tablets/${encodeURIComponent(t.predicate)}/join`, { namespace: t.namespace });
 export const cancelMove = (id: number) => change("DELETE", `moves/${id}`);
 export const cancelQuery = (id: number) => change("DELETE", `queries/${id}`);
 export const rebalance = () => change("POST", "rebalance/run");
