@@ -2,6 +2,8 @@ package zero
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +12,7 @@ import (
 	"dragg/cluster/placement"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -181,6 +184,41 @@ func TestBalancerGathersAndFollowsPins(t *testing.T) {
 	e.st.Policy.Off, e.st.Tablets[0].Pin = true, 2
 	e.expect(t, "a pin", time.Second, "p0 to 2")
 	e.expect(t, "nothing else", time.Hour, "")
+}
+
+// The predicates of two queries that overlap end in one group, in whichever order Zero learns of the queries and the moves end. No
+// tablet moves twice.
+func TestBalancerGathersOverlappingSets(t *testing.T) {
+	for _, n := range seed.Series(t, 300) {
+		rng := rand.New(rand.NewPCG(n, 0))
+		e := newBalancerTest(make([]uint32, 8)...)
+		e.st.Members, e.st.Policy = append(e.st.Members, &pb.Member{Id: 9, Group: 3}), defaultPolicy(defaultInterval)
+		for i, tb := range e.st.Tablets {
+			tb.Group, e.st.Loads[i].Bytes, e.st.Loads[i].Rate = 1+rng.Uint32N(3), rng.Int64N(2<<20), float64(rng.IntN(1000))
+		}
+		sets := [][]string{{"p0", "p1", "p2", "p3"}, {"p0", "p3", "p4"}}
+		for range 60 {
+			if i := rng.IntN(4); i < len(sets) {
+				e.st.UsedTogether = append(e.st.UsedTogether, &pb.PredicateSet{Predicates: sets[i], Requests: 1e4})
+				sets = slices.Delete(sets, i, i+1)
+			}
+			rng.Shuffle(len(e.st.UsedTogether), reflect.Swapper(e.st.UsedTogether))
+			e.now = e.now.Add(time.Second)
+			moves, _ := e.b.next(e.now, e.st)
+			for i, tb := range e.st.Tablets {
+				if k := slices.IndexFunc(moves, func(m placement.Move) bool { return m.Predicate.Name == tb.Predicate }); k >= 0 {
+					tb.Move = &pb.Move{Id: tb.Incarnation + 100, To: uint32(moves[k].To)}
+					e.b.recordMove(e.now, moves[k], tb.Move.Id)
+				} else if tb.Move != nil && rng.IntN(2) == 0 {
+					e.move(i, tb.Move.To)
+					tb.Move = nil
+				}
+			}
+		}
+		if slices.ContainsFunc(e.st.Tablets[:5], func(tb *pb.Tablet) bool { return tb.Group != e.st.Tablets[0].Group || len(tb.PreviousCopies) > 1 }) {
+			t.Fatalf("seed %d: %v", n, e.st.Tablets[:5])
+		}
+	}
 }
 
 // Zero adds up the requests of all Alphas, forgets them slowly, and keeps only the most frequent sets.
