@@ -155,7 +155,7 @@ func (n *Node) build() {
 		Pool: n.cfg.SitePool, Logger: n.lg, Leases: leases,
 	})
 	n.leader = leader.New(leader.Config{
-		Feeds: n.feeds, Sites: n.sites, TakeSamples: n.txns.TakeSamples,
+		Feeds: n.feeds, Sites: n.sites, Txns: n.txns,
 		ID: n.id, Zero: n.zero, Shard: n.shard, Raft: n.raft, Peers: n.peers, Status: n.status, Logger: n.lg, ZeroName: n.cfg.ZeroName,
 		TxnAbortAfter: n.cfg.TxnAbortAfter, CompareInterval: n.cfg.CompareInterval, MoveBytesPerSecond: n.cfg.MoveBytesPerSecond,
 	})

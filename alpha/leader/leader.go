@@ -14,7 +14,6 @@ import (
 	"dragg/alpha/site"
 	"dragg/cluster"
 	"dragg/graph"
-	"dragg/protos/pb"
 	"dragg/raftgroup"
 	"dragg/raftgroup/raftlog"
 )
@@ -28,6 +27,7 @@ type Config struct {
 	Peers  *peers.Peers
 	Feeds  *feed.Runner
 	Sites  *site.Exchange
+	Txns   Sampler
 	Status chan struct{} // receives a value when the group's status may have changed
 	Logger *slog.Logger
 
@@ -35,9 +35,6 @@ type Config struct {
 	TxnAbortAfter      time.Duration // idle time after which a transaction is aborted
 	CompareInterval    time.Duration // pause between comparisons of replicas; negative to disable them
 	MoveBytesPerSecond int           // limits the rate at which tablets move to this group
-
-	// TakeSamples returns the predicates that requests have used together since its last call, and turns the sampling on or off.
-	TakeSamples func(on bool) []*pb.PredicateSet
 }
 
 // Leader performs the duties of the group's leader while this member leads: it proposes Zero's events, aborts idle transactions, adjusts
