@@ -19,6 +19,7 @@ import (
 	"dragg/internal/await"
 	"dragg/internal/seed"
 	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // mover moves tablets between groups, one at a time.
@@ -26,6 +27,7 @@ type mover struct {
 	z         *cluster.Client
 	groups    []uint32
 	successes atomic.Int64
+	joins     int // number of successes that were joins
 	givenUp   int
 	splitUpto uint64 // highest uid at which to split tablets; 0 disables splits and joins
 	durations []time.Duration
@@ -73,8 +75,9 @@ func (m *mover) moveOne(ctx context.Context, rng *rand.Rand, prefixes []string) 
 	if m.splitUpto > 0 && rng.IntN(2) == 0 {
 		step.SplitAt = 1 + rng.Uint64N(m.splitUpto)
 	}
-	if m.splitUpto > 0 && rng.IntN(3) == 0 {
-		step.Kind = pb.MoveKind_MOVE_BEGIN_JOIN // it fails unless the next part is in the same group
+	later := slices.DeleteFunc(those, func(t *pb.Tablet) bool { return schema.FirstUID(t.Predicate) == 0 })
+	if len(later) > 0 && rng.IntN(3) == 0 { // the join fails unless the second part is in the group of the first
+		step = &pb.MoveStep{Predicate: schema.PredicateOf(later[rng.IntN(len(later))].Predicate), Kind: pb.MoveKind_MOVE_BEGIN_JOIN}
 	}
 	r, err := m.z.Move(ctx, step)
 	if err != nil {
@@ -84,9 +87,12 @@ func (m *mover) moveOne(ctx context.Context, rng *rand.Rand, prefixes []string) 
 	for ctx.Err() == nil {
 		st, err := m.z.State(ctx)
 		if err == nil {
-			switch now := tabletOf(st, t.Predicate); {
+			switch now := tabletOf(st, step.Predicate); {
 			case now.GetIncarnation() == id:
 				m.successes.Add(1)
+				if step.Kind == pb.MoveKind_MOVE_BEGIN_JOIN {
+					m.joins++
+				}
 				m.durations = append(m.durations, time.Since(start))
 				return
 			case now.GetMove().GetId() != id:
@@ -104,7 +110,8 @@ func (m *mover) String() string {
 	if len(m.durations) > 0 {
 		median = m.durations[len(m.durations)/2]
 	}
-	return fmt.Sprintf("%d moves, %d aborted, median duration %v", m.successes.Load(), m.givenUp, median.Round(time.Millisecond))
+	return fmt.Sprintf("%d moves including %d joins, %d aborted, median duration %v",
+		m.successes.Load(), m.joins, m.givenUp, median.Round(time.Millisecond))
 }
 
 // Moves of tablets lose no data and preserve snapshot isolation, and writes continue. The bank workload runs on two groups while

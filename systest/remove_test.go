@@ -42,7 +42,10 @@ func TestRemoveNode(t *testing.T) {
 	for i := range 200 {
 		b.insert(ctx, clients[c.Alphas[i%3].Name], 1)
 	}
-	await.Until(t, "three voters", func() bool { return len(groupState(t, c)) == 3 })
+	await.Until(t, "three voters", func() bool {
+		st, err := c.Zero().State(ctx)
+		return err == nil && len(groupState(t, c)) == 3 && len(st.Joining) == 0
+	})
 
 	var gone *Node
 	for id, m := range groupState(t, c) {
