@@ -1,38 +1,22 @@
 package adapter
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"github.com/prometheus/client_golang/prometheus"
 
-	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
-)
-
-// Predicates of the graph node in which an adapter stores its state.
-const (
-	namePredicate     = "adapter.name"
-	positionPredicate = "adapter.position" // position in the database up to which the graph has its transactions
-	timePredicate     = "adapter.time"     // time of the last of these transactions
-	writtenPredicate  = "adapter.written"  // written by each transaction of the adapter, which recognizes its transactions by this
-	errorPredicate    = "adapter.error"
-	// ownPredicate is "true" if the graph had no rows before the first copy. If that copy is interrupted, the next one may then delete rows
-	// that are no longer in the database.
-	ownPredicate = "adapter.own_rows"
 )
 
 // Client is a connection to the graph.
@@ -49,66 +33,79 @@ type Config struct {
 	Database Database
 	Mapping  *Mapping
 	Logger   *slog.Logger
-	// Progress receives a line per second during the first copy.
+	// Progress receives the changes that the adapter will make to the database, and a line per second during the first copy.
 	Progress io.Writer
+	// Metrics registers the metrics of Run. It may be nil.
+	Metrics func(...prometheus.Collector) error
 }
 
-// Bridge exchanges transactions between a database and the graph.
+// Bridge exchanges transactions between a database and the graph. One goroutine owns its fields, except readErrors and meter.
 type Bridge struct {
 	cfg      Config
+	mapping  *Mapping // cfg.Mapping, bound to the present tables
 	targets  map[string]target
-	stateUID string
-	readOnly bool // the database refuses writes
-	ownRows  bool // all rows in the graph are from an earlier run that was interrupted
-	prepared bool // the mapping fits the database
-	copying  bool // the first copy has received rows
+	scanner  Scanner // nil if the database is none
+	readOnly bool    // the database refuses writes
+	state    state
 
-	inDatabase *ownWrites      // writes of the adapter to the database
-	inGraph    *ownWrites      // writes of the adapter to the graph
-	sent       graph.Timestamp // timestamp up to which the database has the transactions of the graph
-	applied    graph.Timestamp // the value of sent that is stored in the database
-	sentAt     time.Time       // when it was stored
-	sequence   int             // distinguishes the positions of transactions with the same timestamp
-	received   string          // position in the database up to which the graph has its transactions
-	stored     string          // the value of received that is stored in the graph
-	receivedAt time.Time       // when it was stored
-	failing    bool            // the graph may contain an error of the adapter; see showError
-	readErrors sync.Map        // error by source, if reading its changes has failed and has returned nothing since
+	inDatabase *ownWrites // writes of the adapter to the database
+	inGraph    *ownWrites // writes of the adapter to the graph
+	answers    answers
+	images     images
+	aside      *asideRows
+	doubts     *doubts
+	copied     map[rowID]graph.UID // uids of the rows during the first copy
 
-	progressMu sync.Mutex
-	reported   time.Time // when the last progress was printed; guarded by progressMu
+	readErrors sync.Map // error by source, if reading from it has failed and has returned nothing since
+	meter      *meter
 }
 
 const (
 	// idleInterval is the interval at which positions are stored if there are no transactions.
 	idleInterval = 10 * time.Second
-	retryDelay   = time.Second
-	maxTogether  = 100 // transactions that are written together if the adapter is behind
+	// choreInterval is the interval at which the adapter looks for rows to compare or to try again.
+	choreInterval = 50 * time.Millisecond
+	retryDelay    = time.Second
+	maxTogether   = 100 // transactions that are written together if the adapter is behind
 	// maxUnseen is the maximum number of changed values that the adapter writes to a side whose changes it cannot read. It remembers them
 	// until it has read them.
 	maxUnseen = 10_000
 )
 
-// errCopied ends a call of Database.Read, because the caller has received all rows that it needs.
-var errCopied = errors.New("the first copy is complete")
+var (
+	// errCopied ends a call of Database.Read, because the caller has received all rows that it needs.
+	errCopied = errors.New("the first copy is complete")
+	// errNewVersion ends the exchange, because the adapter must read the definitions of the tables again.
+	errNewVersion = errors.New("a table has changed")
+)
 
 // Run exchanges transactions until ctx ends. It returns an error if it cannot start, for example because the mapping does not fit the
 // database. After a temporary error, it tries again.
 func Run(ctx context.Context, c Config) error {
-	copying := false // rows have arrived, so an internal error does not come from wrong settings of the database
+	m := &meter{}
+	if c.Metrics != nil {
+		if err := c.Metrics(m.collector(c.Mapping.Name)); err != nil {
+			return err
+		}
+	}
+	hasRun, isCopying := false, false // rows have arrived, so an internal error does not come from wrong settings of the database
 	for {
-		b := &Bridge{cfg: c, inDatabase: newOwnWrites(), inGraph: newOwnWrites(), failing: true}
+		b := newBridge(c, m)
 		err := b.start(ctx)
 		if err == nil {
-			return b.exchange(ctx)
+			if err = b.exchange(ctx); !errors.Is(err, errNewVersion) {
+				return err
+			}
+			hasRun = true
+			continue
 		}
-		if b.prepared && ctx.Err() == nil {
+		if b.state.uid != "" && ctx.Err() == nil {
 			b.showError(ctx, err)
 		}
-		copying = copying || b.copying
+		isCopying = isCopying || b.state.isCopying
 		class := fault.ClassOf(err)
-		isTemporary := class == fault.Unavailable || class == fault.Unknown || b.prepared && b.received != "" ||
-			copying && class == fault.Internal
+		isTemporary := class == fault.Unavailable || class == fault.Unknown || hasRun || b.state.isPrepared && b.state.received != "" ||
+			isCopying && class == fault.Internal
 		if ctx.Err() != nil || !isTemporary {
 			return err
 		}
@@ -117,247 +114,98 @@ func Run(ctx context.Context, c Config) error {
 	}
 }
 
-// start makes the first copy, or restores the state of an earlier run.
-func (b *Bridge) start(ctx context.Context) error {
-	if err := b.prepare(ctx); err != nil {
-		return err
-	}
-	if b.received == "" {
-		position, err := b.copyAll(ctx)
-		if err != nil {
-			return err
-		}
-		if err := b.begin(ctx, position); err != nil {
-			return err
-		}
-	} else if err := b.recover(ctx); err != nil {
-		return err
-	}
-	return b.confirm(ctx)
-}
-
-// prepare checks the mapping, creates the schema, and reads the state.
-func (b *Bridge) prepare(ctx context.Context) error {
-	tables, err := b.cfg.Database.Tables(ctx)
-	if err != nil {
-		return err
-	}
-	if err := b.cfg.Mapping.bind(tables); err != nil {
-		return err
-	}
-	if b.targets, err = b.cfg.Mapping.targets(); err != nil {
-		return err
-	}
-	if err := b.alter(ctx); err != nil {
-		return err
-	}
-	name, err := json.Marshal(b.cfg.Mapping.Name)
-	if err != nil {
-		return err
-	}
-	isEmpty, err := b.hasNoRows(ctx)
-	if err != nil {
-		return err
-	}
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{
-		Query: fmt.Sprintf(`{ q(func: eq(%s, %s)) { n as uid position: %s own: %s } }`, namePredicate, name, positionPredicate, ownPredicate),
-		Mutations: []*api.Mutation{{
-			Cond:      "@if(eq(len(n), 0))",
-			SetNquads: fmt.Appendf(nil, "_:state <%s> %s .\n_:state <%s> \"%t\" .\n", namePredicate, name, ownPredicate, isEmpty),
-		}},
-		CommitNow: true,
-	})
-	if err != nil {
-		return err
-	}
-	var found struct {
-		Q []struct {
-			UID, Position string
-			Own           bool
-		}
-	}
-	if err := json.Unmarshal(resp.Json, &found); err != nil {
-		return err
-	}
-	b.stateUID = resp.Uids["state"]
-	if len(found.Q) > 0 {
-		b.stateUID, b.received, b.ownRows = found.Q[0].UID, found.Q[0].Position, found.Q[0].Own
-	}
-	b.prepared = true
-	return nil
-}
-
-// hasNoRows reports whether the graph has no node with the key of a row.
-func (b *Bridge) hasNoRows(ctx context.Context) (bool, error) {
-	query, n := []byte("{\n"), 0
-	for _, t := range b.cfg.Mapping.Tables {
-		if t.Edge == "" {
-			n++
-			query = fmt.Appendf(query, "t%d(func: has(<%s>), first: 1) { uid }\n", n, t.Key)
-		}
-	}
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{Query: string(append(query, '}')), ReadOnly: true})
-	return !bytes.Contains(resp.GetJson(), []byte(`"uid"`)), err
-}
-
-// begin stores the first positions after the copy.
-func (b *Bridge) begin(ctx context.Context, position string) error {
-	ts, err := b.commit(ctx, &mutation{}, 0)
-	if err != nil {
-		return err
-	}
-	b.sent = ts
-	err = b.apply(ctx, nil, time.Now())
-	if b.readOnly = errors.Is(err, ErrReadOnly); err != nil && !b.readOnly {
-		return err
-	}
-	b.received = position
-	_, err = b.write(ctx, nil, position, time.Time{})
-	return err
-}
-
-// recover finds the writes of an earlier run that the change streams will still return, so that the adapter recognizes them.
-func (b *Bridge) recover(ctx context.Context) error {
-	b.stored = b.received
-	applied, err := b.cfg.Database.Apply(ctx, nil)
-	if errors.Is(err, ErrReadOnly) {
-		b.readOnly = true
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	text, _, _ := strings.Cut(applied, ".")
-	ts, err := strconv.ParseUint(text, 10, 64)
-	if err != nil {
-		return fmt.Errorf("the database has stored an invalid position %q for adapter %s", applied, b.cfg.Mapping.Name)
-	}
-	b.sent, b.applied = graph.Timestamp(ts), graph.Timestamp(ts)
-	reading, stop := context.WithCancel(ctx)
-	defer stop()
-	err = b.cfg.Database.Read(reading, b.cfg.Mapping.names(), b.received, func(t *Transaction) error {
-		if t.Applied != "" {
-			b.inDatabase.add(b.cfg.Mapping, t.Rows, t.Applied, t.Time)
-		}
-		if t.Position == "" { // there are no further transactions
-			return errCopied
-		}
-		return nil
-	})
-	if !errors.Is(err, errCopied) {
-		return err
-	}
-	return b.follow(ctx, b.sent, true, func(t *pb.Transaction) error {
-		if !b.isOwn(t) {
-			return nil
-		}
-		rows, err := b.rowsOf(ctx, t.Changes, graph.Timestamp(t.CommitTs))
-		b.inGraph.add(b.cfg.Mapping, rows, fmt.Sprint(t.CommitTs), graph.Timestamp(t.CommitTs).Time())
-		return err
-	})
-}
-
-// isOwn reports whether t is a transaction of this adapter.
-func (b *Bridge) isOwn(t *pb.Transaction) bool {
-	for _, c := range t.Changes {
-		if c.Predicate == writtenPredicate && graph.UID(c.Uid).String() == b.stateUID {
-			return true
-		}
-	}
-	return false
-}
-
-// follow reads the change stream of the graph.
-func (b *Bridge) follow(ctx context.Context, after graph.Timestamp, once bool, visit func(*pb.Transaction) error) error {
-	predicates := []string{"dgraph.type", writtenPredicate}
-	for p := range b.targets {
-		predicates = append(predicates, p)
-	}
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	in, err := b.cfg.Changes.Follow(ctx, &pb.FollowRequest{After: uint64(after), Once: once, Predicates: predicates, Pieces: true})
-	if err != nil {
-		return fault.FromGRPC(err)
-	}
-	for {
-		t, err := wire.ReceiveTransaction(in.Recv)
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if err = fault.FromGRPC(err); fault.ClassOf(err) == fault.Aborted {
-			return fmt.Errorf("the graph has deleted changes after %s that the database has not received: to copy the database again, delete "+
-				"the mapped data in the graph, and change the name in the mapping file", after.Time().Format(time.RFC3339))
-		}
-		if err != nil {
-			return err
-		}
-		if err := visit(t); err != nil {
-			return err
-		}
+func newBridge(c Config, m *meter) *Bridge {
+	return &Bridge{
+		cfg: c, meter: m, inDatabase: newOwnWrites(), inGraph: newOwnWrites(), answers: answers{contested: map[rowID]string{}},
+		images: newImages(), aside: newAsideRows(), doubts: newDoubts(), state: state{isFailing: true},
 	}
 }
 
-// confirm reports the position at which the adapter continues after a restart, so that the graph keeps the changes after it.
-func (b *Bridge) confirm(ctx context.Context) error {
-	if b.readOnly {
-		return nil
-	}
-	_, err := b.cfg.Changes.Confirm(ctx, &pb.ConfirmRequest{Follower: "adapter-" + b.cfg.Mapping.Name, Position: uint64(b.applied)})
-	return fault.FromGRPC(err)
+// reader returns a reader of the graph as of a timestamp, or of the newest data for 0.
+func (b *Bridge) reader(at graph.Timestamp) *reader {
+	return &reader{client: b.cfg.Client, mapping: b.mapping, at: at}
 }
 
 // exchange copies transactions in both directions. It never copies in both directions at the same time, so that each step sees the result
 // of the steps before.
 func (b *Bridge) exchange(ctx context.Context) error {
-	fromDatabase, fromGraph := make(chan *Transaction, maxTogether), make(chan *pb.Transaction, maxTogether)
+	fromDatabase, fromGraph := make(chan *piece, maxTogether), make(chan *pb.Transaction, maxTogether)
+	var readers sync.WaitGroup
+	defer readers.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	after := b.received
-	go b.keepReading(ctx, "database", func() error {
-		return b.cfg.Database.Read(ctx, b.cfg.Mapping.names(), after, func(t *Transaction) error {
-			b.readErrors.Delete("database")
-			if t.Position == "" {
-				return nil
-			}
-			after = t.Position
-			return deliver(ctx, fromDatabase, t)
-		})
-	})
+	after, skip, last := b.state.received, b.state.partial, b.state.sent
+	readers.Go(func() { b.readDatabase(ctx, after, skip, fromDatabase) })
 	if !b.readOnly {
-		last := b.sent
-		go b.keepReading(ctx, "graph", func() error {
-			return b.follow(ctx, last, false, func(t *pb.Transaction) error {
-				b.readErrors.Delete("graph")
-				last = graph.Timestamp(t.CommitTs)
-				return deliver(ctx, fromGraph, t)
-			})
-		})
+		readers.Go(func() { b.readGraph(ctx, last, fromGraph) })
 	}
-	idle := time.NewTicker(idleInterval)
+	idle, chores := time.NewTicker(idleInterval), time.NewTicker(choreInterval)
 	defer idle.Stop()
+	defer chores.Stop()
+	reloads, desk := &reloader{found: make(chan []rowID)}, &desk{}
 	for {
-		received, sent := fromDatabase, fromGraph // nil while the adapter must not write to the other side
+		received, sent, reloaded := fromDatabase, fromGraph, reloads.found // nil while the adapter must not take more
 		if b.readError("graph") != nil && len(b.inGraph.cells) > maxUnseen {
 			received = nil
 		}
 		if b.readError("database") != nil && len(b.inDatabase.cells) > maxUnseen {
 			sent = nil
 		}
+		if len(b.doubts.rows) > 2*maxScanKeys {
+			reloaded = nil
+		}
 		var err error
 		select {
 		case <-ctx.Done():
 			return nil
-		case t := <-received:
-			err = b.receive(ctx, together(t, fromDatabase))
+		case p := <-received:
+			err = b.receive(ctx, together(p, fromDatabase, func(p *piece) int { return p.bytes }))
 		case t := <-sent:
-			err = b.send(ctx, together(t, fromGraph))
+			err = b.send(ctx, together(t, fromGraph, func(t *pb.Transaction) int { return quadBytes * len(t.Changes) }))
+		case ids := <-reloaded:
+			reloads.receive(b.doubts, ids)
+		case <-chores.C:
+			if reload := reloads.next(ctx, b); reload != nil {
+				readers.Go(reload)
+			}
+			err = b.doChores(ctx, desk)
 		case <-idle.C:
-			err = b.storePositions(ctx)
+			if err = b.storePositions(ctx); err == nil {
+				err = b.checkVersions(ctx)
+			}
 		}
 		if err != nil && ctx.Err() == nil {
 			return err
 		}
 	}
+}
+
+// doChores serves requests, repeats rows that are set aside, and compares doubtful rows.
+func (b *Bridge) doChores(ctx context.Context, d *desk) error {
+	if err := d.serve(ctx, b); err != nil {
+		return err
+	}
+	if time.Since(b.state.retriedAt) >= minBackoff {
+		if err := b.tryAgain(ctx, b.aside.due()); err != nil {
+			return err
+		}
+		b.state.retriedAt = time.Now()
+	}
+	if err := b.inspect(ctx); err != nil {
+		return err
+	}
+	return b.retry(ctx, func() error { return b.saveAside(ctx) })
+}
+
+// readGraph sends the transactions after a timestamp to a channel. It only returns if ctx ends.
+func (b *Bridge) readGraph(ctx context.Context, last graph.Timestamp, to chan<- *pb.Transaction) {
+	b.keepReading(ctx, "graph", func() error {
+		return b.follow(ctx, last, false, func(t *pb.Transaction) error {
+			b.readErrors.Delete("graph")
+			last = graph.Timestamp(t.CommitTs)
+			return deliver(ctx, to, t)
+		})
+	})
 }
 
 func deliver[T any](ctx context.Context, to chan<- T, t T) error {
@@ -369,13 +217,13 @@ func deliver[T any](ctx context.Context, to chan<- T, t T) error {
 	}
 }
 
-// together returns t and the transactions that already wait in the channel, at most maxTogether.
-func together[T any](t T, more <-chan T) []T {
+// together returns t and some of the transactions that already wait in the channel.
+func together[T any](t T, more <-chan T, size func(T) int) []T {
 	out := []T{t}
-	for len(out) < maxTogether {
+	for bytes := size(t); len(out) < maxTogether && bytes < maxWriteBytes/16; {
 		select {
 		case t := <-more:
-			out = append(out, t)
+			out, bytes = append(out, t), bytes+size(t)
 		default:
 			return out
 		}
@@ -394,7 +242,7 @@ func (b *Bridge) keepReading(ctx context.Context, source string, read func() err
 	}
 }
 
-// readError returns the error of reading the changes of a source, or nil if the adapter can read them.
+// readError returns the error of reading from a source, or nil if the adapter can read it.
 func (b *Bridge) readError(source string) error {
 	if err, ok := b.readErrors.Load(source); ok {
 		return err.(error)
@@ -402,137 +250,28 @@ func (b *Bridge) readError(source string) error {
 	return nil
 }
 
-// receive writes transactions of the database to the graph.
-func (b *Bridge) receive(ctx context.Context, txns []*Transaction) error {
-	var rows, again []Row
-	for _, t := range txns {
-		if t.Applied != "" {
-			rows = append(rows, without(b.cfg.Mapping, t.Rows, b.inDatabase.seen(t.Applied))...)
-			continue
-		}
-		var some, repeat []Row
-		if err := b.retry(ctx, func() (err error) {
-			some, repeat, err = b.inDatabase.unknown(b.cfg.Mapping, t.Rows, t.Time, func(r *Row, column string, w, own Write) (bool, error) {
-				return b.databaseWins(ctx, &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: w, Graph: own})
-			})
-			return err
-		}); err != nil {
-			return err
-		}
-		rows, again = append(rows, some...), append(again, repeat...)
-	}
-	last := txns[len(txns)-1]
-	b.received = last.Position
-	if len(rows) == 0 {
-		return nil
-	}
-	if err := b.retry(ctx, func() error {
-		ts, err := b.writeAll(ctx, rows, last.Position, last.Time)
-		if err == nil && !b.readOnly {
-			b.inGraph.add(b.cfg.Mapping, rows, fmt.Sprint(uint64(ts)), last.Time)
-		}
-		return err
-	}); err != nil || len(again) == 0 {
-		return err
-	}
-	return b.retry(ctx, func() error { return b.apply(ctx, again, last.Time) })
-}
-
-// send writes transactions of the graph to the database, except those of this adapter. It combines consecutive transactions of clients, and
-// reads the changed rows as of the last one. It does not combine transactions with one of this adapter between them, because the rows would
-// then contain changes of the adapter.
-func (b *Bridge) send(ctx context.Context, txns []*pb.Transaction) error {
-	var changes []*pb.Change
-	for i, t := range txns {
-		if b.isOwn(t) {
-			b.inGraph.seen(fmt.Sprint(t.CommitTs))
-		} else {
-			changes = append(changes, t.Changes...)
-		}
-		if i+1 == len(txns) || b.isOwn(txns[i+1]) {
-			if err := b.sendChanges(ctx, changes, graph.Timestamp(t.CommitTs)); err != nil {
-				return err
-			}
-			changes = nil
-		}
-	}
-	return nil
-}
-
-func (b *Bridge) sendChanges(ctx context.Context, changes []*pb.Change, upto graph.Timestamp) error {
-	b.sent = upto
-	if len(changes) == 0 {
-		return nil
-	}
-	at := upto
-	return b.retry(ctx, func() error {
-		rows, err := b.rowsOf(ctx, changes, at)
-		// If the database refuses the rows, a client can correct them. So every second attempt reads the newest rows, with at = 0. The
-		// other attempts read the rows as of upto, because the newest rows may refer to rows that the database does not have yet.
-		at = upto - at
-		if err != nil {
-			return err
-		}
-		rows, again, err := b.inGraph.unknown(b.cfg.Mapping, rows, upto.Time(), func(r *Row, column string, w, own Write) (bool, error) {
-			database, err := b.databaseWins(ctx, &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: own, Graph: w})
-			return !database, err
-		})
-		if err != nil || len(rows) == 0 {
-			return err
-		}
-		if err := b.apply(ctx, rows, upto.Time()); err != nil || len(again) == 0 {
-			return err
-		}
-		ts, err := b.write(ctx, again, b.received, time.Time{})
-		if err == nil {
-			b.inGraph.add(b.cfg.Mapping, again, fmt.Sprint(uint64(ts)), upto.Time())
-		}
-		return err
-	})
-}
-
-// databaseWins reports whether the write of the database replaces the conflicting write of the graph, and not the other way round.
-func (b *Bridge) databaseWins(ctx context.Context, c *Conflict) (bool, error) {
-	if r, ok := b.cfg.Database.(Resolver); ok && c.Column != "" {
-		return r.Resolve(ctx, c)
-	}
-	return c.Database.Time.After(c.Graph.Time), nil
-}
-
-// apply writes rows to the database, together with b.sent, the position in the graph.
-func (b *Bridge) apply(ctx context.Context, rows []Row, at time.Time) error {
-	b.sequence++
-	mark := fmt.Sprintf("%d.%d", uint64(b.sent), b.sequence)
-	b.inDatabase.add(b.cfg.Mapping, rows, mark, at) // before the write, which may succeed although its response is lost
-	if _, err := b.cfg.Database.Apply(ctx, &Transaction{Position: mark, Time: at, Rows: rows, Received: b.stored}); err != nil {
-		return err
-	}
-	b.applied, b.sentAt = b.sent, time.Now()
-	return nil
-}
-
 // storePositions stores the positions of both directions if no transaction has done so for some time. It also updates the shown error.
 func (b *Bridge) storePositions(ctx context.Context) error {
-	readError := b.readError("database")
+	s, readError := &b.state, b.readError("database")
 	at := time.Now()
 	if readError != nil {
 		at = time.Time{} // the graph may lack changes
 	}
-	err := b.retry(ctx, func() error {
-		if !b.readOnly && time.Since(b.sentAt) > idleInterval {
-			if err := b.apply(ctx, nil, time.Now()); err != nil {
-				return err
-			}
+	if !b.readOnly && time.Since(s.appliedAt) > idleInterval {
+		if _, err := b.apply(ctx, nil, s.sent); err != nil {
+			return err
 		}
-		if time.Since(b.receivedAt) > idleInterval {
-			if _, err := b.write(ctx, nil, b.received, at); err != nil {
+	}
+	err := b.retry(ctx, func() error {
+		if time.Since(s.storedAt) > idleInterval {
+			if err := b.write(ctx, nil, &checkpoint{at}); err != nil {
 				return err
 			}
 		}
 		return b.confirm(ctx)
 	})
 	if err == nil {
-		b.showError(ctx, cmp.Or(readError, b.readError("graph")))
+		b.showError(ctx, cmp.Or(readError, b.readError("graph"), b.readError("scan"), b.readError("reload")))
 	}
 	return err
 }
@@ -552,29 +291,4 @@ func (b *Bridge) retry(ctx context.Context, fn func() error) error {
 		b.showError(ctx, err)
 		_ = sleep.For(ctx, retryDelay) // the loop checks ctx
 	}
-}
-
-// showError stores an error in the graph, where dragg adapter status finds it. If err is nil, showError deletes the stored error.
-func (b *Bridge) showError(ctx context.Context, err error) {
-	if err == nil && !b.failing {
-		return
-	}
-	m := &mutation{del: fmt.Appendf(nil, "<%s> <%s> * .\n", b.stateUID, errorPredicate)}
-	if err != nil {
-		m.value(b.stateUID, errorPredicate, err.Error())
-	}
-	if _, failed := b.commit(ctx, m, 0); failed == nil {
-		b.failing = err != nil
-	}
-}
-
-// progress prints the progress of the first copy, at most once per second.
-func (b *Bridge) progress(rows int64, began time.Time) {
-	b.progressMu.Lock()
-	defer b.progressMu.Unlock()
-	if time.Since(b.reported) < time.Second || b.cfg.Progress == nil {
-		return
-	}
-	b.reported = time.Now()
-	_, _ = fmt.Fprintf(b.cfg.Progress, "copied %d rows (%.0f/s)\n", rows, float64(rows)/time.Since(began).Seconds())
 }

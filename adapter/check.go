@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -21,6 +22,7 @@ func Check(ctx context.Context, db Database, table string, report func(name stri
 		{"Read sends all rows, then a position, then an empty transaction", c.readAll},
 		{"Apply inserts a row and stores the position", c.insert},
 		{"Read sends the transactions of Apply with their position", c.comesBack},
+		{"Scan, if it exists, sends the row by its key and among all rows", c.scan},
 		{"Apply changes only the changed columns", c.update},
 		{"Apply ignores an update of a missing row", c.updateMissing},
 		{"Apply refuses a transaction as a whole", c.refuse},
@@ -65,6 +67,9 @@ func (c *checker) describe(ctx context.Context, name string) error {
 		sample, ok := samples[column.Type]
 		if !ok {
 			return fmt.Errorf("column %s has the unknown type %q", column.Name, column.Type)
+		}
+		if column.Generated {
+			continue
 		}
 		c.row.Values[column.Name] = Value{Text: sample}
 		if column.List {
@@ -158,16 +163,18 @@ func (c *checker) expect(ctx context.Context, op Op, changed ...string) error {
 	if len(t.Rows) != 1 || !slices.Equal(t.Rows[0].Key, c.row.Key) || t.Rows[0].Op != op {
 		return fmt.Errorf("got the rows %+v, want the one with the key %v", t.Rows, c.row.Key)
 	}
-	got := t.Rows[0].Changed
-	if got == nil { // all columns in Values
-		got = slices.Sorted(maps.Keys(t.Rows[0].Values))
+	got := slices.DeleteFunc(slices.Clone(t.Rows[0].Changed), func(name string) bool {
+		return c.table.column(name) != nil && c.table.column(name).Generated
+	})
+	if _, ok := t.Rows[0].Values[c.textColumn()]; got == nil && ok { // the database does not know which of the values have changed
+		got = changed
 	}
 	if op == Update && !slices.Equal(got, changed) {
 		return fmt.Errorf("the changed columns are %v, want %v", got, changed)
 	}
 	for name, want := range c.row.Values {
 		got, ok := t.Rows[0].Values[name]
-		if op == Insert && (got.Text != want.Text || !slices.Equal(got.List, want.List)) || op == Update && ok && got.Text != want.Text {
+		if (op == Insert || op == Update && ok) && !c.table.column(name).same(got, want) {
 			return fmt.Errorf("column %s is %+v, want %+v", name, got, want)
 		}
 	}
@@ -176,10 +183,43 @@ func (c *checker) expect(ctx context.Context, op Op, changed ...string) error {
 
 func (c *checker) comesBack(ctx context.Context) error { return c.expect(ctx, Insert) }
 
+func (c *checker) scan(ctx context.Context) error {
+	s, ok := c.db.(Scanner)
+	if !ok {
+		return nil
+	}
+	for _, one := range []struct {
+		keys [][]string
+		want int
+	}{{nil, 1}, {[][]string{c.row.Key}, 1}, {[][]string{}, 0}} {
+		found := 0
+		err := s.Scan(ctx, c.table.Name, one.keys, func(rows []Row) error {
+			for _, r := range rows {
+				if slices.Equal(r.Key, c.row.Key) {
+					found++
+				} else if one.keys != nil {
+					return fmt.Errorf("got the row %v for the keys %v", r.Key, one.keys)
+				}
+			}
+			return nil
+		})
+		if errors.Is(err, errors.ErrUnsupported) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if found != one.want {
+			return fmt.Errorf("got the row %v %d times for the keys %#v", c.row.Key, found, one.keys)
+		}
+	}
+	return nil
+}
+
 // textColumn returns a column whose value can change, or "".
 func (c *checker) textColumn() string {
 	for _, column := range slices.Sorted(maps.Keys(c.row.Values)) {
-		if c.row.Values[column].Text == "dragg-check" && !slices.Contains(c.table.Key, column) {
+		if strings.HasPrefix(c.row.Values[column].Text, "dragg-check") && !slices.Contains(c.table.Key, column) {
 			return column
 		}
 	}

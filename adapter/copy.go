@@ -2,9 +2,8 @@ package adapter
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -15,128 +14,102 @@ import (
 	"dragg/internal/retry"
 )
 
+// A transaction of the first copy has at most copyRows rows and copyBytes bytes.
 const (
 	copyWriters = 4
-	copyRows    = 500 // rows per transaction of the first copy
-	uidBlock    = 10_000
+	copyRows    = 500
+	copyBytes   = 2 << 20
 )
 
 // copier writes the rows of the first copy to the graph. It keeps the uids of all rows in memory.
 type copier struct {
 	*Bridge
-	uids       map[rowID]uint64
-	known      map[rowID]bool // rows that were in the graph before this copy
-	copied     map[rowID]bool
-	referenced map[rowID]bool // rows to which rows of inferred tables refer; they may not exist
-	next, last uint64         // leased uids
-	rows       atomic.Int64
+	flags map[rowID]copyFlags
+	began time.Time
+
+	mu       sync.Mutex // guards the following fields
+	rows     int
+	reported time.Time
+	refused  [][]Row // transactions that the graph has refused
 }
+
+type copyFlags uint8
+
+const (
+	wasKnown     copyFlags = 1 << iota // the row was in the graph before this copy
+	isCopied                           // the database has it
+	isReferenced                       // a row of an inferred table refers to it; it may not exist
+)
 
 // loadKeys reads the keys and uids of the rows that are already in the graph.
 func (c *copier) loadKeys(ctx context.Context) error {
-	for name, t := range c.cfg.Mapping.Tables {
+	for name, t := range c.mapping.Tables {
 		if t.Edge != "" {
 			continue
 		}
-		for after := uint64(0); ; {
-			resp, err := c.cfg.Client.Query(ctx, &api.Request{ReadOnly: true, Query: fmt.Sprintf(
-				"{ q(func: has(<%s>), first: 10000, after: %#x) { uid k: <%s> } }", t.Key, after, t.Key)})
-			if err != nil {
-				return err
+		if err := c.reader(0).pages(ctx, "has(<"+t.Key+">)", "k: <"+t.Key+">", func(nodes []fields) error {
+			for _, f := range nodes {
+				id := rowID{name, f.ref().key}
+				c.copied[id], c.flags[id] = f.ref().uid, wasKnown
 			}
-			var found struct {
-				Q []struct {
-					UID string
-					K   json.RawMessage
-				}
-			}
-			if err := json.Unmarshal(resp.Json, &found); err != nil {
-				return err
-			}
-			for _, n := range found.Q {
-				if _, err := fmt.Sscanf(n.UID, "0x%x", &after); err != nil {
-					return err
-				}
-				id := rowID{name, textOf(n.K)}
-				c.uids[id], c.known[id] = after, true
-			}
-			if len(found.Q) == 0 {
-				break
-			}
+			return nil
+		}); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// uid returns the uid of a row, which may be new.
-func (c *copier) uid(ctx context.Context, id rowID) (uint64, error) {
-	if uid, ok := c.uids[id]; ok {
-		return uid, nil
-	}
-	if c.next == c.last {
-		first, err := c.cfg.Client.LeaseUIDs(ctx, uidBlock)
-		if err != nil {
-			return 0, err
-		}
-		c.next, c.last = first, first+uidBlock
-	}
-	c.next++
-	c.uids[id] = c.next - 1
-	return c.next - 1, nil
-}
-
 // prepare returns the N-Quads for some rows.
-func (c *copier) prepare(ctx context.Context, rows []Row) (*mutation, error) {
-	m := &mutation{uids: map[rowID]string{}}
-	changes := c.cfg.Mapping.combine(rows)
-	var failed error
+func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, err error) {
+	m = &mutation{uids: make(map[rowID]string, len(rows))}
 	name := func(id rowID) {
-		uid, err := c.uid(ctx, id)
-		if err != nil {
-			failed = err
+		uid, ok := c.copied[id]
+		if !ok && err == nil {
+			if uid, err = c.state.lease.next(ctx, c.cfg.Client); err == nil {
+				c.copied[id] = uid
+			}
 		}
-		m.uids[id] = graph.UID(uid).String()
+		m.uids[id] = uid.String()
 	}
-	for _, r := range changes {
-		if r.table.Edge == "" {
-			name(r.rowID)
-			c.copied[r.rowID] = true
-		}
-		r.references(func(id rowID) {
-			name(id)
-			if r.table.table.Inferred {
-				c.referenced[id] = true
+	for _, r := range c.mapping.combine(rows) {
+		r.table.references(r.values, func(id rowID, _ []string) {
+			if name(id); r.table.table.Inferred {
+				c.flags[id] |= isReferenced
 			}
 		})
-	}
-	for _, r := range changes {
-		if r.table.Edge == "" {
-			r.node = m.uids[r.rowID]
-			m.addNode(r, !c.known[r.rowID])
-		} else {
+		if r.table.Edge != "" {
 			m.addEdge(r)
-		}
-	}
-	return m, failed
-}
-
-// finish handles the rows that are not in the database. If another row refers to such a row, the graph keeps a node with only its key.
-// Otherwise, finish deletes the row if it comes from an earlier, interrupted copy.
-func (c *copier) finish(ctx context.Context) error {
-	m := &mutation{}
-	n := 0
-	for id, uid := range c.uids {
-		if c.copied[id] || !c.referenced[id] && !c.ownRows {
 			continue
 		}
-		node := graph.UID(uid).String()
-		if c.known[id] {
-			m.del = fmt.Appendf(m.del, "<%s> * * .\n", node)
+		name(r.rowID)
+		flags := c.flags[r.rowID]
+		if c.flags[r.rowID], r.node = flags|isCopied, m.uids[r.rowID]; flags&wasKnown != 0 {
+			r.values, r.changed = r.table.complete(Row{Values: r.values}).Values, nil
 		}
-		if c.referenced[id] {
-			m.value(node, c.cfg.Mapping.Tables[id.table].Key, id.key)
+		m.addNode(r, flags&wasKnown == 0)
+	}
+	return m, err
+}
+
+// finish handles the rows that are not in the database. If a row of an inferred table refers to such a row, the graph keeps a node with
+// only its key. Otherwise, finish deletes the row if it comes from an earlier, interrupted copy.
+func (c *copier) finish(ctx context.Context) error {
+	m := &mutation{}
+	for id, uid := range c.copied {
+		flags, t := c.flags[id], c.mapping.Tables[id.table]
+		if flags&isCopied != 0 || flags == wasKnown && !c.state.ownRows {
+			continue
 		}
-		if n++; n%copyRows == 0 {
+		if flags&wasKnown != 0 {
+			m.del = fmt.Appendf(m.del, "<%s> * * .\n", uid)
+		}
+		if flags&isReferenced != 0 && t.checkKey(id.key) == nil {
+			m.value(uid.String(), t.Key, id.key)
+		} else { // a foreign key may spell the key differently
+			c.doubts.bury(t, id, uid)
+		}
+		if len(m.set)+len(m.del) > smallWriteBytes {
 			if err := c.writeCopied(ctx, m); err != nil {
 				return err
 			}
@@ -151,64 +124,111 @@ func (c *copier) finish(ctx context.Context) error {
 
 // copyAll copies all rows of the database, and returns the position after them.
 func (b *Bridge) copyAll(ctx context.Context) (position string, err error) {
-	c := &copier{Bridge: b, uids: map[rowID]uint64{}, known: map[rowID]bool{}, copied: map[rowID]bool{}, referenced: map[rowID]bool{}}
+	c := &copier{Bridge: b, flags: map[rowID]copyFlags{}, began: time.Now()}
+	b.copied = map[rowID]graph.UID{}
+	defer func() { b.copied = nil }()
 	if err := c.loadKeys(ctx); err != nil {
 		return "", err
 	}
-	began := time.Now()
+	for name, t := range b.mapping.Tables {
+		if t.Edge != "" && len(b.copied) > 0 && b.state.ownRows { // an interrupted copy may have left edges of deleted rows
+			b.doubts.reload(name, true)
+		}
+	}
 	reading, stop := context.WithCancel(ctx)
 	defer stop()
 	writers, writing := errgroup.WithContext(reading)
 	writers.SetLimit(copyWriters)
-	write := func(rows []Row) error {
+	var waiting []Row
+	bytes := 0
+	write := func() error {
+		rows := waiting
+		waiting, bytes = make([]Row, 0, copyRows), 0
 		m, err := c.prepare(writing, rows)
-		if err != nil {
+		if err != nil || len(rows) == 0 {
 			return err
 		}
-		writers.Go(func() error {
-			if err := b.writeCopied(writing, m); err != nil {
-				return err
-			}
-			b.progress(c.rows.Add(int64(len(rows))), began)
-			return nil
-		})
-		return writing.Err()
+		writers.Go(func() error { return c.writeRows(writing, m, rows) })
+		return c.storeRefused(writing)
 	}
-	var waiting []Row
-	err = b.cfg.Database.Read(writing, b.cfg.Mapping.names(), "", func(t *Transaction) error {
-		b.copying = true
-		for waiting = append(waiting, t.Rows...); len(waiting) >= copyRows; waiting = waiting[copyRows:] {
-			if err := write(waiting[:copyRows:copyRows]); err != nil {
-				return err
+	err = b.cfg.Database.Read(writing, b.mapping.names(), "", func(t *Transaction) error {
+		b.state.isCopying = true
+		for i := range t.Rows {
+			if b.mapping.Tables[t.Rows[i].Table] == nil {
+				continue
+			}
+			if r, ok := b.screen(&t.Rows[i]); ok {
+				waiting, bytes = append(waiting, r), bytes+r.Size()
+			}
+			if len(waiting) == copyRows || bytes > copyBytes {
+				if err := write(); err != nil {
+					return err
+				}
 			}
 		}
 		if t.Position == "" {
 			return nil
 		}
+		if err := write(); err != nil {
+			return err
+		}
 		position = t.Position
 		return errCopied
 	})
-	if position != "" && len(waiting) > 0 {
-		err = write(waiting)
-	}
 	if failed := writers.Wait(); failed != nil {
 		return "", failed
 	}
 	if position == "" {
 		return "", err
 	}
+	if err := c.storeRefused(ctx); err != nil {
+		return "", err
+	}
 	if err := c.finish(ctx); err != nil {
 		return "", err
 	}
-	b.cfg.Logger.Info("copied the database", "rows", c.rows.Load(), "duration", time.Since(began).Round(time.Millisecond))
+	b.cfg.Logger.Info("copied the database", "rows", c.rows, "duration", time.Since(c.began).Round(time.Millisecond))
 	return position, nil
 }
 
+// writeRows commits the N-Quads of some rows, and prints the progress at most once per second.
+func (c *copier) writeRows(ctx context.Context, m *mutation, rows []Row) error {
+	err := c.writeCopied(ctx, m)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if class := fault.ClassOf(err); class == fault.Invalid || class == fault.Exhausted {
+		c.refused = append(c.refused, rows)
+	} else if err != nil {
+		return err
+	} else {
+		c.meter.toGraph.Add(int64(len(rows)))
+	}
+	if c.rows += len(rows); time.Since(c.reported) >= time.Second && c.cfg.Progress != nil {
+		c.reported = time.Now()
+		_, _ = fmt.Fprintf(c.cfg.Progress, "copied %d rows (%.0f/s)\n", c.rows, float64(c.rows)/time.Since(c.began).Seconds())
+	}
+	return nil
+}
+
+// storeRefused writes what the graph accepts of the transactions that it has refused.
+func (c *copier) storeRefused(ctx context.Context) error {
+	c.mu.Lock()
+	refused := c.refused
+	c.refused = nil
+	c.mu.Unlock()
+	for _, rows := range refused {
+		if err := c.store(ctx, rows, nil); err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
+}
+
 // writeCopied commits N-Quads. It repeats the transaction until it succeeds, or until the error is permanent.
-func (b *Bridge) writeCopied(ctx context.Context, m *mutation) error {
+func (c *copier) writeCopied(ctx context.Context, m *mutation) error {
 	policy := retry.Policy{Delay: retryDelay / 10, If: retry.Classes(fault.Aborted, fault.Unavailable, fault.Unknown)}
 	return policy.Do(ctx, func(*retry.Attempt) error {
-		_, err := b.cfg.Client.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true})
+		_, err := c.cfg.Client.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true})
 		return err
 	})
 }

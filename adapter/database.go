@@ -32,8 +32,9 @@ type Database interface {
 	// Apply executes a transaction of the graph, and stores its position in the same transaction of the database. It returns the stored
 	// position. If t is nil, it only returns the position, or "" if there is none.
 	//
-	// Apply executes the rows in their order, and either all or none. An insertion changes no row with another key. The columns that it
-	// sets to null receive their defaults. Apply does not wait long for locks, and returns a RefusedError instead.
+	// Apply executes the rows in their order, and either all or none. An insertion changes no row with another key. In a new row, the columns
+	// that are null receive their defaults; in an existing one, only those in a Changed that is not nil become null.
+	// Apply does not wait long for locks, and returns a RefusedError instead.
 	Apply(ctx context.Context, t *Transaction) (position string, err error)
 	// NewKey returns the key for a new row, for example from a sequence. It returns an error if the client must choose the key.
 	NewKey(ctx context.Context, table string) (key []string, err error)
@@ -61,7 +62,8 @@ type Column struct {
 	Name string
 	Type string // type in a schema of Dragg, such as int, string or datetime
 	List bool   // the column holds several values
-	// Generated is set if the database computes the values. Apply does not receive them, and the graph gets them back if a client changes them.
+	// Generated is set if the database computes the values. Apply does not receive them, and the graph gets them back if a client changes
+	// them.
 	Generated bool
 	// Unlogged is set if only the first copy and Scan contain the values. The Bridge scans a row after each of its changes.
 	Unlogged bool
@@ -74,7 +76,7 @@ type Reference struct {
 	Columns []string // in the order of the key of the other table
 	Table   string
 	// OnDelete and OnUpdate are the actions that the database executes without reporting them in Read, if the row to which the columns refer
-	// is deleted or gets another key. The Bridge then executes them in the graph. Leave them unset if Read contains the changed rows.
+	// is deleted or gets another key. The Bridge then gets the affected rows from Scan. Leave them unset if Read contains them.
 	OnDelete, OnUpdate Action
 }
 
@@ -123,8 +125,8 @@ const (
 	Update           // updates a row, and has no effect if the row does not exist
 	Delete
 	Truncate // deletes all rows of the table; the change has no key
-	// Reload reports that a row has changed in an unknown way, or any rows of the table if the change has no key. The Bridge then compares them
-	// with the result of Scan. Only Read of a Scanner sends it.
+	// Reload reports that a row has changed in an unknown way, or any rows of the table if the change has no key. The Bridge then compares
+	// them with the result of Scan. Only Read of a Scanner sends it.
 	Reload
 )
 

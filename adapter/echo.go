@@ -7,152 +7,163 @@ import (
 )
 
 // cell is the value of a column, or the whole row of a join table.
-type cell struct{ table, key, column string }
+type cell struct {
+	rowID
+	column string
+}
 
 // ownWrite is a write of this adapter.
 type ownWrite struct {
-	Write        // write of a client on the other side, which the adapter has copied
-	mark  string // identifies the transaction in the change stream
+	// Write is the write of a client on the other side, which the adapter has copied. Its time is zero if the adapter has only corrected the
+	// graph; every write of a client then wins.
+	Write
+	mark string // identifies the transaction in the change stream
+}
+
+// ownRow has the marks of the last transactions of this adapter that have written a row.
+type ownRow struct {
+	mark      string
+	existence string // of the last insertion or deletion, or ""
+	isCreated bool   // that was the insertion of a client
 }
 
 // ownWrites contains the writes of this adapter to one side, the database or the graph, until the change stream of that side returns them.
 // If the stream first returns a client's write of the same cell, that write is older and was replaced by the write of the adapter. So the
 // adapter must not copy it to the other side.
 type ownWrites struct {
-	cells map[cell]ownWrite
-	marks map[string][]cell
-	order []string // keys of marks, the oldest first
+	cells     map[cell]ownWrite
+	rows      map[rowID]ownRow
+	truncated map[string]string // mark by table
+	order     []*ownTransaction // the oldest first
+}
+
+// ownTransaction lists the entries that a transaction has added to an ownWrites.
+type ownTransaction struct {
+	mark  string
+	cells []cell
+	rows  []rowID
 }
 
 func newOwnWrites() *ownWrites {
-	return &ownWrites{cells: map[cell]ownWrite{}, marks: map[string][]cell{}}
+	return &ownWrites{cells: map[cell]ownWrite{}, rows: map[rowID]ownRow{}, truncated: map[string]string{}}
 }
 
 // changedCells calls visit for each changed cell of a row.
 func (m *Mapping) changedCells(r *Row, visit func(c cell)) {
-	t, key := m.Tables[r.Table], keyText(r.Key)
+	t, id := m.Tables[r.Table], r.id()
 	switch {
-	case t == nil, r.Op == Truncate:
+	case t == nil, r.Op == Truncate, r.Op == Reload:
 	case t.Edge != "":
-		visit(cell{r.Table, key, ""})
+		visit(cell{id, ""})
 	case r.Op == Delete:
-	case r.Changed != nil:
-		for _, name := range r.Changed {
-			visit(cell{r.Table, key, name})
-		}
 	default:
 		for name, v := range r.Values {
-			if !v.Null { // the database may replace null by a default value, so null is not a write
-				visit(cell{r.Table, key, name})
+			// The database may replace null by a default value, so null in a new row is not a write.
+			if t.isMapped[name] && r.hasChanged(name) && (!v.Null || r.Op != Insert || r.Changed != nil) {
+				visit(cell{id, name})
 			}
 		}
 	}
 }
 
-// add records the rows of a transaction that this adapter writes.
-func (o *ownWrites) add(m *Mapping, rows []Row, mark string, at time.Time) {
-	last := ""
-	if len(o.order) > 0 {
-		last = o.order[len(o.order)-1]
+// add records a row of a transaction that this adapter has written.
+func (o *ownWrites) add(m *Mapping, r *Row, mark string, at time.Time) {
+	if len(o.order) == 0 || o.order[len(o.order)-1].mark != mark {
+		o.order = append(o.order, &ownTransaction{mark: mark})
 	}
-	var cells []cell
-	repeated := 0
-	for i := range rows {
-		m.changedCells(&rows[i], func(c cell) {
-			if o.cells[c].mark == last {
-				repeated++
-			}
-			o.cells[c] = ownWrite{Write{rows[i].Values[c.column], at}, mark}
-			cells = append(cells, c)
-		})
-	}
-	if len(cells) == 0 {
+	if r.Op == Truncate {
+		o.truncated[r.Table] = mark
 		return
 	}
-	if repeated == len(cells) && len(o.marks[last]) == len(cells) {
-		cells = o.marks[last] // another attempt to write the same cells, of which there may be many
+	t := o.order[len(o.order)-1]
+	id := r.id()
+	own := o.rows[id]
+	if own.mark = mark; r.Op == Insert || r.Op == Delete || r.OldKey != nil {
+		own.existence, own.isCreated = mark, r.Op == Insert && !at.IsZero()
 	}
-	o.marks[mark], o.order = cells, append(o.order, mark)
+	o.rows[id], t.rows = own, append(t.rows, id)
+	if r.OldKey != nil {
+		o.rows[r.oldID()], t.rows = ownRow{mark: mark, existence: mark}, append(t.rows, r.oldID())
+	}
+	m.changedCells(r, func(c cell) {
+		o.cells[c], t.cells = ownWrite{Write{r.Values[c.column], at}, mark}, append(t.cells, c)
+	})
 }
 
-// seen removes the writes of a transaction that the change stream has returned, and those of older ones, which have failed. It returns the
-// cells of the transaction.
-func (o *ownWrites) seen(mark string) []cell {
-	cells := o.marks[mark]
-	n := slices.Index(o.order, mark) + 1
-	for _, m := range o.order[:n] {
-		for _, c := range o.marks[m] {
-			if o.cells[c].mark == m {
+// seen removes the writes of a transaction that the change stream has returned, and those of older ones.
+func (o *ownWrites) seen(mark string) {
+	n := slices.IndexFunc(o.order, func(t *ownTransaction) bool { return t.mark == mark }) + 1
+	for _, t := range o.order[:n] {
+		for _, c := range t.cells {
+			if o.cells[c].mark == t.mark {
 				delete(o.cells, c)
 			}
 		}
-		delete(o.marks, m)
+		for _, id := range t.rows {
+			if own := o.rows[id]; own.mark == t.mark {
+				delete(o.rows, id)
+			} else if own.existence == t.mark {
+				o.rows[id] = ownRow{mark: own.mark}
+			}
+		}
+		for table, last := range o.truncated {
+			if last == t.mark {
+				delete(o.truncated, table)
+			}
+		}
 	}
-	o.order = slices.Delete(o.order, 0, n)
-	return cells
+	clear(o.order[:n])
+	o.order = o.order[n:]
 }
 
-// unknown returns the cells of rows that must be copied to the other side. These are the cells that the adapter has not written itself, and
-// those for which isValid prefers the client's write w to the adapter's own write. again contains only the latter: the adapter has replaced
-// them on the client's side, so it must write them there again.
-func (o *ownWrites) unknown(
-	m *Mapping, rows []Row, at time.Time, isValid func(r *Row, column string, w, own Write) (bool, error),
-) (out, again []Row, err error) {
-	for i := range rows {
-		r := rows[i]
-		var keep, repeat []string
-		n := 0
-		m.changedCells(&r, func(c cell) {
-			n++
-			own, ok := o.cells[c]
-			if !ok {
-				keep = append(keep, c.column)
-				return
-			}
-			valid, failed := isValid(&r, c.column, Write{r.Values[c.column], at}, own.Write)
-			if valid {
-				keep, repeat = append(keep, c.column), append(repeat, c.column)
-			}
-			err = errors.Join(err, failed)
-		})
-		if len(repeat) > 0 {
-			again = append(again, r.only(repeat))
+// touches reports whether the adapter has written a row, under its old or its new key.
+func (o *ownWrites) touches(r *Row) bool {
+	return o.rows[r.id()].mark != "" || r.OldKey != nil && o.rows[r.oldID()].mark != "" || o.truncated[r.Table] != ""
+}
+
+// unknown returns the part of a client's change that must be copied to the other side, or nil. These are the cells that the adapter has not
+// written itself, and those for which isValid prefers the client's write to the adapter's own write. again contains only the latter: the
+// adapter has replaced them on the client's side, so it must write them there again.
+func (o *ownWrites) unknown(m *Mapping, r *Row, isValid func(column string, own Write) (bool, error)) (out, again *Row, err error) {
+	isJoin := m.Tables[r.Table].Edge != ""
+	if r.Op == Delete && !isJoin && o.rows[r.id()].isCreated { // the deleted row is an earlier one
+		return nil, nil, nil
+	}
+	var keep, repeat []string
+	n := 0
+	m.changedCells(r, func(c cell) {
+		n++
+		own, ok := o.cells[c]
+		if !ok {
+			keep = append(keep, c.column)
+			return
 		}
-		if n == 0 || len(keep) == n {
-			out = append(out, r)
-		} else if len(keep) > 0 || r.Op == Insert && r.Changed == nil {
-			out = append(out, r.only(keep))
+		valid, failed := isValid(c.column, own.Write)
+		if valid {
+			keep, repeat = append(keep, c.column), append(repeat, c.column)
 		}
+		err = errors.Join(err, failed)
+	})
+	if len(repeat) > 0 {
+		again = new(*r)
+		if again.OldKey = nil; !isJoin {
+			again.Op, again.Changed = Update, repeat
+		} else if r.Op == Update {
+			again.Op, again.Changed = Insert, nil
+		}
+	}
+	switch {
+	case len(keep) == n:
+		out = r
+	case len(keep) > 0 || !isJoin && (r.Op == Insert || r.OldKey != nil):
+		out = new(r.only(keep))
 	}
 	return out, again, err
 }
 
-// only returns the row with some of its changed columns. For the row of a join table, it returns the whole row.
+// only returns the row with some of its changed columns.
 func (r Row) only(columns []string) Row {
-	if !slices.Equal(columns, []string{""}) {
-		slices.Sort(columns)
-		r.Changed = columns
-	}
+	r.Changed = append([]string{}, columns...)
+	slices.Sort(r.Changed)
 	return r
-}
-
-// without returns the rows without the given cells, as updates. It omits deletions and the rows of join tables.
-func without(m *Mapping, rows []Row, cells []cell) (out []Row) {
-	for i := range rows {
-		r := rows[i]
-		if t := m.Tables[r.Table]; t == nil || t.Edge != "" || r.Op == Delete || r.Op == Truncate {
-			continue
-		}
-		var left []string
-		m.changedCells(&r, func(c cell) {
-			if !slices.Contains(cells, c) {
-				left = append(left, c.column)
-			}
-		})
-		if len(left) > 0 {
-			r.Op = Update
-			out = append(out, r.only(left))
-		}
-	}
-	return out
 }

@@ -1,15 +1,10 @@
 package adapter
 
 import (
-	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"time"
-
-	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/graph"
 	"dragg/graph/types"
@@ -17,84 +12,42 @@ import (
 	"dragg/schema"
 )
 
-// rowID identifies a row. key is the text of its key.
-type rowID struct{ table, key string }
-
-// keyText returns the values of a key as one text.
-func keyText(values []string) string {
-	if len(values) == 1 {
-		return values[0]
-	}
-	var b strings.Builder
-	for i, v := range values {
-		if i > 0 {
-			b.WriteByte(',')
-		}
-		b.WriteString(strings.NewReplacer(`\`, `\\`, ",", `\,`).Replace(v))
-	}
-	return b.String()
-}
-
-// keyValues returns the n values of a key from its text.
-func keyValues(text string, n int) []string {
-	if n == 1 {
-		return []string{text}
-	}
-	out := []string{""}
-	for i := 0; i < len(text); i++ {
-		last := &out[len(out)-1]
-		switch {
-		case text[i] == '\\' && i+1 < len(text):
-			i++
-			*last += text[i : i+1]
-		case text[i] == ',':
-			out = append(out, "")
-		default:
-			*last += text[i : i+1]
-		}
-	}
-	return out
-}
-
 // rowChange is the combined change of one row by several transactions.
 type rowChange struct {
-	rowID
+	rowID   // before the changes
 	table   *TableMapping
-	oldKey  string // key of the row in the graph
+	newKey  string // after the changes
 	insert  bool
 	deleted bool
 	reset   bool // the row was deleted and inserted again, so the graph must delete its old values
 	values  map[string]Value
-	changed map[string]bool
-	newKey  string // if the key has changed
-	node    string // uid or blank node; "" if the row is not in the graph
+	changed map[string]bool // nil if all values have changed
+	node    string          // uid or blank node; "" if the row is not in the graph
 }
 
 // combine combines all changes of each row, in the order in which they are in rows.
 func (m *Mapping) combine(rows []Row) []*rowChange {
-	var out []*rowChange
-	byID := map[rowID]*rowChange{}
+	out := make([]*rowChange, 0, len(rows))
+	byID := make(map[rowID]*rowChange, len(rows))
 	for i := range rows {
 		r := &rows[i]
 		t := m.Tables[r.Table]
 		if t == nil {
 			continue
 		}
-		id := rowID{r.Table, keyText(r.Key)}
-		at := id
-		if r.OldKey != nil {
-			at.key = keyText(r.OldKey)
-		}
+		id, at := r.id(), r.oldID()
 		c := byID[at]
 		if c == nil {
-			c = &rowChange{rowID: at, table: t, oldKey: at.key, values: map[string]Value{}, changed: map[string]bool{}}
+			c = &rowChange{rowID: at, table: t}
 			out = append(out, c)
 		}
-		byID[id] = c
+		if c.deleted && r.Op == Update {
+			continue
+		}
 		if at != id {
-			c.newKey = id.key
 			delete(byID, at)
 		}
+		byID[id], c.newKey = c, id.key
 		c.add(r)
 	}
 	return out
@@ -103,56 +56,70 @@ func (m *Mapping) combine(rows []Row) []*rowChange {
 func (c *rowChange) add(r *Row) {
 	switch r.Op {
 	case Delete:
-		c.deleted, c.insert = true, false
-		clear(c.values)
-		clear(c.changed)
+		c.deleted, c.insert, c.values, c.changed = true, false, nil, nil
 		return
 	case Insert:
 		c.reset = c.reset || c.deleted
 		c.insert, c.deleted = true, false
+	default:
 	}
-	for name, v := range r.Values {
-		c.values[name] = v
-		if r.Changed == nil || slices.Contains(r.Changed, name) {
-			c.changed[name] = true
-		}
-	}
-}
-
-// key returns the values of some columns as the text of a key. It returns false if a value is missing or null.
-func (c *rowChange) key(columns []string) (string, bool) {
-	var values []string
-	for _, name := range columns {
-		v, ok := c.values[name]
-		if !ok || v.Null {
-			return "", false
-		}
-		values = append(values, v.Text)
-	}
-	return keyText(values), true
-}
-
-// references calls visit for each row to which the foreign keys refer, as far as their values are known.
-func (c *rowChange) references(visit func(rowID)) {
-	to := func(e *Endpoint) {
-		if key, ok := c.key(e.Columns); ok {
-			visit(rowID{e.Table, key})
-		}
-	}
-	if c.table.Edge != "" {
-		to(c.table.From)
-		to(c.table.To)
+	if c.values == nil && r.Changed == nil {
+		c.values = r.Values // shared, until another change follows
 		return
 	}
-	for _, e := range c.table.Edges {
-		to(&Endpoint{e.Columns, e.Table})
+	if c.changed == nil {
+		c.changed = map[string]bool{}
+		shared := c.values
+		c.values = make(map[string]Value, len(r.Values))
+		for name, v := range shared {
+			c.values[name], c.changed[name] = v, true
+		}
 	}
+	for name, v := range r.Values {
+		if r.hasChanged(name) {
+			c.changed[name] = true
+		} else if c.changed[name] {
+			continue
+		}
+		c.values[name] = v
+	}
+}
+
+func (c *rowChange) hasChanged(column string) bool {
+	_, ok := c.values[column]
+	return ok && (c.changed == nil || c.changed[column])
+}
+
+func (c *rowChange) isRenamed() bool { return c.newKey != c.key }
+
+func (c *rowChange) newID() rowID { return rowID{c.rowID.table, c.newKey} }
+
+// wanted calls visit for the rows whose nodes the change needs.
+func (c *rowChange) wanted(visit func(rowID)) {
+	if c.table.Edge != "" {
+		for _, key := range []string{c.key, c.newKey} {
+			for _, id := range c.table.endpoints(key) {
+				visit(id)
+			}
+		}
+		return
+	}
+	visit(c.rowID)
+	visit(c.newID())
+	c.table.references(c.values, func(to rowID, columns []string) {
+		if slices.ContainsFunc(columns, c.hasChanged) {
+			visit(to)
+		}
+	})
 }
 
 // mutation collects the N-Quads of a transaction.
 type mutation struct {
 	set, del []byte
-	uids     map[rowID]string // uids and blank nodes of the rows
+	uids     map[rowID]string // uids and blank nodes of the rows, by their keys after the transaction
+	former   map[rowID]string // uids of the rows, by their keys before the transaction
+	// incomplete contains the rows that the mutation cannot write completely, because a node or a value is missing.
+	incomplete []rowID
 }
 
 func nodeNamed(name string) nquad.Node {
@@ -171,57 +138,8 @@ func (m *mutation) deleteAll(subject, predicate string) {
 	m.del = fmt.Appendf(m.del, "<%s> <%s> * .\n", subject, predicate)
 }
 
-// addNode adds the change of a row that is a graph node.
-func (m *mutation) addNode(c *rowChange, isNew bool) {
-	subject := c.node
-	if c.deleted || c.reset {
-		m.del = fmt.Appendf(m.del, "<%s> * * .\n", subject)
-		if c.deleted {
-			return
-		}
-	}
-	if c.insert {
-		m.value(subject, schema.TypePredicate, c.table.Type)
-	}
-	if c.table.hasCombinedKey() && (c.insert || c.newKey != "") {
-		m.value(subject, c.table.Key, c.presentKey())
-	}
-	for name, predicate := range c.table.Columns {
-		v, ok := c.values[name]
-		if !ok || !c.changed[name] {
-			continue
-		}
-		if !isNew && (v.Null || c.table.column(name).List) {
-			m.deleteAll(subject, predicate)
-		}
-		for _, text := range v.List {
-			m.value(subject, predicate, text)
-		}
-		if !v.Null && !c.table.column(name).List {
-			m.value(subject, predicate, v.Text)
-		}
-	}
-	for _, e := range c.table.Edges {
-		if !slices.ContainsFunc(e.Columns, func(name string) bool { return c.changed[name] }) {
-			continue
-		}
-		key, ok := c.key(e.Columns)
-		target := m.uids[rowID{e.Table, key}]
-		switch {
-		case ok && target != "":
-			m.edge(subject, e.Predicate, target, nil)
-		case !isNew:
-			m.deleteAll(subject, e.Predicate)
-		}
-	}
-}
-
-// presentKey returns the present key of the row.
-func (c *rowChange) presentKey() string {
-	if c.newKey != "" {
-		return c.newKey
-	}
-	return c.rowID.key
+func (m *mutation) deleteEdge(from, predicate, to string) {
+	m.del = fmt.Appendf(m.del, "<%s> <%s> <%s> .\n", from, predicate, to)
 }
 
 func (m *mutation) edge(subject, predicate, target string, facets []graph.Facet) {
@@ -229,240 +147,138 @@ func (m *mutation) edge(subject, predicate, target string, facets []graph.Facet)
 	m.set = q.Append(m.set)
 }
 
+// addNode adds the change of a row that is a graph node.
+func (m *mutation) addNode(c *rowChange, isNew bool) {
+	subject := c.node
+	if (c.deleted || c.reset) && !isNew {
+		m.del = fmt.Appendf(m.del, "<%s> * * .\n", subject)
+	}
+	if c.deleted {
+		return
+	}
+	if c.insert {
+		m.value(subject, schema.TypePredicate, c.table.Type)
+	}
+	if c.insert || c.isRenamed() {
+		m.value(subject, c.table.Key, c.newKey)
+	}
+	for i := range c.table.table.Columns {
+		column := &c.table.table.Columns[i]
+		predicate := c.table.Columns[column.Name]
+		if predicate == "" || predicate == c.table.Key || !c.hasChanged(column.Name) {
+			continue
+		}
+		v := c.values[column.Name]
+		if !isNew && (v.Null || column.List) {
+			m.deleteAll(subject, predicate)
+		}
+		if column.List {
+			for _, text := range v.List {
+				m.value(subject, predicate, text)
+			}
+		} else if !v.Null {
+			m.value(subject, predicate, v.Text)
+		}
+	}
+	m.addReferences(c, isNew)
+}
+
+// addReferences adds the edges for the changed foreign keys of a row.
+func (m *mutation) addReferences(c *rowChange, isNew bool) {
+	for _, e := range c.table.Edges {
+		if !slices.ContainsFunc(e.Columns, c.hasChanged) {
+			continue
+		}
+		key, isSet := keyIn(c.values, e.Columns)
+		if target := m.uids[rowID{e.Table, key}]; isSet && target != "" {
+			m.edge(c.node, e.Predicate, target, nil)
+			continue
+		}
+		if !isNew {
+			m.deleteAll(c.node, e.Predicate)
+		}
+		if isSet || !isNew && !hasAll(c.values, e.Columns) {
+			m.incomplete = append(m.incomplete, c.newID())
+		}
+	}
+}
+
 // addEdge adds the change of a row that is an edge.
 func (m *mutation) addEdge(c *rowChange) {
-	ends := func(key string) (from, to string) {
-		both := c.table.endpoints(key)
-		return m.uids[both[0]], m.uids[both[1]]
-	}
-	if from, to := ends(c.rowID.key); from != "" && to != "" && (c.deleted || c.newKey != "") {
-		m.del = fmt.Appendf(m.del, "<%s> <%s> <%s> .\n", from, c.table.Edge, to)
+	if c.deleted || c.isRenamed() {
+		ends := c.table.endpoints(c.key)
+		if from, to := m.former[ends[0]], m.former[ends[1]]; from != "" && to != "" {
+			m.deleteEdge(from, c.table.Edge, to)
+		} else {
+			m.incomplete = append(m.incomplete, c.rowID)
+		}
 	}
 	if c.deleted {
 		return
 	}
 	var facets []graph.Facet
 	for name, key := range c.table.Facets {
-		if v, ok := c.values[name]; ok && !v.Null {
+		v, ok := c.values[name]
+		if ok && !v.Null {
 			facets = append(facets, graph.Facet{Key: key, Value: facetValue(v.Text, c.table.column(name).Type)})
+		} else if !ok && !c.insert {
+			m.incomplete = append(m.incomplete, c.newID())
 		}
 	}
 	slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
-	if from, to := ends(c.presentKey()); from != "" && to != "" {
+	ends := c.table.endpoints(c.newKey)
+	if from, to := m.uids[ends[0]], m.uids[ends[1]]; from != "" && to != "" {
 		m.edge(from, c.table.Edge, to, facets)
+	} else {
+		m.incomplete = append(m.incomplete, c.newID())
 	}
 }
 
 func facetValue(text, typ string) types.Value {
 	id, ok := types.ParseID(typ)
-	if v, err := types.Parse(text, id); ok && err == nil && id != types.BigFloat {
+	if v, err := types.Parse(text, id); ok && err == nil && id != types.BigFloat && id != types.Default {
 		return v
 	}
 	return types.OfString(text)
 }
 
-// endpoints returns the rows at the ends of an edge with the given key.
-func (t *TableMapping) endpoints(key string) []rowID {
-	values := keyValues(key, len(t.table.Key))
-	var out []rowID
-	for _, e := range []*Endpoint{t.From, t.To} {
-		var list []string
-		for _, name := range e.Columns {
-			if i := slices.Index(t.table.Key, name); i >= 0 && i < len(values) {
-				list = append(list, values[i])
+// nameNodes sets the graph nodes of the changed rows, from m.former. It uses blank nodes for new rows.
+func (m *mutation) nameNodes(changes []*rowChange) {
+	m.uids = maps.Clone(m.former)
+	taken := map[string]bool{} // nodes that belong to a change
+	for _, c := range changes {
+		if node := m.former[c.rowID]; c.table.Edge == "" && node != "" && !taken[node] {
+			c.node, taken[node] = node, true
+			if c.isRenamed() || c.deleted {
+				delete(m.uids, c.rowID)
 			}
 		}
-		out = append(out, rowID{e.Table, keyText(list)})
 	}
-	return out
-}
-
-// nameNodes sets the graph nodes of the changed rows. It uses blank nodes for new rows, and for missing rows to which the changed rows
-// refer.
-func (m *mutation) nameNodes(mapping *Mapping, changes []*rowChange) {
-	present := map[rowID]string{} // nodes by their key after the changes
-	renamed := map[rowID]bool{}   // keys that a row had before
 	for i, c := range changes {
-		if c.table.Edge != "" {
+		if c.table.Edge != "" || c.deleted {
 			continue
 		}
-		if !renamed[c.rowID] {
-			c.node = m.uids[c.rowID]
-		}
-		id := rowID{c.rowID.table, c.presentKey()}
-		if c.node == "" && c.newKey != "" {
-			c.node = m.uids[id] // the graph already has the row with its new key
+		if node := m.former[c.newID()]; c.node == "" && !taken[node] {
+			c.node = node // the graph already has the row with its new key
 		}
 		if c.node == "" && c.insert { // an update does not create a node again that was deleted in the graph
 			c.node = fmt.Sprint("_:n", i)
 		}
-		if renamed[c.rowID] = c.newKey != ""; c.node != "" && !c.deleted {
-			present[id] = c.node
-		}
-	}
-	maps.Copy(m.uids, present)
-	for _, c := range changes {
-		if c.deleted || !c.table.table.Inferred {
-			continue // the database checks foreign keys, so the rows to which they refer exist
-		}
-		c.references(func(id rowID) {
-			if m.uids[id] == "" {
-				m.uids[id] = fmt.Sprint("_:r", len(m.uids))
-				m.value(m.uids[id], mapping.Tables[id.table].Key, id.key)
-			}
-		})
-	}
-}
-
-// writeAll is like write, but also handles truncated tables. It deletes their rows first, in separate transactions. After an error, the
-// caller can repeat writeAll.
-func (b *Bridge) writeAll(ctx context.Context, rows []Row, position string, at time.Time) (graph.Timestamp, error) {
-	truncated := map[string]int{} // index of the last change of that kind
-	for i := range rows {
-		if rows[i].Op == Truncate {
-			truncated[rows[i].Table] = i
-		}
-	}
-	left := make([]Row, 0, len(rows))
-	for i := range rows {
-		if last, ok := truncated[rows[i].Table]; !ok || i > last {
-			left = append(left, rows[i])
-		}
-	}
-	for table := range truncated {
-		if err := b.truncate(ctx, b.cfg.Mapping.Tables[table]); err != nil {
-			return 0, err
-		}
-	}
-	return b.write(ctx, left, position, at)
-}
-
-// truncate deletes all rows of a table from the graph.
-func (b *Bridge) truncate(ctx context.Context, t *TableMapping) error {
-	if t == nil {
-		return nil
-	}
-	find, remove := fmt.Sprintf("type(<%s>)", t.Type), "*"
-	if t.Edge != "" {
-		find, remove = fmt.Sprintf("has(<%s>)", t.Edge), "<"+t.Edge+">"
-	}
-	for {
-		resp, err := b.cfg.Client.Query(ctx, &api.Request{Query: fmt.Sprintf("{ q(func: %s, first: 1000) { uid } }", find)})
-		if err != nil {
-			return err
-		}
-		var found struct{ Q []struct{ UID string } }
-		if err := json.Unmarshal(resp.Json, &found); err != nil || len(found.Q) == 0 {
-			return err
-		}
-		m := &mutation{}
-		for _, n := range found.Q {
-			m.del = fmt.Appendf(m.del, "<%s> %s * .\n", n.UID, remove)
-		}
-		if _, err := b.commit(ctx, m, resp.Txn.StartTs); err != nil {
-			return err
+		if c.node == "" {
+			m.incomplete = append(m.incomplete, c.newID())
+		} else {
+			m.uids[c.newID()] = c.node
 		}
 	}
 }
 
-// write commits rows of the database to the graph, with the position after them.
-func (b *Bridge) write(ctx context.Context, rows []Row, position string, at time.Time) (graph.Timestamp, error) {
-	changes := b.cfg.Mapping.combine(rows)
-	uids, startTs, err := b.lookUp(ctx, changes)
-	if err != nil {
-		return 0, err
-	}
-	m := &mutation{uids: uids}
-	m.nameNodes(b.cfg.Mapping, changes)
-	for _, c := range changes {
-		if c.node != "" {
-			m.addNode(c, strings.HasPrefix(c.node, "_:"))
+// nameMissing creates a node with only its key for each missing row to which a change refers.
+func (m *mutation) nameMissing(mapping *Mapping, c *rowChange) {
+	c.table.references(c.values, func(id rowID, columns []string) {
+		to := mapping.Tables[id.table]
+		if m.uids[id] == "" && (c.table.Edge != "" || slices.ContainsFunc(columns, c.hasChanged)) && to.checkKey(id.key) == nil {
+			m.uids[id] = fmt.Sprint("_:r", len(m.uids))
+			m.value(m.uids[id], to.Key, id.key)
 		}
-	}
-	for _, c := range changes {
-		if c.table.Edge != "" {
-			m.addEdge(c)
-		}
-	}
-	m.value(b.stateUID, positionPredicate, position)
-	if !at.IsZero() {
-		m.value(b.stateUID, timePredicate, at.UTC().Format(time.RFC3339Nano))
-	}
-	ts, err := b.commit(ctx, m, startTs)
-	if err == nil {
-		b.stored, b.receivedAt = position, time.Now()
-	}
-	return ts, err
-}
-
-// commit commits N-Quads, and marks the transaction as one of this adapter. startTs is 0 for a new transaction.
-func (b *Bridge) commit(ctx context.Context, m *mutation, startTs uint64) (graph.Timestamp, error) {
-	m.value(b.stateUID, writtenPredicate, time.Now().UTC().Format(time.RFC3339Nano))
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{
-		StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true,
 	})
-	return graph.Timestamp(resp.GetTxn().GetCommitTs()), err
-}
-
-// lookUp returns the uids of the changed rows, and of the rows to which they refer.
-func (b *Bridge) lookUp(ctx context.Context, changes []*rowChange) (map[rowID]string, uint64, error) {
-	wanted := map[string]map[string]bool{} // keys by table
-	want := func(id rowID) {
-		if wanted[id.table] == nil {
-			wanted[id.table] = map[string]bool{}
-		}
-		wanted[id.table][id.key] = true
-	}
-	for _, c := range changes {
-		if c.table.Edge == "" {
-			want(c.rowID)
-			want(rowID{c.rowID.table, c.presentKey()})
-			c.references(want)
-			continue
-		}
-		for _, key := range []string{c.rowID.key, c.presentKey()} {
-			for _, id := range c.table.endpoints(key) {
-				want(id)
-			}
-		}
-	}
-	if len(wanted) == 0 {
-		return nil, 0, nil
-	}
-	tables, query := slices.Sorted(maps.Keys(wanted)), []byte("{\n")
-	for i, table := range tables {
-		list, err := json.Marshal(slices.Sorted(maps.Keys(wanted[table])))
-		if err != nil {
-			return nil, 0, err
-		}
-		key := b.cfg.Mapping.Tables[table].Key
-		query = fmt.Appendf(query, "t%d(func: eq(<%s>, %s)) { uid k: <%s> }\n", i, key, list, key)
-	}
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{Query: string(append(query, '}'))})
-	if err != nil {
-		return nil, 0, err
-	}
-	var found map[string][]struct {
-		UID string
-		K   json.RawMessage
-	}
-	if err := json.Unmarshal(resp.Json, &found); err != nil {
-		return nil, 0, err
-	}
-	uids := map[rowID]string{}
-	for i, table := range tables {
-		for _, n := range found[fmt.Sprint("t", i)] {
-			uids[rowID{table, textOf(n.K)}] = n.UID
-		}
-	}
-	return uids, resp.Txn.StartTs, nil
-}
-
-// textOf returns a JSON value as text.
-func textOf(raw json.RawMessage) string {
-	var s string
-	if json.Unmarshal(raw, &s) == nil {
-		return s
-	}
-	return string(raw)
 }

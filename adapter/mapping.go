@@ -8,11 +8,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
 
 	"gopkg.in/yaml.v3"
-
-	"dragg/schema"
 )
 
 // Mapping specifies how the rows of a database correspond to the graph. It is the content of a mapping file.
@@ -22,6 +19,9 @@ type Mapping struct {
 	// Source is the address of the database.
 	Source string                   `yaml:"source"`
 	Tables map[string]*TableMapping `yaml:"tables"`
+
+	order   []string            // see names
+	dropped map[string][]string // see copiedTable.Dropped
 }
 
 // TableMapping is the mapping of one table. Its rows are graph nodes, or edges if Edge is set.
@@ -42,11 +42,35 @@ type TableMapping struct {
 	// Facets maps the other columns of a join table to facets.
 	Facets map[string]string `yaml:"facets,omitempty"`
 
+	// AsText contains columns whose values the graph has as text, in the notation of the database. This keeps what the type of the column
+	// would lose, such as the order of an array, or NaN.
+	AsText []string `yaml:"as_text,flow,omitempty"`
+
 	// PrimaryKey and Types describe a table of a database without a schema. The type of a list is in brackets.
 	PrimaryKey []string          `yaml:"primary_key,flow,omitempty"`
 	Types      map[string]string `yaml:"types,omitempty"`
 
-	table *Table
+	table       *Table          // with the types that the graph uses
+	isMapped    map[string]bool // by column
+	hasUnlogged bool            // a mapped column is Unlogged
+	kept        []string        // see keepText
+	links       []link
+	hidden      []hiddenAction
+}
+
+// link is a predicate by which other rows refer to the rows of a table.
+type link struct {
+	from      *TableMapping // the table with the foreign key
+	predicate string        // as seen from the referenced row
+	other     *TableMapping // the table of the nodes to which the predicate leads from there
+}
+
+func (l link) isReverse() bool { return strings.HasPrefix(l.predicate, "~") }
+
+// hiddenAction names a table whose rows the database changes without a report, and which no link finds.
+type hiddenAction struct {
+	table              string
+	onDelete, onUpdate bool
 }
 
 // EdgeMapping maps a foreign key to a predicate.
@@ -75,113 +99,6 @@ func ReadMapping(text []byte) (*Mapping, error) {
 	return m, nil
 }
 
-// Propose returns the mapping of all tables that have a key, and the names of the others.
-func Propose(name, source string, tables []Table) (m *Mapping, without []string) {
-	m = &Mapping{Name: name, Source: source, Tables: map[string]*TableMapping{}}
-	known := map[string]*Table{}
-	for i := range tables {
-		known[tables[i].Name] = &tables[i]
-	}
-	for i := range tables {
-		if tables[i].Inferred {
-			tables[i].References = guessReferences(&tables[i], tables)
-		}
-	}
-	prefix, types := commonPrefix(tables), names{}
-	for i := range tables {
-		t := &tables[i]
-		typ := types.unique("", strings.TrimPrefix(t.Name, prefix))
-		switch {
-		case len(t.Key) == 0:
-			without = append(without, t.Name)
-			continue
-		case isJoin(t, tables):
-			m.Tables[t.Name] = proposeEdge(t, typ)
-		default:
-			m.Tables[t.Name] = proposeNode(t, typ, known)
-		}
-		if t.Inferred {
-			m.Tables[t.Name].describe(t)
-		}
-	}
-	return m, without
-}
-
-// names contains the names that are in use.
-type names map[string]bool
-
-// unique returns prefix and text as a new name. Characters that a query would need to quote become _.
-func (n names) unique(prefix, text string) string {
-	text = strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_-.", r) {
-			return r
-		}
-		return '_'
-	}, text)
-	name := schema.NameFrom(prefix + text)
-	for i := 2; n[name]; i++ {
-		name = schema.NameFrom(fmt.Sprint(prefix, text, "_", i))
-	}
-	n[name] = true
-	return name
-}
-
-// commonPrefix returns the name of the database or schema with which the names of all tables begin, with a dot. It returns "" if
-// there is none.
-func commonPrefix(tables []Table) string {
-	prefix := ""
-	for i := range tables {
-		at := strings.Index(tables[i].Name, ".") + 1
-		if i > 0 && tables[i].Name[:at] != prefix {
-			return ""
-		}
-		prefix = tables[i].Name[:at]
-	}
-	return prefix
-}
-
-// guessReferences returns the probable foreign keys of a table. A column such as customer_id or customerId refers to the table
-// customer or customers, if it has the type of that table's key.
-func guessReferences(t *Table, all []Table) (out []Reference) {
-	prefix := t.Name[:strings.LastIndex(t.Name, ".")+1]
-	columns := slices.Clone(t.Columns)
-	position := func(c Column) int { return slices.Index(slices.Concat(t.Key, []string{c.Name}), c.Name) }
-	slices.SortStableFunc(columns, func(a, b Column) int { return position(a) - position(b) }) // those of the key first, in their order
-	for _, c := range columns {
-		base := c.Name
-		for _, end := range []string{"_id", "Id", "ID"} {
-			base = strings.TrimSuffix(base, end)
-		}
-		if base == "" || c.List || base == c.Name {
-			continue
-		}
-		base = strings.ToLower(base)
-		for i := range all {
-			name, isTable := strings.CutPrefix(all[i].Name, prefix)
-			name = strings.ToLower(name)
-			if !isTable || name != base && name != base+"s" || len(all[i].Key) != 1 {
-				continue
-			}
-			key := all[i].column(all[i].Key[0])
-			if key != nil && key.Type == c.Type {
-				out = append(out, Reference{Columns: []string{c.Name}, Table: all[i].Name})
-			}
-		}
-	}
-	return out
-}
-
-// describe stores the key and the types of an inferred table in the mapping.
-func (m *TableMapping) describe(t *Table) {
-	m.PrimaryKey, m.Types = t.Key, map[string]string{}
-	for _, c := range t.Columns {
-		m.Types[c.Name] = c.Type
-		if c.List {
-			m.Types[c.Name] = "[" + c.Type + "]"
-		}
-	}
-}
-
 // Described returns the tables whose columns and types the mapping file describes. It has them if the database has no schema.
 func (m *Mapping) Described() (out []Table) {
 	for _, name := range slices.Sorted(maps.Keys(m.Tables)) {
@@ -195,72 +112,6 @@ func (m *Mapping) Described() (out []Table) {
 			one.Columns = append(one.Columns, Column{Name: column, Type: strings.TrimSuffix(typ, "]"), List: isList})
 		}
 		out = append(out, one)
-	}
-	return out
-}
-
-// isJoin reports whether the key of t consists of two foreign keys, and no other table refers to t.
-func isJoin(t *Table, all []Table) bool {
-	if len(t.References) != 2 {
-		return false
-	}
-	columns := slices.Concat(t.References[0].Columns, t.References[1].Columns)
-	slices.Sort(columns)
-	if !slices.Equal(columns, slices.Sorted(slices.Values(t.Key))) {
-		return false
-	}
-	return !slices.ContainsFunc(all, func(other Table) bool {
-		return slices.ContainsFunc(other.References, func(r Reference) bool { return r.Table == t.Name })
-	})
-}
-
-func proposeEdge(t *Table, name string) *TableMapping {
-	from, to := t.References[0], t.References[1]
-	out := &TableMapping{
-		Edge: name, From: &Endpoint{from.Columns, from.Table}, To: &Endpoint{to.Columns, to.Table}, Facets: map[string]string{},
-	}
-	facets := names{}
-	for _, c := range t.Columns {
-		if !slices.Contains(t.Key, c.Name) && !c.List {
-			out.Facets[c.Name] = facets.unique("", c.Name)
-		}
-	}
-	return out
-}
-
-func proposeNode(t *Table, typ string, known map[string]*Table) *TableMapping {
-	out := &TableMapping{Type: typ, Columns: map[string]string{}}
-	predicates := names{}
-	if len(t.Key) > 1 {
-		out.Key = predicates.unique(typ+".", "key")
-	}
-	replaced := map[string]bool{} // columns that an edge replaces
-	isEdge := func(r Reference) bool { return known[r.Table] != nil && len(known[r.Table].Key) > 0 }
-	for _, r := range t.References {
-		if isEdge(r) && len(r.Columns) == 1 && !slices.Contains(t.Key, r.Columns[0]) {
-			replaced[r.Columns[0]] = true
-		}
-	}
-	for _, c := range t.Columns {
-		if !replaced[c.Name] {
-			out.Columns[c.Name] = predicates.unique(typ+".", c.Name)
-		}
-	}
-	for _, r := range t.References {
-		if !isEdge(r) {
-			continue
-		}
-		name := strings.TrimSuffix(r.Columns[0], "_id")
-		if len(r.Columns) > 1 {
-			name = r.Table
-		}
-		if predicates[schema.NameFrom(typ+"."+name)] {
-			name = strings.Join(r.Columns, "_") + "_" + r.Table
-		}
-		out.Edges = append(out.Edges, EdgeMapping{Predicate: predicates.unique(typ+".", name), Columns: r.Columns, Table: r.Table})
-	}
-	if len(t.Key) == 1 {
-		out.Key = out.Columns[t.Key[0]]
 	}
 	return out
 }
@@ -281,12 +132,22 @@ func (m *Mapping) bind(tables []Table) error {
 			fail("table %s needs a type and a key, or an edge", name)
 			continue
 		}
-		t.table = &tables[i]
+		t.table, t.isMapped = new(tables[i]), map[string]bool{}
+		t.table.Columns = slices.Clone(t.table.Columns)
 		columns := func(what string, list ...string) {
 			for _, c := range list {
 				if t.column(c) == nil {
 					fail("%s of table %s: there is no column %s", what, name, c)
 				}
+				t.isMapped[c] = true
+			}
+		}
+		columns("key", t.table.Key...)
+		for _, text := range t.AsText {
+			if c := t.column(text); c == nil {
+				fail("as_text of table %s: there is no column %s", name, text)
+			} else {
+				c.Type, c.List = "string", false
 			}
 		}
 		refers := func(what string, columnsOf []string, table string) {
@@ -296,6 +157,8 @@ func (m *Mapping) bind(tables []Table) error {
 			}
 		}
 		switch {
+		case t.table.Unsupported != "":
+			fail("table %s cannot be followed: %s", name, t.table.Unsupported)
 		case len(t.table.Key) == 0:
 			fail("table %s has no primary key", name)
 		case t.Edge != "":
@@ -331,7 +194,77 @@ func (m *Mapping) bind(tables []Table) error {
 			}
 		}
 	}
+	if len(errs) == 0 {
+		m.connect()
+	}
 	return errors.Join(errs...)
+}
+
+// connect derives what the tables of a valid mapping need to know about each other.
+func (m *Mapping) connect() {
+	m.order = m.sorted()
+	for _, name := range m.order {
+		t := m.Tables[name]
+		t.hasUnlogged = slices.ContainsFunc(t.table.Columns, func(c Column) bool { return c.Unlogged && t.isMapped[c.Name] })
+		var linked [][]string // columns of the foreign keys that are edges
+		if t.Edge != "" {
+			from, to := m.Tables[t.From.Table], m.Tables[t.To.Table]
+			from.links, linked = append(from.links, link{t, t.Edge, to}), [][]string{t.From.Columns, t.To.Columns}
+			to.links = append(to.links, link{t, "~" + t.Edge, from})
+		}
+		for _, e := range t.Edges {
+			to := m.Tables[e.Table]
+			to.links, linked = append(to.links, link{t, "~" + e.Predicate, t}), append(linked, e.Columns)
+		}
+		for _, r := range t.table.References {
+			to := m.Tables[r.Table]
+			if to == nil || r.OnDelete == NoAction && r.OnUpdate == NoAction {
+				continue
+			}
+			isLinked := slices.ContainsFunc(linked, func(columns []string) bool { return slices.Equal(columns, r.Columns) })
+			inKey := t.Edge == "" && slices.ContainsFunc(r.Columns, func(c string) bool { return slices.Contains(t.table.Key, c) })
+			hasValues := inKey || slices.ContainsFunc(r.Columns, func(c string) bool { return t.Columns[c] != "" })
+			onUpdate := r.OnUpdate == SetNull || r.OnUpdate == Cascade && (!isLinked || hasValues)
+			to.hidden = append(to.hidden, hiddenAction{name, r.OnDelete != NoAction && !isLinked, onUpdate})
+			if inKey && r.OnUpdate == Cascade { // the rows get new nodes, so the rows that refer to them change too
+				for _, other := range m.referrers(name, map[string]bool{}) {
+					to.hidden = append(to.hidden, hiddenAction{table: other, onUpdate: true})
+				}
+			}
+		}
+	}
+}
+
+// referrers returns the tables that refer to a table, directly or through others.
+func (m *Mapping) referrers(table string, found map[string]bool) []string {
+	for name, t := range m.Tables {
+		if !found[name] && slices.ContainsFunc(t.table.References, func(r Reference) bool { return r.Table == table }) {
+			found[name] = true
+			m.referrers(name, found)
+		}
+	}
+	return slices.Sorted(maps.Keys(found))
+}
+
+// clone returns a copy of a mapping that is not bound.
+func (m *Mapping) clone() *Mapping {
+	out := &Mapping{Name: m.Name, Source: m.Source, Tables: maps.Clone(m.Tables)}
+	for name, t := range m.Tables {
+		if t != nil {
+			c := *t
+			c.Columns, c.Facets, c.Edges, c.AsText = maps.Clone(t.Columns), maps.Clone(t.Facets), slices.Clone(t.Edges), slices.Clone(t.AsText)
+			out.Tables[name] = &c
+		}
+	}
+	return out
+}
+
+// checkKey returns an error if no node can have a key.
+func (t *TableMapping) checkKey(key string) error {
+	if len(t.table.Key) > 1 {
+		return Column{Type: "string"}.Check(key)
+	}
+	return Column{Type: keyType(t.column(t.table.Key[0]).Type)}.Check(key)
 }
 
 // column returns a column of the table, or nil.
@@ -350,7 +283,9 @@ func (t *TableMapping) column(name string) *Column { return t.table.column(name)
 func (t *TableMapping) hasCombinedKey() bool { return len(t.table.Key) > 1 }
 
 // names returns the mapped tables, each after those that it refers to as far as possible.
-func (m *Mapping) names() []string {
+func (m *Mapping) names() []string { return m.order }
+
+func (m *Mapping) sorted() []string {
 	var out []string
 	seen := map[string]bool{}
 	var visit func(name string)

@@ -28,8 +28,8 @@ type Remover interface {
 // Scanner is a Database whose present rows can be read at any time. A Bridge needs this to verify and repair the graph, to copy new tables
 // and columns, and to find out what has become of a write that Read does not report.
 type Scanner interface {
-	// Scan sends the rows of a table that have one of the keys, or all rows if keys is nil. The rows are insertions as in the first copy, in any
-	// order and in parts of any size. They contain every transaction that Read has sent before the call, but need not be of one moment.
+	// Scan sends the rows of a table that have one of the keys, or all rows if keys is nil. The rows are insertions as in the first copy, in
+	// any order and in parts of any size. They contain every transaction that Read has sent before the call, but need not be of one moment.
 	//
 	// Keys are compared as the database compares them, and each row has its key as it is stored. A key that the key columns cannot hold
 	// matches no row. There are at most 1,000 keys. Scan changes nothing, and makes no client wait.
@@ -38,8 +38,8 @@ type Scanner interface {
 
 // Versioner is a Scanner in which a statement can change many rows without a report in Read, for example by dropping a partition.
 type Versioner interface {
-	// Versions returns a text for each of the tables, which differs after such a statement. The Bridge then reloads the table. It calls
-	// Versions at its start and every few seconds, not concurrently with Apply.
+	// Versions returns a text for each of the tables, which differs after such a statement. The Bridge then starts again, and reloads
+	// the table, unless the text has only grown at its end. It calls Versions at its start and every few seconds, not concurrently with Apply.
 	Versions(ctx context.Context, tables []string) (map[string]string, error)
 }
 

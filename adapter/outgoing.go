@@ -2,15 +2,10 @@ package adapter
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
-
-	"github.com/dgraph-io/dgo/v250/protos/api"
-	"google.golang.org/grpc/metadata"
+	"time"
 
 	"dragg/graph"
 	"dragg/protos/pb"
@@ -24,486 +19,388 @@ type target struct {
 }
 
 // targets returns the target of each mapped predicate.
-func (m *Mapping) targets() (map[string]target, error) {
-	out := map[string]target{}
-	add := func(predicate string, t target) error {
+func (m *Mapping) targets() (out map[string]target, err error) {
+	out = map[string]target{}
+	add := func(predicate string, t target) {
 		if other, ok := out[predicate]; ok {
-			return fmt.Errorf("predicate %s is used for table %s and for table %s", predicate, other.table, t.table)
+			err = fmt.Errorf("predicate %s is used for table %s and for table %s", predicate, other.table, t.table)
 		}
 		out[predicate] = t
-		return nil
 	}
 	for name, t := range m.Tables {
 		if t.Edge != "" {
-			if err := add(t.Edge, target{name, nil}); err != nil {
-				return nil, err
-			}
+			add(t.Edge, target{name, nil})
 			continue
 		}
 		for column, p := range t.Columns {
-			if err := add(p, target{name, []string{column}}); err != nil {
-				return nil, err
-			}
+			add(p, target{name, []string{column}})
 		}
 		if t.hasCombinedKey() {
-			if err := add(t.Key, target{name, t.table.Key}); err != nil {
-				return nil, err
-			}
+			add(t.Key, target{name, t.table.Key})
 		}
 		for _, e := range t.Edges {
-			if err := add(e.Predicate, target{name, e.Columns}); err != nil {
-				return nil, err
+			add(e.Predicate, target{name, e.Columns})
+		}
+	}
+	return out, err
+}
+
+// nodeID identifies a graph node as a row of a table, or an edge as a row of a join table.
+type nodeID struct {
+	Table string    `json:"table"`
+	Node  graph.UID `json:"node"`
+	To    graph.UID `json:"to,omitempty"` // target of the edge
+}
+
+// graphChange is the change that some transactions have made to a node or an edge. The graph stores it for a row that is set aside.
+type graphChange struct {
+	nodeID
+	Time       time.Time        `json:"time"`
+	IsNew      bool             `json:"new,omitempty"`     // the node had no type or no key before, or the edge is new
+	IsRemoved  bool             `json:"removed,omitempty"` // the type or the edge was removed
+	OldKey     *string          `json:"old_key,omitempty"` // key before the transactions, if they have changed or deleted it
+	Predicates []string         `json:"predicates,omitempty"`
+	Leaves     []graph.UID      `json:"leaves,omitempty"` // former targets of the changed edges of a node
+	Facets     map[string]Value `json:"facets,omitempty"` // by column
+
+	hasTypeChange, hasKeyChange bool
+}
+
+// follow adds an earlier change that the database has not received.
+func (c *graphChange) follow(earlier *graphChange) {
+	if c.To != 0 {
+		c.OldKey, c.IsNew = earlier.OldKey, earlier.IsNew
+		return
+	}
+	c.IsNew, c.IsRemoved = earlier.IsNew, c.IsRemoved || earlier.IsRemoved
+	if earlier.OldKey != nil {
+		c.OldKey = earlier.OldKey
+	}
+	c.Predicates = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Predicates, earlier.Predicates))))
+	c.Leaves = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Leaves, earlier.Leaves))))
+}
+
+// changesOf groups the changes of some transactions by their row.
+func (b *Bridge) changesOf(txns []*pb.Transaction) (out []*graphChange) {
+	byID := map[nodeID]*graphChange{}
+	for _, txn := range txns {
+		touch := func(id nodeID) *graphChange {
+			if byID[id] == nil {
+				byID[id] = &graphChange{nodeID: id}
+				out = append(out, byID[id])
 			}
+			byID[id].Time = graph.Timestamp(txn.CommitTs).Time()
+			return byID[id]
 		}
-	}
-	return out, nil
-}
-
-// nodeChange is the change of a graph node that is, was or becomes a row.
-type nodeChange struct {
-	uid     uint64
-	table   string
-	columns map[string]bool
-	oldKey  string // key before the transactions, if they have changed it
-	added   bool   // the type or the key is new
-	removed bool   // the type or the key was removed or replaced
-}
-
-// edgeChange is the change of an edge that is the row of a join table.
-type edgeChange struct {
-	table    string
-	from, to uint64
-	after    *pb.Object // nil if the edge was removed
-}
-
-// nodeState is the state of a graph node as a row of a table.
-type nodeState struct {
-	isRow  bool
-	isNew  bool // it had no key
-	key    string
-	values map[string]Value
-	// keyless contains the edges to nodes without a key, by predicate.
-	keyless map[string]uint64
-}
-
-// rowsOf returns the rows that correspond to the changes of some transactions, as of the timestamp at. If at is 0, rowsOf reads the
-// newest data.
-func (b *Bridge) rowsOf(ctx context.Context, changes []*pb.Change, at graph.Timestamp) ([]Row, error) {
-	nodes, edges, oldKeys := b.changesByNode(changes)
-	if len(nodes)+len(edges) == 0 {
-		return nil, nil
-	}
-	states, err := b.readNodes(ctx, nodes, edges, at)
-	if err != nil {
-		return nil, err
-	}
-	if err := b.giveKeys(ctx, states); err != nil {
-		return nil, err
-	}
-	var rows, deletions []Row
-	order := b.cfg.Mapping.names()
-	slices.SortStableFunc(nodes, func(a, c *nodeChange) int { return slices.Index(order, a.table) - slices.Index(order, c.table) })
-	for _, n := range nodes {
-		r := b.rowOf(n, states[nodeID{n.table, n.uid}])
-		if r == nil {
-			continue
-		}
-		if r.Op == Delete {
-			deletions = append(deletions, *r)
-		} else {
-			rows = append(rows, *r)
-		}
-	}
-	keyOf := func(table string, uid uint64) (string, bool) {
-		if s := states[nodeID{table, uid}]; s != nil && s.key != "" {
-			return s.key, true
-		}
-		key, ok := oldKeys[nodeID{table, uid}]
-		return key, ok
-	}
-	for _, e := range edges {
-		t := b.cfg.Mapping.Tables[e.table]
-		from, ok1 := keyOf(t.From.Table, e.from)
-		to, ok2 := keyOf(t.To.Table, e.to)
-		if !ok1 || !ok2 {
-			continue // one end is no row
-		}
-		r := edgeRow(e.table, t, from, to)
-		if e.after == nil {
-			deletions = append(deletions, Row{Table: e.table, Key: r.Key, Op: Delete})
-			continue
-		}
-		for column, key := range t.Facets {
-			r.Values[column] = Value{Null: true}
-			for _, f := range e.after.Facets {
-				if f.Key == key {
-					r.Values[column] = Value{Text: f.Text}
+		for _, c := range txn.Changes {
+			uid := graph.UID(c.Uid)
+			to, isMapped := b.targets[c.Predicate]
+			switch {
+			case c.Predicate == schema.TypePredicate:
+				for name, t := range b.mapping.Tables {
+					if t.Edge == "" && (c.Before.GetText() == t.Type || c.After.GetText() == t.Type) {
+						touch(nodeID{name, uid, 0}).changeType(c)
+					}
 				}
+			case !isMapped || c.Lang != "":
+			case to.columns != nil:
+				touch(nodeID{to.table, uid, 0}).changeValue(c, b.mapping.Tables[to.table])
+			case c.After == nil:
+				touch(nodeID{to.table, uid, parseUID(c.Before.GetText())}).IsRemoved = true
+			default:
+				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(c, b.mapping.Tables[to.table])
 			}
 		}
-		rows = append(rows, r)
-	}
-	rows = b.cfg.Mapping.ordered(rows)
-	slices.Reverse(deletions) // rows are deleted before those to which they refer
-	return append(rows, deletions...), nil
-}
-
-// ordered returns the inserted rows, each after the rows to which it refers, and then the remaining rows.
-func (m *Mapping) ordered(rows []Row) []Row {
-	byID, done := map[rowID]int{}, make([]bool, len(rows))
-	for i := range rows {
-		byID[rowID{rows[i].Table, keyText(rows[i].Key)}] = i
-	}
-	out := make([]Row, 0, len(rows))
-	var visit func(i int)
-	visit = func(i int) {
-		if done[i] {
-			return
-		}
-		done[i] = true
-		c := &rowChange{table: m.Tables[rows[i].Table], values: rows[i].Values}
-		c.references(func(id rowID) {
-			if to, ok := byID[id]; ok {
-				visit(to)
-			}
-		})
-		out = append(out, rows[i])
-	}
-	for i := range rows {
-		if rows[i].Op == Insert {
-			visit(i)
-		}
-	}
-	for i := range rows {
-		visit(i)
 	}
 	return out
 }
 
-type nodeID struct {
-	table string
-	uid   uint64
+func (c *graphChange) changeType(of *pb.Change) {
+	c.IsNew = c.IsNew || !c.hasTypeChange && of.Before == nil
+	c.IsRemoved, c.hasTypeChange = c.IsRemoved || of.After == nil, true
 }
 
-// changesByNode groups changes by their row. oldKeys contains the keys that were removed.
-func (b *Bridge) changesByNode(changes []*pb.Change) (nodes []*nodeChange, edges []*edgeChange, oldKeys map[nodeID]string) {
-	oldKeys = map[nodeID]string{}
-	byID := map[nodeID]*nodeChange{}
-	touch := func(table string, uid uint64) *nodeChange {
-		id := nodeID{table, uid}
-		if byID[id] == nil {
-			byID[id] = &nodeChange{uid: uid, table: table, columns: map[string]bool{}}
-			nodes = append(nodes, byID[id])
-		}
-		return byID[id]
+func (c *graphChange) changeValue(of *pb.Change, t *TableMapping) {
+	if !slices.Contains(c.Predicates, of.Predicate) {
+		c.Predicates = append(c.Predicates, of.Predicate)
 	}
+	if of.Before.GetType() == "uid" {
+		c.Leaves = append(c.Leaves, parseUID(of.Before.Text))
+	}
+	if of.Predicate != t.Key || c.hasKeyChange {
+		return
+	}
+	if c.hasKeyChange = true; of.Before == nil {
+		c.IsNew = true
+	} else {
+		c.OldKey = &of.Before.Text
+	}
+}
+
+func (c *graphChange) setEdge(of *pb.Change, t *TableMapping) {
+	c.IsNew = c.IsNew || of.Before == nil && !c.IsRemoved
+	c.IsRemoved, c.Facets = false, map[string]Value{}
+	for column, key := range t.Facets {
+		c.Facets[column] = Value{Null: true}
+		for _, f := range of.After.Facets {
+			if f.Key == key {
+				c.Facets[column] = Value{Text: f.Text}
+			}
+		}
+	}
+}
+
+// outRow is a row on its way to the database.
+type outRow struct {
+	Row
+	graphKey    []string     // key of the node; it differs from Key if a client has only changed a column of the key
+	change      *graphChange // nil if the adapter repeats a write of the database
+	time        time.Time    // when a client has written it
+	isContested bool         // the adapter has written the row to the graph after that
+	isTorn      bool         // the key, the columns and the edges of the node contradict each other
+	moves       int          // number of times that deliver has postponed it
+	whole       *outRow      // the insertion of which it is a part, or nil
+	problem     error        // why it cannot be sent
+}
+
+// translation converts the changes of some transactions to rows, as of the last transaction.
+type translation struct {
+	*Bridge
+	changes []*graphChange
+	byID    map[nodeID]*graphChange
+	states  map[nodeID]*nodeState
+	keyless map[nodeID]error // the nodes that cannot get a key
+}
+
+// rowsOf returns the rows for some changes as of a timestamp, in an order that foreign keys permit. With mayWrite, it gives keys to new
+// rows.
+func (b *Bridge) rowsOf(ctx context.Context, changes []*graphChange, at graph.Timestamp, mayWrite bool) ([]*outRow, error) {
+	x := &translation{Bridge: b, changes: slices.Clone(changes), byID: map[nodeID]*graphChange{}, keyless: map[nodeID]error{}}
 	for _, c := range changes {
-		if c.Predicate == schema.TypePredicate {
-			for name, t := range b.cfg.Mapping.Tables {
-				if t.Edge == "" && (c.Before.GetText() == t.Type || c.After.GetText() == t.Type) {
-					n := touch(name, c.Uid)
-					n.added, n.removed = n.added || c.Before == nil, n.removed || c.Before != nil
-				}
-			}
-			continue
+		x.byID[c.nodeID] = c
+	}
+	if err := x.readNodes(ctx, at); err != nil {
+		return nil, err
+	}
+	if err := x.completeKeys(ctx, mayWrite); err != nil {
+		return nil, err
+	}
+	var rows []*outRow
+	for _, c := range x.changes {
+		convert := x.nodeRow
+		if c.To != 0 {
+			convert = x.edgeRow
 		}
-		t, ok := b.targets[c.Predicate]
-		if !ok {
-			continue
+		if r := convert(c); r != nil {
+			r.change, r.time = c, c.Time
+			rows = append(rows, r)
 		}
-		if t.columns == nil {
-			to := c.After
-			if to == nil {
-				to = c.Before
+	}
+	return b.mapping.ordered(rows), nil
+}
+
+// readNodes reads the changed nodes, and the nodes at the ends of the changed edges. It adds the edges of join tables that a node had
+// before it became a row.
+func (x *translation) readNodes(ctx context.Context, at graph.Timestamp) error {
+	type group struct {
+		table string
+		isNew bool
+	}
+	uids := map[group][]graph.UID{}
+	for _, c := range x.changes {
+		if t := x.mapping.Tables[c.Table]; c.To == 0 {
+			uids[group{c.Table, c.IsNew}] = append(uids[group{c.Table, c.IsNew}], c.Node)
+		} else {
+			uids[group{table: t.From.Table}] = append(uids[group{table: t.From.Table}], c.Node)
+			uids[group{table: t.To.Table}] = append(uids[group{table: t.To.Table}], c.To)
+		}
+	}
+	groups := slices.Collect(maps.Keys(uids))
+	var blocks []block
+	for _, g := range groups {
+		t := x.mapping.Tables[g.table]
+		body := x.mapping.selection(t)
+		for i, l := range t.links {
+			if g.isNew && l.from.Edge != "" {
+				body += fmt.Sprintf(" l%d: <%s> %s { uid t: %s k: <%s> }",
+					i, l.predicate, l.from.facetSelection(), schema.TypePredicate, l.other.Key)
 			}
-			uid, err := strconv.ParseUint(to.Text, 0, 64)
-			if err != nil {
+		}
+		blocks = append(blocks, byUID(uids[g], body))
+	}
+	found, err := readBlocks[fields](ctx, x.reader(at), blocks)
+	x.states = map[nodeID]*nodeState{}
+	for i, nodes := range found {
+		for _, f := range nodes {
+			t := x.mapping.Tables[groups[i].table]
+			s := t.stateOf(f)
+			x.states[nodeID{groups[i].table, s.uid, 0}] = s
+			if groups[i].isNew && s.isRow {
+				x.addEarlierEdges(t, s.uid, f)
+			}
+		}
+	}
+	return err
+}
+
+func (x *translation) addEarlierEdges(t *TableMapping, uid graph.UID, f fields) {
+	for i, l := range t.links {
+		for _, other := range f.nested(fmt.Sprint("l", i)) {
+			end := other.ref()
+			id := nodeID{l.from.table.Name, uid, end.uid}
+			if l.isReverse() {
+				id.Node, id.To = id.To, id.Node
+			}
+			if x.byID[id] != nil {
 				continue
 			}
-			edges = slices.DeleteFunc(edges, func(e *edgeChange) bool { return e.table == t.table && e.from == c.Uid && e.to == uid })
-			edges = append(edges, &edgeChange{table: t.table, from: c.Uid, to: uid, after: c.After})
-			continue
+			c := &graphChange{nodeID: id, IsNew: true, Time: x.byID[nodeID{t.table.Name, uid, 0}].Time, Facets: l.from.facetsOf(other)}
+			x.byID[id], x.changes = c, append(x.changes, c)
+			if at := (nodeID{l.other.table.Name, end.uid, 0}); x.states[at] == nil {
+				x.states[at] = &nodeState{nodeRef: end, isRow: slices.Contains(listOf(other["t"]), l.other.Type)}
+			}
 		}
-		n := touch(t.table, c.Uid)
-		for _, column := range t.columns {
-			n.columns[column] = true
-		}
-		if c.Predicate != b.cfg.Mapping.Tables[t.table].Key {
-			continue
-		}
-		if c.Before == nil {
-			n.added = true
-			continue
-		}
-		id := nodeID{t.table, c.Uid}
-		if _, known := oldKeys[id]; !known {
-			oldKeys[id] = c.Before.Text
-		}
-		n.oldKey, n.removed = oldKeys[id], true
 	}
-	return nodes, edges, oldKeys
 }
 
-// rowOf returns the row of a changed node, or nil if the node is and was no row.
-func (b *Bridge) rowOf(n *nodeChange, s *nodeState) *Row {
-	t := b.cfg.Mapping.Tables[n.table]
+// values returns the columns of a changed node. A column can have a predicate and be part of an edge; the one that has changed counts.
+func (t *TableMapping) values(s *nodeState, c *graphChange) map[string]Value {
+	out := maps.Clone(s.columns)
+	for _, isSet := range []bool{false, true} { // another edge may still need a column of a removed edge
+		for i, e := range t.Edges {
+			to, texts := s.refs[i], keyValues(s.refs[i].key, len(e.Columns))
+			if to.hasKey != isSet {
+				continue
+			}
+			for n, name := range e.Columns {
+				_, hasValue := s.columns[name]
+				isOwn := hasValue && !s.columns[name].Null && (!slices.Contains(c.Predicates, e.Predicate) ||
+					!isSet && (slices.Contains(t.table.Key, name) || slices.Contains(c.Predicates, t.Columns[name])))
+				switch {
+				case isOwn && isSet && out[name].Null:
+					out[name] = s.columns[name]
+				case isOwn, isSet && hasValue && s.columns[name].Null && !c.IsNew && !slices.Contains(c.Predicates, e.Predicate):
+				case isSet && n < len(texts):
+					out[name] = Value{Text: texts[n]}
+				default:
+					out[name] = Value{Null: true}
+				}
+			}
+		}
+	}
+	return out
+}
+
+// nodeRow returns the row of a changed node, or nil if the database needs no change.
+func (x *translation) nodeRow(c *graphChange) *outRow {
+	t, s := x.mapping.Tables[c.Table], x.states[c.nodeID]
 	size := len(t.table.Key)
 	if s == nil || !s.isRow {
-		key := n.oldKey
-		if key == "" && s != nil {
-			key = s.key
-		}
-		if !n.removed || key == "" {
+		key, ok := x.formerKey(c.nodeID)
+		if c.IsNew || !c.IsRemoved || !ok || len(keyValues(key, size)) != size {
 			return nil
 		}
-		return &Row{Table: n.table, Key: keyValues(key, size), Op: Delete}
+		c.OldKey = &key
+		return &outRow{Row: Row{Table: c.Table, Key: keyValues(key, size), Op: Delete}, graphKey: keyValues(key, size)}
 	}
-	r := &Row{Table: n.table, Key: keyValues(s.key, size), Op: Update, Values: s.values, Changed: slices.Sorted(maps.Keys(n.columns))}
-	if n.added && !n.removed || s.isNew {
-		r.Op, r.Changed = Insert, nil
+	if !s.hasKey {
+		if err := x.keyless[c.nodeID]; err != nil {
+			return &outRow{Row: Row{Table: c.Table}, problem: err}
+		}
+		return nil // it was deleted later
+	}
+	r := &outRow{Row: Row{Table: c.Table, Key: keyValues(s.key, size), Op: Insert, Values: t.values(s, c)}}
+	if r.graphKey = r.Key; len(r.Key) != size {
+		r.problem = fmt.Errorf("%s must have %d values with commas between them", t.Key, size)
+		return r
+	}
+	if !c.IsNew {
+		x.describeUpdate(r, c)
 	}
 	for i, column := range t.table.Key {
 		r.Values[column] = Value{Text: r.Key[i]}
 	}
-	if n.oldKey != "" && n.oldKey != s.key {
-		r.OldKey = keyValues(n.oldKey, size)
-	}
-	return r
-}
-
-// giveKeys stores keys for the rows that clients have created without one. It also sets the foreign keys that refer to these rows.
-func (b *Bridge) giveKeys(ctx context.Context, states map[nodeID]*nodeState) error {
-	if err := b.readGivenKeys(ctx, states); err != nil {
-		return err
-	}
-	for id, s := range states {
-		if !s.isRow || s.key != "" {
-			continue
-		}
-		t := b.cfg.Mapping.Tables[id.table]
-		var key []string
-		for _, column := range t.table.Key { // the client may have set the columns of a combined key
-			if v := s.values[column]; v.Text != "" {
-				key = append(key, v.Text)
-			}
-		}
-		if len(key) < len(t.table.Key) {
-			var err error
-			if key, err = b.cfg.Database.NewKey(ctx, id.table); err != nil {
-				return fmt.Errorf("node %#x has no value for %s: %w", id.uid, t.Key, err)
-			}
-		}
-		s.key, s.isNew = keyText(key), true
-		m, uid := &mutation{}, graph.UID(id.uid).String()
-		m.value(uid, t.Key, s.key)
-		for i, column := range t.table.Key {
-			if p := t.Columns[column]; p != "" && p != t.Key {
-				m.value(uid, p, key[i])
-			}
-		}
-		if _, err := b.commit(ctx, m, 0); err != nil {
-			return err
-		}
-	}
-	for id, s := range states {
-		for _, e := range b.cfg.Mapping.Tables[id.table].Edges {
-			if to := states[nodeID{e.Table, s.keyless[e.Predicate]}]; to != nil && to.key != "" {
-				s.refer(e, to.key)
-			}
-		}
-	}
-	return nil
-}
-
-// readGivenKeys reads the keys that nodes have received after the timestamp of states. It also sets the foreign keys that refer to these
-// nodes.
-func (b *Bridge) readGivenKeys(ctx context.Context, states map[nodeID]*nodeState) error {
-	uids := map[string][]string{}
-	for id, s := range states {
-		if s.isRow && s.key == "" {
-			uids[id.table] = append(uids[id.table], graph.UID(id.uid).String())
-		}
-		for _, e := range b.cfg.Mapping.Tables[id.table].Edges {
-			if uid := s.keyless[e.Predicate]; uid != 0 {
-				uids[e.Table] = append(uids[e.Table], graph.UID(uid).String())
-			}
-		}
-	}
-	if len(uids) == 0 {
-		return nil
-	}
-	tables, query := slices.Sorted(maps.Keys(uids)), []byte("{\n")
-	for i, name := range tables {
-		query = fmt.Appendf(query, "t%d(func: uid(%s)) { uid k: <%s> }\n", i, strings.Join(uids[name], ", "), b.cfg.Mapping.Tables[name].Key)
-	}
-	keys, err := b.keysByUID(ctx, tables, string(append(query, '}')))
-	if err != nil {
-		return err
-	}
-	for id, s := range states {
-		if s.key == "" {
-			s.key = keys[id]
-		}
-		for _, e := range b.cfg.Mapping.Tables[id.table].Edges {
-			if key := keys[nodeID{e.Table, s.keyless[e.Predicate]}]; key != "" {
-				s.refer(e, key)
-			}
-		}
-	}
-	return nil
-}
-
-// keysByUID runs a query with a block for each table. It returns the keys of the nodes.
-func (b *Bridge) keysByUID(ctx context.Context, tables []string, query string) (map[nodeID]string, error) {
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{Query: query, ReadOnly: true})
-	if err != nil {
-		return nil, err
-	}
-	var found map[string][]struct {
-		UID string
-		K   json.RawMessage
-	}
-	if err := json.Unmarshal(resp.Json, &found); err != nil {
-		return nil, err
-	}
-	keys := map[nodeID]string{}
-	for i, name := range tables {
-		for _, n := range found[fmt.Sprint("t", i)] {
-			uid, err := strconv.ParseUint(n.UID, 0, 64)
-			if err != nil {
-				return nil, err
-			}
-			if n.K != nil {
-				keys[nodeID{name, uid}] = textOf(n.K)
-			}
-		}
-	}
-	return keys, nil
-}
-
-// refer sets the columns of a foreign key.
-func (s *nodeState) refer(e EdgeMapping, key string) {
-	for i, v := range keyValues(key, len(e.Columns)) {
-		s.values[e.Columns[i]] = Value{Text: v}
-	}
-}
-
-// edgeRow returns the row of a join table for the edge between the rows with the given keys.
-func edgeRow(name string, t *TableMapping, from, to string) Row {
-	r := Row{Table: name, Key: make([]string, len(t.table.Key)), Values: map[string]Value{}}
-	for e, key := range map[*Endpoint]string{t.From: from, t.To: to} {
-		for i, v := range keyValues(key, len(e.Columns)) {
-			r.Values[e.Columns[i]] = Value{Text: v}
-			if at := slices.Index(t.table.Key, e.Columns[i]); at >= 0 {
-				r.Key[at] = v
-			}
-		}
-	}
-	return r
-}
-
-// readNodes returns the states of the changed nodes, and of the nodes at the ends of the changed edges.
-func (b *Bridge) readNodes(
-	ctx context.Context, nodes []*nodeChange, edges []*edgeChange, at graph.Timestamp,
-) (map[nodeID]*nodeState, error) {
-	uids := map[string][]string{}
-	add := func(table string, uid uint64) {
-		if text := graph.UID(uid).String(); !slices.Contains(uids[table], text) {
-			uids[table] = append(uids[table], text)
-		}
-	}
-	for _, n := range nodes {
-		add(n.table, n.uid)
-	}
-	for _, e := range edges {
-		t := b.cfg.Mapping.Tables[e.table]
-		add(t.From.Table, e.from)
-		add(t.To.Table, e.to)
-	}
-	tables, query := slices.Sorted(maps.Keys(uids)), []byte("{\n")
-	for i, name := range tables {
-		t := b.cfg.Mapping.Tables[name]
-		query = fmt.Appendf(query, "t%d(func: uid(%s)) {\nuid t: dgraph.type k: <%s>\n", i, strings.Join(uids[name], ", "), t.Key)
-		for j, c := range t.table.Columns {
-			if p := t.Columns[c.Name]; p != "" && p != t.Key {
-				query = fmt.Appendf(query, "c%d: <%s>\n", j, p)
-			}
-		}
-		for j, e := range t.Edges {
-			query = fmt.Appendf(query, "e%d: <%s> { uid k: <%s> }\n", j, e.Predicate, b.cfg.Mapping.Tables[e.Table].Key)
-		}
-		query = append(query, "}\n"...)
-	}
-	if at != 0 {
-		ctx = metadata.AppendToOutgoingContext(ctx, "as-of", fmt.Sprint(uint64(at)))
-	}
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{Query: string(append(query, '}')), ReadOnly: true})
-	if err != nil {
-		return nil, err
-	}
-	var found map[string][]map[string]json.RawMessage
-	if err := json.Unmarshal(resp.Json, &found); err != nil {
-		return nil, err
-	}
-	out := map[nodeID]*nodeState{}
-	for i, name := range tables {
-		for _, fields := range found[fmt.Sprint("t", i)] {
-			uid, err := strconv.ParseUint(textOf(fields["uid"]), 0, 64)
-			if err != nil {
-				return nil, err
-			}
-			out[nodeID{name, uid}] = b.cfg.Mapping.stateOf(b.cfg.Mapping.Tables[name], fields)
-		}
-	}
-	return out, nil
-}
-
-// stateOf returns the state of a node from the result of a query.
-func (m *Mapping) stateOf(t *TableMapping, fields map[string]json.RawMessage) *nodeState {
-	s := &nodeState{
-		key: textOf(fields["k"]), isRow: slices.Contains(listOf(fields["t"]), t.Type), values: map[string]Value{}, keyless: map[string]uint64{},
-	}
-	for i, c := range t.table.Columns {
-		raw, ok := fields[fmt.Sprint("c", i)]
-		switch {
-		case t.Columns[c.Name] == "" || t.Columns[c.Name] == t.Key:
-		case !ok:
-			s.values[c.Name] = Value{Null: true}
-		case c.List:
-			s.values[c.Name] = Value{List: listOf(raw)}
-		default:
-			s.values[c.Name] = Value{Text: textOf(raw)}
-		}
-	}
 	for i, e := range t.Edges {
-		var other struct {
-			UID string
-			K   json.RawMessage
+		if to := s.refs[i]; to.uid != 0 && !to.hasKey && (c.IsNew || slices.Contains(c.Predicates, e.Predicate)) {
+			r.problem = fmt.Errorf("%s leads to node %s, which is no row of table %s", e.Predicate, to.uid, e.Table)
 		}
-		if json.Unmarshal(fields[fmt.Sprint("e", i)], &other) != nil || other.K == nil {
-			if uid, err := strconv.ParseUint(other.UID, 0, 64); err == nil {
-				s.keyless[e.Predicate] = uid
-			}
-			for _, c := range e.Columns {
-				if _, known := s.values[c]; !known || !slices.Contains(t.table.Key, c) {
-					s.values[c] = Value{Null: true}
-				}
-			}
-			continue
-		}
-		s.refer(e, textOf(other.K))
 	}
-	return s
+	r.isTorn = len(t.differences(s, r.Values, nil)) > 0
+	return r
 }
 
-// listOf returns the elements of a JSON array as text.
-func listOf(raw json.RawMessage) (out []string) {
-	var list []json.RawMessage
-	if json.Unmarshal(raw, &list) != nil {
-		return nil
+// describeUpdate sets the changed columns and the keys of an existing row.
+func (x *translation) describeUpdate(r *outRow, c *graphChange) {
+	t := x.mapping.Tables[c.Table]
+	changed := map[string]bool{}
+	for _, p := range c.Predicates {
+		for _, name := range x.targets[p].columns {
+			changed[name] = true
+		}
 	}
-	for _, one := range list {
-		out = append(out, textOf(one))
+	old := r.graphKey
+	if c.OldKey != nil && len(keyValues(*c.OldKey, len(old))) == len(old) {
+		old = keyValues(*c.OldKey, len(old))
 	}
-	return out
+	if slices.Equal(old, r.Key) {
+		r.Key = slices.Clone(r.Key)
+		for i, name := range t.table.Key {
+			if v, ok := r.Values[name]; ok && changed[name] && !v.Null && !t.column(name).same(v, Value{Text: r.Key[i]}) {
+				r.Key[i] = v.Text
+			}
+		}
+	}
+	for i, name := range t.table.Key {
+		if changed[name] = true; old[i] == r.Key[i] {
+			delete(changed, name)
+		} else {
+			r.OldKey = old
+		}
+	}
+	r.Op = Update
+	r.Row = r.only(slices.Collect(maps.Keys(changed)))
+}
+
+// formerKey returns the key that a node has, or had before it was deleted.
+func (x *translation) formerKey(id nodeID) (string, bool) {
+	s, c := x.states[id], x.byID[id]
+	if c == nil {
+		c = x.aside.changeOf(id)
+	}
+	if (s == nil || !s.isRow) && c != nil && c.OldKey != nil {
+		return *c.OldKey, true
+	}
+	if s == nil {
+		return "", false
+	}
+	return s.key, s.hasKey
+}
+
+// edgeRow returns the row of a changed edge, or nil if one of its ends is no row.
+func (x *translation) edgeRow(c *graphChange) *outRow {
+	t := x.mapping.Tables[c.Table]
+	var keys [2]string
+	for i, id := range []nodeID{{t.From.Table, c.Node, 0}, {t.To.Table, c.To, 0}} {
+		key, ok := x.formerKey(id)
+		if s := x.states[id]; !c.IsRemoved && (s == nil || !s.hasKey || !s.isRow && !t.table.Inferred) {
+			return nil
+		}
+		if !ok && c.OldKey == nil {
+			return nil
+		}
+		if keys[i] = key; !ok {
+			keys[i] = t.endpoints(*c.OldKey)[i].key
+		}
+	}
+	r := &outRow{Row: t.joinRow(keys[0], keys[1])}
+	r.graphKey, c.OldKey = r.Key, new(keyText(r.Key))
+	if c.IsRemoved {
+		r.Op, r.Values = Delete, nil
+		return r
+	}
+	maps.Copy(r.Values, c.Facets)
+	if !c.IsNew {
+		r.Changed = slices.Sorted(maps.Keys(r.Values)) // an existing row loses the facets that the edge lacks
+	}
+	return r
 }

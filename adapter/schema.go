@@ -2,7 +2,6 @@ package adapter
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,18 +25,19 @@ type graphSchema struct {
 // alter defines the mapped predicates and types. It does not replace sufficient definitions, because users may have added indexes and
 // fields.
 func (b *Bridge) alter(ctx context.Context) error {
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{Query: "schema {}", ReadOnly: true})
+	present, err := readSchema(ctx, b.cfg.Client)
 	if err != nil {
 		return err
 	}
-	var present graphSchema
-	if err := json.Unmarshal(resp.Json, &present); err != nil {
-		return err
-	}
-	if text := b.cfg.Mapping.schemaText(&present); text != "" {
+	if text := b.mapping.schemaText(present); text != "" {
 		return b.cfg.Client.Alter(ctx, &api.Operation{Schema: text})
 	}
 	return nil
+}
+
+func readSchema(ctx context.Context, client Client) (*graphSchema, error) {
+	s := &graphSchema{}
+	return s, (&reader{client: client}).query(ctx, "schema {}", s)
 }
 
 // has reports whether a predicate has a type and some directives.
@@ -74,8 +74,15 @@ func (m *Mapping) schemaText(present *graphSchema) string {
 	predicate(positionPredicate, "string", "")
 	predicate(timePredicate, "datetime", "")
 	predicate(writtenPredicate, "datetime", "")
-	predicate(errorPredicate, "string", "")
 	predicate(ownPredicate, "bool", "")
+	predicate(refusalOfPredicate, "string", "@index(exact)")
+	predicate(requestOfPredicate, "string", "@index(exact)")
+	for _, name := range []string{
+		errorPredicate, echoedPredicate, partialPredicate, doubtsPredicate, tablesPredicate,
+		refusalPredicate, requestPredicate, responsePredicate,
+	} {
+		predicate(name, "string", "")
+	}
 	for _, name := range m.names() {
 		t := m.Tables[name]
 		if t.Edge != "" {

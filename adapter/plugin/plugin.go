@@ -7,10 +7,13 @@ import (
 	"context"
 	"errors"
 	"io"
+	"strconv"
+	"strings"
 	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
 	"dragg/adapter"
@@ -21,7 +24,11 @@ import (
 // Register adds the service for a database to a gRPC server.
 func Register(r grpc.ServiceRegistrar, db adapter.Database) {
 	dataplane.RegisterDataPlaneServer(r, &server{db: db})
+	dataplane.RegisterUpkeepServer(r, &upkeep{db: db})
 }
+
+// refusedRowKey is the name of the trailer with the index of a refused row.
+const refusedRowKey = "refused-row"
 
 type server struct {
 	dataplane.UnimplementedDataPlaneServer
@@ -36,12 +43,16 @@ func (s *server) DescribeTables(ctx context.Context, _ *dataplane.DescribeReques
 	}
 	out := &dataplane.Tables{}
 	for _, t := range tables {
-		m := &dataplane.Table{Name: t.Name, Key: t.Key, Inferred: t.Inferred}
+		m := &dataplane.Table{Name: t.Name, Key: t.Key, Inferred: t.Inferred, Unsupported: t.Unsupported, Notes: t.Notes}
 		for _, c := range t.Columns {
-			m.Columns = append(m.Columns, &dataplane.Column{Name: c.Name, Type: c.Type, List: c.List})
+			m.Columns = append(m.Columns, &dataplane.Column{
+				Name: c.Name, Type: c.Type, List: c.List, Generated: c.Generated, Unlogged: c.Unlogged, PreferText: c.PreferText,
+			})
 		}
 		for _, r := range t.References {
-			m.References = append(m.References, &dataplane.Reference{Columns: r.Columns, Table: r.Table})
+			m.References = append(m.References, &dataplane.Reference{
+				Columns: r.Columns, Table: r.Table, OnDelete: dataplane.Reference_Action(r.OnDelete), OnUpdate: dataplane.Reference_Action(r.OnUpdate),
+			})
 		}
 		out.Tables = append(out.Tables, m)
 	}
@@ -62,6 +73,14 @@ func (s *server) ApplyChange(ctx context.Context, m *dataplane.Transaction) (*da
 	position, err := s.db.Apply(ctx, t)
 	if errors.Is(err, adapter.ErrReadOnly) {
 		err = status.Error(codes.Unimplemented, err.Error())
+	}
+	if refusal, ok := errors.AsType[*adapter.RefusedError](err); ok {
+		code := codes.InvalidArgument
+		if refusal.Busy {
+			code = codes.Aborted
+		}
+		_ = grpc.SetTrailer(ctx, metadata.Pairs(refusedRowKey, strconv.Itoa(refusal.Row))) // without it, the adapter searches for the row
+		err = status.Error(code, fault.Truncate(err.Error()))
 	}
 	return &dataplane.Position{Position: position}, err
 }
@@ -87,7 +106,10 @@ func (s *server) ConflictHandler(ctx context.Context, c *dataplane.Conflict) (*d
 }
 
 // Database is a database that a plugin serves.
-type Database struct{ client dataplane.DataPlaneClient }
+type Database struct {
+	client dataplane.DataPlaneClient
+	upkeep dataplane.UpkeepClient
+}
 
 var (
 	_ adapter.Database = (*Database)(nil)
@@ -96,7 +118,7 @@ var (
 
 // New returns the database of the plugin at the other end of a connection.
 func New(conn grpc.ClientConnInterface) *Database {
-	return &Database{dataplane.NewDataPlaneClient(conn)}
+	return &Database{dataplane.NewDataPlaneClient(conn), dataplane.NewUpkeepClient(conn)}
 }
 
 // Tables implements adapter.Database.
@@ -107,12 +129,16 @@ func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 	}
 	var out []adapter.Table
 	for _, t := range m.Tables {
-		one := adapter.Table{Name: t.Name, Key: t.Key, Inferred: t.Inferred}
+		one := adapter.Table{Name: t.Name, Key: t.Key, Inferred: t.Inferred, Unsupported: t.Unsupported, Notes: t.Notes}
 		for _, c := range t.Columns {
-			one.Columns = append(one.Columns, adapter.Column{Name: c.Name, Type: c.Type, List: c.List})
+			one.Columns = append(one.Columns, adapter.Column{
+				Name: c.Name, Type: c.Type, List: c.List, Generated: c.Generated, Unlogged: c.Unlogged, PreferText: c.PreferText,
+			})
 		}
 		for _, r := range t.References {
-			one.References = append(one.References, adapter.Reference{Columns: r.Columns, Table: r.Table})
+			one.References = append(one.References, adapter.Reference{
+				Columns: r.Columns, Table: r.Table, OnDelete: adapter.Action(r.OnDelete), OnUpdate: adapter.Action(r.OnUpdate),
+			})
 		}
 		out = append(out, one)
 	}
@@ -152,9 +178,18 @@ func (d *Database) Apply(ctx context.Context, t *adapter.Transaction) (string, e
 	if t != nil {
 		m = message(t)
 	}
-	p, err := d.client.ApplyChange(ctx, m)
-	if status.Code(err) == codes.Unimplemented {
+	var trailer metadata.MD
+	p, err := d.client.ApplyChange(ctx, m, grpc.Trailer(&trailer))
+	code := status.Code(err)
+	if code == codes.Unimplemented {
 		return "", adapter.ErrReadOnly
+	}
+	if len(m.Rows) > 0 && (code == codes.InvalidArgument || code == codes.Aborted) {
+		row, unknown := strconv.Atoi(strings.Join(trailer.Get(refusedRowKey), ""))
+		if unknown != nil {
+			row = -1
+		}
+		return "", &adapter.RefusedError{Row: row, Busy: code == codes.Aborted, Err: fault.FromGRPC(err)}
 	}
 	return p.GetPosition(), fault.FromGRPC(err)
 }

@@ -5,11 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
-	"github.com/jackc/pglogrepl"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -17,19 +16,34 @@ import (
 )
 
 // stateTable is the table in which each adapter stores the position up to which the database has the changes of the graph. It is part of
-// the publication, so that an adapter recognizes its own transactions.
+// the publication, so that an adapter recognizes its own transactions. It also has the replica identities that adapters have replaced.
 const stateTable = "dragg_adapter"
 
 // Database is a PostgreSQL database.
 type Database struct {
 	url      string
 	name     string // of the replication slot and the publication
-	tables   []adapter.Table
 	writer   *pgx.Conn
-	received atomic.Uint64 // position up to which the graph has the transactions, so that the server can delete them; 0 if unknown
+	idle     atomic.Pointer[pgx.Conn] // a connection for reading that is not in use, or nil
+	received atomic.Uint64            // position up to which the graph has the transactions, so that the server can delete them; 0 if unknown
+
+	mu      sync.Mutex // guards the following fields
+	catalog catalog
+	mapped  []string // names of the tables that Plan or Read has last received
+	// finishing has the ids of the last transactions that Read has sent. Their commits may not be visible yet.
+	finishing [256]uint32
+	sent      int
+	// unpublished has the virtual ids of transactions that were writing a table when it was added to the publication.
+	unpublished []string
 }
 
-var _ adapter.Database = (*Database)(nil)
+var (
+	_ adapter.Database  = (*Database)(nil)
+	_ adapter.Planner   = (*Database)(nil)
+	_ adapter.Remover   = (*Database)(nil)
+	_ adapter.Scanner   = (*Database)(nil)
+	_ adapter.Versioner = (*Database)(nil)
+)
 
 // New returns the database at a URL. name identifies the adapter.
 func New(url, name string) *Database {
@@ -42,174 +56,112 @@ func New(url, name string) *Database {
 	return &Database{url: url, name: "dragg_" + clean}
 }
 
-// Close closes the connection that writes.
-func (d *Database) Close(ctx context.Context) error {
-	if d.writer == nil {
-		return nil
+// Close closes the connections that are not in use.
+func (d *Database) Close(ctx context.Context) (err error) {
+	for _, conn := range []*pgx.Conn{d.writer, d.idle.Swap(nil)} {
+		if conn != nil {
+			err = errors.Join(err, conn.Close(ctx))
+		}
 	}
-	return d.writer.Close(ctx)
+	return err
 }
 
-// connect opens a connection that prints times as in ISO 8601.
-func (d *Database) connect(ctx context.Context) (*pgx.Conn, error) {
+// configure sets the parameters of every connection, so that values have one text, whatever the defaults of the server and the user are.
+func configure(c *pgconn.Config) {
+	for name, value := range map[string]string{
+		"datestyle": "ISO", "timezone": "UTC", "extra_float_digits": "3", "bytea_output": "hex", "client_encoding": "UTF8",
+		"statement_timeout": "0", "lock_timeout": "0", "idle_in_transaction_session_timeout": "0",
+	} {
+		c.RuntimeParams[name] = value
+	}
+	if c.RuntimeParams["application_name"] == "" {
+		c.RuntimeParams["application_name"] = "dragg"
+	}
+	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
+		if conn.ParameterStatus("server_encoding") != "SQL_ASCII" {
+			return nil
+		}
+		// Such a server stores any bytes, and would end the connection at the first that are not UTF-8.
+		return conn.Exec(ctx, "SET client_encoding = 'SQL_ASCII'").Close()
+	}
+}
+
+// connect opens a connection. lockTimeout is "0" for none.
+func (d *Database) connect(ctx context.Context, lockTimeout string) (*pgx.Conn, error) {
 	c, err := pgx.ParseConfig(d.url)
 	if err != nil {
 		return nil, err
 	}
-	c.RuntimeParams["datestyle"], c.RuntimeParams["timezone"] = "ISO", "UTC"
+	configure(&c.Config)
+	c.RuntimeParams["lock_timeout"] = lockTimeout
 	return pgx.ConnectConfig(ctx, c)
 }
 
-func quote(table string) string { return pgx.Identifier(strings.SplitN(table, ".", 2)).Sanitize() }
-
-func (d *Database) table(name string) (*adapter.Table, error) {
-	i := slices.IndexFunc(d.tables, func(t adapter.Table) bool { return t.Name == name })
-	if i < 0 {
-		return nil, fmt.Errorf("there is no table %s", name)
-	}
-	return &d.tables[i], nil
-}
-
-// NewKey implements adapter.Database. It uses the default of the key column.
-func (d *Database) NewKey(ctx context.Context, table string) ([]string, error) {
-	t, err := d.table(table)
+func (d *Database) connectForReplication(ctx context.Context) (*pgconn.PgConn, error) {
+	c, err := pgconn.ParseConfig(d.url)
 	if err != nil {
 		return nil, err
 	}
-	if len(t.Key) != 1 {
-		return nil, fmt.Errorf("set the columns %s", strings.Join(t.Key, ", "))
-	}
-	if err := d.openWriter(ctx); err != nil {
-		return nil, err
-	}
-	var expression *string
-	if err := d.writer.QueryRow(ctx, `
-		SELECT coalesce('nextval(' || quote_literal(pg_get_serial_sequence($1, $2)) || ')', pg_get_expr(d.adbin, d.adrelid))
-		FROM pg_attribute a LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
-		WHERE a.attrelid = $1::regclass AND a.attname = $2`, quote(table), t.Key[0]).Scan(&expression); err != nil {
-		return nil, err
-	}
-	if expression == nil {
-		return nil, fmt.Errorf("column %s has no default, so set it", t.Key[0])
-	}
-	var key string
-	err = d.writer.QueryRow(ctx, "SELECT ("+*expression+")::text").Scan(&key)
-	return []string{key}, err
+	configure(c)
+	c.RuntimeParams["replication"] = "database"
+	return pgconn.ConnectConfig(ctx, c)
 }
 
-func (d *Database) openWriter(ctx context.Context) (err error) {
-	if d.writer != nil && !d.writer.IsClosed() {
-		return nil
+// withConn calls fn with a connection that no other call uses.
+func (d *Database) withConn(ctx context.Context, fn func(*pgx.Conn) error) (err error) {
+	conn := d.idle.Swap(nil)
+	if conn != nil && conn.Ping(ctx) != nil {
+		_ = conn.Close(ctx) // it is broken
+		conn = nil
 	}
-	if d.writer, err = d.connect(ctx); err != nil {
-		return err
+	if conn == nil {
+		if conn, err = d.connect(ctx, "1s"); err != nil {
+			return err
+		}
 	}
-	_, err = d.writer.Exec(ctx, "CREATE TABLE IF NOT EXISTS "+stateTable+" (name text PRIMARY KEY, position text NOT NULL)")
+	if err = fn(conn); err != nil || !d.idle.CompareAndSwap(nil, conn) {
+		_ = conn.Close(context.WithoutCancel(ctx)) // it has no open transaction that matters
+	}
 	return err
 }
 
-// Apply implements adapter.Database.
-func (d *Database) Apply(ctx context.Context, t *adapter.Transaction) (string, error) {
-	if err := d.openWriter(ctx); err != nil {
-		return "", err
+func quoteAll(columns []string) string {
+	list := make([]string, len(columns))
+	for i, name := range columns {
+		list[i] = pgx.Identifier{name}.Sanitize()
 	}
-	if t == nil {
-		var position string
-		err := d.writer.QueryRow(ctx, "SELECT position FROM "+stateTable+" WHERE name = $1", d.name).Scan(&position)
-		if errors.Is(err, pgx.ErrNoRows) {
-			err = nil
-		}
-		return position, err
-	}
-	b := &pgconn.Batch{} // executed as one transaction
-	b.ExecParams("INSERT INTO "+stateTable+" VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET position = EXCLUDED.position",
-		[][]byte{[]byte(d.name), []byte(t.Position)}, nil, nil, nil)
-	for i := range t.Rows {
-		table, err := d.table(t.Rows[i].Table)
-		if err != nil {
-			return "", err
-		}
-		statement, values := statementOf(table, &t.Rows[i])
-		if statement != "" {
-			b.ExecParams(statement, values, nil, nil, nil)
-		}
-	}
-	if _, err := d.writer.PgConn().ExecBatch(ctx, b).ReadAll(); err != nil {
-		return "", err
-	}
-	if lsn, err := pglogrepl.ParseLSN(t.Received); err == nil {
-		d.received.Store(uint64(lsn))
-	}
-	return t.Position, nil
+	return strings.Join(list, ", ")
 }
 
-// statementOf returns the statement that changes a row, and its parameters. It returns "" if nothing changes.
-func statementOf(t *adapter.Table, r *adapter.Row) (statement string, values [][]byte) {
-	parameter := func(v []byte) string {
-		values = append(values, v)
-		return fmt.Sprintf("$%d", len(values))
+// codeOf returns the SQLSTATE of an error of the server, or "".
+func codeOf(err error) string {
+	if failure, ok := errors.AsType[*pgconn.PgError](err); ok {
+		return failure.Code
 	}
-	var names, list, sets []string
-	for _, c := range t.Columns {
-		v, ok := r.Values[c.Name]
-		if !ok {
-			continue
-		}
-		name, changed := pgx.Identifier{c.Name}.Sanitize(), r.Changed == nil || slices.Contains(r.Changed, c.Name)
-		switch {
-		case r.Op == adapter.Insert && !v.Null:
-			names, list = append(names, name), append(list, parameter(textOf(c, v)))
-			if !slices.Contains(t.Key, c.Name) && changed {
-				sets = append(sets, name+" = EXCLUDED."+name)
-			}
-		case r.Op == adapter.Update && changed:
-			sets = append(sets, name+" = "+parameter(textOf(c, v)))
-		}
-	}
-	if r.Op == adapter.Insert {
-		action := "NOTHING"
-		if len(sets) > 0 {
-			action = "UPDATE SET " + strings.Join(sets, ", ")
-		}
-		var key []string
-		for _, c := range t.Key {
-			key = append(key, pgx.Identifier{c}.Sanitize())
-		}
-		return fmt.Sprintf("INSERT INTO %s (%s) VALUES (%s) ON CONFLICT (%s) DO %s", quote(t.Name), strings.Join(names, ", "),
-			strings.Join(list, ", "), strings.Join(key, ", "), action), values
-	}
-	if r.Op == adapter.Update && len(sets) == 0 {
-		return "", nil
-	}
-	key, where := r.Key, []string(nil)
-	if r.OldKey != nil {
-		key = r.OldKey
-	}
-	for i, c := range t.Key {
-		where = append(where, pgx.Identifier{c}.Sanitize()+" = "+parameter([]byte(key[i])))
-	}
-	if r.Op == adapter.Delete {
-		return fmt.Sprintf("DELETE FROM %s WHERE %s", quote(t.Name), strings.Join(where, " AND ")), values
-	}
-	return fmt.Sprintf("UPDATE %s SET %s WHERE %s", quote(t.Name), strings.Join(sets, ", "), strings.Join(where, " AND ")), values
+	return ""
 }
 
-// textOf returns a value as the server reads it, or nil for null.
-func textOf(c adapter.Column, v adapter.Value) []byte {
-	switch {
-	case v.Null:
-		return nil
-	case !c.List:
-		return []byte(v.Text)
+// Codes of errors of the server.
+const (
+	undefinedTable   = "42P01"
+	objectInUse      = "55006"
+	lockNotAvailable = "55P03"
+)
+
+// table returns a table, and the SQL condition for its rows. See catalog.filter.
+func (d *Database) table(name string) (t *table, filter string, err error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if t = d.catalog[name]; t == nil {
+		return nil, "", fmt.Errorf("there is no table %s", name)
 	}
-	var b strings.Builder
-	b.WriteByte('{')
-	for i, one := range v.List {
-		if i > 0 {
-			b.WriteByte(',')
-		}
-		b.WriteString(`"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(one) + `"`)
-	}
-	b.WriteByte('}')
-	return []byte(b.String())
+	return t, d.catalog.filter(t, d.mapped), nil
+}
+
+// follow records the mapped tables, and returns all tables.
+func (d *Database) follow(tables []string) catalog {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.mapped = tables
+	return d.catalog
 }

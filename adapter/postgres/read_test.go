@@ -14,7 +14,8 @@ import (
 func TestPartitions(t *testing.T) {
 	server := servers.StartPostgres(t)
 	server.Exec(`CREATE TABLE orders (id int, year int, note text, PRIMARY KEY (id, year)) PARTITION BY LIST (year);
-		CREATE TABLE orders_2025 PARTITION OF orders FOR VALUES IN (2025); INSERT INTO orders VALUES (1, 2025, 'a')`)
+		CREATE TABLE orders_2025 PARTITION OF orders FOR VALUES IN (2025); INSERT INTO orders VALUES (1, 2025, 'a');
+		ALTER TABLE orders REPLICA IDENTITY FULL; ALTER TABLE orders_2025 REPLICA IDENTITY FULL`)
 	db := New(server.Address(), "test")
 	if _, err := db.Tables(t.Context()); err != nil {
 		t.Fatal(err)

@@ -17,8 +17,9 @@ type Snapshot struct {
 	// Tables describes the tables. The key of a table without a primary key is none of its columns.
 	Tables []adapter.Table
 
-	conn *pgx.Conn
-	keys map[string][]foreignKey // by table, in the order of its references
+	conn    *pgx.Conn
+	catalog catalog
+	keys    map[string][]foreignKey // by table, in the order of its references
 }
 
 // SnapshotRow is a row of a Snapshot.
@@ -35,7 +36,7 @@ type SnapshotRow struct {
 
 // OpenSnapshot begins to read the database at a URL. The caller must call Close.
 func OpenSnapshot(ctx context.Context, url string) (*Snapshot, error) {
-	conn, err := New(url, "").connect(ctx)
+	conn, err := New(url, "").connect(ctx, "0")
 	if err != nil {
 		return nil, err
 	}
@@ -51,9 +52,10 @@ func (s *Snapshot) describe(ctx context.Context) (err error) {
 	if _, err := s.conn.Exec(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"); err != nil {
 		return err
 	}
-	if s.Tables, err = readTables(ctx, s.conn, true); err != nil {
+	if s.catalog, err = readCatalog(ctx, s.conn, true); err != nil {
 		return err
 	}
+	s.Tables = s.catalog.list()
 	for i := range s.Tables {
 		if len(s.Tables[i].Key) == 0 {
 			s.Tables[i].Key = []string{"tableoid", "ctid"} // ctid alone is not unique among partitions
@@ -68,7 +70,7 @@ func (s *Snapshot) describe(ctx context.Context) (err error) {
 // Rows calls fn with each row of one of the Tables.
 func (s *Snapshot) Rows(ctx context.Context, t *adapter.Table, fn func(*SnapshotRow) error) error {
 	selected := s.selection(t)
-	rows, err := s.conn.Query(ctx, fmt.Sprintf("SELECT %s FROM %s t", strings.Join(selected, ", "), quote(t.Name)))
+	rows, err := s.conn.Query(ctx, fmt.Sprintf("SELECT %s FROM %s t", strings.Join(selected, ", "), s.source(t)))
 	if err != nil {
 		return err
 	}
@@ -78,6 +80,14 @@ func (s *Snapshot) Rows(ctx context.Context, t *adapter.Table, fn func(*Snapshot
 	}
 	_, err = pgx.ForEachRow(rows, into, func() error { return fn(rowOf(t, texts)) })
 	return err
+}
+
+// source returns the SQL for the rows of a table, without those of the tables that inherit from it.
+func (s *Snapshot) source(t *adapter.Table) string {
+	if s.catalog[t.Name].isPartitioned {
+		return s.catalog[t.Name].quoted
+	}
+	return "ONLY " + s.catalog[t.Name].quoted
 }
 
 // selection returns SQL expressions for the key of a row, for the keys of the rows that it refers to, and for its columns.
@@ -93,7 +103,7 @@ func (s *Snapshot) selection(t *adapter.Table) []string {
 			same = append(same, pgx.Identifier{"f", k.targets[i]}.Sanitize()+" = "+pgx.Identifier{"t", c}.Sanitize())
 		}
 		list = append(list,
-			fmt.Sprintf("(SELECT %s FROM %s f WHERE %s)", keyExpression("f", k.to.Key), quote(k.to.Name), strings.Join(same, " AND ")))
+			fmt.Sprintf("(SELECT %s FROM %s f WHERE %s)", keyExpression("f", k.to.Key), s.source(k.to), strings.Join(same, " AND ")))
 	}
 	for _, c := range t.Columns {
 		list = append(list, pgx.Identifier{"t", c.Name}.Sanitize()+"::text")
@@ -131,14 +141,17 @@ func rowOf(t *adapter.Table, texts []*string) *SnapshotRow {
 		if text == nil {
 			continue
 		}
-		v := valueOf(c, *text)
-		if v.Null {
-			r.Omitted = append(r.Omitted, c.Name)
-			continue
+		isOmitted := func(text string) bool {
+			if (c.Type == "datetime" || c.Type == "string") && c.Check(text) != nil {
+				r.Omitted = append(r.Omitted, c.Name)
+				return true
+			}
+			return false
 		}
-		r.Values[c.Name] = v
-		if c.List && c.Type == "datetime" {
-			r.Omitted = append(r.Omitted, slices.Repeat([]string{c.Name}, len(elements(*text))-len(v.List))...)
+		if v := valueOf(&c, "", *text); c.List {
+			r.Values[c.Name] = adapter.Value{List: slices.DeleteFunc(v.List, isOmitted)}
+		} else if !isOmitted(v.Text) {
+			r.Values[c.Name] = v
 		}
 	}
 	return r

@@ -90,9 +90,12 @@ func namespaceOf(u *access.User) graph.Namespace {
 // Confirm implements pb.ChangeStreamServer.
 func (c *changeService) Confirm(ctx context.Context, r *pb.ConfirmRequest) (*pb.ConfirmReply, error) {
 	user, err := c.server.require(ctx, senderOf(ctx), guardians)
+	if err == nil && r.Remove && !strings.HasPrefix(r.Follower, "adapter-") {
+		err = fault.New(fault.Invalid, "follower %s belongs to no adapter: remove it with dragg changes remove-follower", r.Follower)
+	}
 	if err == nil {
 		_, err = c.server.cfg.Zero.SetFollower(ctx, &pb.FollowerChange{
-			Follower: &pb.Follower{Namespace: uint64(namespaceOf(user)), Name: r.Follower, Position: r.Position},
+			Follower: &pb.Follower{Namespace: uint64(namespaceOf(user)), Name: r.Follower, Position: r.Position}, Remove: r.Remove,
 		})
 	}
 	return &pb.ConfirmReply{}, fault.ToGRPC(err)

@@ -26,6 +26,56 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// What the database does without reporting it in ReadSnapshot, if the other row is deleted or gets another key.
+type Reference_Action int32
+
+const (
+	Reference_NO_ACTION Reference_Action = 0
+	Reference_CASCADE   Reference_Action = 1
+	Reference_SET_NULL  Reference_Action = 2
+)
+
+// Enum value maps for Reference_Action.
+var (
+	Reference_Action_name = map[int32]string{
+		0: "NO_ACTION",
+		1: "CASCADE",
+		2: "SET_NULL",
+	}
+	Reference_Action_value = map[string]int32{
+		"NO_ACTION": 0,
+		"CASCADE":   1,
+		"SET_NULL":  2,
+	}
+)
+
+func (x Reference_Action) Enum() *Reference_Action {
+	p := new(Reference_Action)
+	*p = x
+	return p
+}
+
+func (x Reference_Action) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Reference_Action) Descriptor() protoreflect.EnumDescriptor {
+	return file_protos_dataplane_dataplane_proto_enumTypes[0].Descriptor()
+}
+
+func (Reference_Action) Type() protoreflect.EnumType {
+	return &file_protos_dataplane_dataplane_proto_enumTypes[0]
+}
+
+func (x Reference_Action) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Reference_Action.Descriptor instead.
+func (Reference_Action) EnumDescriptor() ([]byte, []int) {
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{9, 0}
+}
+
 type Row_Op int32
 
 const (
@@ -33,6 +83,7 @@ const (
 	Row_UPDATE   Row_Op = 1 // has no effect if the row does not exist
 	Row_DELETE   Row_Op = 2
 	Row_TRUNCATE Row_Op = 3 // deletes all rows of the table; only in ReadSnapshot
+	Row_RELOAD   Row_Op = 4 // the row, or without a key the table, has changed in an unknown way; only in ReadSnapshot, and with Scan
 )
 
 // Enum value maps for Row_Op.
@@ -42,12 +93,14 @@ var (
 		1: "UPDATE",
 		2: "DELETE",
 		3: "TRUNCATE",
+		4: "RELOAD",
 	}
 	Row_Op_value = map[string]int32{
 		"INSERT":   0,
 		"UPDATE":   1,
 		"DELETE":   2,
 		"TRUNCATE": 3,
+		"RELOAD":   4,
 	}
 )
 
@@ -62,11 +115,11 @@ func (x Row_Op) String() string {
 }
 
 func (Row_Op) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_dataplane_dataplane_proto_enumTypes[0].Descriptor()
+	return file_protos_dataplane_dataplane_proto_enumTypes[1].Descriptor()
 }
 
 func (Row_Op) Type() protoreflect.EnumType {
-	return &file_protos_dataplane_dataplane_proto_enumTypes[0]
+	return &file_protos_dataplane_dataplane_proto_enumTypes[1]
 }
 
 func (x Row_Op) Number() protoreflect.EnumNumber {
@@ -75,7 +128,235 @@ func (x Row_Op) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Row_Op.Descriptor instead.
 func (Row_Op) EnumDescriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{7, 0}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{12, 0}
+}
+
+type Changes struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Changes       []string               `protobuf:"bytes,1,rep,name=changes,proto3" json:"changes,omitempty"` // as in "create the table dragg_adapter"
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Changes) Reset() {
+	*x = Changes{}
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[0]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Changes) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Changes) ProtoMessage() {}
+
+func (x *Changes) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[0]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Changes.ProtoReflect.Descriptor instead.
+func (*Changes) Descriptor() ([]byte, []int) {
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{0}
+}
+
+func (x *Changes) GetChanges() []string {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+type RemoveRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveRequest) Reset() {
+	*x = RemoveRequest{}
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveRequest) ProtoMessage() {}
+
+func (x *RemoveRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveRequest.ProtoReflect.Descriptor instead.
+func (*RemoveRequest) Descriptor() ([]byte, []int) {
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{1}
+}
+
+type ScanRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         string                 `protobuf:"bytes,1,opt,name=table,proto3" json:"table,omitempty"`
+	All           bool                   `protobuf:"varint,2,opt,name=all,proto3" json:"all,omitempty"`  // all rows; otherwise those with one of the keys
+	Keys          []*Key                 `protobuf:"bytes,3,rep,name=keys,proto3" json:"keys,omitempty"` // at most 1,000
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ScanRequest) Reset() {
+	*x = ScanRequest{}
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ScanRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ScanRequest) ProtoMessage() {}
+
+func (x *ScanRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ScanRequest.ProtoReflect.Descriptor instead.
+func (*ScanRequest) Descriptor() ([]byte, []int) {
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *ScanRequest) GetTable() string {
+	if x != nil {
+		return x.Table
+	}
+	return ""
+}
+
+func (x *ScanRequest) GetAll() bool {
+	if x != nil {
+		return x.All
+	}
+	return false
+}
+
+func (x *ScanRequest) GetKeys() []*Key {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+type Rows struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Rows          []*Row                 `protobuf:"bytes,1,rep,name=rows,proto3" json:"rows,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Rows) Reset() {
+	*x = Rows{}
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Rows) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Rows) ProtoMessage() {}
+
+func (x *Rows) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Rows.ProtoReflect.Descriptor instead.
+func (*Rows) Descriptor() ([]byte, []int) {
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Rows) GetRows() []*Row {
+	if x != nil {
+		return x.Rows
+	}
+	return nil
+}
+
+type Versions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Versions      map[string]string      `protobuf:"bytes,1,rep,name=versions,proto3" json:"versions,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by table
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Versions) Reset() {
+	*x = Versions{}
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Versions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Versions) ProtoMessage() {}
+
+func (x *Versions) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Versions.ProtoReflect.Descriptor instead.
+func (*Versions) Descriptor() ([]byte, []int) {
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Versions) GetVersions() map[string]string {
+	if x != nil {
+		return x.Versions
+	}
+	return nil
 }
 
 type DescribeRequest struct {
@@ -86,7 +367,7 @@ type DescribeRequest struct {
 
 func (x *DescribeRequest) Reset() {
 	*x = DescribeRequest{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[0]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -98,7 +379,7 @@ func (x *DescribeRequest) String() string {
 func (*DescribeRequest) ProtoMessage() {}
 
 func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[0]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -111,7 +392,7 @@ func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeRequest.ProtoReflect.Descriptor instead.
 func (*DescribeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{0}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{5}
 }
 
 type Tables struct {
@@ -123,7 +404,7 @@ type Tables struct {
 
 func (x *Tables) Reset() {
 	*x = Tables{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[1]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -135,7 +416,7 @@ func (x *Tables) String() string {
 func (*Tables) ProtoMessage() {}
 
 func (x *Tables) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[1]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -148,7 +429,7 @@ func (x *Tables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tables.ProtoReflect.Descriptor instead.
 func (*Tables) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{1}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Tables) GetTables() []*Table {
@@ -165,14 +446,16 @@ type Table struct {
 	Key        []string               `protobuf:"bytes,3,rep,name=key,proto3" json:"key,omitempty"` // columns of the primary key
 	References []*Reference           `protobuf:"bytes,4,rep,name=references,proto3" json:"references,omitempty"`
 	// The database has no schema: the columns and types are those of some rows, and a row can refer to a missing one.
-	Inferred      bool `protobuf:"varint,5,opt,name=inferred,proto3" json:"inferred,omitempty"`
+	Inferred      bool     `protobuf:"varint,5,opt,name=inferred,proto3" json:"inferred,omitempty"`
+	Unsupported   string   `protobuf:"bytes,6,opt,name=unsupported,proto3" json:"unsupported,omitempty"` // why the table cannot be followed
+	Notes         []string `protobuf:"bytes,7,rep,name=notes,proto3" json:"notes,omitempty"`             // sentences for the mapping file
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[2]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -184,7 +467,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[2]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -197,7 +480,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{2}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Table) GetName() string {
@@ -235,18 +518,35 @@ func (x *Table) GetInferred() bool {
 	return false
 }
 
+func (x *Table) GetUnsupported() string {
+	if x != nil {
+		return x.Unsupported
+	}
+	return ""
+}
+
+func (x *Table) GetNotes() []string {
+	if x != nil {
+		return x.Notes
+	}
+	return nil
+}
+
 type Column struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Type          string                 `protobuf:"bytes,2,opt,name=type,proto3" json:"type,omitempty"`  // string, int, float, bigfloat, bool or datetime
-	List          bool                   `protobuf:"varint,3,opt,name=list,proto3" json:"list,omitempty"` // the column holds several values
+	Type          string                 `protobuf:"bytes,2,opt,name=type,proto3" json:"type,omitempty"`                                // string, int, float, bigfloat, bool or datetime
+	List          bool                   `protobuf:"varint,3,opt,name=list,proto3" json:"list,omitempty"`                               // the column holds several values
+	Generated     bool                   `protobuf:"varint,4,opt,name=generated,proto3" json:"generated,omitempty"`                     // the database computes the values
+	Unlogged      bool                   `protobuf:"varint,5,opt,name=unlogged,proto3" json:"unlogged,omitempty"`                       // only the present rows and Scan contain the values
+	PreferText    bool                   `protobuf:"varint,6,opt,name=prefer_text,json=preferText,proto3" json:"prefer_text,omitempty"` // many values may not fit the type
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Column) Reset() {
 	*x = Column{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[3]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -258,7 +558,7 @@ func (x *Column) String() string {
 func (*Column) ProtoMessage() {}
 
 func (x *Column) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[3]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -271,7 +571,7 @@ func (x *Column) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Column.ProtoReflect.Descriptor instead.
 func (*Column) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{3}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Column) GetName() string {
@@ -295,18 +595,41 @@ func (x *Column) GetList() bool {
 	return false
 }
 
+func (x *Column) GetGenerated() bool {
+	if x != nil {
+		return x.Generated
+	}
+	return false
+}
+
+func (x *Column) GetUnlogged() bool {
+	if x != nil {
+		return x.Unlogged
+	}
+	return false
+}
+
+func (x *Column) GetPreferText() bool {
+	if x != nil {
+		return x.PreferText
+	}
+	return false
+}
+
 // Reference is a foreign key.
 type Reference struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Columns       []string               `protobuf:"bytes,1,rep,name=columns,proto3" json:"columns,omitempty"` // in the order of the key of the other table
 	Table         string                 `protobuf:"bytes,2,opt,name=table,proto3" json:"table,omitempty"`
+	OnDelete      Reference_Action       `protobuf:"varint,3,opt,name=on_delete,json=onDelete,proto3,enum=dragg.dataplane.Reference_Action" json:"on_delete,omitempty"`
+	OnUpdate      Reference_Action       `protobuf:"varint,4,opt,name=on_update,json=onUpdate,proto3,enum=dragg.dataplane.Reference_Action" json:"on_update,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reference) Reset() {
 	*x = Reference{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[4]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -318,7 +641,7 @@ func (x *Reference) String() string {
 func (*Reference) ProtoMessage() {}
 
 func (x *Reference) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[4]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -331,7 +654,7 @@ func (x *Reference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reference.ProtoReflect.Descriptor instead.
 func (*Reference) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{4}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Reference) GetColumns() []string {
@@ -348,6 +671,20 @@ func (x *Reference) GetTable() string {
 	return ""
 }
 
+func (x *Reference) GetOnDelete() Reference_Action {
+	if x != nil {
+		return x.OnDelete
+	}
+	return Reference_NO_ACTION
+}
+
+func (x *Reference) GetOnUpdate() Reference_Action {
+	if x != nil {
+		return x.OnUpdate
+	}
+	return Reference_NO_ACTION
+}
+
 type SnapshotRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Tables        []string               `protobuf:"bytes,1,rep,name=tables,proto3" json:"tables,omitempty"`
@@ -358,7 +695,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[5]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -370,7 +707,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[5]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -383,7 +720,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{5}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *SnapshotRequest) GetTables() []string {
@@ -413,7 +750,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[6]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -425,7 +762,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[6]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -438,7 +775,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{6}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Transaction) GetPosition() string {
@@ -492,7 +829,7 @@ type Row struct {
 
 func (x *Row) Reset() {
 	*x = Row{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[7]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -504,7 +841,7 @@ func (x *Row) String() string {
 func (*Row) ProtoMessage() {}
 
 func (x *Row) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[7]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -517,7 +854,7 @@ func (x *Row) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Row.ProtoReflect.Descriptor instead.
 func (*Row) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{7}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Row) GetTable() string {
@@ -580,7 +917,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[8]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -592,7 +929,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[8]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -605,7 +942,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{8}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Value) GetText() string {
@@ -638,7 +975,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[9]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -650,7 +987,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[9]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -663,7 +1000,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{9}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Position) GetPosition() string {
@@ -682,7 +1019,7 @@ type NewKeyRequest struct {
 
 func (x *NewKeyRequest) Reset() {
 	*x = NewKeyRequest{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[10]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -694,7 +1031,7 @@ func (x *NewKeyRequest) String() string {
 func (*NewKeyRequest) ProtoMessage() {}
 
 func (x *NewKeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[10]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -707,7 +1044,7 @@ func (x *NewKeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewKeyRequest.ProtoReflect.Descriptor instead.
 func (*NewKeyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{10}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *NewKeyRequest) GetTable() string {
@@ -726,7 +1063,7 @@ type Key struct {
 
 func (x *Key) Reset() {
 	*x = Key{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[11]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -738,7 +1075,7 @@ func (x *Key) String() string {
 func (*Key) ProtoMessage() {}
 
 func (x *Key) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[11]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -751,7 +1088,7 @@ func (x *Key) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Key.ProtoReflect.Descriptor instead.
 func (*Key) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{11}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Key) GetValues() []string {
@@ -774,7 +1111,7 @@ type Conflict struct {
 
 func (x *Conflict) Reset() {
 	*x = Conflict{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[12]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -786,7 +1123,7 @@ func (x *Conflict) String() string {
 func (*Conflict) ProtoMessage() {}
 
 func (x *Conflict) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[12]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -799,7 +1136,7 @@ func (x *Conflict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conflict.ProtoReflect.Descriptor instead.
 func (*Conflict) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{12}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Conflict) GetTable() string {
@@ -847,7 +1184,7 @@ type Write struct {
 
 func (x *Write) Reset() {
 	*x = Write{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[13]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -859,7 +1196,7 @@ func (x *Write) String() string {
 func (*Write) ProtoMessage() {}
 
 func (x *Write) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[13]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -872,7 +1209,7 @@ func (x *Write) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Write.ProtoReflect.Descriptor instead.
 func (*Write) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{13}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Write) GetValue() *Value {
@@ -898,7 +1235,7 @@ type Decision struct {
 
 func (x *Decision) Reset() {
 	*x = Decision{}
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[14]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -910,7 +1247,7 @@ func (x *Decision) String() string {
 func (*Decision) ProtoMessage() {}
 
 func (x *Decision) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_dataplane_dataplane_proto_msgTypes[14]
+	mi := &file_protos_dataplane_dataplane_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -923,7 +1260,7 @@ func (x *Decision) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decision.ProtoReflect.Descriptor instead.
 func (*Decision) Descriptor() ([]byte, []int) {
-	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{14}
+	return file_protos_dataplane_dataplane_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Decision) GetDatabase() bool {
@@ -937,10 +1274,24 @@ var File_protos_dataplane_dataplane_proto protoreflect.FileDescriptor
 
 const file_protos_dataplane_dataplane_proto_rawDesc = "" +
 	"\n" +
-	" protos/dataplane/dataplane.proto\x12\x0fdragg.dataplane\"\x11\n" +
+	" protos/dataplane/dataplane.proto\x12\x0fdragg.dataplane\"#\n" +
+	"\aChanges\x12\x18\n" +
+	"\achanges\x18\x01 \x03(\tR\achanges\"\x0f\n" +
+	"\rRemoveRequest\"_\n" +
+	"\vScanRequest\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\tR\x05table\x12\x10\n" +
+	"\x03all\x18\x02 \x01(\bR\x03all\x12(\n" +
+	"\x04keys\x18\x03 \x03(\v2\x14.dragg.dataplane.KeyR\x04keys\"0\n" +
+	"\x04Rows\x12(\n" +
+	"\x04rows\x18\x01 \x03(\v2\x14.dragg.dataplane.RowR\x04rows\"\x8c\x01\n" +
+	"\bVersions\x12C\n" +
+	"\bversions\x18\x01 \x03(\v2'.dragg.dataplane.Versions.VersionsEntryR\bversions\x1a;\n" +
+	"\rVersionsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x11\n" +
 	"\x0fDescribeRequest\"8\n" +
 	"\x06Tables\x12.\n" +
-	"\x06tables\x18\x01 \x03(\v2\x16.dragg.dataplane.TableR\x06tables\"\xb8\x01\n" +
+	"\x06tables\x18\x01 \x03(\v2\x16.dragg.dataplane.TableR\x06tables\"\xf0\x01\n" +
 	"\x05Table\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x121\n" +
 	"\acolumns\x18\x02 \x03(\v2\x17.dragg.dataplane.ColumnR\acolumns\x12\x10\n" +
@@ -948,14 +1299,26 @@ const file_protos_dataplane_dataplane_proto_rawDesc = "" +
 	"\n" +
 	"references\x18\x04 \x03(\v2\x1a.dragg.dataplane.ReferenceR\n" +
 	"references\x12\x1a\n" +
-	"\binferred\x18\x05 \x01(\bR\binferred\"D\n" +
+	"\binferred\x18\x05 \x01(\bR\binferred\x12 \n" +
+	"\vunsupported\x18\x06 \x01(\tR\vunsupported\x12\x14\n" +
+	"\x05notes\x18\a \x03(\tR\x05notes\"\x9f\x01\n" +
 	"\x06Column\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
-	"\x04list\x18\x03 \x01(\bR\x04list\";\n" +
+	"\x04list\x18\x03 \x01(\bR\x04list\x12\x1c\n" +
+	"\tgenerated\x18\x04 \x01(\bR\tgenerated\x12\x1a\n" +
+	"\bunlogged\x18\x05 \x01(\bR\bunlogged\x12\x1f\n" +
+	"\vprefer_text\x18\x06 \x01(\bR\n" +
+	"preferText\"\xef\x01\n" +
 	"\tReference\x12\x18\n" +
 	"\acolumns\x18\x01 \x03(\tR\acolumns\x12\x14\n" +
-	"\x05table\x18\x02 \x01(\tR\x05table\"?\n" +
+	"\x05table\x18\x02 \x01(\tR\x05table\x12>\n" +
+	"\ton_delete\x18\x03 \x01(\x0e2!.dragg.dataplane.Reference.ActionR\bonDelete\x12>\n" +
+	"\ton_update\x18\x04 \x01(\x0e2!.dragg.dataplane.Reference.ActionR\bonUpdate\"2\n" +
+	"\x06Action\x12\r\n" +
+	"\tNO_ACTION\x10\x00\x12\v\n" +
+	"\aCASCADE\x10\x01\x12\f\n" +
+	"\bSET_NULL\x10\x02\"?\n" +
 	"\x0fSnapshotRequest\x12\x16\n" +
 	"\x06tables\x18\x01 \x03(\tR\x06tables\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\tR\x05after\"\xa2\x01\n" +
@@ -964,7 +1327,7 @@ const file_protos_dataplane_dataplane_proto_rawDesc = "" +
 	"\atime_us\x18\x02 \x01(\x03R\x06timeUs\x12\x18\n" +
 	"\aapplied\x18\x03 \x01(\tR\aapplied\x12\x1a\n" +
 	"\breceived\x18\x04 \x01(\tR\breceived\x12(\n" +
-	"\x04rows\x18\x05 \x03(\v2\x14.dragg.dataplane.RowR\x04rows\"\xef\x02\n" +
+	"\x04rows\x18\x05 \x03(\v2\x14.dragg.dataplane.RowR\x04rows\"\xfb\x02\n" +
 	"\x03Row\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\tR\x05table\x12\x10\n" +
 	"\x03key\x18\x02 \x03(\tR\x03key\x12\x17\n" +
@@ -976,7 +1339,7 @@ const file_protos_dataplane_dataplane_proto_rawDesc = "" +
 	"allChanged\x1aQ\n" +
 	"\vValuesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12,\n" +
-	"\x05value\x18\x02 \x01(\v2\x16.dragg.dataplane.ValueR\x05value:\x028\x01\"6\n" +
+	"\x05value\x18\x02 \x01(\v2\x16.dragg.dataplane.ValueR\x05value:\x028\x01\"B\n" +
 	"\x02Op\x12\n" +
 	"\n" +
 	"\x06INSERT\x10\x00\x12\n" +
@@ -984,7 +1347,9 @@ const file_protos_dataplane_dataplane_proto_rawDesc = "" +
 	"\x06UPDATE\x10\x01\x12\n" +
 	"\n" +
 	"\x06DELETE\x10\x02\x12\f\n" +
-	"\bTRUNCATE\x10\x03\"C\n" +
+	"\bTRUNCATE\x10\x03\x12\n" +
+	"\n" +
+	"\x06RELOAD\x10\x04\"C\n" +
 	"\x05Value\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12\x12\n" +
 	"\x04null\x18\x02 \x01(\bR\x04null\x12\x12\n" +
@@ -1011,7 +1376,12 @@ const file_protos_dataplane_dataplane_proto_rawDesc = "" +
 	"\fReadSnapshot\x12 .dragg.dataplane.SnapshotRequest\x1a\x1c.dragg.dataplane.Transaction0\x01\x12F\n" +
 	"\vApplyChange\x12\x1c.dragg.dataplane.Transaction\x1a\x19.dragg.dataplane.Position\x12>\n" +
 	"\x06NewKey\x12\x1e.dragg.dataplane.NewKeyRequest\x1a\x14.dragg.dataplane.Key\x12G\n" +
-	"\x0fConflictHandler\x12\x19.dragg.dataplane.Conflict\x1a\x19.dragg.dataplane.DecisionB\x18Z\x16dragg/protos/dataplaneb\x06proto3"
+	"\x0fConflictHandler\x12\x19.dragg.dataplane.Conflict\x1a\x19.dragg.dataplane.Decision2\x9c\x02\n" +
+	"\x06Upkeep\x12B\n" +
+	"\x04Plan\x12 .dragg.dataplane.SnapshotRequest\x1a\x18.dragg.dataplane.Changes\x12B\n" +
+	"\x06Remove\x12\x1e.dragg.dataplane.RemoveRequest\x1a\x18.dragg.dataplane.Changes\x12=\n" +
+	"\x04Scan\x12\x1c.dragg.dataplane.ScanRequest\x1a\x15.dragg.dataplane.Rows0\x01\x12K\n" +
+	"\fReadVersions\x12 .dragg.dataplane.SnapshotRequest\x1a\x19.dragg.dataplane.VersionsB\x18Z\x16dragg/protos/dataplaneb\x06proto3"
 
 var (
 	file_protos_dataplane_dataplane_proto_rawDescOnce sync.Once
@@ -1025,53 +1395,73 @@ func file_protos_dataplane_dataplane_proto_rawDescGZIP() []byte {
 	return file_protos_dataplane_dataplane_proto_rawDescData
 }
 
-var file_protos_dataplane_dataplane_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_protos_dataplane_dataplane_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_protos_dataplane_dataplane_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
+var file_protos_dataplane_dataplane_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_protos_dataplane_dataplane_proto_goTypes = []any{
-	(Row_Op)(0),             // 0: dragg.dataplane.Row.Op
-	(*DescribeRequest)(nil), // 1: dragg.dataplane.DescribeRequest
-	(*Tables)(nil),          // 2: dragg.dataplane.Tables
-	(*Table)(nil),           // 3: dragg.dataplane.Table
-	(*Column)(nil),          // 4: dragg.dataplane.Column
-	(*Reference)(nil),       // 5: dragg.dataplane.Reference
-	(*SnapshotRequest)(nil), // 6: dragg.dataplane.SnapshotRequest
-	(*Transaction)(nil),     // 7: dragg.dataplane.Transaction
-	(*Row)(nil),             // 8: dragg.dataplane.Row
-	(*Value)(nil),           // 9: dragg.dataplane.Value
-	(*Position)(nil),        // 10: dragg.dataplane.Position
-	(*NewKeyRequest)(nil),   // 11: dragg.dataplane.NewKeyRequest
-	(*Key)(nil),             // 12: dragg.dataplane.Key
-	(*Conflict)(nil),        // 13: dragg.dataplane.Conflict
-	(*Write)(nil),           // 14: dragg.dataplane.Write
-	(*Decision)(nil),        // 15: dragg.dataplane.Decision
-	nil,                     // 16: dragg.dataplane.Row.ValuesEntry
+	(Reference_Action)(0),   // 0: dragg.dataplane.Reference.Action
+	(Row_Op)(0),             // 1: dragg.dataplane.Row.Op
+	(*Changes)(nil),         // 2: dragg.dataplane.Changes
+	(*RemoveRequest)(nil),   // 3: dragg.dataplane.RemoveRequest
+	(*ScanRequest)(nil),     // 4: dragg.dataplane.ScanRequest
+	(*Rows)(nil),            // 5: dragg.dataplane.Rows
+	(*Versions)(nil),        // 6: dragg.dataplane.Versions
+	(*DescribeRequest)(nil), // 7: dragg.dataplane.DescribeRequest
+	(*Tables)(nil),          // 8: dragg.dataplane.Tables
+	(*Table)(nil),           // 9: dragg.dataplane.Table
+	(*Column)(nil),          // 10: dragg.dataplane.Column
+	(*Reference)(nil),       // 11: dragg.dataplane.Reference
+	(*SnapshotRequest)(nil), // 12: dragg.dataplane.SnapshotRequest
+	(*Transaction)(nil),     // 13: dragg.dataplane.Transaction
+	(*Row)(nil),             // 14: dragg.dataplane.Row
+	(*Value)(nil),           // 15: dragg.dataplane.Value
+	(*Position)(nil),        // 16: dragg.dataplane.Position
+	(*NewKeyRequest)(nil),   // 17: dragg.dataplane.NewKeyRequest
+	(*Key)(nil),             // 18: dragg.dataplane.Key
+	(*Conflict)(nil),        // 19: dragg.dataplane.Conflict
+	(*Write)(nil),           // 20: dragg.dataplane.Write
+	(*Decision)(nil),        // 21: dragg.dataplane.Decision
+	nil,                     // 22: dragg.dataplane.Versions.VersionsEntry
+	nil,                     // 23: dragg.dataplane.Row.ValuesEntry
 }
 var file_protos_dataplane_dataplane_proto_depIdxs = []int32{
-	3,  // 0: dragg.dataplane.Tables.tables:type_name -> dragg.dataplane.Table
-	4,  // 1: dragg.dataplane.Table.columns:type_name -> dragg.dataplane.Column
-	5,  // 2: dragg.dataplane.Table.references:type_name -> dragg.dataplane.Reference
-	8,  // 3: dragg.dataplane.Transaction.rows:type_name -> dragg.dataplane.Row
-	0,  // 4: dragg.dataplane.Row.op:type_name -> dragg.dataplane.Row.Op
-	16, // 5: dragg.dataplane.Row.values:type_name -> dragg.dataplane.Row.ValuesEntry
-	14, // 6: dragg.dataplane.Conflict.database:type_name -> dragg.dataplane.Write
-	14, // 7: dragg.dataplane.Conflict.graph:type_name -> dragg.dataplane.Write
-	9,  // 8: dragg.dataplane.Write.value:type_name -> dragg.dataplane.Value
-	9,  // 9: dragg.dataplane.Row.ValuesEntry.value:type_name -> dragg.dataplane.Value
-	1,  // 10: dragg.dataplane.DataPlane.DescribeTables:input_type -> dragg.dataplane.DescribeRequest
-	6,  // 11: dragg.dataplane.DataPlane.ReadSnapshot:input_type -> dragg.dataplane.SnapshotRequest
-	7,  // 12: dragg.dataplane.DataPlane.ApplyChange:input_type -> dragg.dataplane.Transaction
-	11, // 13: dragg.dataplane.DataPlane.NewKey:input_type -> dragg.dataplane.NewKeyRequest
-	13, // 14: dragg.dataplane.DataPlane.ConflictHandler:input_type -> dragg.dataplane.Conflict
-	2,  // 15: dragg.dataplane.DataPlane.DescribeTables:output_type -> dragg.dataplane.Tables
-	7,  // 16: dragg.dataplane.DataPlane.ReadSnapshot:output_type -> dragg.dataplane.Transaction
-	10, // 17: dragg.dataplane.DataPlane.ApplyChange:output_type -> dragg.dataplane.Position
-	12, // 18: dragg.dataplane.DataPlane.NewKey:output_type -> dragg.dataplane.Key
-	15, // 19: dragg.dataplane.DataPlane.ConflictHandler:output_type -> dragg.dataplane.Decision
-	15, // [15:20] is the sub-list for method output_type
-	10, // [10:15] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	18, // 0: dragg.dataplane.ScanRequest.keys:type_name -> dragg.dataplane.Key
+	14, // 1: dragg.dataplane.Rows.rows:type_name -> dragg.dataplane.Row
+	22, // 2: dragg.dataplane.Versions.versions:type_name -> dragg.dataplane.Versions.VersionsEntry
+	9,  // 3: dragg.dataplane.Tables.tables:type_name -> dragg.dataplane.Table
+	10, // 4: dragg.dataplane.Table.columns:type_name -> dragg.dataplane.Column
+	11, // 5: dragg.dataplane.Table.references:type_name -> dragg.dataplane.Reference
+	0,  // 6: dragg.dataplane.Reference.on_delete:type_name -> dragg.dataplane.Reference.Action
+	0,  // 7: dragg.dataplane.Reference.on_update:type_name -> dragg.dataplane.Reference.Action
+	14, // 8: dragg.dataplane.Transaction.rows:type_name -> dragg.dataplane.Row
+	1,  // 9: dragg.dataplane.Row.op:type_name -> dragg.dataplane.Row.Op
+	23, // 10: dragg.dataplane.Row.values:type_name -> dragg.dataplane.Row.ValuesEntry
+	20, // 11: dragg.dataplane.Conflict.database:type_name -> dragg.dataplane.Write
+	20, // 12: dragg.dataplane.Conflict.graph:type_name -> dragg.dataplane.Write
+	15, // 13: dragg.dataplane.Write.value:type_name -> dragg.dataplane.Value
+	15, // 14: dragg.dataplane.Row.ValuesEntry.value:type_name -> dragg.dataplane.Value
+	7,  // 15: dragg.dataplane.DataPlane.DescribeTables:input_type -> dragg.dataplane.DescribeRequest
+	12, // 16: dragg.dataplane.DataPlane.ReadSnapshot:input_type -> dragg.dataplane.SnapshotRequest
+	13, // 17: dragg.dataplane.DataPlane.ApplyChange:input_type -> dragg.dataplane.Transaction
+	17, // 18: dragg.dataplane.DataPlane.NewKey:input_type -> dragg.dataplane.NewKeyRequest
+	19, // 19: dragg.dataplane.DataPlane.ConflictHandler:input_type -> dragg.dataplane.Conflict
+	12, // 20: dragg.dataplane.Upkeep.Plan:input_type -> dragg.dataplane.SnapshotRequest
+	3,  // 21: dragg.dataplane.Upkeep.Remove:input_type -> dragg.dataplane.RemoveRequest
+	4,  // 22: dragg.dataplane.Upkeep.Scan:input_type -> dragg.dataplane.ScanRequest
+	12, // 23: dragg.dataplane.Upkeep.ReadVersions:input_type -> dragg.dataplane.SnapshotRequest
+	8,  // 24: dragg.dataplane.DataPlane.DescribeTables:output_type -> dragg.dataplane.Tables
+	13, // 25: dragg.dataplane.DataPlane.ReadSnapshot:output_type -> dragg.dataplane.Transaction
+	16, // 26: dragg.dataplane.DataPlane.ApplyChange:output_type -> dragg.dataplane.Position
+	18, // 27: dragg.dataplane.DataPlane.NewKey:output_type -> dragg.dataplane.Key
+	21, // 28: dragg.dataplane.DataPlane.ConflictHandler:output_type -> dragg.dataplane.Decision
+	2,  // 29: dragg.dataplane.Upkeep.Plan:output_type -> dragg.dataplane.Changes
+	2,  // 30: dragg.dataplane.Upkeep.Remove:output_type -> dragg.dataplane.Changes
+	5,  // 31: dragg.dataplane.Upkeep.Scan:output_type -> dragg.dataplane.Rows
+	6,  // 32: dragg.dataplane.Upkeep.ReadVersions:output_type -> dragg.dataplane.Versions
+	24, // [24:33] is the sub-list for method output_type
+	15, // [15:24] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_protos_dataplane_dataplane_proto_init() }
@@ -1084,10 +1474,10 @@ func file_protos_dataplane_dataplane_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_dataplane_dataplane_proto_rawDesc), len(file_protos_dataplane_dataplane_proto_rawDesc)),
-			NumEnums:      1,
-			NumMessages:   16,
+			NumEnums:      2,
+			NumMessages:   22,
 			NumExtensions: 0,
-			NumServices:   1,
+			NumServices:   2,
 		},
 		GoTypes:           file_protos_dataplane_dataplane_proto_goTypes,
 		DependencyIndexes: file_protos_dataplane_dataplane_proto_depIdxs,

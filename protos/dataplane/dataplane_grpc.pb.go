@@ -43,7 +43,8 @@ type DataPlaneClient interface {
 	ReadSnapshot(ctx context.Context, in *SnapshotRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[Transaction], error)
 	// ApplyChange commits a transaction of the graph, and stores its position in the same transaction of the database. It returns the stored
 	// position. For an empty request, it changes nothing, and returns the position or "". If the method is not implemented, changes of the graph
-	// are not passed on.
+	// are not passed on. If the database refuses a row, return INVALID_ARGUMENT, or ABORTED if the row is locked, and the index of the row in the
+	// trailer "refused-row". The adapter then sets the row aside.
 	ApplyChange(ctx context.Context, in *Transaction, opts ...grpc.CallOption) (*Position, error)
 	// NewKey returns the key for a row that a client of the graph has created without one. If the client must choose the key, it returns an
 	// error.
@@ -132,7 +133,8 @@ type DataPlaneServer interface {
 	ReadSnapshot(*SnapshotRequest, grpc.ServerStreamingServer[Transaction]) error
 	// ApplyChange commits a transaction of the graph, and stores its position in the same transaction of the database. It returns the stored
 	// position. For an empty request, it changes nothing, and returns the position or "". If the method is not implemented, changes of the graph
-	// are not passed on.
+	// are not passed on. If the database refuses a row, return INVALID_ARGUMENT, or ABORTED if the row is locked, and the index of the row in the
+	// trailer "refused-row". The adapter then sets the row aside.
 	ApplyChange(context.Context, *Transaction) (*Position, error)
 	// NewKey returns the key for a row that a client of the graph has created without one. If the client must choose the key, it returns an
 	// error.
@@ -297,6 +299,242 @@ var DataPlane_ServiceDesc = grpc.ServiceDesc{
 		{
 			StreamName:    "ReadSnapshot",
 			Handler:       _DataPlane_ReadSnapshot_Handler,
+			ServerStreams: true,
+		},
+	},
+	Metadata: "protos/dataplane/dataplane.proto",
+}
+
+const (
+	Upkeep_Plan_FullMethodName         = "/dragg.dataplane.Upkeep/Plan"
+	Upkeep_Remove_FullMethodName       = "/dragg.dataplane.Upkeep/Remove"
+	Upkeep_Scan_FullMethodName         = "/dragg.dataplane.Upkeep/Scan"
+	Upkeep_ReadVersions_FullMethodName = "/dragg.dataplane.Upkeep/ReadVersions"
+)
+
+// UpkeepClient is the client API for Upkeep service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// Upkeep has further methods of a plugin. Each is optional.
+type UpkeepClient interface {
+	// Plan changes nothing. It returns an error if ReadSnapshot with the same request, or ApplyChange, cannot work or could harm other clients.
+	// Otherwise, it returns what they will change in the database apart from rows.
+	Plan(ctx context.Context, in *SnapshotRequest, opts ...grpc.CallOption) (*Changes, error)
+	// Remove undoes these changes, and returns what it has done.
+	Remove(ctx context.Context, in *RemoveRequest, opts ...grpc.CallOption) (*Changes, error)
+	// Scan sends present rows of a table as insertions, in any order. They contain every transaction that ReadSnapshot has sent. The adapter
+	// needs it to verify and repair the graph, and to copy new tables and columns.
+	Scan(ctx context.Context, in *ScanRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[Rows], error)
+	// ReadVersions returns a text for each table that changes if many of its rows have changed without a report. The adapter then reloads it.
+	ReadVersions(ctx context.Context, in *SnapshotRequest, opts ...grpc.CallOption) (*Versions, error)
+}
+
+type upkeepClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewUpkeepClient(cc grpc.ClientConnInterface) UpkeepClient {
+	return &upkeepClient{cc}
+}
+
+func (c *upkeepClient) Plan(ctx context.Context, in *SnapshotRequest, opts ...grpc.CallOption) (*Changes, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(Changes)
+	err := c.cc.Invoke(ctx, Upkeep_Plan_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *upkeepClient) Remove(ctx context.Context, in *RemoveRequest, opts ...grpc.CallOption) (*Changes, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(Changes)
+	err := c.cc.Invoke(ctx, Upkeep_Remove_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *upkeepClient) Scan(ctx context.Context, in *ScanRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[Rows], error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	stream, err := c.cc.NewStream(ctx, &Upkeep_ServiceDesc.Streams[0], Upkeep_Scan_FullMethodName, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	x := &grpc.GenericClientStream[ScanRequest, Rows]{ClientStream: stream}
+	if err := x.ClientStream.SendMsg(in); err != nil {
+		return nil, err
+	}
+	if err := x.ClientStream.CloseSend(); err != nil {
+		return nil, err
+	}
+	return x, nil
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Upkeep_ScanClient = grpc.ServerStreamingClient[Rows]
+
+func (c *upkeepClient) ReadVersions(ctx context.Context, in *SnapshotRequest, opts ...grpc.CallOption) (*Versions, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(Versions)
+	err := c.cc.Invoke(ctx, Upkeep_ReadVersions_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// UpkeepServer is the server API for Upkeep service.
+// All implementations must embed UnimplementedUpkeepServer
+// for forward compatibility.
+//
+// Upkeep has further methods of a plugin. Each is optional.
+type UpkeepServer interface {
+	// Plan changes nothing. It returns an error if ReadSnapshot with the same request, or ApplyChange, cannot work or could harm other clients.
+	// Otherwise, it returns what they will change in the database apart from rows.
+	Plan(context.Context, *SnapshotRequest) (*Changes, error)
+	// Remove undoes these changes, and returns what it has done.
+	Remove(context.Context, *RemoveRequest) (*Changes, error)
+	// Scan sends present rows of a table as insertions, in any order. They contain every transaction that ReadSnapshot has sent. The adapter
+	// needs it to verify and repair the graph, and to copy new tables and columns.
+	Scan(*ScanRequest, grpc.ServerStreamingServer[Rows]) error
+	// ReadVersions returns a text for each table that changes if many of its rows have changed without a report. The adapter then reloads it.
+	ReadVersions(context.Context, *SnapshotRequest) (*Versions, error)
+	mustEmbedUnimplementedUpkeepServer()
+}
+
+// UnimplementedUpkeepServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedUpkeepServer struct{}
+
+func (UnimplementedUpkeepServer) Plan(context.Context, *SnapshotRequest) (*Changes, error) {
+	return nil, status.Error(codes.Unimplemented, "method Plan not implemented")
+}
+func (UnimplementedUpkeepServer) Remove(context.Context, *RemoveRequest) (*Changes, error) {
+	return nil, status.Error(codes.Unimplemented, "method Remove not implemented")
+}
+func (UnimplementedUpkeepServer) Scan(*ScanRequest, grpc.ServerStreamingServer[Rows]) error {
+	return status.Error(codes.Unimplemented, "method Scan not implemented")
+}
+func (UnimplementedUpkeepServer) ReadVersions(context.Context, *SnapshotRequest) (*Versions, error) {
+	return nil, status.Error(codes.Unimplemented, "method ReadVersions not implemented")
+}
+func (UnimplementedUpkeepServer) mustEmbedUnimplementedUpkeepServer() {}
+func (UnimplementedUpkeepServer) testEmbeddedByValue()                {}
+
+// UnsafeUpkeepServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to UpkeepServer will
+// result in compilation errors.
+type UnsafeUpkeepServer interface {
+	mustEmbedUnimplementedUpkeepServer()
+}
+
+func RegisterUpkeepServer(s grpc.ServiceRegistrar, srv UpkeepServer) {
+	// If the following call panics, it indicates UnimplementedUpkeepServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&Upkeep_ServiceDesc, srv)
+}
+
+func _Upkeep_Plan_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SnapshotRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(UpkeepServer).Plan(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Upkeep_Plan_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(UpkeepServer).Plan(ctx, req.(*SnapshotRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Upkeep_Remove_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RemoveRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(UpkeepServer).Remove(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Upkeep_Remove_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(UpkeepServer).Remove(ctx, req.(*RemoveRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Upkeep_Scan_Handler(srv interface{}, stream grpc.ServerStream) error {
+	m := new(ScanRequest)
+	if err := stream.RecvMsg(m); err != nil {
+		return err
+	}
+	return srv.(UpkeepServer).Scan(m, &grpc.GenericServerStream[ScanRequest, Rows]{ServerStream: stream})
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Upkeep_ScanServer = grpc.ServerStreamingServer[Rows]
+
+func _Upkeep_ReadVersions_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SnapshotRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(UpkeepServer).ReadVersions(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Upkeep_ReadVersions_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(UpkeepServer).ReadVersions(ctx, req.(*SnapshotRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// Upkeep_ServiceDesc is the grpc.ServiceDesc for Upkeep service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var Upkeep_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.dataplane.Upkeep",
+	HandlerType: (*UpkeepServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Plan",
+			Handler:    _Upkeep_Plan_Handler,
+		},
+		{
+			MethodName: "Remove",
+			Handler:    _Upkeep_Remove_Handler,
+		},
+		{
+			MethodName: "ReadVersions",
+			Handler:    _Upkeep_ReadVersions_Handler,
+		},
+	},
+	Streams: []grpc.StreamDesc{
+		{
+			StreamName:    "Scan",
+			Handler:       _Upkeep_Scan_Handler,
 			ServerStreams: true,
 		},
 	},

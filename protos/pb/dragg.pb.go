@@ -6617,6 +6617,7 @@ type ConfirmRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Follower      string                 `protobuf:"bytes,1,opt,name=follower,proto3" json:"follower,omitempty"`
 	Position      uint64                 `protobuf:"varint,2,opt,name=position,proto3" json:"position,omitempty"`
+	Remove        bool                   `protobuf:"varint,3,opt,name=remove,proto3" json:"remove,omitempty"` // removes the follower instead; only that of an adapter, whose name begins with "adapter-"
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6663,6 +6664,13 @@ func (x *ConfirmRequest) GetPosition() uint64 {
 		return x.Position
 	}
 	return 0
+}
+
+func (x *ConfirmRequest) GetRemove() bool {
+	if x != nil {
+		return x.Remove
+	}
+	return false
 }
 
 type ConfirmReply struct {
@@ -11143,10 +11151,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04desc\x18\x03 \x01(\fR\x04desc\x12!\n" +
 	"\fresume_point\x18\x04 \x01(\fR\vresumePoint\"#\n" +
 	"\rSnapshotChunk\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data\"H\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"`\n" +
 	"\x0eConfirmRequest\x12\x1a\n" +
 	"\bfollower\x18\x01 \x01(\tR\bfollower\x12\x1a\n" +
-	"\bposition\x18\x02 \x01(\x04R\bposition\"\x0e\n" +
+	"\bposition\x18\x02 \x01(\x04R\bposition\x12\x16\n" +
+	"\x06remove\x18\x03 \x01(\bR\x06remove\"\x0e\n" +
 	"\fConfirmReply\"\xb7\x01\n" +
 	"\rFollowRequest\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x1e\n" +

@@ -127,6 +127,24 @@ func (d *Database) Serve() (client *dgo.Dgraph, url string, closeServers func(),
 	return client, web.URL, func() { web.Close(); server.Stop() }, err
 }
 
+// Connect returns a connection in memory to the gRPC API, which ends with the test.
+func (d *Database) Connect(tb testing.TB) *grpc.ClientConn {
+	tb.Helper()
+	const maxBytes = 1 << 30
+	pipe, server := bufconn.Listen(1<<20), grpc.NewServer(append(d.Server().ServerOptions(), grpc.MaxRecvMsgSize(64<<20))...)
+	d.Server().Register(server)
+	go func() { _ = server.Serve(pipe) }() // ends with Stop
+	tb.Cleanup(server.Stop)
+	conn, err := grpc.NewClient("passthrough:///embedded", grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return pipe.DialContext(ctx) }),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxBytes)))
+	if err != nil {
+		tb.Fatal(err)
+	}
+	tb.Cleanup(func() { _ = conn.Close() })
+	return conn
+}
+
 // Zero returns the Zero of the database.
 func (d *Database) Zero() *zero.Server { return d.zero }
 

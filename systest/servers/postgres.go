@@ -91,6 +91,27 @@ func (p *Postgres) Kill() {
 	_ = p.server.Wait()
 }
 
+// Stop shuts the server down as an administrator does, and waits for it.
+func (p *Postgres) Stop() {
+	p.t.Helper()
+	_ = p.server.Process.Signal(syscall.SIGINT) // the mode fast
+	await.Until(p.t, "PostgreSQL has shut down", func() bool {
+		_, err := os.Stat(filepath.Join(p.dir, "data", "postmaster.pid"))
+		return err != nil
+	})
+	_ = p.server.Wait()
+}
+
+// Database creates a database, and returns the server as its client sees it. options follow the name in CREATE DATABASE.
+func (p *Postgres) Database(t testing.TB, name, options string) *Postgres {
+	t.Helper()
+	other := *p
+	other.t = t
+	other.Exec("CREATE DATABASE " + name + " " + options)
+	other.url = "postgres:///" + name + "?user=test&host=" + url.QueryEscape(p.dir)
+	return &other
+}
+
 // Exec executes statements.
 func (p *Postgres) Exec(statements string) {
 	p.t.Helper()

@@ -13,8 +13,9 @@ func Dir(server string) string {
 	return filepath.Join(cmp.Or(os.Getenv("TEST_SERVERS"), "/opt/dragg-servers"), server)
 }
 
-// Program returns the path of a program in the directory bin of a server. If tools/install-servers has not installed it, Program returns the
-// first of others that exists; each is the name of a command, or a pattern of paths. If there is none, it skips the test, or fails it in CI.
+// Program returns the path of a program in the directory bin of a server. If tools/install-servers has not installed it, Program returns
+// the first of others that exists; each is the name of a command, or a pattern of paths. If there is none, it skips the test, or fails it
+// in CI.
 func Program(t testing.TB, server, program string, others ...string) string {
 	t.Helper()
 	for _, name := range append([]string{filepath.Join(Dir(server), "bin", program)}, others...) {

@@ -6,6 +6,7 @@ import (
 	"crypto/subtle"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"os"
@@ -26,14 +27,14 @@ import (
 
 // MCP returns the command that serves a database to language models.
 func MCP() *cobra.Command {
-	dst, listen, tokenFile := &Target{}, "", ""
+	dst, listen, tokenFile, certs := &Target{}, "", "", ""
 	db := &readOnlyDatabase{}
 	maxSize, limits := cli.Size(32<<10), mcp.Limits{}
 	cmd := &cobra.Command{
 		Use: "mcp", Short: "Let a language model search and read the database (Model Context Protocol)", Args: cobra.NoArgs,
 		Long: "Let a language model search and read the database, over the Model Context Protocol (MCP). It cannot change anything.\n\n" +
 			"An MCP client usually starts this command itself and uses its standard input and output. With --listen, clients connect to\n" +
-			"http://HOST:PORT/ instead.",
+			"http://HOST:PORT/ instead, or to https://HOST:PORT/ with --listen-certs.",
 		Example: "  claude mcp add dragg -- dragg mcp --alpha localhost\n" +
 			"  dragg mcp --creds \"user=reader;password=SECRET\"   # with the permissions of this user\n" +
 			"  dragg mcp --listen localhost:8090",
@@ -43,6 +44,10 @@ func MCP() *cobra.Command {
 				return errors.New("--max-size, --max-rows and --timeout must be above zero")
 			}
 			token, err := listenToken(listen, tokenFile)
+			if err != nil {
+				return err
+			}
+			secure, err := serve.ListenTLS(listen, certs, slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), nil)))
 			if err != nil {
 				return err
 			}
@@ -56,8 +61,12 @@ func MCP() *cobra.Command {
 				if err != nil {
 					return fmt.Errorf("--listen: %w", err)
 				}
-				fmt.Fprintf(cmd.ErrOrStderr(), "Serving MCP at http://%s/\n", on.Addr())
-				return serve.HTTPOn(mcpHandler(server, token), nil)(cmd.Context(), on)
+				scheme := "http"
+				if secure != nil {
+					scheme = "https"
+				}
+				fmt.Fprintf(cmd.ErrOrStderr(), "Serving MCP at %s://%s/\n", scheme, on.Addr())
+				return serve.HTTPOn(mcpHandler(server, token), secure)(cmd.Context(), on)
 			}))
 		},
 	}
@@ -65,6 +74,7 @@ func MCP() *cobra.Command {
 	dst.AddOffset(cmd.Flags())
 	cmd.Flags().StringVar(&listen, "listen", "", "host:port to serve HTTP on, instead of standard input and output")
 	cmd.Flags().StringVar(&tokenFile, "listen-token-file", "", "file with a secret that HTTP clients must send as a bearer token")
+	cmd.Flags().StringVar(&certs, "listen-certs", "", serve.ListenCertsHelp)
 	cmd.Flags().DurationVar(&db.timeout, "timeout", 10*time.Second, "maximum duration of a query")
 	cmd.Flags().Var(&maxSize, "max-size", "maximum size of a result; the rest is cut")
 	cmd.Flags().IntVar(&limits.Rows, "max-rows", 100, "maximum number of elements of each list in a result")

@@ -1,16 +1,12 @@
 package operator
 
 import (
-	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
+	"slices"
 	"strings"
-	"time"
 
-	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/spf13/cobra"
 	"gopkg.in/yaml.v3"
 
@@ -22,7 +18,6 @@ import (
 	"dragg/adapter/postgres"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
-	"dragg/protos/pb"
 )
 
 // Adapter returns the commands that keep another database and the graph equal.
@@ -36,7 +31,7 @@ func Adapter() *cobra.Command {
 			"  dragg adapter status",
 		FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
 	}
-	cmd.AddCommand(initAdapter(), runAdapter(), adapterStatus(), checkAdapter())
+	cmd.AddCommand(initAdapter(), runAdapter(), adapterStatus(), retryAdapter(), verifyAdapter(), removeAdapter(), checkAdapter())
 	return cmd
 }
 
@@ -56,7 +51,11 @@ func openDatabase(source, name string, described []adapter.Table) (adapter.Datab
 	case "kafka":
 		return debezium.New(source, described)
 	case "grpc":
-		conn, err := client.Dial(u.Host, nil)
+		host, secure, err := plugin.ParseAddress(source)
+		if err != nil {
+			return nil, fmt.Errorf("the address of the plugin: %w", err)
+		}
+		conn, err := client.Dial(host, secure)
 		if err != nil {
 			return nil, err
 		}
@@ -90,13 +89,11 @@ func initAdapter() *cobra.Command {
 				return err
 			}
 			m, without := adapter.Propose(name, args[0], tables)
-			if len(m.Tables) == 0 {
-				return errors.New("the database has no table with a primary key")
+			if _, err := fmt.Fprint(cmd.OutOrStdout(), tableNotes(tables, without)); err != nil {
+				return err
 			}
-			for _, t := range without {
-				if _, err := fmt.Fprintf(cmd.OutOrStdout(), "# Table %s has no primary key, so its rows cannot be followed.\n", t); err != nil {
-					return err
-				}
+			if len(m.Tables) == 0 {
+				return errors.New("the database has no table with a primary key that can be followed")
 			}
 			out := yaml.NewEncoder(cmd.OutOrStdout())
 			out.SetIndent(2)
@@ -107,81 +104,28 @@ func initAdapter() *cobra.Command {
 	return cli.Configurable(cmd)
 }
 
-func runAdapter() *cobra.Command {
-	at, log := &client.Target{}, &cli.LogFlags{}
-	cmd := &cobra.Command{
-		Use: "run FILE", Short: "Copy a database, and pass on the changes of both sides until Ctrl-C", Args: cobra.ExactArgs(1),
-		Long: "Run the adapter that a mapping file describes. The first run copies all rows. Each later run continues where the one before\n" +
-			"has ended. Run only one adapter with the same name at a time.",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			lg, err := log.Logger(cmd.ErrOrStderr())
-			if err != nil {
-				return err
-			}
-			text, err := os.ReadFile(args[0])
-			if err != nil {
-				return err
-			}
-			m, err := adapter.ReadMapping(text)
-			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
-			}
-			db, err := openDatabase(m.Source, m.Name, m.Described())
-			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
-			}
-			return cli.UntilStopped(cmd.Context(), client.WithClient(cmd.Context(), at, true, func(c *client.Client) error {
-				return adapter.Run(cmd.Context(), adapter.Config{
-					Client: c, Changes: pb.NewChangeStreamClient(c.Conn), Database: db, Mapping: m, Logger: lg, Progress: cmd.OutOrStdout(),
-				})
-			}))
-		},
+// tableNotes returns the comments at the start of a mapping file. without contains the tables that have no key.
+func tableNotes(tables []adapter.Table, without []string) string {
+	var b strings.Builder
+	note := func(format string, args ...any) {
+		b.WriteString("# " + strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ") + "\n")
 	}
-	at.AddAlpha(cmd.Flags())
-	at.AddOffset(cmd.Flags())
-	log.Add(cmd.Flags())
-	return cli.Configurable(cmd)
-}
-
-func adapterStatus() *cobra.Command {
-	at, asJSON := &client.Target{}, false
-	cmd := &cobra.Command{
-		Use: "status", Short: "Show the adapters, how far behind they are, and errors", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			return client.WithClient(cmd.Context(), at, false, func(c *client.Client) error {
-				states, err := readAdapters(cmd.Context(), c)
-				if err != nil {
-					return err
-				}
-				if asJSON {
-					return json.NewEncoder(cmd.OutOrStdout()).Encode(states)
-				}
-				if len(states) == 0 {
-					_, err := fmt.Fprintln(cmd.OutOrStdout(), "There are no adapters. dragg adapter init writes a mapping file for one.")
-					return err
-				}
-				var rows [][]any
-				for _, s := range states {
-					state := s.Error
-					switch {
-					case state != "":
-					case s.Position == "":
-						state = "copying"
-					case time.Since(s.Written) > time.Minute:
-						state = "stopped"
-					default:
-						state = "running"
-					}
-					rows = append(rows, []any{s.Name, s.Position, ago(s.Time), ago(s.Written), state})
-				}
-				return cli.PrintTable(cmd.OutOrStdout(), "ADAPTER POSITION LAST-CHANGE ACTIVE STATE", rows)
-			})
-		},
+	for _, t := range tables {
+		if t.Unsupported != "" {
+			note("Table %s cannot be followed: %s.", t.Name, t.Unsupported)
+		} else if slices.Contains(without, t.Name) {
+			note("Table %s has no primary key, so its rows cannot be followed.", t.Name)
+		}
+		for _, text := range t.Notes {
+			note("Table %s: %s", t.Name, text)
+		}
+		for _, c := range t.Columns {
+			if c.Generated && len(t.Key) > 0 {
+				note("Table %s: the database computes column %s, so the graph cannot change it.", t.Name, c.Name)
+			}
+		}
 	}
-	at.AddAlpha(cmd.Flags())
-	at.AddOffset(cmd.Flags())
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	return cli.Configurable(cmd)
+	return b.String()
 }
 
 func checkAdapter() *cobra.Command {
@@ -193,33 +137,18 @@ func checkAdapter() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return adapter.Check(cmd.Context(), db, args[1], func(name string, err error) {
+			err = adapter.Check(cmd.Context(), db, args[1], func(name string, err error) {
 				result := "ok"
 				if err != nil {
 					result = "FAILED"
 				}
 				_, _ = fmt.Fprintf(cmd.OutOrStdout(), "%-7s %s\n", result, name)
 			})
+			if r, ok := db.(adapter.Remover); ok && !strings.HasPrefix(args[0], "grpc:") { // a plugin serves only one adapter
+				_, failed := r.Remove(cmd.Context())
+				err = errors.Join(err, failed)
+			}
+			return err
 		},
 	})
-}
-
-// adapterState is the state of an adapter, which the adapter stores in the graph.
-type adapterState struct {
-	Name     string    `json:"name"`
-	Position string    `json:"position,omitempty"` // in the changes of the other database
-	Time     time.Time `json:"time,omitzero"`      // of the last change that the graph has received
-	Written  time.Time `json:"written,omitzero"`   // when the adapter last wrote to the graph
-	Error    string    `json:"error,omitempty"`
-}
-
-func readAdapters(ctx context.Context, c *client.Client) ([]adapterState, error) {
-	resp, err := c.Query(ctx, &api.Request{ReadOnly: true, Query: `{ q(func: has(adapter.name), orderasc: adapter.name) {
-		name: adapter.name position: adapter.position time: adapter.time written: adapter.written error: adapter.error
-	} }`})
-	if err != nil {
-		return nil, err
-	}
-	var found struct{ Q []adapterState }
-	return found.Q, json.Unmarshal(resp.Json, &found)
 }

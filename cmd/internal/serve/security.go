@@ -56,6 +56,24 @@ func (f *securityFlags) check() error {
 	return nil
 }
 
+// ListenCertsHelp is the help text of the flag --listen-certs.
+const ListenCertsHelp = "directory with ca.crt, node.crt and node.key, to serve --listen over TLS; see dragg cert"
+
+// ListenTLS returns the TLS configuration for the flags --listen and --listen-certs of a client command, or nil without certificates.
+func ListenTLS(listen, dir string, lg *slog.Logger) (*tls.Config, error) {
+	if dir == "" {
+		return nil, nil //nolint:nilnil // plain connections need no configuration
+	}
+	if listen == "" {
+		return nil, errors.New("--listen-certs needs --listen")
+	}
+	store, err := certs.Open(dir, lg)
+	if err != nil {
+		return nil, fmt.Errorf("--listen-certs: %w", err)
+	}
+	return store.ForClients(false), nil
+}
+
 // IsLoopback reports whether a host is this machine only.
 func IsLoopback(host string) bool {
 	return host == "localhost" || net.ParseIP(host).IsLoopback()

@@ -1,0 +1,151 @@
+package adapter
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// answers contains the transactions that the adapter has sent to the database, until the database reports what it has made of them.
+type answers struct {
+	open []openTransaction // the oldest first
+	// contested contains the rows that both sides have changed concurrently, with the mark of the adapter's last write.
+	contested map[rowID]string
+}
+
+type openTransaction struct {
+	mark string
+	rows []*outRow
+}
+
+// take removes a transaction and the older ones, and returns its rows.
+func (a *answers) take(mark string) (rows []*outRow) {
+	if i := slices.IndexFunc(a.open, func(t openTransaction) bool { return t.mark == mark }); i >= 0 {
+		rows = a.open[i].rows
+		clear(a.open[:i+1])
+		a.open = a.open[i+1:]
+	}
+	return rows
+}
+
+// receiveOwn adds to a batch what the database has made of a transaction of this adapter, as far as it differs from what the graph has
+// sent.
+func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
+	sent := b.answers.take(t.Applied)
+	b.inDatabase.seen(t.Applied)
+	b.state.echoed = t.Applied
+	b.doubts.reach(t.Applied)
+	answered := map[*outRow]bool{}
+	for i, s := range match(sent, t.Rows) {
+		r := &t.Rows[i]
+		if s == nil {
+			b.aside.supersede(r)
+		} else {
+			answered[s] = true
+			_, isContested := b.answers.contested[r.id()]
+			r = b.mapping.Tables[r.Table].news(s, r, isContested || s.isContested)
+		}
+		if r != nil && b.inDatabase.touches(r) { // a later write of the adapter has replaced parts of it
+			if b.inDatabase.rows[r.id()].existence != "" && r.OldKey == nil {
+				b.contest(r.id())
+				continue
+			}
+			r, _, _ = b.inDatabase.unknown(b.mapping, r, func(string, Write) (bool, error) { return false, nil })
+		}
+		if r != nil {
+			w.add(b, r, time.Time{})
+		}
+	}
+	for _, s := range sent {
+		if !answered[s] { // a trigger or a rule has discarded it, the row is missing, or nothing has changed
+			b.doubts.add(s.id(), s.oldID(), rowID{s.Table, keyText(s.graphKey)})
+		}
+		b.doubtActions(b.mapping.Tables[s.Table], s.Op == Delete, s.OldKey != nil)
+		if s.Op == Delete && s.change != nil && s.change.To == 0 {
+			b.doubts.bury(b.mapping.Tables[s.Table], s.id(), s.change.Node)
+		}
+	}
+	maps.DeleteFunc(b.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })
+}
+
+// match returns, for each row in a transaction of Apply, the sent row that has caused it, or nil. The database may have changed a key, for
+// example to lower case.
+func match(sent []*outRow, rows []Row) []*outRow {
+	type change struct {
+		rowID
+		isDeletion bool
+	}
+	open, renamed := map[change]*outRow{}, map[rowID]*outRow{}
+	for _, s := range slices.Backward(sent) {
+		open[change{s.id(), s.Op == Delete}] = s
+		if s.OldKey != nil {
+			renamed[s.oldID()] = s
+		}
+	}
+	out, inserted := make([]*outRow, len(rows)), map[string][]int{}
+	for i := range rows {
+		r := &rows[i]
+		c := change{r.id(), r.Op == Delete}
+		if s := renamed[r.oldID()]; open[c] == nil && r.OldKey != nil && s != nil {
+			c.rowID = s.id()
+		}
+		if r.Op != Truncate {
+			out[i] = open[c]
+			delete(open, c)
+		}
+		if out[i] == nil && r.Op == Insert {
+			inserted[r.Table] = append(inserted[r.Table], i)
+		}
+	}
+	missing := map[string][]*outRow{}
+	for _, s := range sent {
+		if s.Op == Insert && open[change{s.id(), false}] == s {
+			missing[s.Table] = append(missing[s.Table], s)
+		}
+	}
+	for table, list := range missing {
+		if len(list) == len(inserted[table]) {
+			for n, i := range inserted[table] {
+				out[i] = list[n]
+			}
+		}
+	}
+	return out
+}
+
+// news returns the change that makes a sent row equal to the stored row r, or nil if they are equal. If the row is contested, the graph may
+// no longer have what it has sent.
+func (t *TableMapping) news(sent *outRow, r *Row, isContested bool) *Row {
+	if r.Op == Delete {
+		if isContested {
+			return r
+		}
+		return nil
+	}
+	out := *r
+	if out.OldKey = nil; !slices.Equal(sent.graphKey, r.Key) {
+		out.OldKey = sent.graphKey
+	}
+	if isContested {
+		if out.Changed = nil; sent.Op == Insert {
+			out.Op = Insert
+		}
+		return &out
+	}
+	var changed []string
+	for name, v := range r.Values {
+		known, ok := sent.Values[name]
+		isOther := ok && !t.column(name).same(known, v)
+		if !sent.hasChanged(name) && r.Changed != nil { // a trigger may have changed it
+			isOther = r.hasChanged(name)
+		}
+		if t.isMapped[name] && (isOther || !ok && r.hasChanged(name)) {
+			changed = append(changed, name)
+		}
+	}
+	if len(changed) == 0 && out.OldKey == nil {
+		return nil
+	}
+	out.Op = Update
+	return new(out.only(changed))
+}

@@ -1,0 +1,217 @@
+package adapter
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+)
+
+// comparison compares the rows of an inspection with the graph.
+type comparison struct {
+	*Bridge
+	*inspection
+	asked     int                  // number of ids that were scanned; the others have another spelling
+	now, sent map[rowID]*nodeState // in the graph now, and at the last transaction that the database has
+	absent    map[rowID]bool       // rows to which others refer, and which neither side has
+	late      map[rowID]bool       // rows to which others refer, and which only the database has
+}
+
+func (c *comparison) read(ctx context.Context) (err error) {
+	c.asked, c.absent, c.late = len(c.ids), map[rowID]bool{}, map[rowID]bool{}
+	if err := c.findTargets(ctx); err != nil {
+		return err
+	}
+	c.respell()
+	if c.now, err = c.reader(0).rows(ctx, c.ids); err != nil {
+		return err
+	}
+	if c.sent = c.now; !c.readOnly {
+		c.sent, err = c.reader(c.state.sent).rows(ctx, c.ids)
+	}
+	return err
+}
+
+// findTargets asks the database for the rows to which the scanned rows refer, if the graph lacks them.
+func (c *comparison) findTargets(ctx context.Context) error {
+	var targets []rowID
+	for _, r := range c.rows {
+		if t := c.mapping.Tables[r.Table]; !t.table.Inferred {
+			t.references(r.Values, func(to rowID, _ []string) { targets = append(targets, to) })
+		}
+	}
+	for _, id := range c.ids {
+		if t := c.mapping.Tables[id.table]; t.Edge != "" && !t.table.Inferred {
+			ends := t.endpoints(id.key)
+			targets = append(targets, ends[:]...)
+		}
+	}
+	slices.SortFunc(targets, compareIDs)
+	uids, err := c.reader(0).uids(ctx, targets)
+	if err != nil {
+		return err
+	}
+	targets = slices.DeleteFunc(slices.Compact(targets), func(id rowID) bool {
+		delete(c.doubts.aliases, id)
+		return uids[id] != ""
+	})
+	found, err := c.scan(ctx, targets)
+	if err != nil {
+		return err
+	}
+	hasOthers := len(found) > 0 // a row with another spelling may be among them
+	for _, id := range targets {
+		c.late[id], c.absent[id] = found[id] != nil, found[id] == nil
+		if found[id] != nil || !hasOthers {
+			continue
+		}
+		one, err := c.scan(ctx, []rowID{id})
+		if err != nil {
+			return err
+		}
+		for other := range one {
+			c.doubts.aliases[id], c.absent[id] = other.key, false
+		}
+	}
+	return nil
+}
+
+// respell gives the rows of join tables the keys of their ends. It adds the rows that the database has returned with another key.
+func (c *comparison) respell() {
+	spelling := func(id rowID) Row {
+		t := c.mapping.Tables[id.table]
+		ends := t.endpoints(id.key)
+		for i, end := range ends {
+			if key, ok := c.doubts.aliases[end]; ok {
+				ends[i].key = key
+			}
+		}
+		return t.joinRow(ends[0].key, ends[1].key)
+	}
+	ids := slices.Clone(c.ids)
+	for _, id := range slices.AppendSeq(slices.Clone(c.ids), maps.Keys(c.rows)) {
+		if c.mapping.Tables[id.table].Edge == "" {
+			ids = append(ids, id)
+			continue
+		}
+		other := spelling(id)
+		ids = append(ids, other.id())
+		c.touched[other.id()] = c.touched[other.id()] || c.touched[id]
+		if r := c.rows[id]; r != nil && other.id() != id {
+			maps.Copy(r.Values, other.Values)
+			r.Key, c.rows[other.id()] = other.Key, r
+			delete(c.rows, id)
+		}
+	}
+	slices.SortFunc(ids, compareIDs)
+	c.ids = slices.Compact(ids)
+}
+
+// maxLateTargets is the number of comparisons of a row after which it is set aside, if the graph still lacks a row to which it refers.
+const maxLateTargets = 8
+
+// judge compares a row, and adds its correction to a batch. It returns false if the row must be compared again.
+func (c *comparison) judge(w *batch, id rowID) bool {
+	d := c.doubts
+	tries, isRepair := d.rows[id], c.request != nil && c.request.Repair
+	if c.touched[id] || c.truncated[id.table] || !reflect.DeepEqual(c.now[id], c.sent[id]) || c.inGraph.rows[id].mark != "" {
+		if c.request == nil {
+			d.add(id)
+		} else {
+			c.request.response.Busy = append(c.request.response.Busy, id)
+		}
+		return false
+	}
+	missing, late := c.missingTargets(id)
+	isHeld := len(c.aside.held[id]) > 0 || slices.ContainsFunc(missing, func(m cell) bool { return len(c.aside.held[m.rowID]) > 0 })
+	fix := c.correction(id, missing)
+	if c.request != nil {
+		if fix != nil {
+			c.request.response.Differences = append(c.request.response.Differences, differenceOf(fix))
+		}
+		if !isRepair {
+			return true
+		}
+		c.discardRefusals(id)
+	} else if delete(d.rows, id); isHeld {
+		d.parked[id] = true
+		return true
+	}
+	c.correct(w, id, fix, missing)
+	if len(late) > 0 {
+		d.add(late...)
+		d.rows[id] = tries + 1
+	}
+	return true
+}
+
+// missingTargets returns the rows to which a row refers and which the graph lacks, each with a column of the reference. Those in late will
+// probably arrive.
+func (c *comparison) missingTargets(id rowID) (missing []cell, late []rowID) {
+	if c.rows[id] == nil {
+		return nil, nil
+	}
+	c.mapping.Tables[id.table].references(c.rows[id].Values, func(to rowID, columns []string) {
+		if c.late[to] && c.doubts.rows[id] < maxLateTargets && c.aside.byGraph[to] == nil && (len(c.aside.held[to]) == 0 || c.request != nil) {
+			late = append(late, to)
+		} else if c.late[to] || c.absent[to] {
+			missing = append(missing, cell{to, columns[len(columns)-1]})
+		}
+	})
+	return missing, late
+}
+
+// correction returns the change that makes a row in the graph equal to the database, or nil if it is.
+func (c *comparison) correction(id rowID, missing []cell) *Row {
+	t, stored, s := c.mapping.Tables[id.table], c.rows[id], c.now[id]
+	switch {
+	case stored == nil && s == nil, stored != nil && t.checkKey(id.key) != nil, s == nil && t.Edge != "" && len(missing) > 0:
+		return nil
+	case stored == nil:
+		return &Row{Table: id.table, Key: keyValues(id.key, len(t.table.Key)), Op: Delete}
+	}
+	fix := *stored
+	fix.Values = maps.Clone(t.storable(stored.Values, func(string, error) {}))
+	for _, m := range missing {
+		if t.Columns[m.column] == "" {
+			fix.Values[m.column] = Value{Null: true}
+		}
+	}
+	if s == nil {
+		return &fix
+	}
+	fix = fix.only(t.differences(s, fix.Values, c.doubts.aliases))
+	if fix.Op = Update; len(fix.Changed) == 0 {
+		return nil
+	}
+	return &fix
+}
+
+// correct adds a correction to a batch, and renews the reasons for what the graph lacks.
+func (c *comparison) correct(w *batch, id rowID, fix *Row, missing []cell) {
+	t, stored := c.mapping.Tables[id.table], c.rows[id]
+	if stored == nil {
+		stored = &Row{Table: id.table, Key: keyValues(id.key, len(t.table.Key)), Op: Delete}
+	}
+	c.screen(stored)
+	c.remember(stored)
+	for _, m := range missing {
+		c.aside.leaveOut(stored, m.column, fmt.Errorf("it refers to row %s of table %s, which the graph does not have", m.key, m.table), true)
+	}
+	if fix != nil {
+		w.rows, w.times = append(w.rows, *fix), append(w.times, time.Time{})
+	}
+}
+
+// discardRefusals gives up the changes of a row that the database has refused.
+func (c *comparison) discardRefusals(id rowID) {
+	for _, r := range c.aside.held[id] {
+		c.aside.remove(r)
+		c.doubts.add(r.Rows...)
+		if r.IsDeletion && r.Change.To == 0 {
+			c.doubts.bury(c.mapping.Tables[id.table], id, r.Change.Node)
+		}
+	}
+}

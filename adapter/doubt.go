@@ -1,0 +1,227 @@
+package adapter
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"dragg/graph"
+	"dragg/schema"
+)
+
+// doubts contains the rows that may differ between both sides, although the adapter has copied all changes: because both sides have changed
+// them concurrently, or because the database has not reported what happened to them. The adapter compares them with the result of Scan, and
+// corrects the graph. The graph stores the doubts together with the position.
+type doubts struct {
+	isEnabled bool           // the database is a Scanner
+	rows      map[rowID]int  // number of comparisons that have lacked a row to which it refers
+	parked    map[rowID]bool // rows that cannot be compared while they, or rows to which they refer, are set aside
+	graves    map[grave]bool
+	tables    map[string]bool // tables to reload; true if the graph also loses the rows that the database lacks
+	reloading string          // table of the running reload, unless it must be repeated
+	isUnsaved bool
+
+	// aliases has the stored key of a row for another text that the database regards as equal, as with a collation that ignores case.
+	aliases  map[rowID]string
+	requests []*request
+	open     *inspection
+	size     int // number of rows of the next inspection
+	due      time.Time
+	backoff  time.Duration
+}
+
+// grave is the node of a deleted row, which may still have edges.
+type grave struct {
+	Row  rowID     `json:"row"`
+	Node graph.UID `json:"node"`
+}
+
+// storedDoubts is the form in which the graph stores doubts.
+type storedDoubts struct {
+	Rows   []rowID         `json:"rows,omitempty"`
+	Graves []grave         `json:"graves,omitempty"`
+	Tables map[string]bool `json:"tables,omitempty"`
+}
+
+const (
+	maxScanKeys     = 1000
+	maxStoredDoubts = 5000 // of more rows, the graph stores only the tables
+)
+
+func newDoubts() *doubts {
+	return &doubts{
+		rows: map[rowID]int{}, parked: map[rowID]bool{}, graves: map[grave]bool{}, tables: map[string]bool{}, aliases: map[rowID]string{},
+		size: maxScanKeys,
+	}
+}
+
+func (d *doubts) add(ids ...rowID) {
+	for _, id := range ids {
+		if _, ok := d.rows[id]; !ok && d.isEnabled {
+			d.rows[id], d.isUnsaved = 0, true
+		}
+		if d.open != nil {
+			d.open.touched[id] = true
+		}
+	}
+}
+
+// reload asks for a comparison of a whole table.
+func (d *doubts) reload(table string, mayDelete bool) {
+	if !d.isEnabled {
+		return
+	}
+	d.tables[table], d.isUnsaved = d.tables[table] || mayDelete, true
+	if d.reloading == table {
+		d.reloading = ""
+	}
+}
+
+// bury records that the node of a row was deleted.
+func (d *doubts) bury(t *TableMapping, id rowID, node graph.UID) {
+	if d.isEnabled && len(t.links) > 0 && node != 0 {
+		d.graves[grave{id, node}], d.isUnsaved = true, true
+	}
+}
+
+// isEmpty reports whether there is nothing to compare at the moment.
+func (d *doubts) isEmpty() bool { return len(d.rows)+len(d.graves)+len(d.tables) == 0 }
+
+func (d *doubts) stored(m *Mapping, ownRows bool) storedDoubts {
+	out := storedDoubts{Tables: maps.Clone(d.tables)}
+	if len(d.rows)+len(d.parked)+len(d.graves) <= maxStoredDoubts {
+		out.Rows = slices.AppendSeq(slices.Collect(maps.Keys(d.rows)), maps.Keys(d.parked))
+		out.Graves = slices.Collect(maps.Keys(d.graves))
+		return out
+	}
+	reload := func(table string) { out.Tables[table] = out.Tables[table] || ownRows }
+	for id := range d.rows {
+		reload(id.table)
+	}
+	for id := range d.parked {
+		reload(id.table)
+	}
+	for g := range d.graves {
+		for _, l := range m.Tables[g.Row.table].links {
+			reload(l.from.table.Name)
+		}
+	}
+	return out
+}
+
+func (d *doubts) restore(m *Mapping, from storedDoubts) {
+	for _, id := range from.Rows {
+		if m.Tables[id.table] != nil {
+			d.add(id)
+		}
+	}
+	for _, g := range from.Graves {
+		if t := m.Tables[g.Row.table]; t != nil {
+			d.bury(t, g.Row, g.Node)
+		}
+	}
+	for table, mayDelete := range from.Tables {
+		if m.Tables[table] != nil {
+			d.reload(table, mayDelete)
+		}
+	}
+}
+
+// doubtEffects adds the rows that may differ after a change that the graph receives.
+func (b *Bridge) doubtEffects(c *rowChange) {
+	if c.isRenamed() {
+		b.doubts.add(c.rowID, c.newID())
+	}
+	if c.deleted || c.reset {
+		b.doubts.bury(c.table, c.rowID, parseUID(c.node))
+	}
+	b.doubtActions(c.table, c.deleted || c.reset, c.isRenamed())
+}
+
+// doubtActions reloads the tables that a foreign key has changed without a report, unless the edges of a deleted node lead to the rows.
+func (b *Bridge) doubtActions(t *TableMapping, isDeleted, isRenamed bool) {
+	for _, h := range t.hidden {
+		if isDeleted && h.onDelete || isRenamed && h.onUpdate {
+			b.doubts.reload(h.table, true)
+		}
+	}
+}
+
+// sweep doubts the rows that still have edges to or from the nodes of deleted rows. It removes such edges of join tables.
+func (b *Bridge) sweep(ctx context.Context) error {
+	d := b.doubts
+	graves, uids := map[nodeID][]grave{}, map[string][]graph.UID{}
+	for g := range d.graves {
+		if len(graves) == maxScanKeys {
+			break
+		}
+		id := nodeID{g.Row.table, g.Node, 0}
+		graves[id], uids[id.Table] = append(graves[id], g), append(uids[id.Table], g.Node)
+	}
+	tables := slices.Sorted(maps.Keys(uids))
+	var blocks []block
+	for _, name := range tables {
+		t := b.mapping.Tables[name]
+		body := fmt.Sprintf("uid t: %s k: <%s>", schema.TypePredicate, t.Key)
+		for i, l := range t.links {
+			body += fmt.Sprintf(" l%d: <%s> { uid k: <%s> }", i, l.predicate, l.other.Key)
+		}
+		blocks = append(blocks, byUID(uids[name], body))
+	}
+	r := b.reader(0)
+	r.isWriter = true
+	found, err := readBlocks[fields](ctx, r, blocks)
+	if err != nil {
+		return err
+	}
+	m := &mutation{}
+	for i, nodes := range found {
+		for _, f := range nodes {
+			for _, g := range graves[nodeID{tables[i], f.ref().uid, 0}] {
+				b.sweepNode(m, g, f)
+			}
+		}
+	}
+	if len(m.del) > 0 {
+		if err := b.commitState(ctx, m, r.startTs, time.Time{}); err != nil {
+			return err
+		}
+	}
+	for _, list := range graves {
+		for _, g := range list {
+			delete(d.graves, g)
+		}
+	}
+	d.isUnsaved = true
+	return nil
+}
+
+func (b *Bridge) sweepNode(m *mutation, g grave, f fields) {
+	for i, l := range b.mapping.Tables[g.Row.table].links {
+		for _, found := range f.nested(fmt.Sprint("l", i)) {
+			other := found.ref()
+			if l.from.Edge == "" {
+				if other.hasKey {
+					b.doubts.add(rowID{l.from.table.Name, other.key})
+				}
+				continue
+			}
+			from, to := nodeRef{g.Node, true, g.Row.key}, other
+			if f.ref().hasKey {
+				from = f.ref()
+			}
+			if l.isReverse() {
+				from, to = to, from
+			}
+			if other.hasKey {
+				row := l.from.joinRow(from.key, to.key)
+				b.doubts.add(row.id())
+			}
+			if !f.ref().hasKey {
+				m.deleteEdge(from.uid.String(), l.from.Edge, to.uid.String())
+			}
+		}
+	}
+}

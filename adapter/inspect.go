@@ -1,0 +1,177 @@
+package adapter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+)
+
+// inspection compares some rows of both sides while clients change them. It scans the rows, and then writes a transaction without rows to
+// the database. When Read returns that transaction, the rows that no transaction has touched in between are as the graph must have them.
+// The method is that of DBLog (Andreakis and Papapanagiotou, 2020).
+type inspection struct {
+	ids       []rowID
+	rows      map[rowID]*Row // as the database has them
+	request   *request       // nil if the rows are doubts
+	mark      string
+	isReached bool
+	touched   map[rowID]bool
+	truncated map[string]bool
+}
+
+// touch records that one side has changed a row.
+func (d *doubts) touch(r *Row) {
+	switch {
+	case d.open == nil:
+	case r.Op == Truncate:
+		d.open.truncated[r.Table] = true
+	default:
+		d.open.touched[r.id()], d.open.touched[r.oldID()] = true, true
+	}
+}
+
+// reach records that Read has returned a transaction of the adapter.
+func (d *doubts) reach(mark string) {
+	if d.open != nil && d.open.mark == mark {
+		d.open.isReached = true
+	}
+}
+
+// errTooLarge ends a scan whose rows need too much memory.
+var errTooLarge = errors.New("the rows are too large")
+
+// scan returns the rows with some keys, by the keys that the database has stored.
+func (b *Bridge) scan(ctx context.Context, ids []rowID) (map[rowID]*Row, error) {
+	out, bytes := map[rowID]*Row{}, 0
+	tables, texts := keysByTable(ids)
+	for _, name := range tables {
+		t := b.mapping.Tables[name]
+		var keys [][]string
+		for _, text := range texts[name] {
+			if key := keyValues(text, len(t.table.Key)); len(key) == len(t.table.Key) {
+				keys = append(keys, key)
+			}
+		}
+		for part := range slices.Chunk(keys, maxScanKeys) {
+			if err := b.scanner.Scan(ctx, name, part, func(rows []Row) error {
+				for _, r := range rows {
+					out[r.id()] = new(t.complete(r))
+				}
+				if bytes += sizeOf(rows); bytes > 4*maxWriteBytes && len(ids) > 1 {
+					return errTooLarge
+				}
+				return nil
+			}); err != nil {
+				return nil, fmt.Errorf("reading table %s: %w", name, err)
+			}
+		}
+	}
+	return out, nil
+}
+
+// complete returns a row of the first copy or of Scan with the values null, which the database may omit.
+func (t *TableMapping) complete(r Row) Row {
+	values := make(map[string]Value, len(t.isMapped))
+	for name := range t.isMapped {
+		v, ok := r.Values[name]
+		values[name] = Value{Text: v.Text, List: v.List, Null: v.Null || !ok}
+	}
+	r.Values = values
+	return r
+}
+
+// inspect begins the next inspection, if one is due.
+func (b *Bridge) inspect(ctx context.Context) error {
+	d := b.doubts
+	if b.aside.hasReleased {
+		d.add(slices.Collect(maps.Keys(d.parked))...)
+		clear(d.parked)
+		b.aside.hasReleased = false
+	}
+	d.requests = slices.DeleteFunc(d.requests, func(r *request) bool { return len(r.Rows) == 0 })
+	if d.open != nil || time.Now().Before(d.due) && len(d.requests) == 0 {
+		return nil
+	}
+	if len(d.graves) > 0 {
+		if err := b.retry(ctx, func() error { return b.sweep(ctx) }); err != nil {
+			return err
+		}
+	}
+	in := &inspection{touched: map[rowID]bool{}, truncated: map[string]bool{}}
+	if len(d.requests) > 0 && (len(d.rows) == 0 || time.Now().Before(d.due) || !d.requests[0].yields()) {
+		in.request = d.requests[0]
+		in.ids = in.request.Rows[:min(len(in.request.Rows), d.size)]
+	} else {
+		for id := range d.rows {
+			if in.ids = append(in.ids, id); len(in.ids) == d.size {
+				break
+			}
+		}
+	}
+	if len(in.ids) == 0 {
+		return nil
+	}
+	var err error
+	if in.rows, err = b.scan(ctx, in.ids); err != nil {
+		b.scanFailed(ctx, in, err)
+		return nil
+	}
+	b.readErrors.Delete("scan")
+	if d.open, in.isReached = in, b.readOnly; b.readOnly {
+		return b.concludeInspection(ctx)
+	}
+	_, err = b.apply(ctx, nil, b.state.sent)
+	in.mark = b.state.mark
+	return err
+}
+
+func (b *Bridge) scanFailed(ctx context.Context, in *inspection, err error) {
+	d := b.doubts
+	if errors.Is(err, errTooLarge) {
+		d.size = max(len(in.ids)/4, 1)
+		return
+	}
+	if d.due = time.Now().Add(retryDelay); ctx.Err() == nil {
+		b.cfg.Logger.Warn("comparing rows failed; retrying", "err", err)
+		b.readErrors.Store("scan", err)
+	}
+	if in.request != nil {
+		in.request.response.Error, in.request.Rows = err.Error(), nil
+	}
+}
+
+// concludeInspection compares the rows of the open inspection with the graph, if the graph has all transactions before it.
+func (b *Bridge) concludeInspection(ctx context.Context) error {
+	d, in := b.doubts, b.doubts.open
+	if in == nil || !in.isReached {
+		return nil
+	}
+	d.open = nil
+	c := &comparison{Bridge: b, inspection: in}
+	if err := c.read(ctx); err != nil {
+		b.scanFailed(ctx, in, err)
+		return nil
+	}
+	w, settled := &batch{}, 0
+	for _, id := range c.ids {
+		if c.judge(w, id) {
+			settled++
+		}
+	}
+	if in.request != nil {
+		in.request.Rows = in.request.Rows[c.asked:]
+	} else if d.backoff = min(2*d.backoff+choreInterval, 2*time.Second); settled > 0 {
+		d.backoff = 0
+	}
+	if c.asked == d.size {
+		d.size = min(d.size+d.size/4+1, maxScanKeys)
+	}
+	d.due, d.isUnsaved = time.Now().Add(d.backoff), true
+	if err := b.flush(ctx, w, true); err != nil || len(d.rows) < d.size {
+		return err
+	}
+	return b.inspect(ctx)
+}

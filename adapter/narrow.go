@@ -1,0 +1,148 @@
+package adapter
+
+import (
+	"context"
+	"hash/maphash"
+
+	"dragg/graph"
+	"dragg/internal/fault"
+)
+
+// images remembers the last values of recently changed rows, for databases that do not report which columns an update has changed. Without
+// this knowledge, an update would conflict with a concurrent write of the graph to any column of the row.
+type images struct {
+	seed         maphash.Seed
+	tables       map[string]bool // tables with such updates
+	newer, older map[rowID]image // older is dropped if newer is full
+	aged         graph.Timestamp // last commit of the adapter when newer became older
+	// forgotten is the last commit with which the adapter may have written a row that has no image.
+	forgotten graph.Timestamp
+}
+
+// image has a hash of the value of each column, or 0 if the value is unknown.
+type image []uint64
+
+const maxImages = 100_000
+
+func newImages() images {
+	return images{seed: maphash.MakeSeed(), tables: map[string]bool{}, newer: map[rowID]image{}}
+}
+
+func (m *images) get(id rowID) image {
+	if found, ok := m.newer[id]; ok {
+		return found
+	}
+	return m.older[id]
+}
+
+// of returns the image of a row after a change. was is its image before, or nil.
+func (m *images) of(t *TableMapping, r *Row, was image) image {
+	out := make(image, len(t.table.Columns))
+	copy(out, was)
+	for i, c := range t.table.Columns {
+		if v, ok := r.Values[c.Name]; ok && t.isMapped[c.Name] {
+			out[i] = maphash.Comparable(m.seed, struct {
+				text string
+				null bool
+				n    int
+			}{v.Text, v.Null, len(v.List)})
+			for _, text := range v.List {
+				out[i] = out[i]*31 + maphash.String(m.seed, text)
+			}
+			out[i] |= 1
+		}
+	}
+	return out
+}
+
+// remember stores the image of a row after a change.
+func (b *Bridge) remember(r *Row) {
+	m := &b.images
+	if !m.tables[r.Table] {
+		return
+	}
+	var was image
+	if r.Op == Update {
+		was = m.get(r.oldID())
+	}
+	m.newer[r.id()] = m.of(b.mapping.Tables[r.Table], r, was)
+}
+
+// narrow sets the changed columns of the updates that lack them. It compares a row with its image. A row without an image has not changed
+// recently, so the database had the values that the graph had at the last transaction that the database has confirmed.
+func (b *Bridge) narrow(ctx context.Context, pieces []*piece) error {
+	if b.readOnly || b.scanner == nil {
+		return nil
+	}
+	m := &b.images
+	if len(m.newer) >= maxImages {
+		m.older, m.newer = m.newer, map[rowID]image{}
+		m.forgotten, m.aged = max(m.forgotten, m.aged), b.state.committed
+	}
+	isVague := func(r *Row) bool { return r.Op == Update && r.Changed == nil && b.mapping.Tables[r.Table].Edge == "" }
+	var cold []rowID
+	for _, p := range pieces {
+		for i := range p.Rows {
+			r := &p.Rows[i]
+			if isVague(r) && !m.tables[r.Table] {
+				m.tables[r.Table], m.forgotten = true, b.state.committed
+			}
+			if isVague(r) && p.Applied == "" && m.get(r.oldID()) == nil {
+				cold = append(cold, r.oldID())
+			}
+		}
+	}
+	at := timestampOf(b.state.echoed)
+	var states map[rowID]*nodeState
+	if err := b.retry(ctx, func() (err error) {
+		if at != 0 {
+			states, err = b.reader(at).rows(ctx, cold)
+		}
+		if class := fault.ClassOf(err); class == fault.Aborted || class == fault.Invalid { // the graph no longer has this version
+			return nil
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	for _, p := range pieces {
+		for i := range p.Rows {
+			r := &p.Rows[i]
+			var changed []string
+			if isVague(r) && p.Applied == "" {
+				changed = b.changedColumns(r, states[r.oldID()], at)
+			}
+			b.remember(r)
+			if changed != nil {
+				r.Changed = changed
+			}
+		}
+	}
+	return nil
+}
+
+// changedColumns returns the columns that an update has changed, or nil if they are unknown. s is the node of the row as of at, or nil.
+func (b *Bridge) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []string {
+	t, changed := b.mapping.Tables[r.Table], []string{}
+	if was := b.images.get(r.oldID()); was != nil {
+		for i, hash := range b.images.of(t, r, was) {
+			if hash != was[i] {
+				changed = append(changed, t.table.Columns[i].Name)
+			}
+		}
+		return changed
+	}
+	if s == nil {
+		return nil
+	}
+	refused := b.aside.refusedColumns(b.targets, r.Table, s.uid)
+	if at < b.images.forgotten || len(refused) > 0 {
+		b.doubts.add(r.id())
+	}
+	for _, name := range t.differences(s, r.Values, b.doubts.aliases) {
+		if !refused[name] {
+			changed = append(changed, name)
+		}
+	}
+	return changed
+}

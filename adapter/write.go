@@ -1,0 +1,276 @@
+package adapter
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/graph"
+	"dragg/internal/fault"
+	"dragg/internal/retry"
+)
+
+const (
+	// maxWriteBytes is the size of the rows that one transaction writes to either side. Larger transactions are divided.
+	maxWriteBytes = 16 << 20
+	// smallWriteBytes is a size that exceeds no limit of the graph. If the graph refuses less as too much, it is overloaded.
+	smallWriteBytes = 128 << 10
+)
+
+// checkpoint asks a write to store the position in the database too.
+type checkpoint struct {
+	time time.Time // of the last transaction of a client of the database, or zero
+}
+
+// store writes rows of the database to the graph, and sets aside what the graph refuses. The rows must have passed screen. If end is set,
+// the last transaction of store also stores the position.
+func (b *Bridge) store(ctx context.Context, rows []Row, end *checkpoint) error {
+	rows, err := b.truncateAll(ctx, rows)
+	for err == nil {
+		n := leadingRows(rows, maxWriteBytes)
+		if n == len(rows) {
+			return b.storePart(ctx, rows, end)
+		}
+		err, rows = b.storePart(ctx, rows[:n], nil), rows[n:]
+	}
+	return err
+}
+
+// storePart writes rows in one transaction. If the graph refuses it, storePart divides it until it has found the causes.
+func (b *Bridge) storePart(ctx context.Context, rows []Row, end *checkpoint) error {
+	refusal, err := b.tryWrite(ctx, rows, end)
+	if err != nil || refusal == nil {
+		return err
+	}
+	half := len(rows) / 2
+	if half == 0 {
+		half, err = 1, b.storeColumns(ctx, &rows[0], refusal)
+	} else {
+		err = b.storePart(ctx, rows[:half], nil)
+	}
+	if err != nil {
+		return err
+	}
+	return b.storePart(ctx, rows[half:], end)
+}
+
+// storeColumns writes a row that the graph has refused, without the values that are the cause.
+func (b *Bridge) storeColumns(ctx context.Context, r *Row, cause error) error {
+	t, bare := b.mapping.Tables[r.Table], r.only(nil)
+	if t.Edge == "" {
+		var err error
+		if cause, err = b.tryWrite(ctx, []Row{bare}, nil); err != nil {
+			return err
+		}
+	}
+	if cause != nil {
+		b.aside.leaveOut(r, "", cause, true)
+		return nil
+	}
+	bare.Op, bare.OldKey = Update, nil
+	for _, name := range slices.Sorted(maps.Keys(r.Values)) {
+		if !t.isMapped[name] || !r.hasChanged(name) {
+			continue
+		}
+		one := bare.only([]string{name})
+		refusal, err := b.tryWrite(ctx, []Row{one}, nil)
+		if refusal != nil {
+			b.aside.leaveOut(r, name, refusal, true)
+			one.Values = map[string]Value{name: {Null: true}} // the old value is wrong
+			_, err = b.tryWrite(ctx, []Row{one}, nil)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isRefusal reports whether the graph will not accept the same rows later.
+func isRefusal(err error, rows []Row) bool {
+	class := fault.ClassOf(err)
+	return len(rows) > 0 && (class == fault.Invalid || class == fault.Exhausted && sizeOf(rows) > smallWriteBytes)
+}
+
+// tryWrite repeats write until it succeeds, or until the graph refuses the rows.
+func (b *Bridge) tryWrite(ctx context.Context, rows []Row, end *checkpoint) (refusal, err error) {
+	if len(rows) == 0 && end == nil {
+		return nil, nil
+	}
+	err = b.retry(ctx, func() error {
+		err := b.write(ctx, rows, end)
+		if isRefusal(err, rows) {
+			refusal, err = err, nil
+		}
+		return err
+	})
+	return refusal, err
+}
+
+// write commits rows of the database to the graph.
+func (b *Bridge) write(ctx context.Context, rows []Row, end *checkpoint) error {
+	if end != nil {
+		if err := b.saveAside(ctx); err != nil {
+			return err
+		}
+	}
+	changes := b.mapping.combine(rows)
+	r := b.reader(0)
+	r.isWriter = true
+	former, err := b.lookUp(ctx, r, changes)
+	if err != nil {
+		return err
+	}
+	m := &mutation{former: former}
+	m.nameNodes(changes)
+	for _, c := range changes {
+		// A database with a schema checks foreign keys. But in a part of a transaction, a row can refer to one in a later part.
+		if c.table.table.Inferred || b.scanner == nil && (end == nil || b.state.partial.Rows > 0) {
+			m.nameMissing(b.mapping, c)
+		}
+	}
+	for _, c := range changes {
+		switch {
+		case c.table.Edge != "":
+			m.addEdge(c)
+		case c.node != "":
+			m.addNode(c, strings.HasPrefix(c.node, "_:"))
+		}
+		b.doubtEffects(c)
+	}
+	b.doubts.add(m.incomplete...)
+	if end == nil {
+		err = b.commit(ctx, m, r.startTs)
+	} else {
+		err = b.commitState(ctx, m, r.startTs, end.time)
+	}
+	if err == nil {
+		b.meter.toGraph.Add(int64(len(rows)))
+	}
+	return err
+}
+
+// lookUp returns the uids of the changed rows, and of the rows to which they refer.
+func (b *Bridge) lookUp(ctx context.Context, r *reader, changes []*rowChange) (map[rowID]string, error) {
+	var ids []rowID
+	aliases := map[rowID]rowID{}
+	for _, c := range changes {
+		c.wanted(func(id rowID) {
+			ids = append(ids, id)
+			if key, ok := b.doubts.aliases[id]; ok && id != c.rowID && id != c.newID() {
+				aliases[id] = rowID{id.table, key}
+				ids = append(ids, aliases[id])
+			}
+		})
+	}
+	uids, err := r.uids(ctx, ids)
+	for id, other := range aliases {
+		if uids[id] == "" && uids[other] != "" {
+			uids[id] = uids[other]
+		}
+	}
+	for _, id := range ids {
+		if uid, ok := b.copied[id]; ok && uids[id] == "" {
+			uids[id] = uid.String()
+		}
+	}
+	return uids, err
+}
+
+// truncateAll deletes the rows of truncated tables from the graph, in separate transactions. It returns the changes that remain.
+func (b *Bridge) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
+	truncated := map[string]int{} // index of the last change of that kind
+	for i := range rows {
+		if rows[i].Op == Truncate {
+			truncated[rows[i].Table] = i
+		}
+	}
+	if len(truncated) == 0 {
+		return rows, nil
+	}
+	var left []Row
+	for i := range rows {
+		if last, ok := truncated[rows[i].Table]; !ok || i > last {
+			left = append(left, rows[i])
+		}
+	}
+	for table := range truncated {
+		if err := b.retry(ctx, func() error { return b.truncate(ctx, b.mapping.Tables[table]) }); err != nil {
+			return nil, err
+		}
+		for _, l := range b.mapping.Tables[table].links {
+			if _, ok := truncated[l.from.table.Name]; !ok {
+				b.doubts.reload(l.from.table.Name, b.state.ownRows)
+			}
+		}
+	}
+	return left, nil
+}
+
+// truncate deletes all rows of a table from the graph.
+func (b *Bridge) truncate(ctx context.Context, t *TableMapping) error {
+	find, remove := fmt.Sprintf("type(<%s>)", t.Type), "*"
+	if t.Edge != "" {
+		find, remove = fmt.Sprintf("has(<%s>)", t.Edge), "<"+t.Edge+">"
+	}
+	for {
+		r := b.reader(0)
+		r.isWriter = true
+		var found struct{ Q []keyed }
+		if err := r.query(ctx, fmt.Sprintf("{ q(func: %s, first: 1000) { uid } }", find), &found); err != nil || len(found.Q) == 0 {
+			return err
+		}
+		m := &mutation{}
+		for _, n := range found.Q {
+			m.del = fmt.Appendf(m.del, "<%s> %s * .\n", n.UID, remove)
+		}
+		if err := b.commit(ctx, m, r.startTs); err != nil {
+			return err
+		}
+	}
+}
+
+// markOf returns the mark of the adapter's transaction in the graph that has stored a time in writtenPredicate.
+func markOf(written time.Time) string { return strconv.FormatInt(written.UnixNano(), 10) }
+
+// commit commits N-Quads, and marks the transaction as one of this adapter. startTs is 0 for a new transaction. If the response is lost,
+// commit finds out whether the transaction has committed.
+func (b *Bridge) commit(ctx context.Context, m *mutation, startTs uint64) error {
+	err := b.commitOnce(ctx, m, startTs)
+	isLost := retry.Classes(fault.Unavailable, fault.Unknown)
+	if err == nil || !isLost(err) {
+		return err
+	}
+	b.cfg.Logger.Warn("the graph has not confirmed a transaction", "err", err)
+	var found struct{ Q []struct{ Written time.Time } }
+	policy := retry.Policy{Delay: retryDelay / 10, If: isLost}
+	if policy.Do(ctx, func(*retry.Attempt) error {
+		return b.reader(0).query(ctx, fmt.Sprintf("{ q(func: uid(%s)) { written: %s } }", b.state.uid, writtenPredicate), &found)
+	}) != nil || len(found.Q) == 0 || !found.Q[0].Written.Equal(b.state.written) {
+		return err
+	}
+	b.state.committed = graph.Timestamp(time.Now().UnixMicro())
+	return nil
+}
+
+func (b *Bridge) commitOnce(ctx context.Context, m *mutation, startTs uint64) error {
+	s := &b.state
+	now := time.Now().Round(0)
+	if s.written = s.written.Add(time.Nanosecond); now.After(s.written) {
+		s.written = now
+	}
+	m.value(s.uid, writtenPredicate, s.written.UTC().Format(time.RFC3339Nano))
+	resp, err := b.cfg.Client.Query(ctx, &api.Request{
+		StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true,
+	})
+	if err == nil {
+		s.committed = graph.Timestamp(resp.GetTxn().GetCommitTs())
+	}
+	return err
+}
