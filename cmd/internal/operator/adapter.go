@@ -12,8 +12,8 @@ import (
 
 	"dragg/adapter"
 	"dragg/adapter/debezium"
-	"dragg/adapter/mariadb"
 	"dragg/adapter/mongodb"
+	"dragg/adapter/mysql"
 	"dragg/adapter/plugin"
 	"dragg/adapter/postgres"
 	"dragg/cmd/internal/cli"
@@ -44,8 +44,8 @@ func openDatabase(source, name string, described []adapter.Table) (adapter.Datab
 	switch u.Scheme {
 	case "postgres", "postgresql":
 		return postgres.New(source, name), nil
-	case "mariadb":
-		return mariadb.New(source, name)
+	case "mysql", "mariadb":
+		return mysql.New(source, name)
 	case "mongodb", "mongodb+srv":
 		return mongodb.New(source, name, described)
 	case "kafka":
@@ -61,7 +61,7 @@ func openDatabase(source, name string, described []adapter.Table) (adapter.Datab
 		}
 		return plugin.New(conn), nil
 	}
-	return nil, fmt.Errorf("%q: use an address such as postgres://ann@db-server/shop, mariadb://ann@db-server/shop or "+
+	return nil, fmt.Errorf("%q: use an address such as postgres://ann@db-server/shop, mysql://ann@db-server/shop or "+
 		"mongodb://db-server/shop, kafka://broker:9092/shop for the topics of Debezium, or that of a plugin, such as "+
 		"grpc://localhost:7200", source)
 }
