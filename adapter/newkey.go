@@ -2,6 +2,7 @@ package adapter
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -95,11 +96,19 @@ func (x *translation) readLaterKeys(ctx context.Context) (map[nodeID]*nodeState,
 // newKey returns the key for a new row. If there is none, it records the reason in x.keyless.
 func (x *translation) newKey(ctx context.Context, c *graphChange, failed map[string]error) (string, error) {
 	t := x.mapping.Tables[c.Table]
-	if key, ok := keyIn(t.values(x.states[c.nodeID], c), t.table.Key); ok { // the client has set the columns or edges of the key
+	values := t.values(x.states[c.nodeID], c)
+	if key, ok := keyIn(values, t.table.Key); ok { // the client has set the columns or edges of the key
 		return key, nil
 	}
-	if failed[c.Table] == nil {
-		key, err := x.cfg.Database.NewKey(ctx, c.Table)
+	if chooser, ok := x.cfg.Database.(KeyChooser); ok || failed[c.Table] == nil {
+		var key []string
+		err := errors.ErrUnsupported
+		if ok {
+			key, err = chooser.KeyFor(ctx, c.Table, values)
+		}
+		if errors.Is(err, errors.ErrUnsupported) {
+			key, err = x.cfg.Database.NewKey(ctx, c.Table)
+		}
 		if err == nil {
 			return keyText(key), nil
 		}

@@ -43,6 +43,12 @@ type Versioner interface {
 	Versions(ctx context.Context, tables []string) (map[string]string, error)
 }
 
+// KeyChooser is a Database that needs the values of a new row to find its key.
+type KeyChooser interface {
+	// KeyFor replaces NewKey. values may contain a part of the key, and may lack the foreign keys to other new rows.
+	KeyFor(ctx context.Context, table string, values map[string]Value) (key []string, err error)
+}
+
 // ErrHistoryDeleted is the error of Read if the database no longer has all transactions after the position.
 var ErrHistoryDeleted = errors.New("the database has deleted changes that the graph has not received: to copy it again, " +
 	"run dragg adapter remove, dragg adapter run, and dragg adapter verify --repair")

@@ -231,11 +231,25 @@ func TestAdapterOutage(t *testing.T) {
 // The graph and a MariaDB database exchange changes like the graph and PostgreSQL in TestAdapter. Types of MariaDB are converted.
 func TestAdapterMariaDB(t *testing.T) {
 	t.Parallel() // the test mostly waits
-	a := newAdapterTest(t, servers.StartMariaDB(t), `
+	testMySQLShop(t, servers.StartMariaDB(t))
+}
+
+// TestAdapterMySQL is TestAdapterMariaDB for MySQL. The gate has the tests of adapter/mysql instead.
+func TestAdapterMySQL(t *testing.T) {
+	longOnly(t, "it starts two more servers")
+	for _, version := range []string{"8", "9"} {
+		t.Run(version, func(t *testing.T) { testMySQLShop(t, servers.StartMySQL(t, version)) })
+	}
+}
+
+func testMySQLShop(t *testing.T, server *servers.MySQL) {
+	t.Helper()
+	a := newAdapterTest(t, server, `
 		CREATE TABLE customer (id int unsigned AUTO_INCREMENT PRIMARY KEY, name varchar(50) NOT NULL, level enum('new', 'old') DEFAULT 'new',
-			active tinyint(1), seen datetime(3), balance decimal(10,2), invited_by int unsigned REFERENCES customer (id));
+			active tinyint(1), seen datetime(3), balance decimal(10,2), invited_by int unsigned, FOREIGN KEY (invited_by) REFERENCES customer (id));
 		CREATE TABLE product (sku varchar(20) PRIMARY KEY, title text);
-		CREATE TABLE likes (customer_id int unsigned REFERENCES customer (id), sku varchar(20) REFERENCES product (sku), stars int, PRIMARY KEY (customer_id, sku));
+		CREATE TABLE likes (customer_id int unsigned, sku varchar(20), stars int, PRIMARY KEY (customer_id, sku),
+			FOREIGN KEY (customer_id) REFERENCES customer (id), FOREIGN KEY (sku) REFERENCES product (sku));
 		INSERT INTO customer (name, active, seen, balance) VALUES ('Ann', 1, '2026-01-02 03:04:05.5', 1.50);
 		INSERT INTO product VALUES ('tea', 'Grüner Tee');
 		INSERT INTO likes VALUES (1, 'tea', 4)`)

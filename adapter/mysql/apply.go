@@ -120,7 +120,7 @@ func (d *Database) write(s *session, r *adapter.Row) (err error) {
 	return err
 }
 
-// needsUTC reports whether a timestamp of a row may be ambiguous in the time zone of the session, which repeats an hour when summer time ends.
+// needsUTC reports whether a timestamp of a row may be ambiguous in the session's time zone, which repeats an hour after summer time.
 func (s *session) needsUTC(t *table, r *adapter.Row) (bool, error) {
 	for _, c := range t.columns {
 		if !s.isLocal || c.typ != "timestamp" {

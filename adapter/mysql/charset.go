@@ -94,7 +94,7 @@ func (c *charset) readTables(s *session) error {
 	return nil
 }
 
-// decode returns a text in UTF-8. If the bytes have no characters in Unicode, the result is not valid UTF-8, so that the adapter reports it.
+// decode returns a text in UTF-8. If the bytes have no characters in Unicode, the result is invalid, so that the adapter reports it.
 func (c *charset) decode(s string) string {
 	if c.encoding != nil {
 		text, _ := c.encoding.NewDecoder().String(s) // the decoders have no errors

@@ -56,7 +56,8 @@ var firstNumber = regexp.MustCompile(`^\w+\((\d+)`)
 
 // newColumn returns a column from its description in information_schema.
 func newColumn(name, typ, full, extra string) *column {
-	c := &column{Column: adapter.Column{Name: name, Type: "string"}, typ: typ, full: full, isSequence: strings.Contains(extra, "auto_increment")}
+	c := &column{Column: adapter.Column{Name: name, Type: "string"}, typ: typ, full: full}
+	c.isSequence = strings.Contains(extra, "auto_increment")
 	c.Generated = strings.Contains(extra, "VIRTUAL GENERATED") || strings.Contains(extra, "STORED GENERATED")
 	length := 0
 	if m := firstNumber.FindStringSubmatch(full); m != nil {

@@ -26,11 +26,12 @@ type Database struct {
 }
 
 var (
-	_ adapter.Database  = (*Database)(nil)
-	_ adapter.Planner   = (*Database)(nil)
-	_ adapter.Remover   = (*Database)(nil)
-	_ adapter.Scanner   = (*Database)(nil)
-	_ adapter.Versioner = (*Database)(nil)
+	_ adapter.Database   = (*Database)(nil)
+	_ adapter.KeyChooser = (*Database)(nil)
+	_ adapter.Planner    = (*Database)(nil)
+	_ adapter.Remover    = (*Database)(nil)
+	_ adapter.Scanner    = (*Database)(nil)
+	_ adapter.Versioner  = (*Database)(nil)
 )
 
 // New returns the database at a URL, such as mysql://ann:secret@db-server/shop or mariadb://ann@db-server/shop?tls=true. name identifies

@@ -111,7 +111,7 @@ func (s *snapshot) read(table string, query func() error) error {
 	return s.exec("ROLLBACK TO start")
 }
 
-// yield begins a new transaction whenever a client waits for one of its locks, until ctx ends. A new query of that table would then wait too.
+// yield begins a new transaction whenever a client waits for one of its locks, until ctx ends. A new query of that table then waits too.
 func (s *snapshot) yield(ctx context.Context, probe *session) error {
 	const interval = 200 * time.Millisecond
 	for sleep.For(ctx, interval) == nil {

@@ -36,7 +36,8 @@ func StartMySQL(t testing.TB, version string, options ...string) *MySQL {
 // StartMariaDB is like StartMySQL for MariaDB, with the settings that docs/adapters.md demands.
 func StartMariaDB(t testing.TB, options ...string) *MySQL {
 	t.Helper()
-	m := newMySQL(t, "mariadb", Program(t, "mariadb", "mariadbd", "mariadbd", "/usr/sbin/mariadbd"), Program(t, "mariadb", "mariadb", "mariadb"))
+	program := Program(t, "mariadb", "mariadbd", "mariadbd", "/usr/sbin/mariadbd")
+	m := newMySQL(t, "mariadb", program, Program(t, "mariadb", "mariadb", "mariadb"))
 	install := exec.Command(Program(t, "mariadb", "mariadb-install-db", "mariadb-install-db"),
 		append(slices.Clone(m.options), "--auth-root-authentication-method=normal", "--skip-test-db")...)
 	m.create(install, append([]string{"--log-bin=log", "--binlog-format=ROW", "--sync-binlog=1"}, options...))
@@ -105,8 +106,8 @@ func (m *MySQL) Stop() {
 }
 
 func (m *MySQL) run(database, statements string) (string, error) {
-	cmd := exec.Command(m.client, "--no-defaults", "--default-character-set=utf8mb4", "--comments", "-N", "-B", "-u", "root", "-h", "127.0.0.1",
-		"-P", fmt.Sprint(m.port), database)
+	cmd := exec.Command(m.client, "--no-defaults", "--default-character-set=utf8mb4", "--comments", "-N", "-B", "-u", "root",
+		"-h", "127.0.0.1", "-P", fmt.Sprint(m.port), database)
 	cmd.Stdin = strings.NewReader(statements)
 	out, err := cmd.CombinedOutput()
 	return strings.TrimSpace(string(out)), err
