@@ -45,6 +45,10 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 			_, isContested := b.answers.contested[r.id()]
 			r = b.mapping.Tables[r.Table].news(s, r, isContested || s.isContested)
 		}
+		if r != nil && r.Op != Delete && r.OldKey == nil && len(b.aside.held[r.id()]) > 0 { // the graph keeps the refused values
+			b.doubts.add(r.id())
+			continue
+		}
 		if r != nil && b.inDatabase.touches(r) { // a later write of the adapter has replaced parts of it
 			if b.inDatabase.rows[r.id()].existence != "" && r.OldKey == nil {
 				b.contest(r.id())
@@ -61,8 +65,8 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 			b.doubts.add(s.id(), s.oldID(), rowID{s.Table, keyText(s.graphKey)})
 		}
 		b.doubtActions(b.mapping.Tables[s.Table], s.Op == Delete, s.OldKey != nil)
-		if s.Op == Delete && s.change != nil && s.change.To == 0 {
-			b.doubts.bury(b.mapping.Tables[s.Table], s.id(), s.change.Node)
+		if (s.Op == Delete || s.OldKey != nil) && s.change != nil && s.change.To == 0 {
+			b.doubts.bury(b.mapping.Tables[s.Table], s.oldID(), s.change.Node)
 		}
 	}
 	maps.DeleteFunc(b.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })

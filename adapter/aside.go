@@ -58,8 +58,7 @@ type asideRows struct {
 	held       map[rowID][]*refusal // those in byDatabase, by their rows
 	unsaved    map[*refusal]bool    // false if it was removed
 	keepValues bool
-	// hasReleased is set if a row has left byDatabase, so that it can be compared again.
-	hasReleased bool
+	released   []*refusal // those that have left byDatabase, so that their rows can be compared again
 	// changed has the time of the last write to the database that may remove the cause of a refusal, by table.
 	changed map[string]time.Time
 }
@@ -108,7 +107,7 @@ func (a *asideRows) remove(r *refusal) {
 		delete(a.byGraph, rowID{r.Table, r.Key})
 		return
 	}
-	a.hasReleased = true
+	a.released = append(a.released, r)
 	delete(a.byDatabase, r.Change.nodeID)
 	for _, id := range r.Rows {
 		if a.held[id] = slices.DeleteFunc(slices.Clone(a.held[id]), func(o *refusal) bool { return o == r }); len(a.held[id]) == 0 {
@@ -186,17 +185,16 @@ func (b *Bridge) setAside(r *outRow) {
 		if old := r.oldID().key; old != is.Key {
 			is.OldKey = old
 		}
-		is.Rows = slices.Compact([]rowID{r.oldID(), r.id(), {r.Table, is.Key}})
+		is.Rows = slices.Compact([]rowID{r.oldID(), {r.Table, is.Key}})
 	}
 	was := a.byDatabase[r.change.nodeID]
 	if was != nil && was.Change == r.change && was.Reason == is.Reason && slices.Equal(was.Rows, is.Rows) {
 		return
 	}
 	if was != nil {
-		hasReleased := a.hasReleased
 		a.remove(was)
 		delete(a.unsaved, was)
-		is.uid, is.Since, is.backoff, a.hasReleased = was.uid, was.Since, was.backoff, hasReleased
+		is.uid, is.Since, is.backoff = was.uid, was.Since, was.backoff
 	} else {
 		b.cfg.Logger.Warn("the database refuses a row, which is set aside", "table", is.Table, "key", is.Key, "err", r.problem)
 	}
@@ -239,6 +237,8 @@ func (a *asideRows) supersede(by *Row) (found bool) {
 		if r.Table == by.Table && a.byDatabase[r.Change.nodeID] == r && (isReplaced || by.Op == Truncate) {
 			a.remove(r)
 			found = true
+		} else if by.Op == Insert && r.Change.IsNew && r.Key == keyText(by.Key) { // the node now stands for this row
+			r.Change.IsNew, a.unsaved[r] = false, a.byDatabase[r.Change.nodeID] == r
 		}
 	}
 	return found
@@ -362,6 +362,9 @@ func (b *Bridge) saveAside(ctx context.Context) error {
 				return err
 			}
 			saved = append(saved, r)
+		}
+		if len(m.del) > 0 {
+			b.addDoubts(m) // they include the rows that are no longer set aside
 		}
 		if len(m.set)+len(m.del) > 0 {
 			if err := b.commit(ctx, m, 0); err != nil {

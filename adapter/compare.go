@@ -125,7 +125,6 @@ func (c *comparison) judge(w *batch, id rowID) bool {
 		return false
 	}
 	missing, late := c.missingTargets(id)
-	isHeld := len(c.aside.held[id]) > 0 || slices.ContainsFunc(missing, func(m cell) bool { return len(c.aside.held[m.rowID]) > 0 })
 	fix := c.correction(id, missing)
 	if c.request != nil {
 		if fix != nil {
@@ -135,9 +134,15 @@ func (c *comparison) judge(w *batch, id rowID) bool {
 			return true
 		}
 		c.discardRefusals(id)
-	} else if delete(d.rows, id); isHeld {
-		d.parked[id] = true
-		return true
+	} else {
+		delete(d.rows, id)
+		n, isHeld := len(missing), len(c.aside.held[id]) > 0
+		if missing = slices.DeleteFunc(missing, func(m cell) bool { return c.waitsFor(m.rowID) }); isHeld || len(missing) < n {
+			d.parked[id] = true
+		}
+		if isHeld {
+			return true
+		}
 	}
 	c.correct(w, id, fix, missing)
 	if len(late) > 0 {
@@ -147,6 +152,9 @@ func (c *comparison) judge(w *batch, id rowID) bool {
 	return true
 }
 
+// waitsFor reports whether a reference to a row is left as it is. It may lead to the node whose deletion or new key is set aside.
+func (c *comparison) waitsFor(target rowID) bool { return c.request == nil && len(c.aside.held[target]) > 0 }
+
 // missingTargets returns the rows to which a row refers and which the graph lacks, each with a column of the reference. Those in late will
 // probably arrive.
 func (c *comparison) missingTargets(id rowID) (missing []cell, late []rowID) {
@@ -154,7 +162,7 @@ func (c *comparison) missingTargets(id rowID) (missing []cell, late []rowID) {
 		return nil, nil
 	}
 	c.mapping.Tables[id.table].references(c.rows[id].Values, func(to rowID, columns []string) {
-		if c.late[to] && c.doubts.rows[id] < maxLateTargets && c.aside.byGraph[to] == nil && (len(c.aside.held[to]) == 0 || c.request != nil) {
+		if c.late[to] && c.doubts.rows[id] < maxLateTargets && c.aside.byGraph[to] == nil && !c.waitsFor(to) {
 			late = append(late, to)
 		} else if c.late[to] || c.absent[to] {
 			missing = append(missing, cell{to, columns[len(columns)-1]})
@@ -173,16 +181,13 @@ func (c *comparison) correction(id rowID, missing []cell) *Row {
 		return &Row{Table: id.table, Key: keyValues(id.key, len(t.table.Key)), Op: Delete}
 	}
 	fix := *stored
-	fix.Values = maps.Clone(t.storable(stored.Values, func(string, error) {}))
-	for _, m := range missing {
-		if t.Columns[m.column] == "" {
-			fix.Values[m.column] = Value{Null: true}
-		}
-	}
-	if s == nil {
+	if fix.Values = t.storable(stored.Values, func(string, error) {}); s == nil {
 		return &fix
 	}
-	fix = fix.only(t.differences(s, fix.Values, c.doubts.aliases))
+	fix = fix.only(t.differences(s, fix.Values, func(want rowID, is nodeRef) bool {
+		isMissing := slices.ContainsFunc(missing, func(m cell) bool { return m.rowID == want })
+		return c.doubts.isAlias(want, is) || isMissing && (is.uid == 0 || c.waitsFor(want))
+	}))
 	if fix.Op = Update; len(fix.Changed) == 0 {
 		return nil
 	}
@@ -209,9 +214,5 @@ func (c *comparison) correct(w *batch, id rowID, fix *Row, missing []cell) {
 func (c *comparison) discardRefusals(id rowID) {
 	for _, r := range c.aside.held[id] {
 		c.aside.remove(r)
-		c.doubts.add(r.Rows...)
-		if r.IsDeletion && r.Change.To == 0 {
-			c.doubts.bury(c.mapping.Tables[id.table], id, r.Change.Node)
-		}
 	}
 }

@@ -18,6 +18,7 @@ type doubts struct {
 	isEnabled bool           // the database is a Scanner
 	rows      map[rowID]int  // number of comparisons that have lacked a row to which it refers
 	parked    map[rowID]bool // rows that cannot be compared while they, or rows to which they refer, are set aside
+	judged    []rowID // rows whose corrections the graph does not have yet
 	graves    map[grave]bool
 	tables    map[string]bool // tables to reload; true if the graph also loses the rows that the database lacks
 	reloading string          // table of the running reload, unless it must be repeated
@@ -32,7 +33,7 @@ type doubts struct {
 	backoff  time.Duration
 }
 
-// grave is the node of a deleted row, which may still have edges.
+// grave is the node of a row that was deleted or has got another key. Its edges may be wrong.
 type grave struct {
 	Row  rowID     `json:"row"`
 	Node graph.UID `json:"node"`
@@ -79,11 +80,17 @@ func (d *doubts) reload(table string, mayDelete bool) {
 	}
 }
 
-// bury records that the node of a row was deleted.
+// bury records that the node of a row was deleted, or has got another key.
 func (d *doubts) bury(t *TableMapping, id rowID, node graph.UID) {
 	if d.isEnabled && len(t.links) > 0 && node != 0 {
 		d.graves[grave{id, node}], d.isUnsaved = true, true
 	}
+}
+
+// isAlias reports whether a node has the key of a row in another spelling.
+func (d *doubts) isAlias(id rowID, node nodeRef) bool {
+	key, ok := d.aliases[id]
+	return ok && node.hasKey && node.key == key
 }
 
 // isEmpty reports whether there is nothing to compare at the moment.
@@ -92,7 +99,7 @@ func (d *doubts) isEmpty() bool { return len(d.rows)+len(d.graves)+len(d.tables)
 func (d *doubts) stored(m *Mapping, ownRows bool) storedDoubts {
 	out := storedDoubts{Tables: maps.Clone(d.tables)}
 	if len(d.rows)+len(d.parked)+len(d.graves) <= maxStoredDoubts {
-		out.Rows = slices.AppendSeq(slices.Collect(maps.Keys(d.rows)), maps.Keys(d.parked))
+		out.Rows = slices.AppendSeq(slices.AppendSeq(slices.Clone(d.judged), maps.Keys(d.rows)), maps.Keys(d.parked))
 		out.Graves = slices.Collect(maps.Keys(d.graves))
 		return out
 	}
@@ -100,7 +107,7 @@ func (d *doubts) stored(m *Mapping, ownRows bool) storedDoubts {
 	for id := range d.rows {
 		reload(id.table)
 	}
-	for id := range d.parked {
+	for _, id := range slices.AppendSeq(slices.Clone(d.judged), maps.Keys(d.parked)) {
 		reload(id.table)
 	}
 	for g := range d.graves {
@@ -129,15 +136,61 @@ func (d *doubts) restore(m *Mapping, from storedDoubts) {
 	}
 }
 
+// doubtReleased adds the rows that were set aside, and those that have waited for them.
+func (b *Bridge) doubtReleased() {
+	d := b.doubts
+	for _, r := range b.aside.released {
+		if t := b.mapping.Tables[r.Table]; t != nil && len(r.Rows) > 0 {
+			if d.add(r.Rows...); r.Change.To == 0 {
+				d.bury(t, r.Rows[0], r.Change.Node)
+			}
+		}
+	}
+	if len(b.aside.released) > 0 {
+		d.add(slices.Collect(maps.Keys(d.parked))...)
+		clear(d.parked)
+	}
+	b.aside.released = nil
+}
+
 // doubtEffects adds the rows that may differ after a change that the graph receives.
 func (b *Bridge) doubtEffects(c *rowChange) {
 	if c.isRenamed() {
 		b.doubts.add(c.rowID, c.newID())
 	}
-	if c.deleted || c.reset {
+	if c.deleted || c.reset || c.isRenamed() {
 		b.doubts.bury(c.table, c.rowID, parseUID(c.node))
 	}
 	b.doubtActions(c.table, c.deleted || c.reset, c.isRenamed())
+}
+
+// doubtSent adds the rows that may differ after a change that the database receives.
+func (b *Bridge) doubtSent(r *outRow) {
+	d, t, c := b.doubts, b.mapping.Tables[r.Table], r.change
+	d.touch(&r.Row)
+	d.bury(t, r.id(), r.replaces)
+	if r.isTorn {
+		d.add(r.id())
+	}
+	if c.To == 0 && c.OldKey != nil && r.Op != Delete { // the rows that refer to it may have changed concurrently, under the old key
+		d.add(r.id(), rowID{r.Table, *c.OldKey})
+		d.bury(t, rowID{r.Table, *c.OldKey}, c.Node)
+	}
+	isMoved := func(id rowID) bool { return b.inGraph.rows[id].existence != "" } // its key may now belong to another node
+	if c.To == 0 {
+		t.references(r.Values, func(to rowID, _ []string) {
+			if isMoved(to) {
+				d.add(r.id())
+			}
+		})
+		return
+	}
+	for i, end := range t.endpoints(r.id().key) {
+		if isMoved(end) {
+			d.add(r.id())
+			d.bury(b.mapping.Tables[end.table], end, [2]graph.UID{c.Node, c.To}[i])
+		}
+	}
 }
 
 // doubtActions reloads the tables that a foreign key has changed without a report, unless the edges of a deleted node lead to the rows.
@@ -176,11 +229,14 @@ func (b *Bridge) sweep(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	m := &mutation{}
+	m, dead := &mutation{}, map[nodeID]string{}
+	for g := range d.graves {
+		dead[nodeID{g.Row.table, g.Node, 0}] = g.Row.key
+	}
 	for i, nodes := range found {
 		for _, f := range nodes {
 			for _, g := range graves[nodeID{tables[i], f.ref().uid, 0}] {
-				b.sweepNode(m, g, f)
+				b.sweepNode(m, g, f, dead)
 			}
 		}
 	}
@@ -198,7 +254,8 @@ func (b *Bridge) sweep(ctx context.Context) error {
 	return nil
 }
 
-func (b *Bridge) sweepNode(m *mutation, g grave, f fields) {
+// sweepNode handles the edges of one node. dead has the former keys of all nodes that wait for this.
+func (b *Bridge) sweepNode(m *mutation, g grave, f fields, dead map[nodeID]string) {
 	for i, l := range b.mapping.Tables[g.Row.table].links {
 		for _, found := range f.nested(fmt.Sprint("l", i)) {
 			other := found.ref()
@@ -208,19 +265,24 @@ func (b *Bridge) sweepNode(m *mutation, g grave, f fields) {
 				}
 				continue
 			}
-			from, to := nodeRef{g.Node, true, g.Row.key}, other
-			if f.ref().hasKey {
-				from = f.ref()
+			if id := (nodeID{l.other.table.Name, other.uid, 0}); !other.hasKey {
+				other.key, other.hasKey = dead[id]
+				if c := b.aside.changeOf(id); c != nil && c.OldKey != nil {
+					other.key, other.hasKey = *c.OldKey, true
+				}
 			}
-			if l.isReverse() {
-				from, to = to, from
-			}
-			if other.hasKey {
-				row := l.from.joinRow(from.key, to.key)
-				b.doubts.add(row.id())
-			}
-			if !f.ref().hasKey {
-				m.deleteEdge(from.uid.String(), l.from.Edge, to.uid.String())
+			for _, own := range []nodeRef{{g.Node, true, g.Row.key}, f.ref()} {
+				from, to := own, other
+				if l.isReverse() {
+					from, to = to, from
+				}
+				if from.hasKey && to.hasKey {
+					row := l.from.joinRow(from.key, to.key)
+					b.doubts.add(row.id())
+				}
+				if !own.hasKey && b.aside.changeOf(nodeID{g.Row.table, g.Node, 0}) == nil {
+					m.deleteEdge(from.uid.String(), l.from.Edge, to.uid.String())
+				}
 			}
 		}
 	}

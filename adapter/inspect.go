@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 )
@@ -86,11 +85,7 @@ func (t *TableMapping) complete(r Row) Row {
 // inspect begins the next inspection, if one is due.
 func (b *Bridge) inspect(ctx context.Context) error {
 	d := b.doubts
-	if b.aside.hasReleased {
-		d.add(slices.Collect(maps.Keys(d.parked))...)
-		clear(d.parked)
-		b.aside.hasReleased = false
-	}
+	b.doubtReleased()
 	d.requests = slices.DeleteFunc(d.requests, func(r *request) bool { return len(r.Rows) == 0 })
 	if d.open != nil || time.Now().Before(d.due) && len(d.requests) == 0 {
 		return nil
@@ -169,8 +164,10 @@ func (b *Bridge) concludeInspection(ctx context.Context) error {
 	if c.asked == d.size {
 		d.size = min(d.size+d.size/4+1, maxScanKeys)
 	}
-	d.due, d.isUnsaved = time.Now().Add(d.backoff), true
-	if err := b.flush(ctx, w, true); err != nil || len(d.rows) < d.size {
+	d.due = time.Now().Add(d.backoff)
+	d.judged = c.ids
+	err := b.flush(ctx, w, true)
+	if d.judged, d.isUnsaved = nil, true; err != nil || len(d.rows) < d.size {
 		return err
 	}
 	return b.inspect(ctx)

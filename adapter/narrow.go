@@ -139,7 +139,7 @@ func (b *Bridge) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []stri
 	if at < b.images.forgotten || len(refused) > 0 {
 		b.doubts.add(r.id())
 	}
-	for _, name := range t.differences(s, r.Values, b.doubts.aliases) {
+	for _, name := range t.differences(s, r.Values, b.doubts.isAlias) {
 		if !refused[name] {
 			changed = append(changed, name)
 		}

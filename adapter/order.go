@@ -40,7 +40,7 @@ func (m *Mapping) ordered(rows []*outRow) []*outRow {
 			m.Tables[r.Table].references(r.Values, func(id rowID, _ []string) { visit(created[id]) })
 		case r.change.To == 0:
 			if next := created[r.id()]; next != nil && next.Op == Insert && slices.ContainsFunc(leavers[r.change.Node], isKept) {
-				next.isContested = true // another node replaces this one, also as the target of edges; so the row stays
+				next.isContested, next.replaces = true, r.change.Node // edges now lead to the other node, so the row stays
 				return
 			}
 			for _, other := range leavers[r.change.Node] {
@@ -95,7 +95,7 @@ func (m *Mapping) postpone(rows []*outRow, i int) ([]*outRow, bool) {
 		}
 		first.isContested, first.whole = true, r
 		second.Row = r.only(columns)
-		second.Op, second.moves, second.whole = Update, 3, r
+		second.Op, second.moves, second.whole = Update, 1, r
 		return slices.Concat(out, []*outRow{&first}, later, []*outRow{&second}), true
 	}
 	if r.whole != nil && r.Op == Insert { // the columns may not be null

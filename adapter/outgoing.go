@@ -160,6 +160,7 @@ type outRow struct {
 	isTorn      bool         // the key, the columns and the edges of the node contradict each other
 	moves       int          // number of times that deliver has postponed it
 	whole       *outRow      // the insertion of which it is a part, or nil
+	replaces    graph.UID    // the deleted node that had the same key, or 0
 	problem     error        // why it cannot be sent
 }
 

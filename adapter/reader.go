@@ -357,21 +357,20 @@ func (r *reader) keys(ctx context.Context, t *TableMapping, visit func([]rowID) 
 	})
 }
 
-// differences returns the columns in which a node differs from the values of a row. It ignores the columns that values lacks. aliases has
-// the keys that the graph spells differently than a foreign key.
-func (t *TableMapping) differences(s *nodeState, values map[string]Value, aliases map[rowID]string) (out []string) {
+// differences returns the columns in which a node differs from the values of a row. It ignores the columns that values lacks. If accepts is
+// not nil, it can accept another target of an edge than the row with the foreign key.
+func (t *TableMapping) differences(s *nodeState, values map[string]Value, accepts func(want rowID, is nodeRef) bool) (out []string) {
 	for name, v := range s.columns {
 		if want, ok := values[name]; ok && !t.column(name).same(v, want) {
 			out = append(out, name)
 		}
 	}
 	for i, e := range t.Edges {
-		if !hasAll(values, e.Columns) {
-			continue
-		}
 		key, isSet := keyIn(values, e.Columns)
-		alias, hasAlias := aliases[rowID{e.Table, key}]
-		if to := s.refs[i]; isSet != (to.uid != 0) || isSet && (!to.hasKey || to.key != key && (!hasAlias || to.key != alias)) {
+		switch to := s.refs[i]; {
+		case !hasAll(values, e.Columns), !isSet && to.uid == 0:
+		case isSet && (to.hasKey && to.key == key || accepts != nil && accepts(rowID{e.Table, key}, to)):
+		default:
 			out = append(out, e.Columns...)
 		}
 	}

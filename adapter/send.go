@@ -136,10 +136,7 @@ func (b *Bridge) sendChanges(ctx context.Context, changes []*graphChange, upto g
 // resolve returns the parts of rows that win against the writes of the adapter to the graph, and those that it must write there again.
 func (b *Bridge) resolve(ctx context.Context, rows []*outRow) (out []*outRow, again batch, err error) {
 	for _, r := range rows {
-		b.doubts.touch(&r.Row)
-		if r.isTorn {
-			b.doubts.add(r.id())
-		}
+		b.doubtSent(r)
 		if r.problem == nil && b.inGraph.touches(&r.Row) {
 			r.isContested = true
 			b.doubts.add(r.id(), r.oldID())

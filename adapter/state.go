@@ -139,9 +139,7 @@ func (b *Bridge) commitState(ctx context.Context, m *mutation, startTs uint64, a
 	if s.partial != s.storedPartial {
 		m.value(s.uid, partialPredicate, jsonText(s.partial))
 	}
-	if b.doubts.isUnsaved {
-		m.value(s.uid, doubtsPredicate, jsonText(b.doubts.stored(b.mapping, s.ownRows)))
-	}
+	b.addDoubts(m)
 	if err := b.commit(ctx, m, startTs); err != nil {
 		return err
 	}
@@ -150,6 +148,13 @@ func (b *Bridge) commitState(ctx context.Context, m *mutation, startTs uint64, a
 		b.meter.lastChange.Store(at.Unix())
 	}
 	return nil
+}
+
+// addDoubts adds the N-Quad that stores the doubts, if they have changed.
+func (b *Bridge) addDoubts(m *mutation) {
+	if b.doubtReleased(); b.doubts.isUnsaved {
+		m.value(b.state.uid, doubtsPredicate, jsonText(b.doubts.stored(b.mapping, b.state.ownRows)))
+	}
 }
 
 func followerOf(name string) string { return "adapter-" + name }
