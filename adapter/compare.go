@@ -153,7 +153,9 @@ func (c *comparison) judge(w *batch, id rowID) bool {
 }
 
 // waitsFor reports whether a reference to a row is left as it is. It may lead to the node whose deletion or new key is set aside.
-func (c *comparison) waitsFor(target rowID) bool { return c.request == nil && len(c.aside.held[target]) > 0 }
+func (c *comparison) waitsFor(target rowID) bool {
+	return c.request == nil && len(c.aside.held[target]) > 0
+}
 
 // missingTargets returns the rows to which a row refers and which the graph lacks, each with a column of the reference. Those in late will
 // probably arrive.

@@ -18,7 +18,7 @@ type doubts struct {
 	isEnabled bool           // the database is a Scanner
 	rows      map[rowID]int  // number of comparisons that have lacked a row to which it refers
 	parked    map[rowID]bool // rows that cannot be compared while they, or rows to which they refer, are set aside
-	judged    []rowID // rows whose corrections the graph does not have yet
+	judged    []rowID        // rows whose corrections the graph does not have yet
 	graves    map[grave]bool
 	tables    map[string]bool // tables to reload; true if the graph also loses the rows that the database lacks
 	reloading string          // table of the running reload, unless it must be repeated

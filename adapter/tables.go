@@ -135,17 +135,11 @@ func (b *Bridge) storeTables(ctx context.Context, versions map[string]string, is
 			is.Columns[column] += keptAsText
 		}
 		tables[name] = is
-		isNew := was == nil
-		if b.state.tables == nil && !isCopied { // an earlier version has not stored the tables
-			var err error
-			if isNew, err = b.isEmpty(ctx, t); err != nil {
-				return err
-			}
-		}
+		isNew := was == nil // also after an earlier version, which has stored no tables, and may have left differences
 		for column, shape := range is.Columns {
 			isNew = isNew || was != nil && was.Columns[column] != shape
 		}
-		if isCopied || !isNew && (was == nil || strings.HasPrefix(is.Version, was.Version)) {
+		if isCopied || !isNew && strings.HasPrefix(is.Version, was.Version) {
 			continue
 		}
 		if b.doubts.reload(name, b.state.ownRows); b.scanner == nil && b.state.tables != nil {

@@ -93,9 +93,9 @@ func newAdapterTest(t testing.TB, other otherDatabase, statements string) *adapt
 }
 
 // start starts the adapter.
-func (a *adapterTest) start() {
+func (a *adapterTest) start(flags ...string) {
 	a.Helper()
-	a.adapter = exec.Command(a.db.Bin, "adapter", "run", a.mapping, "--port-offset", fmt.Sprint(a.db.offset))
+	a.adapter = exec.Command(a.db.Bin, append([]string{"adapter", "run", a.mapping, "--port-offset", fmt.Sprint(a.db.offset)}, flags...)...)
 	a.adapter.Stdout, a.adapter.Stderr = &a.log, &a.log
 	if err := a.adapter.Start(); err != nil {
 		a.Fatal(err)

@@ -31,6 +31,8 @@ type journal struct {
 	commits  []adapter.Transaction // the position of a transaction is its index plus 1
 	position string                // in the graph
 	failure  error                 // of Read
+	isBusy   bool                  // Read never reports that there are no further transactions
+	refused  string                // Apply fails for a row with this key, with a plain error
 	lost     bool                  // the response of the next Apply with rows is lost
 }
 
@@ -61,8 +63,10 @@ func (j *journal) Read(ctx context.Context, _ []string, after string, send func(
 				return err
 			}
 		}
-		if err := send(&adapter.Transaction{}); err != nil {
-			return err
+		if !j.isBusy {
+			if err := send(&adapter.Transaction{}); err != nil {
+				return err
+			}
 		}
 		n += len(next)
 		select {
@@ -81,6 +85,9 @@ func (j *journal) commit(t adapter.Transaction) {
 func (j *journal) Apply(_ context.Context, t *adapter.Transaction) (string, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+	if t != nil && slices.ContainsFunc(t.Rows, func(r adapter.Row) bool { return r.Key[0] == j.refused }) {
+		return "", errors.New("this key is reserved")
+	}
 	if t != nil {
 		j.position = t.Position
 		j.commit(adapter.Transaction{Applied: t.Position, Rows: t.Rows})
@@ -260,5 +267,36 @@ func TestAdapterCannotRead(t *testing.T) {
 		a.db.fail(errors.New("the log was deleted"))
 		a.run(10 * time.Second)
 		wantState("the log was deleted", time.Minute)
+	})
+}
+
+// After a restart, the adapter continues although the database is never idle.
+func TestAdapterBusyDatabase(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newTimeTest(t)
+		a.db.isBusy = true
+		a.run(5 * time.Second)
+		a.create("a")
+		a.run(5 * time.Second)
+		a.db.wantRows(t, 1)
+	})
+}
+
+// A database with only the four methods does not name the row that it refuses. The adapter finds it, and tries it again later.
+func TestAdapterFindsRefusedRow(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newTimeTest(t)
+		a.db.refused = "c"
+		a.run(time.Second)
+		a.create("a", "b", "c", "d", "e")
+		a.run(5 * time.Second)
+		a.db.wantRows(t, 4)
+		all, err := adapter.Statuses(t.Context(), a.client)
+		if err != nil || len(all[0].SetAside) != 1 || all[0].SetAside[0].Key != "c" || all[0].SetAside[0].Reason != "this key is reserved" {
+			t.Errorf("%+v, %v", all, err)
+		}
+		a.db.refused = ""
+		a.run(5 * time.Second)
+		a.db.wantRows(t, 5)
 	})
 }

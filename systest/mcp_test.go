@@ -249,6 +249,14 @@ func testModelOverHTTP(t *testing.T, d *Dragg) {
 			t.Errorf("the token %q gets the status %d, want %d", value, got, want)
 		}
 	}
+	dir, trusting := localCerts(t)
+	secure, stopSecure := serve("127.0.0.1:0", "--listen-certs", dir)
+	defer stopSecure()
+	c = connectModel(t, &sdk.StreamableClientTransport{Endpoint: secure, HTTPClient: trusting})
+	if got, failed := c.call(t, "schema", nil); failed || !strings.HasPrefix(secure, "https://") {
+		t.Error(secure, got)
+	}
+	_ = c.Close()
 	out, err := exec.Command(d.Bin, "mcp", "--alpha", d.GRPC(), "--listen", "0.0.0.0:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "--listen-token-file") {
 		t.Errorf("without a token, an open port: %v %s", err, out)

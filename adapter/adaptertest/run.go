@@ -161,7 +161,9 @@ func (r *trial) checkVerify(c adapter.Config) {
 	}
 	await.Until(r.t, "equal rows after a repair", func() error {
 		r.pair.Verify(true)
+		if left := r.pair.Verify(false); len(left) > 0 { // a node without a key may have waited for one that the repair has deleted
+			return fmt.Errorf("%q", left)
+		}
 		return r.compare(nil)
 	})
-	r.pair.AwaitEqual()
 }

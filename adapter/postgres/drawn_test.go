@@ -2,14 +2,19 @@ package postgres_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"net"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
 
 	"dragg/adapter"
 	"dragg/adapter/adaptertest"
+	"dragg/adapter/plugin"
 	"dragg/adapter/postgres"
 	"dragg/internal/seed"
 	"dragg/systest/embedded"
@@ -36,6 +41,31 @@ func opener(server *servers.Postgres) adaptertest.Open {
 		return postgres.New(server.Address(), name), nil
 	}
 }
+
+// asPlugin is like opener, but reaches the database over gRPC.
+func asPlugin(t *testing.T, server *servers.Postgres) adaptertest.Open {
+	return func(name string, _ []adapter.Table) (adapter.Database, error) {
+		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return nil, err
+		}
+		service, db := grpc.NewServer(grpc.WaitForHandlers(true)), postgres.New(server.Address(), name)
+		plugin.Register(service, db)
+		go func() { _ = service.Serve(listener) }() // ends with Stop
+		conn, err := grpc.NewClient(listener.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()))
+		return remote{plugin.New(conn), func() error {
+			service.Stop()
+			return errors.Join(conn.Close(), db.Close(context.WithoutCancel(t.Context())))
+		}}, err
+	}
+}
+
+type remote struct {
+	*plugin.Database
+	close func() error
+}
+
+func (r remote) Close() error { return r.close() }
 
 const (
 	selectTime = `CASE WHEN isfinite(%s) THEN btrim(to_json(%s::timestamp)::text, '"') || 'Z' ELSE %s::text END`
@@ -181,8 +211,12 @@ func TestDrawn(t *testing.T) {
 				server := start(t)
 				server.Exec(`CREATE DOMAIN year AS int CHECK (VALUE BETWEEN 1901 AND 2155); CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy');
 					CREATE TYPE pair AS (n int, s text)`)
+				open := opener(server)
+				if n == 5 {
+					open = asPlugin(t, server)
+				}
 				adaptertest.Run(t, adaptertest.Subject{
-					Dialect: dialect, Store: store(t, server), Open: opener(server), Graph: embedded.ForTest(t).Connect(t),
+					Dialect: dialect, Store: store(t, server), Open: open, Graph: embedded.ForTest(t).Connect(t),
 					Restart: func() {
 						server.Kill()
 						server.Start()

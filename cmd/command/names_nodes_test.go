@@ -261,7 +261,11 @@ func addDocumentedMetrics(t *testing.T, found names) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, row := range regexp.MustCompile("(?m)^\\| `(dragg_\\w+)` \\|").FindAllSubmatch(text, -1) {
+	adapters, err := os.ReadFile("../../docs/adapters.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, row := range regexp.MustCompile("(?m)^\\| `(dragg_\\w+)` \\|").FindAllSubmatch(append(text, adapters...), -1) {
 		found.add("metric %s", row[1])
 	}
 }

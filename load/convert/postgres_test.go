@@ -2,8 +2,11 @@ package convert
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"dragg/systest/servers"
@@ -138,5 +141,21 @@ type <visit> {
 `)
 	if o.Omitted["film.released"] != 1 || o.Omitted["visit.days"] != 1 {
 		t.Errorf("omitted %v", o.Omitted)
+	}
+}
+
+// A row of a table that inherits appears once, keys with commas stay apart, and texts of another encoding become UTF-8.
+func TestPostgresKeepsRowsApart(t *testing.T) {
+	db := servers.StartPostgres(t).Database(t, "latin", "ENCODING LATIN1 TEMPLATE template0")
+	db.Exec(`CREATE TABLE parent (a text, b text, PRIMARY KEY (a, b)); CREATE TABLE child (PRIMARY KEY (a, b)) INHERITS (parent);
+		INSERT INTO parent VALUES ('x,y', 'z'), ('x', 'y,z'); INSERT INTO child VALUES (E'M\xfcller', '')`)
+	var quads bytes.Buffer
+	o := NewOutput(&quads)
+	if err := errors.Join(Postgres(t.Context(), db.Address(), o), o.Finish()); err != nil {
+		t.Fatal(err)
+	}
+	nodes := regexp.MustCompile(`(?m)^\S+ <dgraph.type>`).FindAllString(quads.String(), -1)
+	if len(slices.Compact(nodes)) != 3 || strings.Count(quads.String(), `"Müller"`) != 1 {
+		t.Errorf("got\n%s", &quads)
 	}
 }
