@@ -29,6 +29,7 @@ import (
 	"dragg/cluster"
 	"dragg/cluster/admin"
 	"dragg/graph"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/raftgroup"
@@ -373,7 +374,8 @@ func (n *Node) signalStatus(st raftgroup.Status) {
 
 // RegisterPeer adds the services for other nodes to a gRPC server.
 func (n *Node) RegisterPeer(r grpc.ServiceRegistrar) {
-	pb.RegisterPeerServer(r, peers.NewService(n.peers))
+	rpc.RegisterStreamed(r, &pb.Peer_ServiceDesc, peers.NewService(n.peers), n.lg,
+		pb.Peer_Run_FullMethodName, pb.Peer_Prewrite_FullMethodName, pb.Peer_Close_FullMethodName)
 	pb.RegisterJobsServer(r, jobs.NewService(n.jobs))
 	n.RegisterSite(r)
 	n.sites.RegisterPeer(r)

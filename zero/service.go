@@ -8,6 +8,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/rpc"
 	"dragg/protos/pb"
 	"dragg/raftgroup/transport"
 )
@@ -20,7 +21,7 @@ type service struct {
 
 // Register adds the service to a gRPC server.
 func (s *Server) Register(r grpc.ServiceRegistrar) {
-	pb.RegisterZeroServer(r, &service{s: s})
+	rpc.RegisterStreamed(r, &pb.Zero_ServiceDesc, &service{s: s}, s.lg, pb.Zero_Timestamps_FullMethodName, pb.Zero_Commit_FullMethodName)
 	transport.NewServer(s.member).Register(r)
 }
 

@@ -5,7 +5,11 @@
 // peer is connected but unresponsive, calls fail within a few seconds, so that callers can try another node. Client programs do
 // not use this package for their connections.
 //
-// The pool owns the goroutines that probe its peers. Close waits for them.
+// A unary call of gRPC costs more than most calls between nodes need for their work. So the frequent ones share a call stream, in which
+// the requests or replies that are waiting travel as one message (docs/decisions/0022-calls-share-streams.md). Callers do not notice
+// this. A call is unary if its request is large, if the peer is called rarely, or if the peer's version has no call streams.
+//
+// The pool owns the goroutines that probe its peers and run its call streams. Close waits for them.
 package rpc
 
 import (
@@ -52,12 +56,18 @@ const (
 	keepaliveWait  = 5 * time.Second
 )
 
+// windowBytes is the flow-control window of a connection and of a stream. Without a fixed size, gRPC would send a ping for nearly every
+// reply, to measure the connection. This is the largest size that it would choose.
+const windowBytes = 16 << 20
+
 // Pool holds the connections of one process. It is safe for concurrent use.
 type Pool struct {
-	options      []grpc.DialOption
-	probeTimeout time.Duration
-	probers      sync.WaitGroup
-	closed       chan struct{}
+	options         []grpc.DialOption
+	probeTimeout    time.Duration
+	maxMessageBytes int
+	goroutines      sync.WaitGroup
+	ctx             context.Context //nolint:containedctx // ends when the pool is closed
+	cancel          context.CancelFunc
 
 	mu    sync.Mutex
 	conns map[string]*peerConn // guarded by mu; nil when closed
@@ -79,14 +89,27 @@ func NewPool(cfg Config) *Pool {
 		grpc.WithTransportCredentials(secure),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(cfg.MaxMessageBytes), grpc.MaxCallSendMsgSize(cfg.MaxMessageBytes)),
 		grpc.WithConnectParams(connectParams(connectTimeout)),
-		grpc.WithStatsHandler(sendTracker{}), grpc.WithChainUnaryInterceptor(classifyUnsent),
+		grpc.WithStatsHandler(sendTracker{}),
+		grpc.WithStaticStreamWindowSize(windowBytes), grpc.WithStaticConnWindowSize(windowBytes),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveWait, PermitWithoutStream: true}),
 	}
 	options = append(options, cfg.Options...)
 	if cfg.Dial != nil {
 		options = append(options, grpc.WithContextDialer(cfg.Dial))
 	}
-	return &Pool{options: options, probeTimeout: cfg.ProbeTimeout, closed: make(chan struct{}), conns: map[string]*peerConn{}}
+	p := &Pool{options: options, probeTimeout: cfg.ProbeTimeout, maxMessageBytes: cfg.MaxMessageBytes, conns: map[string]*peerConn{}}
+	p.ctx, p.cancel = context.WithCancel(context.Background())
+	return p
+}
+
+// start runs fn in a goroutine for which Close waits. It returns false if the pool is closed.
+func (p *Pool) start(fn func(ctx context.Context)) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.conns != nil {
+		p.goroutines.Go(func() { fn(p.ctx) })
+	}
+	return p.conns != nil
 }
 
 func connectParams(timeout time.Duration) grpc.ConnectParams {
@@ -111,8 +134,9 @@ func (p *Pool) Conn(address string) (*grpc.ClientConn, error) {
 	if l := p.conns[address]; l != nil {
 		return l.conn, nil
 	}
-	l := &peerConn{probeTimeout: p.probeTimeout, probers: &p.probers, closed: p.closed, calls: map[*call]struct{}{}}
-	options := append(slices.Clone(p.options), grpc.WithUnaryInterceptor(l.unary), grpc.WithStreamInterceptor(l.stream))
+	l, streamer := &peerConn{pool: p, calls: map[*call]struct{}{}}, &callStreamer{pool: p}
+	options := append(slices.Clone(p.options),
+		grpc.WithChainUnaryInterceptor(streamer.invoke, l.unary, classifyUnsent), grpc.WithStreamInterceptor(l.stream))
 	if strings.HasPrefix(address, kafkanet.Scheme) {
 		options = append(options, grpc.WithConnectParams(connectParams(kafkaTimeout)),
 			grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return kafkanet.Dial(ctx, address) }))
@@ -135,11 +159,11 @@ func (p *Pool) Close() error {
 	if links == nil {
 		return nil
 	}
-	close(p.closed)
+	p.cancel()
 	var errs []error
 	for _, l := range links {
 		errs = append(errs, l.conn.Close())
 	}
-	p.probers.Wait()
+	p.goroutines.Wait()
 	return errors.Join(errs...)
 }

@@ -21,10 +21,8 @@ import (
 // If a probe times out, the calls in flight fail as if the connection was closed. New calls fail immediately until the peer
 // responds to a probe again. A peer that is merely slow still responds to probes.
 type peerConn struct {
-	conn         *grpc.ClientConn
-	probeTimeout time.Duration
-	probers      *sync.WaitGroup // counts the probing goroutines, for which the pool waits
-	closed       <-chan struct{} // closed by Pool.Close
+	conn *grpc.ClientConn
+	pool *Pool
 
 	mu           sync.Mutex
 	calls        map[*call]struct{} // calls in flight; guarded by mu
@@ -51,9 +49,7 @@ func (l *peerConn) beginCall(ctx context.Context) (_ context.Context, end func()
 	c := &call{cancel}
 	l.calls[c] = struct{}{}
 	if !l.probing {
-		l.probing = true
-		apart := context.WithoutCancel(ctx)
-		l.probers.Go(func() { l.probe(apart) })
+		l.probing = l.pool.start(l.probe)
 	}
 	return ctx, func() {
 		cancel(nil)
@@ -65,12 +61,12 @@ func (l *peerConn) beginCall(ctx context.Context) (_ context.Context, end func()
 
 // probe sends probes to the peer until no calls are in flight and the peer is responsive.
 func (l *peerConn) probe(ctx context.Context) {
-	ticker := time.NewTicker(min(probeInterval, l.probeTimeout))
+	ticker := time.NewTicker(min(probeInterval, l.pool.probeTimeout))
 	defer ticker.Stop()
 	for {
 		select {
 		case <-ticker.C:
-		case <-l.closed:
+		case <-ctx.Done():
 			return
 		}
 		l.mu.Lock()
@@ -87,7 +83,7 @@ func (l *peerConn) probe(ctx context.Context) {
 // check sends a probe and returns false if the probe times out. Any response counts, even an error. It also returns true if the
 // connection is closed, because gRPC then fails the calls itself.
 func (l *peerConn) check(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, l.probeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, l.pool.probeTimeout)
 	defer cancel()
 	_, err := grpc_health_v1.NewHealthClient(l.conn).Check(ctx, &grpc_health_v1.HealthCheckRequest{})
 	return status.Code(err) != codes.DeadlineExceeded

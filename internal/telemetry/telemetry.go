@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -105,16 +106,16 @@ func Span(ctx context.Context, name string, attributes ...attribute.KeyValue) (_
 	if !traces.SpanContextFromContext(ctx).IsSampled() {
 		return ctx, func(error) {}
 	}
-	return begin(ctx, name, attributes)
+	return begin(ctx, name, traces.WithAttributes(attributes...))
 }
 
 // RootSpan begins a step that belongs to no request.
 func RootSpan(ctx context.Context, name string, attributes ...attribute.KeyValue) (_ context.Context, end func(error)) {
-	return begin(ctx, name, attributes)
+	return begin(ctx, name, traces.WithAttributes(attributes...))
 }
 
-func begin(ctx context.Context, name string, attributes []attribute.KeyValue) (context.Context, func(error)) {
-	ctx, span := otel.Tracer("dragg").Start(ctx, name, traces.WithAttributes(attributes...))
+func begin(ctx context.Context, name string, option traces.SpanStartOption) (context.Context, func(error)) {
+	ctx, span := otel.Tracer("dragg").Start(ctx, name, option)
 	return ctx, func(err error) {
 		if err != nil {
 			span.RecordError(err)
@@ -130,4 +131,30 @@ func TraceID(ctx context.Context) string {
 		return c.TraceID().String()
 	}
 	return ""
+}
+
+// CallSpan begins the span of a call to another node that does not pass through gRPC's handlers. The other node must pass the result
+// parent to ServeSpan. Without a trace, parent is nil.
+func CallSpan(ctx context.Context, method string) (parent map[string]string, end func(error)) {
+	if !traces.SpanContextFromContext(ctx).IsSampled() {
+		return nil, func(error) {}
+	}
+	ctx, end = begin(ctx, strings.TrimPrefix(method, "/"), traces.WithSpanKind(traces.SpanKindClient))
+	parent = map[string]string{}
+	otel.GetTextMapPropagator().Inject(ctx, propagation.MapCarrier(parent))
+	return parent, end
+}
+
+// ServeSpan begins the span in which a node serves a call; see CallSpan.
+func ServeSpan(ctx context.Context, method string, parent map[string]string) (_ context.Context, end func(error)) {
+	if len(parent) == 0 {
+		return ctx, func(error) {}
+	}
+	ctx = otel.GetTextMapPropagator().Extract(ctx, propagation.MapCarrier(parent))
+	return begin(ctx, strings.TrimPrefix(method, "/"), traces.WithSpanKind(traces.SpanKindServer))
+}
+
+// Untraced returns a context that ends with ctx, and belongs to no trace.
+func Untraced(ctx context.Context) context.Context {
+	return traces.ContextWithSpanContext(ctx, traces.SpanContext{})
 }

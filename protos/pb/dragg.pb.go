@@ -6388,6 +6388,160 @@ func (*AckReply) Descriptor() ([]byte, []int) {
 	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
+// CallBatch contains the requests or replies that were waiting when it was sent.
+type CallBatch struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Methods       []string               `protobuf:"bytes,1,rep,name=methods,proto3" json:"methods,omitempty"` // full names of the methods that the stream carries
+	Parts         []*CallPart            `protobuf:"bytes,2,rep,name=parts,proto3" json:"parts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallBatch) Reset() {
+	*x = CallBatch{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallBatch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallBatch) ProtoMessage() {}
+
+func (x *CallBatch) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
+func (*CallBatch) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+}
+
+func (x *CallBatch) GetMethods() []string {
+	if x != nil {
+		return x.Methods
+	}
+	return nil
+}
+
+func (x *CallBatch) GetParts() []*CallPart {
+	if x != nil {
+		return x.Parts
+	}
+	return nil
+}
+
+// CallPart is a request, its cancellation, or a piece of its reply.
+type CallPart struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // number of the call in the stream
+	Message       []byte                 `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`
+	Method        uint32                 `protobuf:"varint,3,opt,name=method,proto3" json:"method,omitempty"`                                                                        // index in CallBatch.methods
+	TimeoutNs     int64                  `protobuf:"varint,4,opt,name=timeout_ns,json=timeoutNs,proto3" json:"timeout_ns,omitempty"`                                                 // 0 for none
+	Trace         map[string]string      `protobuf:"bytes,5,rep,name=trace,proto3" json:"trace,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // W3C trace context
+	Cancel        bool                   `protobuf:"varint,6,opt,name=cancel,proto3" json:"cancel,omitempty"`
+	More          bool                   `protobuf:"varint,7,opt,name=more,proto3" json:"more,omitempty"`     // further pieces of the reply follow
+	Failed        bool                   `protobuf:"varint,8,opt,name=failed,proto3" json:"failed,omitempty"` // the message is a google.rpc.Status
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallPart) Reset() {
+	*x = CallPart{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallPart) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallPart) ProtoMessage() {}
+
+func (x *CallPart) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
+func (*CallPart) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+}
+
+func (x *CallPart) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *CallPart) GetMessage() []byte {
+	if x != nil {
+		return x.Message
+	}
+	return nil
+}
+
+func (x *CallPart) GetMethod() uint32 {
+	if x != nil {
+		return x.Method
+	}
+	return 0
+}
+
+func (x *CallPart) GetTimeoutNs() int64 {
+	if x != nil {
+		return x.TimeoutNs
+	}
+	return 0
+}
+
+func (x *CallPart) GetTrace() map[string]string {
+	if x != nil {
+		return x.Trace
+	}
+	return nil
+}
+
+func (x *CallPart) GetCancel() bool {
+	if x != nil {
+		return x.Cancel
+	}
+	return false
+}
+
+func (x *CallPart) GetMore() bool {
+	if x != nil {
+		return x.More
+	}
+	return false
+}
+
+func (x *CallPart) GetFailed() bool {
+	if x != nil {
+		return x.Failed
+	}
+	return false
+}
+
 // RaftBatch contains Raft messages from one member of a group to another, in order.
 type RaftBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6402,7 +6556,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6414,7 +6568,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6427,7 +6581,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -6473,7 +6627,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6485,7 +6639,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6498,7 +6652,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 type SnapshotRequest struct {
@@ -6513,7 +6667,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6525,7 +6679,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6538,7 +6692,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -6578,7 +6732,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6590,7 +6744,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6603,7 +6757,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -6624,7 +6778,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6636,7 +6790,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6649,7 +6803,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -6681,7 +6835,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6693,7 +6847,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6706,7 +6860,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 type FollowRequest struct {
@@ -6726,7 +6880,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6738,7 +6892,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6751,7 +6905,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -6817,7 +6971,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6829,7 +6983,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6842,7 +6996,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -6890,7 +7044,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6902,7 +7056,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6915,7 +7069,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -6986,7 +7140,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6998,7 +7152,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7011,7 +7165,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Object) GetType() string {
@@ -7046,7 +7200,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7058,7 +7212,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7071,7 +7225,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -7108,7 +7262,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7120,7 +7274,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7133,7 +7287,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -7184,7 +7338,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7196,7 +7350,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7209,7 +7363,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -7256,7 +7410,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7268,7 +7422,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7281,7 +7435,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -7350,7 +7504,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7362,7 +7516,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7375,7 +7529,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -7393,7 +7547,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7405,7 +7559,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7418,7 +7572,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -7439,7 +7593,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7451,7 +7605,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7464,7 +7618,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -7525,7 +7679,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7537,7 +7691,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7550,7 +7704,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -7573,7 +7727,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7585,7 +7739,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7598,7 +7752,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *JobReply) GetKind() string {
@@ -7640,7 +7794,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7652,7 +7806,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7665,7 +7819,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -7705,7 +7859,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7717,7 +7871,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7730,7 +7884,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -7788,7 +7942,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7800,7 +7954,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7813,7 +7967,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -7861,7 +8015,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7873,7 +8027,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7886,7 +8040,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -7949,7 +8103,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7961,7 +8115,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7974,7 +8128,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -8007,7 +8161,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8019,7 +8173,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8032,7 +8186,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -8057,7 +8211,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8069,7 +8223,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8082,7 +8236,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -8144,7 +8298,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8156,7 +8310,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8169,7 +8323,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -8199,7 +8353,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8211,7 +8365,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8224,7 +8378,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -8269,7 +8423,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8281,7 +8435,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8294,7 +8448,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -8341,7 +8495,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8353,7 +8507,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8366,7 +8520,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -8406,7 +8560,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8418,7 +8572,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8431,7 +8585,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -8591,7 +8745,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8603,7 +8757,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8616,7 +8770,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -8639,7 +8793,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8651,7 +8805,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8664,7 +8818,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -8707,7 +8861,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8719,7 +8873,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8732,7 +8886,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -8767,7 +8921,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8779,7 +8933,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8792,7 +8946,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -8821,7 +8975,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8833,7 +8987,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8846,7 +9000,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -8888,7 +9042,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8900,7 +9054,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8913,7 +9067,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -8950,7 +9104,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8962,7 +9116,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8975,7 +9129,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -9034,7 +9188,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9046,7 +9200,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9059,7 +9213,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -9155,7 +9309,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9167,7 +9321,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9180,7 +9334,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -9209,7 +9363,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9221,7 +9375,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9234,7 +9388,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -9316,7 +9470,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9328,7 +9482,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9341,7 +9495,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -9375,7 +9529,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9387,7 +9541,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9400,7 +9554,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -9498,7 +9652,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9510,7 +9664,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9523,7 +9677,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Value) GetType() uint32 {
@@ -9550,7 +9704,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9562,7 +9716,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9575,7 +9729,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Facet) GetKey() string {
@@ -9605,7 +9759,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9617,7 +9771,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9630,7 +9784,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -9681,7 +9835,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9693,7 +9847,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9706,7 +9860,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -9756,7 +9910,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9768,7 +9922,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9781,7 +9935,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -9830,7 +9984,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9842,7 +9996,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9855,7 +10009,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -9940,7 +10094,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9952,7 +10106,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9965,7 +10119,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -10012,7 +10166,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10024,7 +10178,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10037,7 +10191,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -10091,7 +10245,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10103,7 +10257,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10116,7 +10270,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -10138,7 +10292,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10150,7 +10304,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10163,7 +10317,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -10208,7 +10362,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10220,7 +10374,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10233,7 +10387,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -10295,7 +10449,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10307,7 +10461,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10320,7 +10474,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -10398,7 +10552,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10410,7 +10564,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10423,7 +10577,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -10462,7 +10616,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10474,7 +10628,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10487,7 +10641,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 type HomeLease struct {
@@ -10500,7 +10654,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10512,7 +10666,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10525,7 +10679,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -11134,7 +11288,24 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x1b\n" +
 	"\tafter_seq\x18\x02 \x01(\x04R\bafterSeq\"\n" +
 	"\n" +
-	"\bAckReply\"\x8b\x01\n" +
+	"\bAckReply\"L\n" +
+	"\tCallBatch\x12\x18\n" +
+	"\amethods\x18\x01 \x03(\tR\amethods\x12%\n" +
+	"\x05parts\x18\x02 \x03(\v2\x0f.dragg.CallPartR\x05parts\"\x9b\x02\n" +
+	"\bCallPart\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x18\n" +
+	"\amessage\x18\x02 \x01(\fR\amessage\x12\x16\n" +
+	"\x06method\x18\x03 \x01(\rR\x06method\x12\x1d\n" +
+	"\n" +
+	"timeout_ns\x18\x04 \x01(\x03R\ttimeoutNs\x120\n" +
+	"\x05trace\x18\x05 \x03(\v2\x1a.dragg.CallPart.TraceEntryR\x05trace\x12\x16\n" +
+	"\x06cancel\x18\x06 \x01(\bR\x06cancel\x12\x12\n" +
+	"\x04more\x18\a \x01(\bR\x04more\x12\x16\n" +
+	"\x06failed\x18\b \x01(\bR\x06failed\x1a8\n" +
+	"\n" +
+	"TraceEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x8b\x01\n" +
 	"\tRaftBatch\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x14\n" +
@@ -11538,7 +11709,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tSetPolicy\x12\x16.dragg.RebalancePolicy\x1a\x0f.dragg.AckReply\x125\n" +
 	"\vSetFollower\x12\x15.dragg.FollowerChange\x1a\x0f.dragg.Follower\x12C\n" +
 	"\aPromote\x12\x1c.dragg.TransferLeaderRequest\x1a\x1a.dragg.TransferLeaderReply\x128\n" +
-	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2r\n" +
+	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2;\n" +
+	"\x05Calls\x122\n" +
+	"\bExchange\x12\x10.dragg.CallBatch\x1a\x10.dragg.CallBatch(\x010\x012r\n" +
 	"\x04Raft\x12.\n" +
 	"\bMessages\x12\x10.dragg.RaftBatch\x1a\x0e.dragg.RaftAck(\x01\x12:\n" +
 	"\bSnapshot\x12\x16.dragg.SnapshotRequest\x1a\x14.dragg.SnapshotChunk0\x012{\n" +
@@ -11585,7 +11758,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 145)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 148)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -11666,75 +11839,78 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*StateRequest)(nil),          // 76: dragg.StateRequest
 	(*StreamRequest)(nil),         // 77: dragg.StreamRequest
 	(*AckReply)(nil),              // 78: dragg.AckReply
-	(*RaftBatch)(nil),             // 79: dragg.RaftBatch
-	(*RaftAck)(nil),               // 80: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 81: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 82: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 83: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 84: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 85: dragg.FollowRequest
-	(*Transaction)(nil),           // 86: dragg.Transaction
-	(*Change)(nil),                // 87: dragg.Change
-	(*Object)(nil),                // 88: dragg.Object
-	(*ObjectFacet)(nil),           // 89: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 90: dragg.BackupRequest
-	(*BackupPart)(nil),            // 91: dragg.BackupPart
-	(*BackupBegin)(nil),           // 92: dragg.BackupBegin
-	(*BackupFile)(nil),            // 93: dragg.BackupFile
-	(*RestoreReply)(nil),          // 94: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 95: dragg.SchemaChange
-	(*JobRequest)(nil),            // 96: dragg.JobRequest
-	(*JobReply)(nil),              // 97: dragg.JobReply
-	(*ContentsRequest)(nil),       // 98: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 99: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 100: dragg.ChangeList
-	(*CopyRequest)(nil),           // 101: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 102: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 103: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 104: dragg.InspectRequest
-	(*InspectReply)(nil),          // 105: dragg.InspectReply
-	(*Survey)(nil),                // 106: dragg.Survey
-	(*TaskRequest)(nil),           // 107: dragg.TaskRequest
-	(*TaskReply)(nil),             // 108: dragg.TaskReply
-	(*Task)(nil),                  // 109: dragg.Task
-	(*TextFrequencies)(nil),       // 110: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 111: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 112: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 113: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 114: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 115: dragg.FacetSelection
-	(*FacetTree)(nil),             // 116: dragg.FacetTree
-	(*TaskResult)(nil),            // 117: dragg.TaskResult
-	(*FacetRow)(nil),              // 118: dragg.FacetRow
-	(*WriteRequest)(nil),          // 119: dragg.WriteRequest
-	(*WriteStep)(nil),             // 120: dragg.WriteStep
-	(*Edge)(nil),                  // 121: dragg.Edge
-	(*Value)(nil),                 // 122: dragg.Value
-	(*Facet)(nil),                 // 123: dragg.Facet
-	(*WriteReply)(nil),            // 124: dragg.WriteReply
-	(*LostWrite)(nil),             // 125: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 126: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 127: dragg.Greeting
-	(*PullRequest)(nil),           // 128: dragg.PullRequest
-	(*Window)(nil),                // 129: dragg.Window
-	(*SiteCopyRequest)(nil),       // 130: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 131: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 132: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 133: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 134: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 135: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 136: dragg.HomeLease
-	nil,                           // 137: dragg.Topology.HomesEntry
-	nil,                           // 138: dragg.Topology.ResolversEntry
-	nil,                           // 139: dragg.AlterReply.SeqsEntry
-	nil,                           // 140: dragg.MoveReply.SeqsEntry
-	nil,                           // 141: dragg.RemoveReply.SeqsEntry
-	nil,                           // 142: dragg.ZeroState.LeadersEntry
-	nil,                           // 143: dragg.ZeroState.LastDropsEntry
-	nil,                           // 144: dragg.ZeroState.BusyEntry
-	nil,                           // 145: dragg.Task.FrequenciesEntry
-	nil,                           // 146: dragg.PullRequest.HasEntry
-	nil,                           // 147: dragg.Window.HasEntry
+	(*CallBatch)(nil),             // 79: dragg.CallBatch
+	(*CallPart)(nil),              // 80: dragg.CallPart
+	(*RaftBatch)(nil),             // 81: dragg.RaftBatch
+	(*RaftAck)(nil),               // 82: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 83: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 84: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 85: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 86: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 87: dragg.FollowRequest
+	(*Transaction)(nil),           // 88: dragg.Transaction
+	(*Change)(nil),                // 89: dragg.Change
+	(*Object)(nil),                // 90: dragg.Object
+	(*ObjectFacet)(nil),           // 91: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 92: dragg.BackupRequest
+	(*BackupPart)(nil),            // 93: dragg.BackupPart
+	(*BackupBegin)(nil),           // 94: dragg.BackupBegin
+	(*BackupFile)(nil),            // 95: dragg.BackupFile
+	(*RestoreReply)(nil),          // 96: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 97: dragg.SchemaChange
+	(*JobRequest)(nil),            // 98: dragg.JobRequest
+	(*JobReply)(nil),              // 99: dragg.JobReply
+	(*ContentsRequest)(nil),       // 100: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 101: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 102: dragg.ChangeList
+	(*CopyRequest)(nil),           // 103: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 104: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 105: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 106: dragg.InspectRequest
+	(*InspectReply)(nil),          // 107: dragg.InspectReply
+	(*Survey)(nil),                // 108: dragg.Survey
+	(*TaskRequest)(nil),           // 109: dragg.TaskRequest
+	(*TaskReply)(nil),             // 110: dragg.TaskReply
+	(*Task)(nil),                  // 111: dragg.Task
+	(*TextFrequencies)(nil),       // 112: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 113: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 114: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 115: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 116: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 117: dragg.FacetSelection
+	(*FacetTree)(nil),             // 118: dragg.FacetTree
+	(*TaskResult)(nil),            // 119: dragg.TaskResult
+	(*FacetRow)(nil),              // 120: dragg.FacetRow
+	(*WriteRequest)(nil),          // 121: dragg.WriteRequest
+	(*WriteStep)(nil),             // 122: dragg.WriteStep
+	(*Edge)(nil),                  // 123: dragg.Edge
+	(*Value)(nil),                 // 124: dragg.Value
+	(*Facet)(nil),                 // 125: dragg.Facet
+	(*WriteReply)(nil),            // 126: dragg.WriteReply
+	(*LostWrite)(nil),             // 127: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 128: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 129: dragg.Greeting
+	(*PullRequest)(nil),           // 130: dragg.PullRequest
+	(*Window)(nil),                // 131: dragg.Window
+	(*SiteCopyRequest)(nil),       // 132: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 133: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 134: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 135: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 136: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 137: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 138: dragg.HomeLease
+	nil,                           // 139: dragg.Topology.HomesEntry
+	nil,                           // 140: dragg.Topology.ResolversEntry
+	nil,                           // 141: dragg.AlterReply.SeqsEntry
+	nil,                           // 142: dragg.MoveReply.SeqsEntry
+	nil,                           // 143: dragg.RemoveReply.SeqsEntry
+	nil,                           // 144: dragg.ZeroState.LeadersEntry
+	nil,                           // 145: dragg.ZeroState.LastDropsEntry
+	nil,                           // 146: dragg.ZeroState.BusyEntry
+	nil,                           // 147: dragg.CallPart.TraceEntry
+	nil,                           // 148: dragg.Task.FrequenciesEntry
+	nil,                           // 149: dragg.PullRequest.HasEntry
+	nil,                           // 150: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -11764,8 +11940,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	137, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	138, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	139, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	140, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -11782,7 +11958,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	139, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	141, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	33,  // 48: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -11792,7 +11968,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	39,  // 52: dragg.MoveStep.destination:type_name -> dragg.Digest
 	1,   // 53: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	33,  // 54: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	140, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	142, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	41,  // 56: dragg.Event.decision:type_name -> dragg.Decision
 	42,  // 57: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	43,  // 58: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -11803,14 +11979,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	17,  // 63: dragg.Event.site:type_name -> dragg.OwnSite
 	33,  // 64: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	40,  // 65: dragg.StreamBatch.events:type_name -> dragg.Event
-	141, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	143, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	47,  // 67: dragg.ZeroState.members:type_name -> dragg.Member
 	33,  // 68: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	31,  // 69: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	53,  // 70: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	54,  // 71: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	47,  // 72: dragg.ZeroState.removed:type_name -> dragg.Member
-	142, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	144, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	49,  // 74: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	64,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	65,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -11820,10 +11996,10 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 80: dragg.ZeroState.access:type_name -> dragg.Access
 	4,   // 81: dragg.ZeroState.followers:type_name -> dragg.Follower
 	17,  // 82: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	143, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	145, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	47,  // 84: dragg.ZeroState.joining:type_name -> dragg.Member
 	63,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	144, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	146, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	40,  // 87: dragg.GroupStream.events:type_name -> dragg.Event
 	57,  // 88: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	44,  // 89: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -11837,7 +12013,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	59,  // 97: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
 	42,  // 98: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
 	21,  // 99: dragg.ShardMeta.access:type_name -> dragg.Access
-	95,  // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	97,  // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
 	17,  // 101: dragg.ShardMeta.site:type_name -> dragg.OwnSite
 	61,  // 102: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
 	61,  // 103: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
@@ -11845,138 +12021,142 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	65,  // 105: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
 	63,  // 106: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
 	47,  // 107: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	87,  // 108: dragg.Transaction.changes:type_name -> dragg.Change
-	95,  // 109: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	88,  // 110: dragg.Change.before:type_name -> dragg.Object
-	88,  // 111: dragg.Change.after:type_name -> dragg.Object
-	121, // 112: dragg.Change.edge:type_name -> dragg.Edge
-	89,  // 113: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	86,  // 114: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	92,  // 115: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 116: dragg.BackupPart.access:type_name -> dragg.Access
-	91,  // 117: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	21,  // 118: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	21,  // 119: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	87,  // 120: dragg.ChangeList.changes:type_name -> dragg.Change
-	95,  // 121: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 122: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	106, // 123: dragg.InspectReply.survey:type_name -> dragg.Survey
-	109, // 124: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	117, // 125: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	114, // 126: dragg.Task.func:type_name -> dragg.TaskFunc
-	115, // 127: dragg.Task.facets:type_name -> dragg.FacetSelection
-	113, // 128: dragg.Task.edges:type_name -> dragg.TaskQuota
-	113, // 129: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	112, // 130: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	111, // 131: dragg.Task.search:type_name -> dragg.VectorSearch
-	145, // 132: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	116, // 133: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	116, // 134: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	118, // 135: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	123, // 136: dragg.FacetRow.facets:type_name -> dragg.Facet
-	120, // 137: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	121, // 138: dragg.WriteStep.edges:type_name -> dragg.Edge
-	122, // 139: dragg.Edge.value:type_name -> dragg.Value
-	123, // 140: dragg.Edge.facets:type_name -> dragg.Facet
-	122, // 141: dragg.Facet.value:type_name -> dragg.Value
-	125, // 142: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	121, // 143: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 144: dragg.Greeting.topology:type_name -> dragg.Topology
-	146, // 145: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	95,  // 146: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	121, // 147: dragg.Window.edges:type_name -> dragg.Edge
-	147, // 148: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	121, // 149: dragg.SiteDigest.found:type_name -> dragg.Edge
-	110, // 150: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 151: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	70,  // 152: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 153: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	72,  // 154: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	74,  // 155: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 156: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	76,  // 157: dragg.Zero.State:input_type -> dragg.StateRequest
-	77,  // 158: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 159: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 160: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 161: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 162: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 163: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 164: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 165: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 166: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	66,  // 167: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	68,  // 168: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	79,  // 169: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	81,  // 170: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	85,  // 171: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	83,  // 172: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	90,  // 173: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	91,  // 174: dragg.Backup.Write:input_type -> dragg.BackupPart
-	119, // 175: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	126, // 176: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	107, // 177: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	104, // 178: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	101, // 179: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	101, // 180: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	66,  // 181: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	99,  // 182: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	98,  // 183: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	99,  // 184: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	96,  // 185: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	127, // 186: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	128, // 187: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	130, // 188: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	131, // 189: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	133, // 190: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	135, // 191: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	133, // 192: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 193: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	71,  // 194: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 195: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	73,  // 196: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	75,  // 197: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 198: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 199: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 200: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	78,  // 201: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 202: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 203: dragg.Zero.Move:output_type -> dragg.MoveReply
-	78,  // 204: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 205: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 206: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	78,  // 207: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 208: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	67,  // 209: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	69,  // 210: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	80,  // 211: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	82,  // 212: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	86,  // 213: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	84,  // 214: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	91,  // 215: dragg.Backup.Read:output_type -> dragg.BackupPart
-	94,  // 216: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	124, // 217: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	124, // 218: dragg.Peer.Close:output_type -> dragg.WriteReply
-	108, // 219: dragg.Peer.Run:output_type -> dragg.TaskReply
-	105, // 220: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	102, // 221: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	103, // 222: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	67,  // 223: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	100, // 224: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	100, // 225: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	100, // 226: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	97,  // 227: dragg.Jobs.Find:output_type -> dragg.JobReply
-	127, // 228: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	129, // 229: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	129, // 230: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	132, // 231: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	134, // 232: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	136, // 233: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	134, // 234: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	193, // [193:235] is the sub-list for method output_type
-	151, // [151:193] is the sub-list for method input_type
-	151, // [151:151] is the sub-list for extension type_name
-	151, // [151:151] is the sub-list for extension extendee
-	0,   // [0:151] is the sub-list for field type_name
+	80,  // 108: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	147, // 109: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	89,  // 110: dragg.Transaction.changes:type_name -> dragg.Change
+	97,  // 111: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	90,  // 112: dragg.Change.before:type_name -> dragg.Object
+	90,  // 113: dragg.Change.after:type_name -> dragg.Object
+	123, // 114: dragg.Change.edge:type_name -> dragg.Edge
+	91,  // 115: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	88,  // 116: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	94,  // 117: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	21,  // 118: dragg.BackupPart.access:type_name -> dragg.Access
+	93,  // 119: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	21,  // 120: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	21,  // 121: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	89,  // 122: dragg.ChangeList.changes:type_name -> dragg.Change
+	97,  // 123: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 124: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	108, // 125: dragg.InspectReply.survey:type_name -> dragg.Survey
+	111, // 126: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	119, // 127: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	116, // 128: dragg.Task.func:type_name -> dragg.TaskFunc
+	117, // 129: dragg.Task.facets:type_name -> dragg.FacetSelection
+	115, // 130: dragg.Task.edges:type_name -> dragg.TaskQuota
+	115, // 131: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	114, // 132: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	113, // 133: dragg.Task.search:type_name -> dragg.VectorSearch
+	148, // 134: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	118, // 135: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	118, // 136: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	120, // 137: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	125, // 138: dragg.FacetRow.facets:type_name -> dragg.Facet
+	122, // 139: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	123, // 140: dragg.WriteStep.edges:type_name -> dragg.Edge
+	124, // 141: dragg.Edge.value:type_name -> dragg.Value
+	125, // 142: dragg.Edge.facets:type_name -> dragg.Facet
+	124, // 143: dragg.Facet.value:type_name -> dragg.Value
+	127, // 144: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	123, // 145: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 146: dragg.Greeting.topology:type_name -> dragg.Topology
+	149, // 147: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	97,  // 148: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	123, // 149: dragg.Window.edges:type_name -> dragg.Edge
+	150, // 150: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	123, // 151: dragg.SiteDigest.found:type_name -> dragg.Edge
+	112, // 152: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 153: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	70,  // 154: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 155: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	72,  // 156: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	74,  // 157: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 158: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	76,  // 159: dragg.Zero.State:input_type -> dragg.StateRequest
+	77,  // 160: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 161: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 162: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 163: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 164: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 165: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 166: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 167: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 168: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	66,  // 169: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	68,  // 170: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	79,  // 171: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	81,  // 172: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	83,  // 173: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	87,  // 174: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	85,  // 175: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	92,  // 176: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	93,  // 177: dragg.Backup.Write:input_type -> dragg.BackupPart
+	121, // 178: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	128, // 179: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	109, // 180: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	106, // 181: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	103, // 182: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	103, // 183: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	66,  // 184: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	101, // 185: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	100, // 186: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	101, // 187: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	98,  // 188: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	129, // 189: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	130, // 190: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	132, // 191: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	133, // 192: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	135, // 193: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	137, // 194: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	135, // 195: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 196: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	71,  // 197: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 198: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	73,  // 199: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	75,  // 200: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 201: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 202: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 203: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	78,  // 204: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 205: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 206: dragg.Zero.Move:output_type -> dragg.MoveReply
+	78,  // 207: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 208: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 209: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	78,  // 210: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 211: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	67,  // 212: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	69,  // 213: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 214: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	82,  // 215: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	84,  // 216: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	88,  // 217: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	86,  // 218: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	93,  // 219: dragg.Backup.Read:output_type -> dragg.BackupPart
+	96,  // 220: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	126, // 221: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	126, // 222: dragg.Peer.Close:output_type -> dragg.WriteReply
+	110, // 223: dragg.Peer.Run:output_type -> dragg.TaskReply
+	107, // 224: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	104, // 225: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	105, // 226: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	67,  // 227: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	102, // 228: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	102, // 229: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	102, // 230: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	99,  // 231: dragg.Jobs.Find:output_type -> dragg.JobReply
+	129, // 232: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	131, // 233: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	131, // 234: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	134, // 235: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	136, // 236: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	138, // 237: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	136, // 238: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	196, // [196:239] is the sub-list for method output_type
+	153, // [153:196] is the sub-list for method input_type
+	153, // [153:153] is the sub-list for extension type_name
+	153, // [153:153] is the sub-list for extension extendee
+	0,   // [0:153] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -11990,9 +12170,9 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   145,
+			NumMessages:   148,
 			NumExtensions: 0,
-			NumServices:   9,
+			NumServices:   10,
 		},
 		GoTypes:           file_protos_pb_dragg_proto_goTypes,
 		DependencyIndexes: file_protos_pb_dragg_proto_depIdxs,

@@ -8,18 +8,15 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
-	"runtime/debug"
 	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/codes"
 	_ "google.golang.org/grpc/encoding/gzip" // lets clients send compressed requests
 	"google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/reflection"
-	"google.golang.org/grpc/status"
 
 	"dragg/cmd/internal/cli"
 	"dragg/internal/rpc"
@@ -162,7 +159,7 @@ func grpcOptions(lg *slog.Logger, requestBytes int, secure *tls.Config) []grpc.S
 // recovering returns an interceptor that converts a panic in a request to an error of that request and logs it.
 func recovering(lg *slog.Logger) grpc.UnaryServerInterceptor {
 	return func(ctx context.Context, req any, info *grpc.UnaryServerInfo, next grpc.UnaryHandler) (resp any, err error) {
-		defer recoverCall(lg, info.FullMethod, &err)
+		defer rpc.Recover(lg, info.FullMethod, &err)
 		return next(ctx, req)
 	}
 }
@@ -170,16 +167,8 @@ func recovering(lg *slog.Logger) grpc.UnaryServerInterceptor {
 // recoveringStream is like recovering, for streams.
 func recoveringStream(lg *slog.Logger) grpc.StreamServerInterceptor {
 	return func(srv any, stream grpc.ServerStream, info *grpc.StreamServerInfo, next grpc.StreamHandler) (err error) {
-		defer recoverCall(lg, info.FullMethod, &err)
+		defer rpc.Recover(lg, info.FullMethod, &err)
 		return next(srv, stream)
-	}
-}
-
-// recoverCall converts a panic to an error and logs it. The handler of a call must defer it.
-func recoverCall(lg *slog.Logger, method string, err *error) {
-	if p := recover(); p != nil {
-		lg.Error("request panicked; this is a bug, please report it", "method", method, "panic", p, "stack", string(debug.Stack()))
-		*err = status.Errorf(codes.Internal, "internal error: %v", p)
 	}
 }
 

@@ -1,0 +1,189 @@
+package rpc
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+
+	"dragg/internal/telemetry"
+	"dragg/protos/pb"
+)
+
+// callServer serves call streams with the unary methods of one service.
+type callServer struct {
+	pb.UnimplementedCallsServer
+	service  any
+	names    []string // full names of the methods
+	handlers []grpc.MethodHandler
+	lg       *slog.Logger
+}
+
+// RegisterStreamed adds a service to a gRPC server, together with call streams for the methods with the given full names. Only one service
+// of a server can have them. Calls in a stream have no metadata and pass no interceptors.
+func RegisterStreamed(r grpc.ServiceRegistrar, desc *grpc.ServiceDesc, service any, lg *slog.Logger, methods ...string) {
+	s := &callServer{service: service, lg: lg}
+	for _, m := range desc.Methods {
+		if name := "/" + desc.ServiceName + "/" + m.MethodName; slices.Contains(methods, name) {
+			s.names, s.handlers = append(s.names, name), append(s.handlers, m.Handler)
+		}
+	}
+	r.RegisterService(desc, service)
+	pb.RegisterCallsServer(r, s)
+}
+
+// Exchange implements pb.CallsServer.
+func (s *callServer) Exchange(stream grpc.BidiStreamingServer[pb.CallBatch, pb.CallBatch]) error {
+	if err := stream.Send(&pb.CallBatch{Methods: s.names}); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(telemetry.Untraced(stream.Context()))
+	x := &servedStream{
+		server: s, out: newOutbox(), slots: make(chan struct{}, maxStreamCalls), idle: make(chan servedCall),
+		running: map[uint64]context.CancelFunc{},
+	}
+	defer x.goroutines.Wait()
+	defer close(x.idle)
+	defer cancel()
+	x.goroutines.Go(func() {
+		defer cancel()
+		_ = x.out.run(ctx, func(parts []*pb.CallPart) error { // Recv returns the cause of a failure
+			x.releaseSlots(parts)
+			return stream.Send(&pb.CallBatch{Parts: parts})
+		})
+	})
+	for {
+		batch, err := stream.Recv()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		for _, p := range batch.Parts {
+			if err := x.receive(ctx, p); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+// servedStream is the server's end of a call stream.
+type servedStream struct {
+	server *callServer
+	out    *outbox
+	slots  chan struct{} // has an element for each call whose reply is not sent yet
+	// idle passes a call to a goroutine that has served another one. Its stack already has the size that calls need.
+	idle       chan servedCall
+	goroutines sync.WaitGroup
+
+	mu      sync.Mutex
+	running map[uint64]context.CancelFunc // guarded by mu
+}
+
+type servedCall struct {
+	ctx     context.Context //nolint:containedctx // the call is on its way to the goroutine that serves it
+	cancel  context.CancelFunc
+	request *pb.CallPart
+}
+
+// receive starts or cancels a call. It waits while the stream has its maximum number of calls.
+func (x *servedStream) receive(ctx context.Context, p *pb.CallPart) error {
+	if p.Cancel {
+		x.mu.Lock()
+		defer x.mu.Unlock()
+		if cancel := x.running[p.Id]; cancel != nil {
+			cancel()
+		}
+		return nil
+	}
+	select {
+	case x.slots <- struct{}{}:
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	c := servedCall{request: p}
+	if p.TimeoutNs > 0 {
+		c.ctx, c.cancel = context.WithTimeout(ctx, time.Duration(p.TimeoutNs))
+	} else {
+		c.ctx, c.cancel = context.WithCancel(ctx)
+	}
+	x.mu.Lock()
+	x.running[p.Id] = c.cancel
+	x.mu.Unlock()
+	select {
+	case x.idle <- c:
+	default:
+		x.goroutines.Go(func() {
+			x.serve(c)
+			for next := range x.idle {
+				x.serve(next)
+			}
+		})
+	}
+	return nil
+}
+
+// serve executes a call and queues its reply.
+func (x *servedStream) serve(c servedCall) {
+	reply := &pb.CallPart{Id: c.request.Id}
+	var err error
+	if reply.Message, err = x.server.execute(c.ctx, c.request); err != nil {
+		failure, ok := status.FromError(err)
+		if !ok {
+			failure = status.FromContextError(err)
+		}
+		reply.Failed = true
+		if reply.Message, err = proto.Marshal(failure.Proto()); err != nil { // the text is not valid UTF-8
+			reply.Message, _ = proto.Marshal(status.Newf(codes.Internal, "%q", failure.Message()).Proto())
+		}
+	}
+	x.mu.Lock()
+	delete(x.running, reply.Id)
+	x.mu.Unlock()
+	c.cancel()
+	x.out.add(reply)
+}
+
+// releaseSlots admits a further call for each reply that ends with one of the parts.
+func (x *servedStream) releaseSlots(parts []*pb.CallPart) {
+	for _, p := range parts {
+		if !p.More {
+			<-x.slots
+		}
+	}
+}
+
+// execute calls the method of a request, and returns the encoded reply.
+func (s *callServer) execute(ctx context.Context, request *pb.CallPart) (reply []byte, err error) {
+	if request.Method >= uint32(len(s.handlers)) {
+		return nil, status.Errorf(codes.Unimplemented, "unknown method %d", request.Method)
+	}
+	name := s.names[request.Method]
+	ctx, endSpan := telemetry.ServeSpan(ctx, name, request.Trace)
+	defer func() { endSpan(err) }()
+	defer Recover(s.lg, name, &err)
+	decode := func(m any) error { return proto.Unmarshal(request.Message, m.(proto.Message)) }
+	m, err := s.handlers[request.Method](s.service, ctx, decode, nil)
+	if err != nil {
+		return nil, err
+	}
+	return proto.Marshal(m.(proto.Message))
+}
+
+// Recover converts a panic to an error and logs it. The handler of a call must defer it.
+func Recover(lg *slog.Logger, method string, err *error) {
+	if p := recover(); p != nil {
+		lg.Error("request panicked; this is a bug, please report it", "method", method, "panic", p, "stack", string(debug.Stack()))
+		*err = status.Errorf(codes.Internal, "internal error: %v", p)
+	}
+}
