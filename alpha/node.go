@@ -374,8 +374,8 @@ func (n *Node) signalStatus(st raftgroup.Status) {
 
 // RegisterPeer adds the services for other nodes to a gRPC server.
 func (n *Node) RegisterPeer(r grpc.ServiceRegistrar) {
-	rpc.RegisterStreamed(r, &pb.Peer_ServiceDesc, peers.NewService(n.peers), n.lg,
-		pb.Peer_Run_FullMethodName, pb.Peer_Prewrite_FullMethodName, pb.Peer_Close_FullMethodName)
+	rpc.RegisterStreamed(r, &pb.Peer_ServiceDesc, peers.NewForwardingService(n.peers, n.txns.ExecuteForwarded), n.lg,
+		pb.Peer_Run_FullMethodName, pb.Peer_Execute_FullMethodName, pb.Peer_Prewrite_FullMethodName, pb.Peer_Close_FullMethodName)
 	pb.RegisterJobsServer(r, jobs.NewService(n.jobs))
 	n.RegisterSite(r)
 	n.sites.RegisterPeer(r)

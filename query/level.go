@@ -90,7 +90,7 @@ func (r *execution) startBlock(b *blockExecution) error {
 	}
 	paged := l.Filter == nil && len(l.Order) == 0 && l.Cascade == nil
 	if paged {
-		t.Page = l.Page
+		t.Page, t.Next = l.Page, r.nextLevel(l.Node, b.Block)
 	}
 	t.TopN = l.topNFor(&r.limiter, b.Fn)
 	return r.rounds.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error {
@@ -282,13 +282,10 @@ func (r *execution) fetch(c *level) error {
 // fetchEdges requests the edges of src. If push is set, it also filters, orders and paginates them; the tablet paginates if
 // possible.
 func (r *execution) fetchEdges(c *level, src []graph.UID, push bool, continuation func(*execution, *level) error) error {
-	t := task.Task{
-		Kind: task.Edges, Predicate: c.Pred, Reverse: c.Attr.Reverse, Frontier: src, Facets: c.Facets, Distinct: c.block.ReachOnly,
-	}
-	paged := push && c.Filter == nil && len(c.Order) == 0 && len(c.FacetOrder) == 0 && c.Cascade == nil &&
-		c.Kind != dql.CountField
-	if paged {
-		t.Page = c.Page
+	paged := push && pagesInTablet(c.Node)
+	t := edgesTask(c.Node, c.block.Block, paged)
+	if t.Frontier = src; paged {
+		t.Next = r.nextLevel(c.Node, c.block.Block)
 	}
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.takeEdges(&res[0])
@@ -297,6 +294,15 @@ func (r *execution) fetchEdges(c *level, src []graph.UID, push bool, continuatio
 		}
 		return r.filterAndOrder(c, paged, continuation)
 	})
+}
+
+// edgesTask returns the task for the edges of a field, without its frontier.
+func edgesTask(n *plan.Node, b *plan.Block, paged bool) task.Task {
+	t := task.Task{Kind: task.Edges, Predicate: n.Pred, Reverse: n.Attr.Reverse, Facets: n.Facets, Distinct: b.ReachOnly}
+	if paged {
+		t.Page = n.Page
+	}
+	return t
 }
 
 // takeEdges sets the rows from a result.
@@ -314,16 +320,23 @@ func (c *level) takeEdges(res *task.Result) {
 	c.rows.distinct()
 }
 
-func (r *execution) fetchValues(c *level, src []graph.UID) error {
-	t := task.Task{Kind: task.Values, Predicate: c.Pred, Frontier: src, Langs: c.Attr.Langs, Facets: c.Facets}
-	if c.Kind == dql.CheckPwdField {
-		t.Func = task.Func{Name: task.CheckPwd, Args: []string{c.Field.Password}}
-	} else if c.ShowsHash() {
+// valuesTask returns the task for the values of a field, without its frontier.
+func valuesTask(n *plan.Node) task.Task {
+	t := task.Task{Kind: task.Values, Predicate: n.Pred, Langs: n.Attr.Langs, Facets: n.Facets}
+	if n.Kind == dql.CheckPwdField {
+		t.Func = task.Func{Name: task.CheckPwd, Args: []string{n.Field.Password}}
+	} else if n.ShowsHash() {
 		t.Func.Name = task.PasswordHash
 	}
-	if c.List {
-		t.Page = dql.Page{First: c.Page.First, Offset: c.Page.Offset}
+	if n.List {
+		t.Page = dql.Page{First: n.Page.First, Offset: n.Page.Offset}
 	}
+	return t
+}
+
+func (r *execution) fetchValues(c *level, src []graph.UID) error {
+	t := valuesTask(c.Node)
+	t.Frontier = src
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched = true
 		c.values = values{
@@ -348,7 +361,7 @@ func (r *execution) fetchValues(c *level, src []graph.UID) error {
 // (docs/dql-facts.md, facts 17 and 54).
 func (r *execution) fetchCounts(c *level, src []graph.UID) error {
 	switch {
-	case c.Edges && (c.Filter != nil || c.Facets != nil || c.Page.After > 0):
+	case countsEdges(c.Node):
 		return r.fetchEdges(c, src, false, func(r *execution, c *level) error {
 			return c.filter(r, func() error {
 				p := c.Page
@@ -362,10 +375,11 @@ func (r *execution) fetchCounts(c *level, src []graph.UID) error {
 				return c.valueVariable()
 			})
 		})
-	case c.Def.Lang || c.Facets != nil:
+	case countsValues(c.Node):
 		return r.fetchValueCounts(c, src)
 	}
-	t := task.Task{Kind: task.Counts, Predicate: c.Pred, Reverse: c.Attr.Reverse, Frontier: src}
+	t := countsTask(c.Node)
+	t.Frontier = src
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched, c.counts = true, res[0].Counts
 		if c.counts == nil {
@@ -373,6 +387,17 @@ func (r *execution) fetchCounts(c *level, src []graph.UID) error {
 		}
 		return c.valueVariable()
 	})
+}
+
+// countsEdges and countsValues report whether a count must read the edges or values.
+func countsEdges(n *plan.Node) bool {
+	return n.Edges && (n.Filter != nil || n.Facets != nil || n.Page.After > 0)
+}
+func countsValues(n *plan.Node) bool { return n.Def.Lang || n.Facets != nil }
+
+// countsTask returns the task for the stored counts of a field, without its frontier.
+func countsTask(n *plan.Node) task.Task {
+	return task.Task{Kind: task.Counts, Predicate: n.Pred, Reverse: n.Attr.Reverse}
 }
 
 func (r *execution) fetchValueCounts(c *level, src []graph.UID) error {

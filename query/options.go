@@ -4,6 +4,8 @@ package query
 type Options struct {
 	// Profile enables Result.Profile.
 	Profile bool
+	// Distributed reports that the runner calls other nodes. The query then takes care to need few calls.
+	Distributed bool
 	// MemoryBytes is the maximum memory of the uids, values and facets of a query. Default 512 MiB.
 	MemoryBytes int
 	// Budget is the memory that this query shares with others; nil for no limit. Result.Release releases its part.

@@ -56,6 +56,9 @@ func (s *scheduler) enqueue(l *level, tasks []task.Task, continuation func(*leve
 func (s *scheduler) runRound() error {
 	jobs, tasks := s.jobs, s.tasks
 	s.jobs, s.tasks = s.nextRound.jobs, s.nextRound.tasks
+	if s.opts.Distributed {
+		jobs, tasks = s.postponeLeaves(jobs, tasks)
+	}
 	start := s.profile.clock()
 	results, err := s.runBatch(s.batch(tasks), jobs)
 	if err != nil {

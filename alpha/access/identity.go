@@ -10,6 +10,7 @@ import (
 	"dragg/internal/certs"
 	"dragg/internal/fault"
 	"dragg/internal/tokens"
+	"dragg/protos/pb"
 )
 
 // Identity is the sender of a request. The sender with the zero value may do nothing.
@@ -114,4 +115,20 @@ func (i Identity) IsSystem() bool { return i.kind == system }
 // SystemFor is like System, for a part of a client's request. The audit log names the client.
 func SystemFor(client Identity, ns graph.Namespace) Identity {
 	return Identity{kind: system, namespace: ns, client: &client}
+}
+
+// Encode returns the identity of a client or program for another node. It lacks the certificate, which Begin must have checked.
+func (i Identity) Encode() *pb.Sender {
+	return &pb.Sender{IsProgram: i.kind == program, Token: []byte(i.token), Namespace: uint64(i.namespace), Selects: i.selects, Host: i.host}
+}
+
+// DecodeIdentity is the inverse of Encode.
+func DecodeIdentity(m *pb.Sender) Identity {
+	i := Identity{
+		kind: client, token: string(m.GetToken()), namespace: graph.Namespace(m.GetNamespace()), selects: m.GetSelects(), host: m.GetHost(),
+	}
+	if m.GetIsProgram() {
+		i.kind = program
+	}
+	return i
 }

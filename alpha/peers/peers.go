@@ -26,6 +26,7 @@ type Peers struct {
 	initialMembers []*pb.Member // the members of the cluster when the node started
 	lg             *slog.Logger
 
+	olderGroups olderGroups
 	peerPickers groupPickers  // for each other group, which member to call
 	leaderTerm  atomic.Uint64 // the term in which this member performs the leader's duties, or 0
 	serving     atomic.Bool   // the node serves requests

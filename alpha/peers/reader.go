@@ -1,15 +1,17 @@
 package peers
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"go.opentelemetry.io/otel/attribute"
-	"golang.org/x/sync/errgroup"
 
 	"dragg/alpha/lookup"
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/internal/fault"
 	"dragg/internal/telemetry"
 	"dragg/protos/pb"
 	"dragg/query/task"
@@ -22,6 +24,7 @@ type Reader struct {
 	maxCommitTs   graph.Timestamp // the highest commit in its snapshots
 	readOwnWrites bool            // read the pending changes of the transaction, too
 	memory        *lookup.Scratch // memory for the results of the local group
+	early         []earlyResult   // results that other groups have read ahead
 }
 
 // NewReader returns a reader of all groups. Its snapshots contain the commits up to maxCommitTs and, if readOwnWrites is set,
@@ -57,54 +60,98 @@ func (r *Reader) Run(ctx context.Context, readTs graph.Timestamp, batch []task.T
 	return d.Run(ctx, batch)
 }
 
+// groupBatch contains the tasks of a batch that one group runs.
+type groupBatch struct {
+	group   graph.GroupID
+	indexes []int // in the batch
+	early   []earlyResult
+}
+
 // route runs each task of a batch on the group that serves its predicate.
 func (r *Reader) route(ctx context.Context, readTs graph.Timestamp, batch []task.Task) ([]task.Result, error) {
-	parts := map[graph.GroupID][]int{}
-	for i := range batch {
-		group, ok := r.peers.shard.State().Route(batch[i].Predicate, readTs)
-		if !ok {
-			group = r.peers.group
-		}
-		parts[group] = append(parts[group], i)
+	state, own := r.peers.shard.State(), r.peers.group
+	groupOf := func(t *task.Task) graph.GroupID {
+		group, _ := state.Route(t.Predicate, readTs)
+		return cmp.Or(group, own)
 	}
-	local := r.peers.shard.Reader(r.maxCommitTs, r.readOwnWrites, r.memory)
-	if len(parts[r.peers.group]) == len(batch) {
-		return local.Run(ctx, readTs, batch)
+	isLocal := true
+	for i := range batch {
+		isLocal = isLocal && groupOf(&batch[i]) == own
+	}
+	if isLocal {
+		return r.peers.shard.Reader(r.maxCommitTs, r.readOwnWrites, r.memory).Run(ctx, readTs, batch)
 	}
 	results := make([]task.Result, len(batch))
-	eg, ctx := errgroup.WithContext(ctx)
-	for group, indexes := range parts {
-		eg.Go(func() error {
-			tasks := make([]task.Task, len(indexes))
-			for i, index := range indexes {
-				tasks[i] = batch[index]
-			}
-			run := local.Run
-			if group != r.peers.group {
-				run = func(ctx context.Context, ts graph.Timestamp, tasks []task.Task) ([]task.Result, error) {
-					return r.peers.runOnGroup(ctx, group, &pb.TaskRequest{
-						Group: uint32(group), ReadTs: uint64(ts), MaxCommitTs: uint64(r.maxCommitTs), ReadOwnWrites: r.readOwnWrites,
-						Tasks: wire.EncodeTasks(tasks),
-					})
-				}
-			}
-			ctx, end := telemetry.Span(ctx, "read group", attribute.Int("group", int(group)), attribute.Int("tasks", len(tasks)))
-			part, err := run(ctx, readTs, tasks)
-			end(err)
-			for i := range part {
-				results[indexes[i]] = part[i]
-			}
-			return err
-		})
+	var parts []groupBatch
+	for i := range batch {
+		if result := r.takeEarly(readTs, &batch[i]); result != nil {
+			results[i] = *result
+			continue
+		}
+		group := groupOf(&batch[i])
+		k := slices.IndexFunc(parts, func(p groupBatch) bool { return p.group == group })
+		if k < 0 {
+			k, parts = len(parts), append(parts, groupBatch{group: group})
+		}
+		parts[k].indexes = append(parts[k].indexes, i)
 	}
-	return results, eg.Wait()
+	err := r.peers.fanOut(ctx, len(parts), func(ctx context.Context, k int) error { return r.runPart(ctx, readTs, &parts[k], batch, results) })
+	for _, p := range parts {
+		r.early = append(r.early, p.early...)
+	}
+	if unused := len(r.early) - maxAheadTasks; unused > 0 {
+		r.early = slices.Delete(r.early, 0, unused)
+	}
+	return results, err
+}
+
+// runPart runs the tasks of one group, and sets their results.
+func (r *Reader) runPart(ctx context.Context, readTs graph.Timestamp, part *groupBatch, batch []task.Task, results []task.Result) (err error) {
+	tasks := batch
+	if len(part.indexes) < len(batch) {
+		tasks = make([]task.Task, len(part.indexes))
+		for i, index := range part.indexes {
+			tasks[i] = batch[index]
+		}
+	}
+	ctx, end := telemetry.Span(ctx, "read group", attribute.Int("group", int(part.group)), attribute.Int("tasks", len(tasks)))
+	defer func() { end(err) }()
+	var found []task.Result
+	if part.group == r.peers.group {
+		found, err = r.peers.shard.Reader(r.maxCommitTs, r.readOwnWrites, r.memory).Run(ctx, readTs, tasks)
+	} else {
+		found, part.early, err = r.runOnGroup(ctx, readTs, part.group, tasks)
+	}
+	for i := range found {
+		results[part.indexes[i]] = found[i]
+	}
+	return err
 }
 
 // runOnGroup runs tasks on another group.
-func (p *Peers) runOnGroup(ctx context.Context, group graph.GroupID, r *pb.TaskRequest) ([]task.Result, error) {
-	reply, err := callGroup(ctx, p, group, false, func(ctx context.Context, c pb.PeerClient) (*pb.TaskReply, error) { return c.Run(ctx, r) })
-	if err != nil {
-		return nil, err
+func (r *Reader) runOnGroup(
+	ctx context.Context, readTs graph.Timestamp, group graph.GroupID, tasks []task.Task,
+) ([]task.Result, []earlyResult, error) {
+	m := &pb.TaskRequest{
+		Group: uint32(group), ReadTs: uint64(readTs), MaxCommitTs: uint64(r.maxCommitTs), ReadOwnWrites: r.readOwnWrites,
+		Tasks: wire.EncodeTasks(tasks), Packed: true,
 	}
-	return wire.DecodeResults(reply.Results)
+	state := r.peers.shard.State()
+	ahead := planAhead(tasks, func(p graph.Predicate) bool {
+		g, _ := state.Route(p, readTs)
+		return g == group && (!state.HasParts() || state.Parts(p, readTs) == nil)
+	})
+	encodeAhead(m, ahead)
+	reply, err := callGroup(ctx, r.peers, group, false, func(ctx context.Context, c pb.PeerClient) (*pb.TaskReply, error) { return c.Run(ctx, m) })
+	if err != nil {
+		return nil, nil, err
+	}
+	if n := len(reply.Results); n < len(tasks) || n > len(tasks)+len(ahead) {
+		return nil, nil, fault.New(fault.Internal, "group %d has returned %d results for %d tasks", group, n, len(tasks))
+	}
+	results, err := wire.DecodeResults(reply.Results)
+	if err != nil {
+		return nil, nil, err
+	}
+	return results[:len(tasks)], earlyResults(readTs, ahead, results, len(tasks)), nil
 }

@@ -2,6 +2,7 @@ package peers
 
 import (
 	"context"
+	"sync"
 
 	"dragg/alpha/lookup"
 	"dragg/alpha/move"
@@ -137,13 +138,22 @@ func (p *Peers) runTasks(ctx context.Context, r *pb.TaskRequest) (*pb.TaskReply,
 			return nil, err
 		}
 	}
-	reader := p.shard.Reader(graph.Timestamp(r.MaxCommitTs), r.ReadOwnWrites, new(lookup.Scratch))
+	memory := scratchPool.Get().(*lookup.Scratch)
+	defer scratchPool.Put(memory)
+	defer memory.Reset()
+	reader := p.shard.Reader(graph.Timestamp(r.MaxCommitTs), r.ReadOwnWrites, memory)
 	results, err := reader.Run(ctx, graph.Timestamp(r.ReadTs), batch)
 	if err != nil {
 		return nil, fault.Wrap(fault.Invalid, err)
 	}
+	if results = readAhead(ctx, reader, r, results); r.Packed {
+		return &pb.TaskReply{Results: wire.PackResults(results)}, nil
+	}
 	return &pb.TaskReply{Results: wire.EncodeResults(results)}, nil
 }
+
+// scratchPool reuses the memory of results that were sent.
+var scratchPool = sync.Pool{New: func() any { return new(lookup.Scratch) }}
 
 // Inspect implements pb.PeerServer.
 func (s *peerService) Inspect(ctx context.Context, r *pb.InspectRequest) (*pb.InspectReply, error) {

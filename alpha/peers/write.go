@@ -5,9 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
-
-	"golang.org/x/sync/errgroup"
 
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
@@ -64,9 +61,6 @@ func (p *Peers) Write(ctx context.Context, w shard.PrewriteRequest) (WriteSet, e
 	if err != nil {
 		return WriteSet{}, err
 	}
-	var all WriteSet
-	var mu sync.Mutex
-	eg, ctx := errgroup.WithContext(ctx)
 	groups := slices.Sorted(maps.Keys(parts))
 	if len(groups) > 1 {
 		w.CommitAsync = nil // the transaction also writes to other groups, so the decision must wait for these groups
@@ -74,19 +68,19 @@ func (p *Peers) Write(ctx context.Context, w shard.PrewriteRequest) (WriteSet, e
 			w.Groups = append(w.Groups, uint32(group))
 		}
 	}
-	for _, group := range groups {
+	written := make([]shard.WriteSet, len(groups))
+	err = p.fanOut(ctx, len(groups), func(ctx context.Context, i int) (err error) {
 		part := w
-		part.Steps, part.TabletTs = parts[group], p.tabletTs(parts[group])
-		eg.Go(func() error {
-			written, err := p.writeTo(ctx, group, part)
-			mu.Lock()
-			defer mu.Unlock()
-			all.merge(written, uint32(group))
-			all.Decision = written.Decision
-			return err
-		})
+		part.Steps, part.TabletTs = parts[groups[i]], p.tabletTs(parts[groups[i]])
+		written[i], err = p.writeTo(ctx, groups[i], part)
+		return err
+	})
+	var all WriteSet
+	for i, group := range groups {
+		all.merge(written[i], uint32(group))
+		all.Decision = written[i].Decision
 	}
-	return all, eg.Wait()
+	return all, err
 }
 
 func (p *Peers) writeTo(ctx context.Context, group graph.GroupID, w shard.PrewriteRequest) (shard.WriteSet, error) {

@@ -164,7 +164,7 @@ func (w *write) prewrite(ctx context.Context) (err error) {
 	request := shard.PrewriteRequest{StartTs: w.start.Ts, MaxCommitTs: w.start.MaxCommitTs, Steps: w.expanded, Final: w.req.CommitNow}
 	// CommitAsync commits only the changes of this request, so the transaction must have no earlier changes. It leaves no time
 	// to check the changes against rules for graph nodes.
-	if w.req.CommitNow && w.req.StartTs == 0 && w.nodes == nil {
+	if w.req.CommitNow && w.req.StartTs == 0 && w.nodes == nil && w.opts.forwarded == nil {
 		request.CommitAsync = w.exec.commits.asyncCommit(w.start.Ts, w.leaseEnd)
 	}
 	if !w.req.CommitNow {

@@ -35,6 +35,8 @@ type Options struct {
 	Memory *Reservation
 	// session is the sender of the request, whose token was checked.
 	session access.Session
+	// forwarded is set if another Alpha has received the request.
+	forwarded *forwardedRequest
 	// predicates receives the predicates that the request reads and writes. It is nil unless the audit log contains all requests.
 	predicates *predicateSet
 	// sample receives the same predicates for placement. It is nil for most requests.

@@ -27,13 +27,23 @@ func (r *request) query(ctx context.Context) error {
 	} else {
 		timed, q.Cancel = context.WithCancel(ctx)
 	}
+	group, forwarding := r.destination(), timed
+	if group != 0 && len(r.quads) > 0 { // the timeout does not limit the prewrite
+		cancelQuery := q.Cancel
+		var cancel context.CancelFunc
+		forwarding, cancel = context.WithCancel(ctx)
+		q.Cancel = func() { cancel(); cancelQuery() }
+	}
 	defer q.Cancel()
 	q.Sender, q.Start, q.Text, q.Memory = r.opts.session.Sender(), r.startTime, r, r.exec.queryMemory.Part()
 	r.exec.running.Add(q)
 	defer r.exec.running.Remove(q)
-	err := r.runQuery(timed, startTime)
-	if err == nil && r.result != nil {
-		err = r.encode(timed)
+	var err error
+	if group != 0 {
+		err = r.forward(forwarding, group)
+	}
+	if err == nil && r.forwarded == nil {
+		err = r.queryHere(timed, startTime)
 	}
 	if limit := r.exec.limits.SlowQuery; limit > 0 && time.Since(startTime) >= limit {
 		r.logSlow(ctx, time.Since(startTime), err)
@@ -50,15 +60,33 @@ func (r *request) query(ctx context.Context) error {
 	return err
 }
 
+// queryHere executes the query on this node, and encodes its result.
+func (r *request) queryHere(ctx context.Context, startTime time.Time) error {
+	if err := r.runQuery(ctx, startTime); err != nil || r.result == nil {
+		return err
+	}
+	return r.encode(ctx)
+}
+
 const maxLoggedPlan = 8 << 10 // bytes
+
+// loggedPlan returns the steps of the query with their costs, or "" if they are unknown.
+func (r *request) loggedPlan() string {
+	if r.result == nil {
+		return r.forwarded.GetPlan()
+	}
+	steps, err := json.Marshal(r.result.Profile)
+	if err != nil {
+		return ""
+	}
+	return shorten(string(steps), maxLoggedPlan)
+}
 
 // logSlow logs a query that took long, with the costs of its steps.
 func (r *request) logSlow(ctx context.Context, took time.Duration, err error) {
 	attributes := []any{"duration", took.Round(time.Millisecond), "query", r.String(), "start", r.start.Ts}
-	if r.result != nil {
-		if steps, err := json.Marshal(r.result.Profile); err == nil {
-			attributes = append(attributes, "plan", shorten(string(steps), maxLoggedPlan))
-		}
+	if steps := r.loggedPlan(); steps != "" {
+		attributes = append(attributes, "plan", steps)
 	}
 	if err != nil {
 		attributes = append(attributes, "err", shorten(err.Error(), maxShownText))
@@ -103,7 +131,8 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 		return r.addPlan(ExplainWord, plan.Explain())
 	}
 	opts := r.limits.queryOptions(r.running.Memory)
-	opts.Profile = r.opts.Profile || r.exec.limits.SlowQuery > 0
+	opts.Profile = r.opts.Profile || r.exec.limits.SlowQuery > 0 || r.opts.forwarded != nil && r.opts.forwarded.SlowQueryNs > 0
+	opts.Distributed = !r.exec.shard.State().ServesAll(r.start.Ts) && r.opts.forwarded == nil
 	if r.opts.Program != nil {
 		opts.MaxSortedRows = unlimitedRows
 	}

@@ -13,6 +13,7 @@ import (
 	"dragg/alpha/peers"
 	"dragg/cluster"
 	"dragg/dql"
+	"dragg/protos/pb"
 	"dragg/query"
 )
 
@@ -37,7 +38,8 @@ type request struct {
 	// textWithoutPassword is the beginning of the query in its canonical form if the client's text may contain a password; otherwise "".
 	textWithoutPassword string
 
-	running admission.Query
+	running   admission.Query
+	forwarded *pb.ForwardedReply // set if another group has executed the query and the prewrite
 
 	earlier writtenGroups  // groups to which earlier requests of the transaction have written
 	memory  lookup.Scratch // memory for the results of the local group
@@ -68,6 +70,9 @@ func (r *request) release() {
 }
 
 func (r *request) run(ctx context.Context) error {
+	if f := r.opts.forwarded; f != nil {
+		return r.runForwarded(ctx, f)
+	}
 	if err := r.parse(); err != nil {
 		return err
 	}
@@ -88,8 +93,11 @@ func (r *request) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if len(r.quads) == 0 {
+	switch {
+	case len(r.quads) == 0:
 		return nil
+	case r.forwarded != nil:
+		return r.commitForwarded(ctx)
 	}
 	return r.mutate(ctx)
 }

@@ -1,9 +1,11 @@
 package wire
 
 import (
+	"bytes"
+	"slices"
+
 	"dragg/dql"
 	"dragg/graph"
-	"dragg/graph/types"
 	"dragg/internal/fault"
 	"dragg/posting/uidset"
 	"dragg/protos/pb"
@@ -12,16 +14,23 @@ import (
 
 // EncodeTasks returns the messages for a batch of tasks.
 func EncodeTasks(batch []task.Task) []*pb.Task {
-	out := make([]*pb.Task, len(batch))
+	out, memory := make([]*pb.Task, len(batch)), make([]pb.Task, len(batch))
+	var frontier []byte
 	for i := range batch {
 		t := &batch[i]
-		out[i] = &pb.Task{
+		if i == 0 || !slices.Equal(t.Frontier, batch[i-1].Frontier) {
+			frontier = fromUIDs(t.Frontier)
+		}
+		out[i] = &memory[i]
+		memory[i] = pb.Task{
 			Kind: uint32(t.Kind), Namespace: uint64(t.Predicate.Namespace), Predicate: t.Predicate.Name, Reverse: t.Reverse,
-			Frontier: fromUIDs(t.Frontier), Root: t.Root, Langs: t.Langs,
-			Func:  &pb.TaskFunc{Name: string(t.Func.Name), Args: t.Func.Args, Count: t.Func.Count, Uids: fromUIDs(t.Func.UIDs)},
+			Frontier: frontier, Root: t.Root, Langs: t.Langs,
 			First: int64(t.Page.First), Offset: int64(t.Page.Offset), After: uint64(t.Page.After),
 			TopN: fromTopN(t.TopN), Optional: t.Optional, Distinct: t.Distinct, IsPart: t.IsPart, CountsWords: t.CountsWords,
 			Edges: fromQuota(t.Limits.Edges), Bytes: fromQuota(t.Limits.Bytes),
+		}
+		if f := &t.Func; f.Name != "" || f.Count || len(f.Args)+len(f.UIDs) > 0 {
+			out[i].Func = &pb.TaskFunc{Name: string(f.Name), Args: f.Args, Count: f.Count, Uids: fromUIDs(f.UIDs)}
 		}
 		for lang, counts := range t.Frequencies {
 			if out[i].Frequencies == nil {
@@ -81,6 +90,11 @@ func DecodeTasks(messages []*pb.Task) ([]task.Task, error) {
 	out := make([]task.Task, len(messages))
 	for i, m := range messages {
 		t, err := toTask(m)
+		if i > 0 && bytes.Equal(m.GetFrontier(), messages[i-1].GetFrontier()) {
+			t.Frontier = out[i-1].Frontier
+		} else if err == nil {
+			t.Frontier, err = toUIDs(m.GetFrontier())
+		}
 		if err != nil {
 			return nil, fault.New(fault.Invalid, "task %d: %w", i, err)
 		}
@@ -89,6 +103,7 @@ func DecodeTasks(messages []*pb.Task) ([]task.Task, error) {
 	return out, nil
 }
 
+// toTask decodes a task without its frontier.
 func toTask(m *pb.Task) (task.Task, error) {
 	t := task.Task{
 		Kind: task.Kind(m.GetKind()), Reverse: m.GetReverse(), Root: m.GetRoot(), Langs: m.GetLangs(),
@@ -118,9 +133,6 @@ func toTask(m *pb.Task) (task.Task, error) {
 		return t, fault.New(fault.Invalid, "search for %d texts", t.Page.First)
 	}
 	var err error
-	if t.Frontier, err = toUIDs(m.GetFrontier()); err != nil {
-		return t, err
-	}
 	if t.Func.UIDs, err = toUIDs(m.GetFunc().GetUids()); err != nil {
 		return t, err
 	}
@@ -165,107 +177,4 @@ func toFilter(m *pb.FacetTree, depth int) (*task.FacetFilter, error) {
 		f.Children = append(f.Children, child)
 	}
 	return f, nil
-}
-
-// EncodeResults returns the messages for the results of a batch.
-func EncodeResults(results []task.Result) []*pb.TaskResult {
-	out := make([]*pb.TaskResult, len(results))
-	for i := range results {
-		r := &results[i]
-		m := &pb.TaskResult{
-			Offsets: r.Offsets, Langs: r.Langs, HasLangs: r.Langs != nil, HasFacets: r.Facets != nil, Counts: r.Counts,
-			Lists: int64(r.Lists), CacheHits: int64(r.CacheHits),
-		}
-		for _, u := range r.Targets {
-			m.Targets = append(m.Targets, uint64(u))
-		}
-		for _, v := range r.Values {
-			m.ValueTypes = append(m.ValueTypes, byte(v.Type()))
-			m.Values = append(m.Values, types.AppendBinary(nil, v))
-		}
-		for _, row := range r.Facets {
-			facets := &pb.FacetRow{}
-			for _, f := range row {
-				facets.Facets = append(facets.Facets, &pb.Facet{Key: f.Key, Value: fromValue(f.Value)})
-			}
-			m.Facets = append(m.Facets, facets)
-		}
-		if r.Set.Len() > 0 {
-			m.Set = r.Set.AppendBinary(nil)
-		}
-		out[i] = m
-	}
-	return out
-}
-
-// DecodeResults is the inverse of EncodeResults.
-func DecodeResults(messages []*pb.TaskResult) ([]task.Result, error) {
-	out := make([]task.Result, len(messages))
-	for i, m := range messages {
-		r, err := toResult(m)
-		if err != nil {
-			return nil, fault.New(fault.Internal, "result %d of another node: %w", i, err)
-		}
-		out[i] = r
-	}
-	return out, nil
-}
-
-func toResult(m *pb.TaskResult) (task.Result, error) {
-	r := task.Result{Offsets: m.GetOffsets(), Counts: m.GetCounts(), Lists: int(m.GetLists()), CacheHits: int(m.GetCacheHits())}
-	if len(m.GetValueTypes()) != len(m.GetValues()) {
-		return r, fault.New(fault.Invalid, "%d types for %d values", len(m.GetValueTypes()), len(m.GetValues()))
-	}
-	for _, u := range m.GetTargets() {
-		r.Targets = append(r.Targets, graph.UID(u))
-	}
-	for i, b := range m.GetValues() {
-		v, err := types.Decode(types.ID(m.ValueTypes[i]), b)
-		if err != nil {
-			return r, err
-		}
-		r.Values = append(r.Values, v)
-	}
-	if m.GetHasLangs() {
-		r.Langs = append(make([]string, 0, len(m.Langs)), m.Langs...)
-	}
-	if m.GetHasFacets() {
-		r.Facets = make([][]graph.Facet, len(m.Facets))
-		for i, row := range m.Facets {
-			for _, f := range row.GetFacets() {
-				v, err := toValue(f.GetValue())
-				if err != nil {
-					return r, err
-				}
-				r.Facets[i] = append(r.Facets[i], graph.Facet{Key: f.GetKey(), Value: v})
-			}
-		}
-	}
-	var err error
-	r.Set, err = toSet(m.GetSet())
-	if err == nil {
-		err = checkColumns(&r)
-	}
-	return r, err
-}
-
-// checkColumns returns an error if the columns of r have inconsistent lengths. Code that reads a result relies on this and
-// would panic.
-func checkColumns(r *task.Result) error {
-	if len(r.Offsets) == 0 {
-		return nil
-	}
-	last := uint32(0)
-	for _, o := range r.Offsets {
-		if o < last {
-			return fault.New(fault.Invalid, "row offsets do not ascend")
-		}
-		last = o
-	}
-	for _, n := range []int{len(r.Targets), len(r.Values), len(r.Langs), len(r.Facets)} {
-		if n != 0 && n != int(last) {
-			return fault.New(fault.Invalid, "column has %d elements, but the rows end at %d", n, last)
-		}
-	}
-	return nil
 }

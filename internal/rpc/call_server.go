@@ -47,14 +47,14 @@ func (s *callServer) Exchange(stream grpc.BidiStreamingServer[pb.CallBatch, pb.C
 		return err
 	}
 	ctx, cancel := context.WithCancel(telemetry.Untraced(stream.Context()))
+	var goroutines sync.WaitGroup
 	x := &servedStream{
-		server: s, out: newOutbox(), slots: make(chan struct{}, maxStreamCalls), idle: make(chan servedCall),
+		server: s, out: newOutbox(), slots: make(chan struct{}, maxStreamCalls), workers: newWorkers(ctx.Done(), goroutines.Go),
 		running: map[uint64]context.CancelFunc{},
 	}
-	defer x.goroutines.Wait()
-	defer close(x.idle)
+	defer goroutines.Wait()
 	defer cancel()
-	x.goroutines.Go(func() {
+	goroutines.Go(func() {
 		defer cancel()
 		_ = x.out.run(ctx, func(parts []*pb.CallPart) error { // Recv returns the cause of a failure
 			x.releaseSlots(parts)
@@ -79,21 +79,13 @@ func (s *callServer) Exchange(stream grpc.BidiStreamingServer[pb.CallBatch, pb.C
 
 // servedStream is the server's end of a call stream.
 type servedStream struct {
-	server *callServer
-	out    *outbox
-	slots  chan struct{} // has an element for each call whose reply is not sent yet
-	// idle passes a call to a goroutine that has served another one. Its stack already has the size that calls need.
-	idle       chan servedCall
-	goroutines sync.WaitGroup
+	server  *callServer
+	out     *outbox
+	slots   chan struct{} // has an element for each call whose reply is not sent yet
+	workers *workers
 
 	mu      sync.Mutex
 	running map[uint64]context.CancelFunc // guarded by mu
-}
-
-type servedCall struct {
-	ctx     context.Context //nolint:containedctx // the call is on its way to the goroutine that serves it
-	cancel  context.CancelFunc
-	request *pb.CallPart
 }
 
 // receive starts or cancels a call. It waits while the stream has its maximum number of calls.
@@ -111,33 +103,29 @@ func (x *servedStream) receive(ctx context.Context, p *pb.CallPart) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	c := servedCall{request: p}
-	if p.TimeoutNs > 0 {
-		c.ctx, c.cancel = context.WithTimeout(ctx, time.Duration(p.TimeoutNs))
-	} else {
-		c.ctx, c.cancel = context.WithCancel(ctx)
-	}
+	call, cancel := contextOf(ctx, p)
 	x.mu.Lock()
-	x.running[p.Id] = c.cancel
+	x.running[p.Id] = cancel
 	x.mu.Unlock()
-	select {
-	case x.idle <- c:
-	default:
-		x.goroutines.Go(func() {
-			x.serve(c)
-			for next := range x.idle {
-				x.serve(next)
-			}
-		})
-	}
+	x.workers.run(func() {
+		defer cancel()
+		x.serve(call, p)
+	})
 	return nil
 }
 
+func contextOf(ctx context.Context, request *pb.CallPart) (context.Context, context.CancelFunc) {
+	if request.TimeoutNs > 0 {
+		return context.WithTimeout(ctx, time.Duration(request.TimeoutNs))
+	}
+	return context.WithCancel(ctx)
+}
+
 // serve executes a call and queues its reply.
-func (x *servedStream) serve(c servedCall) {
-	reply := &pb.CallPart{Id: c.request.Id}
+func (x *servedStream) serve(ctx context.Context, request *pb.CallPart) {
+	reply := &pb.CallPart{Id: request.Id}
 	var err error
-	if reply.Message, err = x.server.execute(c.ctx, c.request); err != nil {
+	if reply.Message, err = x.server.execute(ctx, request); err != nil {
 		failure, ok := status.FromError(err)
 		if !ok {
 			failure = status.FromContextError(err)
@@ -150,7 +138,6 @@ func (x *servedStream) serve(c servedCall) {
 	x.mu.Lock()
 	delete(x.running, reply.Id)
 	x.mu.Unlock()
-	c.cancel()
 	x.out.add(reply)
 }
 

@@ -66,6 +66,7 @@ type Pool struct {
 	probeTimeout    time.Duration
 	maxMessageBytes int
 	goroutines      sync.WaitGroup
+	workers         *workers
 	ctx             context.Context //nolint:containedctx // ends when the pool is closed
 	cancel          context.CancelFunc
 
@@ -99,8 +100,16 @@ func NewPool(cfg Config) *Pool {
 	}
 	p := &Pool{options: options, probeTimeout: cfg.ProbeTimeout, maxMessageBytes: cfg.MaxMessageBytes, conns: map[string]*peerConn{}}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
+	p.workers = newWorkers(p.ctx.Done(), func(fn func()) {
+		if !p.start(func(context.Context) { fn() }) {
+			fn() // its calls fail at once
+		}
+	})
 	return p
 }
+
+// Go runs fn, which makes calls through the pool, in another goroutine. This is cheaper than a new goroutine.
+func (p *Pool) Go(fn func()) { p.workers.run(fn) }
 
 // start runs fn in a goroutine for which Close waits. It returns false if the pool is closed.
 func (p *Pool) start(fn func(ctx context.Context)) bool {

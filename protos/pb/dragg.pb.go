@@ -8417,6 +8417,11 @@ type TaskRequest struct {
 	MaxCommitTs   uint64                 `protobuf:"varint,3,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"`       // the replica must have applied all decisions up to this timestamp
 	ReadOwnWrites bool                   `protobuf:"varint,4,opt,name=read_own_writes,json=readOwnWrites,proto3" json:"read_own_writes,omitempty"` // the transaction may have pending changes in the group
 	Tasks         []*Task                `protobuf:"bytes,5,rep,name=tasks,proto3" json:"tasks,omitempty"`
+	// Tasks of the next levels, which the group may also run. The frontier of each is the result of its parent, which is an index in tasks
+	// followed by ahead.
+	Ahead         []*Task  `protobuf:"bytes,6,rep,name=ahead,proto3" json:"ahead,omitempty"`
+	Parents       []uint32 `protobuf:"varint,7,rep,packed,name=parents,proto3" json:"parents,omitempty"`
+	Packed        bool     `protobuf:"varint,8,opt,name=packed,proto3" json:"packed,omitempty"` // the sender can read TaskResult.packed_values
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8486,9 +8491,30 @@ func (x *TaskRequest) GetTasks() []*Task {
 	return nil
 }
 
+func (x *TaskRequest) GetAhead() []*Task {
+	if x != nil {
+		return x.Ahead
+	}
+	return nil
+}
+
+func (x *TaskRequest) GetParents() []uint32 {
+	if x != nil {
+		return x.Parents
+	}
+	return nil
+}
+
+func (x *TaskRequest) GetPacked() bool {
+	if x != nil {
+		return x.Packed
+	}
+	return false
+}
+
 type TaskReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Results       []*TaskResult          `protobuf:"bytes,1,rep,name=results,proto3" json:"results,omitempty"`
+	Results       []*TaskResult          `protobuf:"bytes,1,rep,name=results,proto3" json:"results,omitempty"` // those of all tasks, and then those of the first tasks of ahead
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8530,6 +8556,399 @@ func (x *TaskReply) GetResults() []*TaskResult {
 	return nil
 }
 
+// ForwardedRequest is a request that a client has sent to an Alpha of another group, with what that Alpha has determined.
+type ForwardedRequest struct {
+	state             protoimpl.MessageState `protogen:"open.v1"`
+	Group             uint32                 `protobuf:"varint,1,opt,name=group,proto3" json:"group,omitempty"`
+	Request           []byte                 `protobuf:"bytes,2,opt,name=request,proto3" json:"request,omitempty"` // an api.Request
+	Sender            *Sender                `protobuf:"bytes,3,opt,name=sender,proto3" json:"sender,omitempty"`
+	StartTs           uint64                 `protobuf:"varint,4,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
+	MaxCommitTs       uint64                 `protobuf:"varint,5,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"`
+	NewestTs          uint64                 `protobuf:"varint,6,opt,name=newest_ts,json=newestTs,proto3" json:"newest_ts,omitempty"` // the newest snapshot when the request began
+	NewestMaxCommitTs uint64                 `protobuf:"varint,7,opt,name=newest_max_commit_ts,json=newestMaxCommitTs,proto3" json:"newest_max_commit_ts,omitempty"`
+	// See txn.Options.
+	Debug            bool `protobuf:"varint,8,opt,name=debug,proto3" json:"debug,omitempty"`
+	FloatFacets      bool `protobuf:"varint,9,opt,name=float_facets,json=floatFacets,proto3" json:"float_facets,omitempty"`
+	Profile          bool `protobuf:"varint,10,opt,name=profile,proto3" json:"profile,omitempty"`
+	ReturnPredicates bool `protobuf:"varint,11,opt,name=return_predicates,json=returnPredicates,proto3" json:"return_predicates,omitempty"`
+	// See txn.Limits.
+	TimeoutNs     int64 `protobuf:"varint,12,opt,name=timeout_ns,json=timeoutNs,proto3" json:"timeout_ns,omitempty"`
+	SlowQueryNs   int64 `protobuf:"varint,13,opt,name=slow_query_ns,json=slowQueryNs,proto3" json:"slow_query_ns,omitempty"`
+	Edges         int64 `protobuf:"varint,14,opt,name=edges,proto3" json:"edges,omitempty"`
+	MemoryBytes   int64 `protobuf:"varint,15,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
+	ResponseBytes int64 `protobuf:"varint,16,opt,name=response_bytes,json=responseBytes,proto3" json:"response_bytes,omitempty"`
+	RecurseDepth  int64 `protobuf:"varint,17,opt,name=recurse_depth,json=recurseDepth,proto3" json:"recurse_depth,omitempty"`
+	MutationEdges int64 `protobuf:"varint,18,opt,name=mutation_edges,json=mutationEdges,proto3" json:"mutation_edges,omitempty"`
+	MutationBytes int64 `protobuf:"varint,19,opt,name=mutation_bytes,json=mutationBytes,proto3" json:"mutation_bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ForwardedRequest) Reset() {
+	*x = ForwardedRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ForwardedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ForwardedRequest) ProtoMessage() {}
+
+func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
+func (*ForwardedRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+}
+
+func (x *ForwardedRequest) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetRequest() []byte {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
+func (x *ForwardedRequest) GetSender() *Sender {
+	if x != nil {
+		return x.Sender
+	}
+	return nil
+}
+
+func (x *ForwardedRequest) GetStartTs() uint64 {
+	if x != nil {
+		return x.StartTs
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetMaxCommitTs() uint64 {
+	if x != nil {
+		return x.MaxCommitTs
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetNewestTs() uint64 {
+	if x != nil {
+		return x.NewestTs
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetNewestMaxCommitTs() uint64 {
+	if x != nil {
+		return x.NewestMaxCommitTs
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetDebug() bool {
+	if x != nil {
+		return x.Debug
+	}
+	return false
+}
+
+func (x *ForwardedRequest) GetFloatFacets() bool {
+	if x != nil {
+		return x.FloatFacets
+	}
+	return false
+}
+
+func (x *ForwardedRequest) GetProfile() bool {
+	if x != nil {
+		return x.Profile
+	}
+	return false
+}
+
+func (x *ForwardedRequest) GetReturnPredicates() bool {
+	if x != nil {
+		return x.ReturnPredicates
+	}
+	return false
+}
+
+func (x *ForwardedRequest) GetTimeoutNs() int64 {
+	if x != nil {
+		return x.TimeoutNs
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetSlowQueryNs() int64 {
+	if x != nil {
+		return x.SlowQueryNs
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetEdges() int64 {
+	if x != nil {
+		return x.Edges
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetMemoryBytes() int64 {
+	if x != nil {
+		return x.MemoryBytes
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetResponseBytes() int64 {
+	if x != nil {
+		return x.ResponseBytes
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetRecurseDepth() int64 {
+	if x != nil {
+		return x.RecurseDepth
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetMutationEdges() int64 {
+	if x != nil {
+		return x.MutationEdges
+	}
+	return 0
+}
+
+func (x *ForwardedRequest) GetMutationBytes() int64 {
+	if x != nil {
+		return x.MutationBytes
+	}
+	return 0
+}
+
+// Sender is the encoding of access.Identity.
+type Sender struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	IsProgram     bool                   `protobuf:"varint,1,opt,name=is_program,json=isProgram,proto3" json:"is_program,omitempty"`
+	Token         []byte                 `protobuf:"bytes,2,opt,name=token,proto3" json:"token,omitempty"`
+	Namespace     uint64                 `protobuf:"varint,3,opt,name=namespace,proto3" json:"namespace,omitempty"`
+	Selects       bool                   `protobuf:"varint,4,opt,name=selects,proto3" json:"selects,omitempty"`
+	Host          string                 `protobuf:"bytes,5,opt,name=host,proto3" json:"host,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Sender) Reset() {
+	*x = Sender{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Sender) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Sender) ProtoMessage() {}
+
+func (x *Sender) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Sender.ProtoReflect.Descriptor instead.
+func (*Sender) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+}
+
+func (x *Sender) GetIsProgram() bool {
+	if x != nil {
+		return x.IsProgram
+	}
+	return false
+}
+
+func (x *Sender) GetToken() []byte {
+	if x != nil {
+		return x.Token
+	}
+	return nil
+}
+
+func (x *Sender) GetNamespace() uint64 {
+	if x != nil {
+		return x.Namespace
+	}
+	return 0
+}
+
+func (x *Sender) GetSelects() bool {
+	if x != nil {
+		return x.Selects
+	}
+	return false
+}
+
+func (x *Sender) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
+type ForwardedReply struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Declined bool                   `protobuf:"varint,1,opt,name=declined,proto3" json:"declined,omitempty"` // nothing was written, and the sender must execute the request itself
+	Response []byte                 `protobuf:"bytes,2,opt,name=response,proto3" json:"response,omitempty"`  // an api.Response without timestamps and token
+	Plan     string                 `protobuf:"bytes,3,opt,name=plan,proto3" json:"plan,omitempty"`          // only for a slow query
+	// The write set; see WriteReply.
+	Epochs        []uint64 `protobuf:"varint,4,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`
+	Keys          []uint64 `protobuf:"fixed64,5,rep,packed,name=keys,proto3" json:"keys,omitempty"`
+	Groups        []uint32 `protobuf:"varint,6,rep,packed,name=groups,proto3" json:"groups,omitempty"`
+	KnownGroups   []uint32 `protobuf:"varint,7,rep,packed,name=known_groups,json=knownGroups,proto3" json:"known_groups,omitempty"`
+	LeaseEnd      uint64   `protobuf:"varint,8,opt,name=lease_end,json=leaseEnd,proto3" json:"lease_end,omitempty"`              // see CommitRequest
+	Failure       string   `protobuf:"bytes,9,opt,name=failure,proto3" json:"failure,omitempty"`                                 // the error of the prewrite
+	FailureClass  uint32   `protobuf:"varint,10,opt,name=failure_class,json=failureClass,proto3" json:"failure_class,omitempty"` // a fault.Class
+	Retryable     bool     `protobuf:"varint,11,opt,name=retryable,proto3" json:"retryable,omitempty"`                           // a new transaction may succeed
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ForwardedReply) Reset() {
+	*x = ForwardedReply{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ForwardedReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ForwardedReply) ProtoMessage() {}
+
+func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
+func (*ForwardedReply) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+}
+
+func (x *ForwardedReply) GetDeclined() bool {
+	if x != nil {
+		return x.Declined
+	}
+	return false
+}
+
+func (x *ForwardedReply) GetResponse() []byte {
+	if x != nil {
+		return x.Response
+	}
+	return nil
+}
+
+func (x *ForwardedReply) GetPlan() string {
+	if x != nil {
+		return x.Plan
+	}
+	return ""
+}
+
+func (x *ForwardedReply) GetEpochs() []uint64 {
+	if x != nil {
+		return x.Epochs
+	}
+	return nil
+}
+
+func (x *ForwardedReply) GetKeys() []uint64 {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *ForwardedReply) GetGroups() []uint32 {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+func (x *ForwardedReply) GetKnownGroups() []uint32 {
+	if x != nil {
+		return x.KnownGroups
+	}
+	return nil
+}
+
+func (x *ForwardedReply) GetLeaseEnd() uint64 {
+	if x != nil {
+		return x.LeaseEnd
+	}
+	return 0
+}
+
+func (x *ForwardedReply) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
+func (x *ForwardedReply) GetFailureClass() uint32 {
+	if x != nil {
+		return x.FailureClass
+	}
+	return 0
+}
+
+func (x *ForwardedReply) GetRetryable() bool {
+	if x != nil {
+		return x.Retryable
+	}
+	return false
+}
+
 // Task is the encoding of task.Task, which explains the fields.
 type Task struct {
 	state         protoimpl.MessageState      `protogen:"open.v1"`
@@ -8560,7 +8979,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8572,7 +8991,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8585,7 +9004,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -8745,7 +9164,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8757,7 +9176,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8770,7 +9189,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -8793,7 +9212,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8805,7 +9224,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8818,7 +9237,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -8861,7 +9280,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8873,7 +9292,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8886,7 +9305,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -8921,7 +9340,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8933,7 +9352,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8946,7 +9365,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -8975,7 +9394,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8987,7 +9406,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9000,7 +9419,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -9042,7 +9461,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9054,7 +9473,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9067,7 +9486,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -9104,7 +9523,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9116,7 +9535,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9129,7 +9548,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -9179,16 +9598,17 @@ type TaskResult struct {
 	Facets        []*FacetRow            `protobuf:"bytes,7,rep,name=facets,proto3" json:"facets,omitempty"`
 	HasFacets     bool                   `protobuf:"varint,8,opt,name=has_facets,json=hasFacets,proto3" json:"has_facets,omitempty"`
 	Counts        []int64                `protobuf:"varint,9,rep,packed,name=counts,proto3" json:"counts,omitempty"`
-	Set           []byte                 `protobuf:"bytes,10,opt,name=set,proto3" json:"set,omitempty"`                               // encoded uid set
-	Lists         int64                  `protobuf:"varint,11,opt,name=lists,proto3" json:"lists,omitempty"`                          // number of posting lists that were read
-	CacheHits     int64                  `protobuf:"varint,12,opt,name=cache_hits,json=cacheHits,proto3" json:"cache_hits,omitempty"` // number of posting lists that were cached
+	Set           []byte                 `protobuf:"bytes,10,opt,name=set,proto3" json:"set,omitempty"`                                       // encoded uid set
+	Lists         int64                  `protobuf:"varint,11,opt,name=lists,proto3" json:"lists,omitempty"`                                  // number of posting lists that were read
+	CacheHits     int64                  `protobuf:"varint,12,opt,name=cache_hits,json=cacheHits,proto3" json:"cache_hits,omitempty"`         // number of posting lists that were cached
+	PackedValues  []byte                 `protobuf:"bytes,13,opt,name=packed_values,json=packedValues,proto3" json:"packed_values,omitempty"` // replaces values: each value after its length as a varint
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9200,7 +9620,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9213,7 +9633,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -9300,6 +9720,13 @@ func (x *TaskResult) GetCacheHits() int64 {
 	return 0
 }
 
+func (x *TaskResult) GetPackedValues() []byte {
+	if x != nil {
+		return x.PackedValues
+	}
+	return nil
+}
+
 type FacetRow struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Facets        []*Facet               `protobuf:"bytes,1,rep,name=facets,proto3" json:"facets,omitempty"`
@@ -9309,7 +9736,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9321,7 +9748,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9334,7 +9761,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -9363,7 +9790,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9375,7 +9802,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9388,7 +9815,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -9470,7 +9897,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9482,7 +9909,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9495,7 +9922,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -9529,7 +9956,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9541,7 +9968,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9554,7 +9981,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -9652,7 +10079,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9664,7 +10091,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9677,7 +10104,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Value) GetType() uint32 {
@@ -9704,7 +10131,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9716,7 +10143,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9729,7 +10156,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Facet) GetKey() string {
@@ -9759,7 +10186,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9771,7 +10198,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9784,7 +10211,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -9835,7 +10262,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9847,7 +10274,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9860,7 +10287,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -9910,7 +10337,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9922,7 +10349,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9935,7 +10362,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -9984,7 +10411,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9996,7 +10423,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10009,7 +10436,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -10094,7 +10521,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10106,7 +10533,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10119,7 +10546,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -10166,7 +10593,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10178,7 +10605,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10191,7 +10618,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -10245,7 +10672,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10257,7 +10684,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10270,7 +10697,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -10292,7 +10719,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10304,7 +10731,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10317,7 +10744,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -10362,7 +10789,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10374,7 +10801,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10387,7 +10814,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -10449,7 +10876,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10461,7 +10888,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10474,7 +10901,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -10552,7 +10979,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10564,7 +10991,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10577,7 +11004,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -10616,7 +11043,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10628,7 +11055,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10641,7 +11068,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 type HomeLease struct {
@@ -10654,7 +11081,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10666,7 +11093,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10679,7 +11106,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -11457,15 +11884,60 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06values\x18\x01 \x01(\x04R\x06values\x12\x17\n" +
 	"\aread_ns\x18\x02 \x01(\x03R\x06readNs\x12\x18\n" +
 	"\arefusal\x18\x03 \x01(\tR\arefusal\x12'\n" +
-	"\x0funsuitable_node\x18\x04 \x01(\x04R\x0eunsuitableNode\"\xab\x01\n" +
+	"\x0funsuitable_node\x18\x04 \x01(\x04R\x0eunsuitableNode\"\x80\x02\n" +
 	"\vTaskRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x17\n" +
 	"\aread_ts\x18\x02 \x01(\x04R\x06readTs\x12\"\n" +
 	"\rmax_commit_ts\x18\x03 \x01(\x04R\vmaxCommitTs\x12&\n" +
 	"\x0fread_own_writes\x18\x04 \x01(\bR\rreadOwnWrites\x12!\n" +
-	"\x05tasks\x18\x05 \x03(\v2\v.dragg.TaskR\x05tasks\"8\n" +
+	"\x05tasks\x18\x05 \x03(\v2\v.dragg.TaskR\x05tasks\x12!\n" +
+	"\x05ahead\x18\x06 \x03(\v2\v.dragg.TaskR\x05ahead\x12\x18\n" +
+	"\aparents\x18\a \x03(\rR\aparents\x12\x16\n" +
+	"\x06packed\x18\b \x01(\bR\x06packed\"8\n" +
 	"\tTaskReply\x12+\n" +
-	"\aresults\x18\x01 \x03(\v2\x11.dragg.TaskResultR\aresults\"\xfd\x05\n" +
+	"\aresults\x18\x01 \x03(\v2\x11.dragg.TaskResultR\aresults\"\x8c\x05\n" +
+	"\x10ForwardedRequest\x12\x14\n" +
+	"\x05group\x18\x01 \x01(\rR\x05group\x12\x18\n" +
+	"\arequest\x18\x02 \x01(\fR\arequest\x12%\n" +
+	"\x06sender\x18\x03 \x01(\v2\r.dragg.SenderR\x06sender\x12\x19\n" +
+	"\bstart_ts\x18\x04 \x01(\x04R\astartTs\x12\"\n" +
+	"\rmax_commit_ts\x18\x05 \x01(\x04R\vmaxCommitTs\x12\x1b\n" +
+	"\tnewest_ts\x18\x06 \x01(\x04R\bnewestTs\x12/\n" +
+	"\x14newest_max_commit_ts\x18\a \x01(\x04R\x11newestMaxCommitTs\x12\x14\n" +
+	"\x05debug\x18\b \x01(\bR\x05debug\x12!\n" +
+	"\ffloat_facets\x18\t \x01(\bR\vfloatFacets\x12\x18\n" +
+	"\aprofile\x18\n" +
+	" \x01(\bR\aprofile\x12+\n" +
+	"\x11return_predicates\x18\v \x01(\bR\x10returnPredicates\x12\x1d\n" +
+	"\n" +
+	"timeout_ns\x18\f \x01(\x03R\ttimeoutNs\x12\"\n" +
+	"\rslow_query_ns\x18\r \x01(\x03R\vslowQueryNs\x12\x14\n" +
+	"\x05edges\x18\x0e \x01(\x03R\x05edges\x12!\n" +
+	"\fmemory_bytes\x18\x0f \x01(\x03R\vmemoryBytes\x12%\n" +
+	"\x0eresponse_bytes\x18\x10 \x01(\x03R\rresponseBytes\x12#\n" +
+	"\rrecurse_depth\x18\x11 \x01(\x03R\frecurseDepth\x12%\n" +
+	"\x0emutation_edges\x18\x12 \x01(\x03R\rmutationEdges\x12%\n" +
+	"\x0emutation_bytes\x18\x13 \x01(\x03R\rmutationBytes\"\x89\x01\n" +
+	"\x06Sender\x12\x1d\n" +
+	"\n" +
+	"is_program\x18\x01 \x01(\bR\tisProgram\x12\x14\n" +
+	"\x05token\x18\x02 \x01(\fR\x05token\x12\x1c\n" +
+	"\tnamespace\x18\x03 \x01(\x04R\tnamespace\x12\x18\n" +
+	"\aselects\x18\x04 \x01(\bR\aselects\x12\x12\n" +
+	"\x04host\x18\x05 \x01(\tR\x04host\"\xbd\x02\n" +
+	"\x0eForwardedReply\x12\x1a\n" +
+	"\bdeclined\x18\x01 \x01(\bR\bdeclined\x12\x1a\n" +
+	"\bresponse\x18\x02 \x01(\fR\bresponse\x12\x12\n" +
+	"\x04plan\x18\x03 \x01(\tR\x04plan\x12\x16\n" +
+	"\x06epochs\x18\x04 \x03(\x04R\x06epochs\x12\x12\n" +
+	"\x04keys\x18\x05 \x03(\x06R\x04keys\x12\x16\n" +
+	"\x06groups\x18\x06 \x03(\rR\x06groups\x12!\n" +
+	"\fknown_groups\x18\a \x03(\rR\vknownGroups\x12\x1b\n" +
+	"\tlease_end\x18\b \x01(\x04R\bleaseEnd\x12\x18\n" +
+	"\afailure\x18\t \x01(\tR\afailure\x12#\n" +
+	"\rfailure_class\x18\n" +
+	" \x01(\rR\ffailureClass\x12\x1c\n" +
+	"\tretryable\x18\v \x01(\bR\tretryable\"\xfd\x05\n" +
 	"\x04Task\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -11520,7 +11992,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\bchildren\x18\x02 \x03(\v2\x10.dragg.FacetTreeR\bchildren\x12\x12\n" +
 	"\x04func\x18\x03 \x01(\tR\x04func\x12\x10\n" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x10\n" +
-	"\x03arg\x18\x05 \x01(\tR\x03arg\"\xd3\x02\n" +
+	"\x03arg\x18\x05 \x01(\tR\x03arg\"\xf8\x02\n" +
 	"\n" +
 	"TaskResult\x12\x18\n" +
 	"\aoffsets\x18\x01 \x03(\rR\aoffsets\x12\x18\n" +
@@ -11538,7 +12010,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x01(\fR\x03set\x12\x14\n" +
 	"\x05lists\x18\v \x01(\x03R\x05lists\x12\x1d\n" +
 	"\n" +
-	"cache_hits\x18\f \x01(\x03R\tcacheHits\"0\n" +
+	"cache_hits\x18\f \x01(\x03R\tcacheHits\x12#\n" +
+	"\rpacked_values\x18\r \x01(\fR\fpackedValues\"0\n" +
 	"\bFacetRow\x12$\n" +
 	"\x06facets\x18\x01 \x03(\v2\f.dragg.FacetR\x06facets\"\xa3\x02\n" +
 	"\fWriteRequest\x12\x14\n" +
@@ -11720,11 +12193,12 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\aConfirm\x12\x15.dragg.ConfirmRequest\x1a\x13.dragg.ConfirmReply2l\n" +
 	"\x06Backup\x121\n" +
 	"\x04Read\x12\x14.dragg.BackupRequest\x1a\x11.dragg.BackupPart0\x01\x12/\n" +
-	"\x05Write\x12\x11.dragg.BackupPart\x1a\x13.dragg.RestoreReply2\xaf\x04\n" +
+	"\x05Write\x12\x11.dragg.BackupPart\x1a\x13.dragg.RestoreReply2\xea\x04\n" +
 	"\x04Peer\x122\n" +
 	"\bPrewrite\x12\x13.dragg.WriteRequest\x1a\x11.dragg.WriteReply\x122\n" +
 	"\x05Close\x12\x16.dragg.CloseTxnRequest\x1a\x11.dragg.WriteReply\x12+\n" +
-	"\x03Run\x12\x12.dragg.TaskRequest\x1a\x10.dragg.TaskReply\x125\n" +
+	"\x03Run\x12\x12.dragg.TaskRequest\x1a\x10.dragg.TaskReply\x129\n" +
+	"\aExecute\x12\x17.dragg.ForwardedRequest\x1a\x15.dragg.ForwardedReply\x125\n" +
 	"\aInspect\x12\x15.dragg.InspectRequest\x1a\x13.dragg.InspectReply\x12.\n" +
 	"\x04Copy\x12\x12.dragg.CopyRequest\x1a\x10.dragg.CopyChunk0\x01\x12/\n" +
 	"\x06Digest\x12\x12.dragg.CopyRequest\x1a\x11.dragg.CopyDigest\x12C\n" +
@@ -11758,7 +12232,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 148)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 151)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -11871,46 +12345,49 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*Survey)(nil),                // 108: dragg.Survey
 	(*TaskRequest)(nil),           // 109: dragg.TaskRequest
 	(*TaskReply)(nil),             // 110: dragg.TaskReply
-	(*Task)(nil),                  // 111: dragg.Task
-	(*TextFrequencies)(nil),       // 112: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 113: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 114: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 115: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 116: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 117: dragg.FacetSelection
-	(*FacetTree)(nil),             // 118: dragg.FacetTree
-	(*TaskResult)(nil),            // 119: dragg.TaskResult
-	(*FacetRow)(nil),              // 120: dragg.FacetRow
-	(*WriteRequest)(nil),          // 121: dragg.WriteRequest
-	(*WriteStep)(nil),             // 122: dragg.WriteStep
-	(*Edge)(nil),                  // 123: dragg.Edge
-	(*Value)(nil),                 // 124: dragg.Value
-	(*Facet)(nil),                 // 125: dragg.Facet
-	(*WriteReply)(nil),            // 126: dragg.WriteReply
-	(*LostWrite)(nil),             // 127: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 128: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 129: dragg.Greeting
-	(*PullRequest)(nil),           // 130: dragg.PullRequest
-	(*Window)(nil),                // 131: dragg.Window
-	(*SiteCopyRequest)(nil),       // 132: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 133: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 134: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 135: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 136: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 137: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 138: dragg.HomeLease
-	nil,                           // 139: dragg.Topology.HomesEntry
-	nil,                           // 140: dragg.Topology.ResolversEntry
-	nil,                           // 141: dragg.AlterReply.SeqsEntry
-	nil,                           // 142: dragg.MoveReply.SeqsEntry
-	nil,                           // 143: dragg.RemoveReply.SeqsEntry
-	nil,                           // 144: dragg.ZeroState.LeadersEntry
-	nil,                           // 145: dragg.ZeroState.LastDropsEntry
-	nil,                           // 146: dragg.ZeroState.BusyEntry
-	nil,                           // 147: dragg.CallPart.TraceEntry
-	nil,                           // 148: dragg.Task.FrequenciesEntry
-	nil,                           // 149: dragg.PullRequest.HasEntry
-	nil,                           // 150: dragg.Window.HasEntry
+	(*ForwardedRequest)(nil),      // 111: dragg.ForwardedRequest
+	(*Sender)(nil),                // 112: dragg.Sender
+	(*ForwardedReply)(nil),        // 113: dragg.ForwardedReply
+	(*Task)(nil),                  // 114: dragg.Task
+	(*TextFrequencies)(nil),       // 115: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 116: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 117: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 118: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 119: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 120: dragg.FacetSelection
+	(*FacetTree)(nil),             // 121: dragg.FacetTree
+	(*TaskResult)(nil),            // 122: dragg.TaskResult
+	(*FacetRow)(nil),              // 123: dragg.FacetRow
+	(*WriteRequest)(nil),          // 124: dragg.WriteRequest
+	(*WriteStep)(nil),             // 125: dragg.WriteStep
+	(*Edge)(nil),                  // 126: dragg.Edge
+	(*Value)(nil),                 // 127: dragg.Value
+	(*Facet)(nil),                 // 128: dragg.Facet
+	(*WriteReply)(nil),            // 129: dragg.WriteReply
+	(*LostWrite)(nil),             // 130: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 131: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 132: dragg.Greeting
+	(*PullRequest)(nil),           // 133: dragg.PullRequest
+	(*Window)(nil),                // 134: dragg.Window
+	(*SiteCopyRequest)(nil),       // 135: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 136: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 137: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 138: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 139: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 140: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 141: dragg.HomeLease
+	nil,                           // 142: dragg.Topology.HomesEntry
+	nil,                           // 143: dragg.Topology.ResolversEntry
+	nil,                           // 144: dragg.AlterReply.SeqsEntry
+	nil,                           // 145: dragg.MoveReply.SeqsEntry
+	nil,                           // 146: dragg.RemoveReply.SeqsEntry
+	nil,                           // 147: dragg.ZeroState.LeadersEntry
+	nil,                           // 148: dragg.ZeroState.LastDropsEntry
+	nil,                           // 149: dragg.ZeroState.BusyEntry
+	nil,                           // 150: dragg.CallPart.TraceEntry
+	nil,                           // 151: dragg.Task.FrequenciesEntry
+	nil,                           // 152: dragg.PullRequest.HasEntry
+	nil,                           // 153: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -11940,8 +12417,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	139, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	140, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	142, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	143, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -11958,7 +12435,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	141, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	144, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	33,  // 48: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -11968,7 +12445,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	39,  // 52: dragg.MoveStep.destination:type_name -> dragg.Digest
 	1,   // 53: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	33,  // 54: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	142, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	145, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	41,  // 56: dragg.Event.decision:type_name -> dragg.Decision
 	42,  // 57: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	43,  // 58: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -11979,14 +12456,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	17,  // 63: dragg.Event.site:type_name -> dragg.OwnSite
 	33,  // 64: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	40,  // 65: dragg.StreamBatch.events:type_name -> dragg.Event
-	143, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	146, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	47,  // 67: dragg.ZeroState.members:type_name -> dragg.Member
 	33,  // 68: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	31,  // 69: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	53,  // 70: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	54,  // 71: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	47,  // 72: dragg.ZeroState.removed:type_name -> dragg.Member
-	144, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	147, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	49,  // 74: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	64,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	65,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -11996,10 +12473,10 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 80: dragg.ZeroState.access:type_name -> dragg.Access
 	4,   // 81: dragg.ZeroState.followers:type_name -> dragg.Follower
 	17,  // 82: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	145, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	148, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	47,  // 84: dragg.ZeroState.joining:type_name -> dragg.Member
 	63,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	146, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	149, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	40,  // 87: dragg.GroupStream.events:type_name -> dragg.Event
 	57,  // 88: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	44,  // 89: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -12022,12 +12499,12 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	63,  // 106: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
 	47,  // 107: dragg.IdentifyReply.zeros:type_name -> dragg.Member
 	80,  // 108: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	147, // 109: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	150, // 109: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
 	89,  // 110: dragg.Transaction.changes:type_name -> dragg.Change
 	97,  // 111: dragg.Transaction.schema:type_name -> dragg.SchemaChange
 	90,  // 112: dragg.Change.before:type_name -> dragg.Object
 	90,  // 113: dragg.Change.after:type_name -> dragg.Object
-	123, // 114: dragg.Change.edge:type_name -> dragg.Edge
+	126, // 114: dragg.Change.edge:type_name -> dragg.Edge
 	91,  // 115: dragg.Object.facets:type_name -> dragg.ObjectFacet
 	88,  // 116: dragg.BackupPart.transactions:type_name -> dragg.Transaction
 	94,  // 117: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
@@ -12039,124 +12516,128 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	97,  // 123: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
 	39,  // 124: dragg.CopyDigest.digest:type_name -> dragg.Digest
 	108, // 125: dragg.InspectReply.survey:type_name -> dragg.Survey
-	111, // 126: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	119, // 127: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	116, // 128: dragg.Task.func:type_name -> dragg.TaskFunc
-	117, // 129: dragg.Task.facets:type_name -> dragg.FacetSelection
-	115, // 130: dragg.Task.edges:type_name -> dragg.TaskQuota
-	115, // 131: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	114, // 132: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	113, // 133: dragg.Task.search:type_name -> dragg.VectorSearch
-	148, // 134: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	118, // 135: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	118, // 136: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	120, // 137: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	125, // 138: dragg.FacetRow.facets:type_name -> dragg.Facet
-	122, // 139: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	123, // 140: dragg.WriteStep.edges:type_name -> dragg.Edge
-	124, // 141: dragg.Edge.value:type_name -> dragg.Value
-	125, // 142: dragg.Edge.facets:type_name -> dragg.Facet
-	124, // 143: dragg.Facet.value:type_name -> dragg.Value
-	127, // 144: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	123, // 145: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 146: dragg.Greeting.topology:type_name -> dragg.Topology
-	149, // 147: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	97,  // 148: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	123, // 149: dragg.Window.edges:type_name -> dragg.Edge
-	150, // 150: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	123, // 151: dragg.SiteDigest.found:type_name -> dragg.Edge
-	112, // 152: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 153: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	70,  // 154: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 155: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	72,  // 156: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	74,  // 157: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 158: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	76,  // 159: dragg.Zero.State:input_type -> dragg.StateRequest
-	77,  // 160: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 161: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 162: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 163: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 164: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 165: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 166: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 167: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 168: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	66,  // 169: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	68,  // 170: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	79,  // 171: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	81,  // 172: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	83,  // 173: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	87,  // 174: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	85,  // 175: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	92,  // 176: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	93,  // 177: dragg.Backup.Write:input_type -> dragg.BackupPart
-	121, // 178: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	128, // 179: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	109, // 180: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	106, // 181: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	103, // 182: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	103, // 183: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	66,  // 184: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	101, // 185: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	100, // 186: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	101, // 187: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	98,  // 188: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	129, // 189: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	130, // 190: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	132, // 191: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	133, // 192: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	135, // 193: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	137, // 194: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	135, // 195: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 196: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	71,  // 197: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 198: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	73,  // 199: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	75,  // 200: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 201: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 202: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 203: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	78,  // 204: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 205: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 206: dragg.Zero.Move:output_type -> dragg.MoveReply
-	78,  // 207: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 208: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 209: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	78,  // 210: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 211: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	67,  // 212: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	69,  // 213: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 214: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	82,  // 215: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	84,  // 216: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	88,  // 217: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	86,  // 218: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	93,  // 219: dragg.Backup.Read:output_type -> dragg.BackupPart
-	96,  // 220: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	126, // 221: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	126, // 222: dragg.Peer.Close:output_type -> dragg.WriteReply
-	110, // 223: dragg.Peer.Run:output_type -> dragg.TaskReply
-	107, // 224: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	104, // 225: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	105, // 226: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	67,  // 227: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	102, // 228: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	102, // 229: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	102, // 230: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	99,  // 231: dragg.Jobs.Find:output_type -> dragg.JobReply
-	129, // 232: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	131, // 233: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	131, // 234: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	134, // 235: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	136, // 236: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	138, // 237: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	136, // 238: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	196, // [196:239] is the sub-list for method output_type
-	153, // [153:196] is the sub-list for method input_type
-	153, // [153:153] is the sub-list for extension type_name
-	153, // [153:153] is the sub-list for extension extendee
-	0,   // [0:153] is the sub-list for field type_name
+	114, // 126: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	114, // 127: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	122, // 128: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	112, // 129: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	119, // 130: dragg.Task.func:type_name -> dragg.TaskFunc
+	120, // 131: dragg.Task.facets:type_name -> dragg.FacetSelection
+	118, // 132: dragg.Task.edges:type_name -> dragg.TaskQuota
+	118, // 133: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	117, // 134: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	116, // 135: dragg.Task.search:type_name -> dragg.VectorSearch
+	151, // 136: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	121, // 137: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	121, // 138: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	123, // 139: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	128, // 140: dragg.FacetRow.facets:type_name -> dragg.Facet
+	125, // 141: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	126, // 142: dragg.WriteStep.edges:type_name -> dragg.Edge
+	127, // 143: dragg.Edge.value:type_name -> dragg.Value
+	128, // 144: dragg.Edge.facets:type_name -> dragg.Facet
+	127, // 145: dragg.Facet.value:type_name -> dragg.Value
+	130, // 146: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	126, // 147: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 148: dragg.Greeting.topology:type_name -> dragg.Topology
+	152, // 149: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	97,  // 150: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	126, // 151: dragg.Window.edges:type_name -> dragg.Edge
+	153, // 152: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	126, // 153: dragg.SiteDigest.found:type_name -> dragg.Edge
+	115, // 154: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 155: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	70,  // 156: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 157: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	72,  // 158: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	74,  // 159: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 160: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	76,  // 161: dragg.Zero.State:input_type -> dragg.StateRequest
+	77,  // 162: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 163: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 164: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 165: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 166: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 167: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 168: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 169: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 170: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	66,  // 171: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	68,  // 172: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	79,  // 173: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	81,  // 174: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	83,  // 175: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	87,  // 176: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	85,  // 177: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	92,  // 178: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	93,  // 179: dragg.Backup.Write:input_type -> dragg.BackupPart
+	124, // 180: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	131, // 181: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	109, // 182: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	111, // 183: dragg.Peer.Execute:input_type -> dragg.ForwardedRequest
+	106, // 184: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	103, // 185: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	103, // 186: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	66,  // 187: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	101, // 188: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	100, // 189: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	101, // 190: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	98,  // 191: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	132, // 192: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	133, // 193: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	135, // 194: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	136, // 195: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	138, // 196: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	140, // 197: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	138, // 198: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 199: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	71,  // 200: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 201: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	73,  // 202: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	75,  // 203: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 204: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 205: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 206: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	78,  // 207: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 208: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 209: dragg.Zero.Move:output_type -> dragg.MoveReply
+	78,  // 210: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 211: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 212: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	78,  // 213: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 214: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	67,  // 215: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	69,  // 216: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	79,  // 217: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	82,  // 218: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	84,  // 219: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	88,  // 220: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	86,  // 221: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	93,  // 222: dragg.Backup.Read:output_type -> dragg.BackupPart
+	96,  // 223: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	129, // 224: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	129, // 225: dragg.Peer.Close:output_type -> dragg.WriteReply
+	110, // 226: dragg.Peer.Run:output_type -> dragg.TaskReply
+	113, // 227: dragg.Peer.Execute:output_type -> dragg.ForwardedReply
+	107, // 228: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	104, // 229: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	105, // 230: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	67,  // 231: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	102, // 232: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	102, // 233: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	102, // 234: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	99,  // 235: dragg.Jobs.Find:output_type -> dragg.JobReply
+	132, // 236: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	134, // 237: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	134, // 238: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	137, // 239: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	139, // 240: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	141, // 241: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	139, // 242: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	199, // [199:243] is the sub-list for method output_type
+	155, // [155:199] is the sub-list for method input_type
+	155, // [155:155] is the sub-list for extension type_name
+	155, // [155:155] is the sub-list for extension extendee
+	0,   // [0:155] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -12170,7 +12651,7 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   148,
+			NumMessages:   151,
 			NumExtensions: 0,
 			NumServices:   10,
 		},

@@ -1321,6 +1321,7 @@ const (
 	Peer_Prewrite_FullMethodName      = "/dragg.Peer/Prewrite"
 	Peer_Close_FullMethodName         = "/dragg.Peer/Close"
 	Peer_Run_FullMethodName           = "/dragg.Peer/Run"
+	Peer_Execute_FullMethodName       = "/dragg.Peer/Execute"
 	Peer_Inspect_FullMethodName       = "/dragg.Peer/Inspect"
 	Peer_Copy_FullMethodName          = "/dragg.Peer/Copy"
 	Peer_Digest_FullMethodName        = "/dragg.Peer/Digest"
@@ -1339,6 +1340,8 @@ type PeerClient interface {
 	Close(ctx context.Context, in *CloseTxnRequest, opts ...grpc.CallOption) (*WriteReply, error)
 	// Run executes read tasks. Any member of the group can respond.
 	Run(ctx context.Context, in *TaskRequest, opts ...grpc.CallOption) (*TaskReply, error)
+	// Execute runs a client's query and prewrites its mutations. Any member of the group can respond.
+	Execute(ctx context.Context, in *ForwardedRequest, opts ...grpc.CallOption) (*ForwardedReply, error)
 	// Inspect reports whether a predicate has data, and whether its values can be converted to another type.
 	Inspect(ctx context.Context, in *InspectRequest, opts ...grpc.CallOption) (*InspectReply, error)
 	// Copy streams a part of a tablet copy. Any member of the group can respond.
@@ -1387,6 +1390,16 @@ func (c *peerClient) Run(ctx context.Context, in *TaskRequest, opts ...grpc.Call
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(TaskReply)
 	err := c.cc.Invoke(ctx, Peer_Run_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *peerClient) Execute(ctx context.Context, in *ForwardedRequest, opts ...grpc.CallOption) (*ForwardedReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ForwardedReply)
+	err := c.cc.Invoke(ctx, Peer_Execute_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -1508,6 +1521,8 @@ type PeerServer interface {
 	Close(context.Context, *CloseTxnRequest) (*WriteReply, error)
 	// Run executes read tasks. Any member of the group can respond.
 	Run(context.Context, *TaskRequest) (*TaskReply, error)
+	// Execute runs a client's query and prewrites its mutations. Any member of the group can respond.
+	Execute(context.Context, *ForwardedRequest) (*ForwardedReply, error)
 	// Inspect reports whether a predicate has data, and whether its values can be converted to another type.
 	Inspect(context.Context, *InspectRequest) (*InspectReply, error)
 	// Copy streams a part of a tablet copy. Any member of the group can respond.
@@ -1540,6 +1555,9 @@ func (UnimplementedPeerServer) Close(context.Context, *CloseTxnRequest) (*WriteR
 }
 func (UnimplementedPeerServer) Run(context.Context, *TaskRequest) (*TaskReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Run not implemented")
+}
+func (UnimplementedPeerServer) Execute(context.Context, *ForwardedRequest) (*ForwardedReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Execute not implemented")
 }
 func (UnimplementedPeerServer) Inspect(context.Context, *InspectRequest) (*InspectReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Inspect not implemented")
@@ -1633,6 +1651,24 @@ func _Peer_Run_Handler(srv interface{}, ctx context.Context, dec func(interface{
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(PeerServer).Run(ctx, req.(*TaskRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Peer_Execute_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ForwardedRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PeerServer).Execute(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Peer_Execute_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PeerServer).Execute(ctx, req.(*ForwardedRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -1753,6 +1789,10 @@ var Peer_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Run",
 			Handler:    _Peer_Run_Handler,
+		},
+		{
+			MethodName: "Execute",
+			Handler:    _Peer_Execute_Handler,
 		},
 		{
 			MethodName: "Inspect",

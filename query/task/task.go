@@ -7,6 +7,8 @@ package task
 
 import (
 	"context"
+	"iter"
+	"slices"
 
 	"dragg/dql"
 	"dragg/graph"
@@ -73,6 +75,24 @@ type Task struct {
 	Frequencies Frequencies
 	// Limits bounds the results of the whole batch.
 	Limits Limits
+	// Next is the level whose frontier will be the graph nodes that a Match or Edges task finds. It may be nil, and a runner may ignore it.
+	Next Level
+}
+
+// Level is a level of a query that has not begun.
+type Level interface {
+	// Tasks returns tasks that the level will probably have, without their frontier and limits. They only read fields; see SameField.
+	Tasks() iter.Seq[Task]
+}
+
+// SameField reports whether two tasks read the same field of the same graph nodes, so that the result of one is valid for the other.
+func SameField(a, b *Task) bool {
+	return a.Kind == b.Kind && a.Predicate == b.Predicate && a.Reverse == b.Reverse && a.Page == b.Page && a.Facets == b.Facets &&
+		a.Distinct == b.Distinct && a.readsField() && b.readsField() && slices.Equal(a.Langs, b.Langs) && slices.Equal(a.Frontier, b.Frontier)
+}
+
+func (t *Task) readsField() bool {
+	return t.Kind <= Counts && t.Func.Name == "" && t.TopN == TopN{} && !t.Optional && !t.IsPart
 }
 
 // IsRanking reports whether t is a ranking: a search for the graph nodes with the nearest vectors or the best texts.
