@@ -268,6 +268,7 @@ func (n *Node) Run(ctx context.Context) error {
 	eg.Go(func() error { return n.raft.Run(runCtx) })
 	eg.Go(func() error { return n.leader.Run(runCtx) })
 	eg.Go(func() error { return n.leader.ReportSamples(runCtx) })
+	eg.Go(func() error { return n.leader.ReportDemand(runCtx) })
 	if n.raftSender != nil {
 		eg.Go(func() error { return n.raftSender.Run(runCtx) })
 	}

@@ -30,14 +30,18 @@ type ClientConfig struct {
 // Client calls the leading Zero over gRPC. It tries one Zero after the other until it finds the leader. It is safe for
 // concurrent use.
 type Client struct {
-	cfg    ClientConfig
-	picker NodePicker
+	cfg       ClientConfig
+	picker    NodePicker
+	witnesses witnesses
 
 	mu        sync.Mutex
 	addresses []string // guarded by mu
 }
 
-var _ Zero = (*Client)(nil)
+var (
+	_ Zero         = (*Client)(nil)
+	_ DemandStream = (*Client)(nil)
+)
 
 // NewClient returns a client. The caller must close the pool.
 func NewClient(cfg ClientConfig) *Client {
@@ -141,9 +145,7 @@ func leaderError(ctx context.Context, unknown bool, err error) error {
 
 // Timestamps implements Allocator.
 func (c *Client) Timestamps(ctx context.Context, n uint32) (first, maxCommitTs graph.Timestamp, err error) {
-	r, err := callLeader(ctx, c, c.defaultCall(), func(ctx context.Context, z pb.ZeroClient) (*pb.TimestampsReply, error) {
-		return z.Timestamps(ctx, &pb.TimestampsRequest{Count: n})
-	})
+	r, err := c.timestamps(ctx, n)
 	return graph.Timestamp(r.GetFirst()), graph.Timestamp(r.GetMaxCommitTs()), err
 }
 
@@ -198,6 +200,23 @@ func (c *Client) State(ctx context.Context) (*pb.ZeroState, error) {
 // Stream implements EventStream. It returns an error if the leading Zero fails or loses its leadership. The next call then
 // finds the new leader.
 func (c *Client) Stream(ctx context.Context, g graph.GroupID, seq uint64, send func(*pb.StreamBatch) error) error {
+	return c.stream(ctx, &pb.StreamRequest{Group: uint32(g), AfterSeq: seq}, send)
+}
+
+// StreamOnDemand implements DemandStream.
+func (c *Client) StreamOnDemand(ctx context.Context, g graph.GroupID, seq uint64, send func(*pb.StreamBatch) error) error {
+	return c.stream(ctx, &pb.StreamRequest{Group: uint32(g), AfterSeq: seq, OnDemand: true}, send)
+}
+
+// Demand implements DemandStream.
+func (c *Client) Demand(ctx context.Context, g graph.GroupID) error {
+	_, err := callLeader(ctx, c, callOptions{}, func(ctx context.Context, z pb.ZeroClient) (*pb.AckReply, error) {
+		return z.Demand(ctx, &pb.DemandRequest{Group: uint32(g)})
+	})
+	return err
+}
+
+func (c *Client) stream(ctx context.Context, r *pb.StreamRequest, send func(*pb.StreamBatch) error) error {
 	address := c.picker.Pick(c.knownAddresses())
 	conn, err := c.cfg.Pool.Conn(address)
 	if err != nil {
@@ -205,7 +224,7 @@ func (c *Client) Stream(ctx context.Context, g graph.GroupID, seq uint64, send f
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	in, err := pb.NewZeroClient(conn).Stream(ctx, &pb.StreamRequest{Group: uint32(g), AfterSeq: seq})
+	in, err := pb.NewZeroClient(conn).Stream(ctx, r)
 	if err == nil {
 		q, ended := eventQueue{make(chan *pb.StreamBatch, 1024)}, make(chan error, 1)
 		go func() { ended <- q.receive(ctx, in.Recv) }() // this goroutine ends with the stream, or when ctx ends

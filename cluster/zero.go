@@ -70,6 +70,14 @@ type EventStream interface {
 	Report(ctx context.Context, r *pb.GroupReport) error
 }
 
+// DemandStream is implemented by an EventStream whose batches cross a network.
+type DemandStream interface {
+	// StreamOnDemand is like EventStream.Stream, but delivers fewer and larger batches while there is no demand.
+	StreamOnDemand(ctx context.Context, group graph.GroupID, seq uint64, send func(*pb.StreamBatch) error) error
+	// Demand reports that a replica of the group has readers. It lasts for a second.
+	Demand(ctx context.Context, group graph.GroupID) error
+}
+
 // Zero is the coordinator as used by an Alpha. zero.Server implements it in the same process, and Client over gRPC.
 type Zero interface {
 	Allocator

@@ -3,6 +3,7 @@ package raftgroup
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -57,7 +58,11 @@ func (g *Group) proposeBatch(p proposal) {
 		bytes += len(p.cmd)
 		return bytes >= maxBatchBytes
 	})
-	err := g.stepper.propose(entriesOf(g.proposals.node, batch))
+	propose := g.stepper.proposeLazy
+	if slices.ContainsFunc(batch, func(p proposal) bool { return !p.isLazy }) {
+		propose = g.stepper.propose
+	}
+	err := propose(entriesOf(g.proposals.node, batch))
 	if err == nil {
 		g.proposals.recordAppended(batch, g.stepper.view.term)
 		return

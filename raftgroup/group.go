@@ -133,7 +133,7 @@ type Group struct {
 	cfg         Config
 	machine     fsm.Machine
 	log         *raftlog.Log
-	stepper     *stepper // used only by drive, except for the field tail
+	stepper     *stepper // used only by drive, except for the fields tail and term
 	proposals   *proposals
 	propose     chan proposal
 	collector   *groupcommit.Collector[proposal]
@@ -250,6 +250,9 @@ func (g *Group) Status() Status {
 	return s
 }
 
+// Term returns the newest term of this member. Unlike Status, it changes before the member sends any message of that term, such as a vote.
+func (g *Group) Term() uint64 { return g.stepper.term.Load() }
+
 // Applied returns the index of the last applied entry.
 func (g *Group) Applied() uint64 { return g.applied.Load() }
 
@@ -263,14 +266,21 @@ func (g *Group) Propose(ctx context.Context, cmd []byte) (any, error) {
 // ProposeWithContinuation is like Propose, but the goroutine that applies the command passes the result to a continuation. The
 // continuation may complete the proposal later, with another value. This avoids waking another goroutine in between.
 func (g *Group) ProposeWithContinuation(ctx context.Context, cmd []byte, continuation Continuation) (any, error) {
-	result, err := g.proposeCommand(ctx, cmd, continuation)
-	if err != nil {
-		g.instruments.failedProposals.Add(1)
-	}
-	return result, err
+	return g.proposeCommand(ctx, cmd, continuation, false)
 }
 
-func (g *Group) proposeCommand(ctx context.Context, cmd []byte, continuation Continuation) (any, error) {
+// ProposeLazy is like ProposeWithContinuation, but followers may apply the command only with the next entry, heartbeat or ReadIndex. This
+// saves messages. The command is as durable as any other.
+func (g *Group) ProposeLazy(ctx context.Context, cmd []byte, continuation Continuation) (any, error) {
+	return g.proposeCommand(ctx, cmd, continuation, true)
+}
+
+func (g *Group) proposeCommand(ctx context.Context, cmd []byte, continuation Continuation, isLazy bool) (_ any, err error) {
+	defer func() {
+		if err != nil {
+			g.instruments.failedProposals.Add(1)
+		}
+	}()
 	if g.stall.isStalled() {
 		return nil, errNodeStalled
 	}
@@ -278,6 +288,7 @@ func (g *Group) proposeCommand(ctx context.Context, cmd []byte, continuation Con
 	if err != nil {
 		return nil, err
 	}
+	p.isLazy = isLazy
 	select {
 	case g.propose <- p:
 	case <-ctx.Done():

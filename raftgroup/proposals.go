@@ -29,9 +29,10 @@ type outcome struct {
 
 // proposal is a command that Raft must append to the log.
 type proposal struct {
-	cmd   []byte
-	seq   uint64
-	state *proposalWaiter
+	cmd    []byte
+	seq    uint64
+	state  *proposalWaiter
+	isLazy bool // see Group.ProposeLazy
 }
 
 // Continuation receives the result of a proposal from the goroutine that applies commands, which it must not block. If it

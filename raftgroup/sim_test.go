@@ -402,7 +402,11 @@ func (s *sim) command() {
 		}
 		s.nextCommand++
 		data := binary.BigEndian.AppendUint64(nil, s.nextCommand)
-		if m.stepper.propose([]*raftpb.Entry{{Data: append(data, make([]byte, s.rng.IntN(200))...)}}) == nil {
+		propose := m.stepper.propose
+		if s.rng.IntN(2) == 0 {
+			propose = m.stepper.proposeLazy
+		}
+		if propose([]*raftpb.Entry{{Data: append(data, make([]byte, s.rng.IntN(200))...)}}) == nil {
 			m.waiters[s.nextCommand] = m.stepper.view.term
 			s.counts.Proposed++
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -23,12 +24,13 @@ const heartbeatTicks = 3
 
 // stepper contains the logic of a member: Raft, its log in memory, and the extensions of this package. It does no I/O and has
 // no clock. Its input consists of ticks, messages and requests. next returns the data to write and the messages to send. After
-// the data is written, the caller must call stored. Only one goroutine may use the stepper, but its field tail is safe for
-// concurrent use.
+// the data is written, the caller must call stored. Only one goroutine may use the stepper, but its fields tail and term are
+// safe for concurrent use.
 type stepper struct {
 	id   uint64
 	node *raft.RawNode
 	tail *tail
+	term atomic.Uint64 // set before the messages of the term are returned
 
 	view       view
 	conf       *raftpb.ConfState // members after the last membership change that took effect
@@ -37,6 +39,7 @@ type stepper struct {
 	removed    []removedMember
 	idleTicks  int // ticks since the last message from any member
 	reads      readQueue
+	notices    commitNotices
 	transfer   *leaderTransfer
 	fetching   *raftpb.Message // message that offers a Raft snapshot, while its data is being fetched
 }
@@ -100,6 +103,7 @@ func newStepper(id uint64, st *raftlog.State, attempt uint64, lg *slog.Logger) (
 	}
 	s := &stepper{id: id, node: node, tail: tail, conf: raftpb.EnsureConfState(st.Checkpoint.ConfState), reads: readQueue{attempt: attempt}}
 	s.view = view{term: st.HardState.GetTerm(), commit: max(st.HardState.GetCommit(), st.Checkpoint.Index)}
+	s.term.Store(s.view.term)
 	return s, nil
 }
 
@@ -185,6 +189,7 @@ func (s *stepper) receive(m *raftpb.Message, covered uint64) (fetch *raftpb.Mess
 	}
 	s.peers.recordContact(from)
 	s.replyRemoved(from)
+	s.notices.receive(m, s.node.BasicStatus().GetCommit())
 	// Raft returns an error for messages that it cannot use, such as responses from removed members. These errors are ignored, as
 	// if the network had lost the messages.
 	_ = s.node.Step(m)
@@ -231,7 +236,10 @@ func (s *stepper) next() memberWork {
 	for _, e := range rd.CommittedEntries {
 		w.sync = w.sync || isChange(e)
 	}
-	for _, m := range rd.Messages {
+	if rd.HardState != nil {
+		s.term.Store(rd.HardState.GetTerm())
+	}
+	for _, m := range s.omitNotices(&rd) {
 		switch m.GetType() {
 		case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgSnap:
 			// A leader may send entries before its own disk has synced them, because its disk counts for only one voter. So the

@@ -62,7 +62,12 @@ func (r *replica) propose(ctx context.Context, e *pb.ZeroEntry) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	res, err := r.group.Propose(ctx, b)
+	var res any
+	if len(e.Commits.GetRequests()) > 0 { // only the leader acts on decisions
+		res, err = r.group.ProposeLazy(ctx, b, nil)
+	} else {
+		res, err = r.group.Propose(ctx, b)
+	}
 	if refusal, ok := res.(error); ok && err == nil {
 		return nil, refusal
 	}

@@ -112,6 +112,7 @@ type Server struct {
 	overview   *overview
 	mover      *mover
 
+	demands    demands
 	caughtUp   atomic.Bool         // whether this Zero has caught up since its start
 	removals   *semaphore.Weighted // held during the check and the removal of a member
 	followerMu sync.Mutex          // held while a client of a namespace other than 0 adds a follower
@@ -282,41 +283,6 @@ func (s *Server) State(context.Context) (*pb.ZeroState, error) {
 		return nil, errNoLeader
 	}
 	return s.overview.describe(), nil
-}
-
-// Stream implements cluster.EventStream. It ends when this Zero loses the leadership. A former leader may lag behind the new
-// one, and the group's readers would wait for its events.
-func (s *Server) Stream(ctx context.Context, g graph.GroupID, seq uint64, send func(*pb.StreamBatch) error) error {
-	termOver, leading := s.leadership.leadingUntil()
-	if !leading {
-		return errNoLeader
-	}
-	var lastSent *pb.StreamBatch
-	for {
-		b, changed, err := s.machine.EventsAfter(g, seq)
-		if err != nil && !s.IsLeader() {
-			return fault.New(fault.Unavailable, "this Zero has not caught up: %w", err)
-		}
-		if err != nil {
-			return fault.Wrap(fault.Invalid, err)
-		}
-		if len(b.Events) > 0 || lastSent == nil || b.Watermark != lastSent.Watermark || b.MaxUid != lastSent.MaxUid ||
-			b.Followed != lastSent.Followed || b.MinUid != lastSent.MinUid {
-			if err := send(b); err != nil {
-				return err
-			}
-			lastSent = b
-			seq += uint64(len(b.Events))
-			continue
-		}
-		select {
-		case <-changed:
-		case <-termOver:
-			return errNoLeader
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
 }
 
 // Acknowledge implements cluster.EventStream. It only stores the acknowledgement in memory; housekeeping replicates it.

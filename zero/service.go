@@ -21,7 +21,8 @@ type service struct {
 
 // Register adds the service to a gRPC server.
 func (s *Server) Register(r grpc.ServiceRegistrar) {
-	rpc.RegisterStreamed(r, &pb.Zero_ServiceDesc, &service{s: s}, s.lg, pb.Zero_Timestamps_FullMethodName, pb.Zero_Commit_FullMethodName)
+	rpc.RegisterStreamed(r, &pb.Zero_ServiceDesc, &service{s: s}, s.lg,
+		pb.Zero_Timestamps_FullMethodName, pb.Zero_Witness_FullMethodName, pb.Zero_Commit_FullMethodName)
 	transport.NewServer(s.member).Register(r)
 }
 
@@ -47,11 +48,12 @@ func (v *service) Timestamps(ctx context.Context, r *pb.TimestampsRequest) (*pb.
 	if r.Count == 0 || r.Count > maxTimestamps {
 		return nil, fault.ToPeer(fault.New(fault.Invalid, "cannot allocate %d timestamps; request 1 to %d", r.Count, maxTimestamps))
 	}
-	first, maxCommitTs, err := v.s.Timestamps(ctx, r.Count)
-	if err != nil {
-		return nil, fault.ToPeer(err)
-	}
-	return &pb.TimestampsReply{First: uint64(first), MaxCommitTs: uint64(maxCommitTs)}, nil
+	reply, err := v.s.timestampsWith(ctx, r)
+	return reply, fault.ToPeer(err)
+}
+
+func (v *service) Witness(_ context.Context, r *pb.WitnessRequest) (*pb.AckReply, error) {
+	return &pb.AckReply{}, fault.ToPeer(v.s.witness(r))
 }
 
 func (v *service) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitReply, error) {
@@ -86,7 +88,15 @@ func (v *service) State(ctx context.Context, _ *pb.StateRequest) (*pb.ZeroState,
 }
 
 func (v *service) Stream(r *pb.StreamRequest, out grpc.ServerStreamingServer[pb.StreamBatch]) error {
-	return fault.ToPeer(v.s.Stream(out.Context(), graph.GroupID(r.Group), r.AfterSeq, out.Send))
+	return fault.ToPeer(v.s.stream(out.Context(), graph.GroupID(r.Group), r.AfterSeq, r.OnDemand, out.Send))
+}
+
+func (v *service) Demand(_ context.Context, r *pb.DemandRequest) (*pb.AckReply, error) {
+	if !v.s.IsLeader() {
+		return nil, fault.ToPeer(errNoLeader)
+	}
+	v.s.demands.renew(graph.GroupID(min(r.Group, graph.MaxGroups)))
+	return &pb.AckReply{}, nil
 }
 
 func (v *service) Acknowledge(ctx context.Context, a *pb.StreamAck) (*pb.AckReply, error) {

@@ -8,6 +8,7 @@ import (
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 )
 
 // streamInterval is the time between two batches of events from Zero, so that a batch contains several events. If a request
@@ -20,11 +21,15 @@ const ackInterval = 500 * time.Millisecond
 // replicateStream replicates Zero's event stream to the group until ctx ends. It reconnects after every failure of Zero.
 func (l *Leader) replicateStream(ctx context.Context) error {
 	p := cluster.Retrier{Peer: l.cfg.ZeroName, Logger: l.lg}
+	stream := l.zero.Stream
+	if z, ok := l.zero.(cluster.DemandStream); ok {
+		stream = z.StreamOnDemand
+	}
 	for ctx.Err() == nil {
 		var sinceSeq uint64
 		err := p.DoStream(ctx, func(ctx context.Context, onConnected func()) error {
 			sinceSeq = l.shard.State().Seq()
-			err := l.zero.Stream(ctx, l.group, sinceSeq, func(b *pb.StreamBatch) error {
+			err := stream(ctx, l.group, sinceSeq, func(b *pb.StreamBatch) error {
 				onConnected()
 				if err := l.shard.ProposeEvents(ctx, b); err != nil {
 					return err
@@ -72,5 +77,34 @@ func (l *Leader) acknowledge(ctx context.Context) error {
 			continue // the next acknowledgement covers these events, too
 		}
 		acknowledged = seq
+	}
+}
+
+// demandInterval is the time between two reports of demand. Each lasts more than twice as long.
+const demandInterval = 400 * time.Millisecond
+
+// ReportDemand tells Zero while this replica has readers, so that the group gets each commit at once. Every member must run it. The leader
+// also reports for members whose version does not.
+func (l *Leader) ReportDemand(ctx context.Context) error {
+	z, ok := l.zero.(cluster.DemandStream)
+	if !ok {
+		return nil
+	}
+	ticker := time.NewTicker(demandInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-l.shard.Readers():
+		case <-ticker.C:
+			if !l.peers.IsLeader() || l.raft.LogFormat() > fsm.SplitFormat {
+				continue
+			}
+		}
+		_ = z.Demand(ctx, l.group) // without it, readers only wait longer
+		if err := sleep.For(ctx, demandInterval); err != nil {
+			return err
+		}
 	}
 }

@@ -75,7 +75,8 @@ type logState struct {
 // publishedState is the State that readers see.
 type publishedState struct {
 	atomic.Pointer[State]
-	demand chan struct{} // capacity 1; receives a value when a caller waits for a newer state
+	demand  chan struct{} // capacity 1; receives a value when a caller waits for a newer state
+	readers chan struct{} // capacity 1; receives a value when a caller waits for a newer state, or reads data
 
 	mu      sync.Mutex
 	changed chan struct{} // guarded by mu: closed and replaced when the state changes
@@ -121,7 +122,7 @@ func Open(cfg Config, engine storage.Engine) (*Shard, error) {
 	}
 	s := &Shard{
 		cfg: cfg, lg: cfg.Logger, engine: engine, stopped: make(chan struct{}), janitorWake: make(chan struct{}, 1),
-		state:   publishedState{demand: make(chan struct{}, 1), changed: make(chan struct{})},
+		state:   publishedState{demand: make(chan struct{}, 1), readers: make(chan struct{}, 1), changed: make(chan struct{})},
 		pending: pendingTxns{maxBytes: cfg.PendingBytes}, record: recorder{engine: engine}, captures: captureSet{sending: map[*capture]bool{}},
 	}
 	s.store = posting.NewStore(engine, posting.Config{
@@ -169,6 +170,17 @@ func (s *Shard) WaitForDemand(ctx context.Context, d time.Duration) error {
 	return nil
 }
 
+// Readers returns a channel that has a value if the replica has had readers since the last one was received.
+func (s *Shard) Readers() <-chan struct{} { return s.state.readers }
+
+// signal adds a value to a channel, unless it is full.
+func signal(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}
+
 // WaitSeq waits until event seq of Zero's event stream is applied.
 func (s *Shard) WaitSeq(ctx context.Context, seq uint64) error {
 	return s.waitUntil(ctx, func() bool { return s.State().Seq() >= seq })
@@ -184,10 +196,8 @@ func (s *Shard) waitUntil(ctx context.Context, condition func() bool) error {
 		if condition() {
 			return nil
 		}
-		select {
-		case s.state.demand <- struct{}{}:
-		default:
-		}
+		signal(s.state.demand)
+		signal(s.state.readers)
 		select {
 		case <-moved:
 		case <-s.stopped:

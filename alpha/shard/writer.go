@@ -17,6 +17,11 @@ type Proposer interface {
 	ProposeWithContinuation(ctx context.Context, cmd []byte, continuation func(result any, complete func(result any)) bool) (any, error)
 }
 
+// lazyProposer is a Proposer that needs fewer messages for a command that followers do not need soon.
+type lazyProposer interface {
+	ProposeLazy(ctx context.Context, cmd []byte, continuation func(result any, complete func(result any)) bool) (any, error)
+}
+
 // Writer is a shard together with the Raft group that replicates its writes. The group applies its log to the shard, so the shard exists
 // first. A Writer has no state of its own.
 type Writer struct {
@@ -39,7 +44,11 @@ func (s *Writer) proposeWithContinuation(
 	if err != nil {
 		return nil, err
 	}
-	res, err := s.proposer.ProposeWithContinuation(ctx, cmd, continuation)
+	propose := s.proposer.ProposeWithContinuation
+	if p, ok := s.proposer.(lazyProposer); ok && e.Prewrite != nil { // a follower needs it only with the decision, or after ReadIndex
+		propose = p.ProposeLazy
+	}
+	res, err := propose(ctx, cmd, continuation)
 	if err != nil {
 		return nil, err
 	}

@@ -5977,8 +5977,12 @@ func (x *IdentifyReply) GetEstablished() bool {
 }
 
 type TimestampsRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Count         uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Count uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
+	// The Zeros that the sender asks at the same time whether they are in this term.
+	Witnesses     []uint64 `protobuf:"varint,2,rep,packed,name=witnesses,proto3" json:"witnesses,omitempty"`
+	ClusterId     string   `protobuf:"bytes,3,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	Term          uint64   `protobuf:"varint,4,opt,name=term,proto3" json:"term,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6020,12 +6024,35 @@ func (x *TimestampsRequest) GetCount() uint32 {
 	return 0
 }
 
+func (x *TimestampsRequest) GetWitnesses() []uint64 {
+	if x != nil {
+		return x.Witnesses
+	}
+	return nil
+}
+
+func (x *TimestampsRequest) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *TimestampsRequest) GetTerm() uint64 {
+	if x != nil {
+		return x.Term
+	}
+	return 0
+}
+
 type TimestampsReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	First         uint64                 `protobuf:"varint,1,opt,name=first,proto3" json:"first,omitempty"`
-	MaxCommitTs   uint64                 `protobuf:"varint,2,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"` // the highest commit timestamp allocated before first
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	First          uint64                 `protobuf:"varint,1,opt,name=first,proto3" json:"first,omitempty"`
+	MaxCommitTs    uint64                 `protobuf:"varint,2,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"`        // the highest commit timestamp allocated before first
+	NeedsWitnesses bool                   `protobuf:"varint,3,opt,name=needs_witnesses,json=needsWitnesses,proto3" json:"needs_witnesses,omitempty"` // the timestamps are only valid if all witnesses of the request agree
+	Quorum         *Quorum                `protobuf:"bytes,4,opt,name=quorum,proto3" json:"quorum,omitempty"`                                        // possible witnesses of later requests; absent with needs_witnesses
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TimestampsReply) Reset() {
@@ -6072,6 +6099,149 @@ func (x *TimestampsReply) GetMaxCommitTs() uint64 {
 	return 0
 }
 
+func (x *TimestampsReply) GetNeedsWitnesses() bool {
+	if x != nil {
+		return x.NeedsWitnesses
+	}
+	return false
+}
+
+func (x *TimestampsReply) GetQuorum() *Quorum {
+	if x != nil {
+		return x.Quorum
+	}
+	return nil
+}
+
+// Quorum names the Zeros that can confirm the term of the leader.
+type Quorum struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ClusterId     string                 `protobuf:"bytes,1,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	Term          uint64                 `protobuf:"varint,2,opt,name=term,proto3" json:"term,omitempty"`
+	Others        []*Member              `protobuf:"bytes,3,rep,name=others,proto3" json:"others,omitempty"`
+	Needed        uint32                 `protobuf:"varint,4,opt,name=needed,proto3" json:"needed,omitempty"` // so many of them form a quorum with the leader
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Quorum) Reset() {
+	*x = Quorum{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Quorum) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Quorum) ProtoMessage() {}
+
+func (x *Quorum) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Quorum.ProtoReflect.Descriptor instead.
+func (*Quorum) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *Quorum) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *Quorum) GetTerm() uint64 {
+	if x != nil {
+		return x.Term
+	}
+	return 0
+}
+
+func (x *Quorum) GetOthers() []*Member {
+	if x != nil {
+		return x.Others
+	}
+	return nil
+}
+
+func (x *Quorum) GetNeeded() uint32 {
+	if x != nil {
+		return x.Needed
+	}
+	return 0
+}
+
+type WitnessRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ClusterId     string                 `protobuf:"bytes,1,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`
+	Term          uint64                 `protobuf:"varint,3,opt,name=term,proto3" json:"term,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WitnessRequest) Reset() {
+	*x = WitnessRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WitnessRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WitnessRequest) ProtoMessage() {}
+
+func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
+func (*WitnessRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *WitnessRequest) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *WitnessRequest) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *WitnessRequest) GetTerm() uint64 {
+	if x != nil {
+		return x.Term
+	}
+	return 0
+}
+
 type OutcomeRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	StartTs       uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
@@ -6081,7 +6251,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6093,7 +6263,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6106,7 +6276,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -6126,7 +6296,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6138,7 +6308,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6151,7 +6321,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -6177,7 +6347,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6189,7 +6359,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6202,7 +6372,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -6222,7 +6392,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6234,7 +6404,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6247,7 +6417,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -6272,7 +6442,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6284,7 +6454,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6297,20 +6467,21 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 type StreamRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Group         uint32                 `protobuf:"varint,1,opt,name=group,proto3" json:"group,omitempty"`
 	AfterSeq      uint64                 `protobuf:"varint,2,opt,name=after_seq,json=afterSeq,proto3" json:"after_seq,omitempty"`
+	OnDemand      bool                   `protobuf:"varint,3,opt,name=on_demand,json=onDemand,proto3" json:"on_demand,omitempty"` // the replicas of the group call Demand while they have readers
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6322,7 +6493,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6335,7 +6506,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -6352,6 +6523,57 @@ func (x *StreamRequest) GetAfterSeq() uint64 {
 	return 0
 }
 
+func (x *StreamRequest) GetOnDemand() bool {
+	if x != nil {
+		return x.OnDemand
+	}
+	return false
+}
+
+type DemandRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Group         uint32                 `protobuf:"varint,1,opt,name=group,proto3" json:"group,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DemandRequest) Reset() {
+	*x = DemandRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DemandRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DemandRequest) ProtoMessage() {}
+
+func (x *DemandRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DemandRequest.ProtoReflect.Descriptor instead.
+func (*DemandRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+}
+
+func (x *DemandRequest) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
 type AckReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -6360,7 +6582,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6372,7 +6594,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6385,7 +6607,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 // CallBatch contains the requests or replies that were waiting when it was sent.
@@ -6399,7 +6621,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6411,7 +6633,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6424,7 +6646,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *CallBatch) GetMethods() []string {
@@ -6458,7 +6680,7 @@ type CallPart struct {
 
 func (x *CallPart) Reset() {
 	*x = CallPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6470,7 +6692,7 @@ func (x *CallPart) String() string {
 func (*CallPart) ProtoMessage() {}
 
 func (x *CallPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6483,7 +6705,7 @@ func (x *CallPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
 func (*CallPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *CallPart) GetId() uint64 {
@@ -6556,7 +6778,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6568,7 +6790,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6581,7 +6803,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -6627,7 +6849,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6639,7 +6861,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6652,7 +6874,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 type SnapshotRequest struct {
@@ -6667,7 +6889,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6679,7 +6901,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6692,7 +6914,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -6732,7 +6954,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6744,7 +6966,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6757,7 +6979,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -6778,7 +7000,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6790,7 +7012,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6803,7 +7025,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -6835,7 +7057,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6847,7 +7069,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6860,7 +7082,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 type FollowRequest struct {
@@ -6880,7 +7102,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6892,7 +7114,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6905,7 +7127,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -6971,7 +7193,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6983,7 +7205,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6996,7 +7218,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -7044,7 +7266,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7056,7 +7278,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7069,7 +7291,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -7140,7 +7362,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7152,7 +7374,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7165,7 +7387,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Object) GetType() string {
@@ -7200,7 +7422,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7212,7 +7434,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7225,7 +7447,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -7262,7 +7484,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7274,7 +7496,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7287,7 +7509,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -7338,7 +7560,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7350,7 +7572,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7363,7 +7585,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -7410,7 +7632,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7422,7 +7644,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7435,7 +7657,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -7504,7 +7726,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7516,7 +7738,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7529,7 +7751,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -7547,7 +7769,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7559,7 +7781,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7572,7 +7794,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -7593,7 +7815,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7605,7 +7827,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7618,7 +7840,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -7679,7 +7901,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7691,7 +7913,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7704,7 +7926,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -7727,7 +7949,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7739,7 +7961,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7752,7 +7974,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *JobReply) GetKind() string {
@@ -7794,7 +8016,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7806,7 +8028,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7819,7 +8041,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -7859,7 +8081,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7871,7 +8093,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7884,7 +8106,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -7942,7 +8164,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7954,7 +8176,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7967,7 +8189,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -8015,7 +8237,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8027,7 +8249,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8040,7 +8262,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -8103,7 +8325,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8115,7 +8337,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8128,7 +8350,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -8161,7 +8383,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8173,7 +8395,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8186,7 +8408,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -8211,7 +8433,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8223,7 +8445,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8236,7 +8458,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -8298,7 +8520,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8310,7 +8532,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8323,7 +8545,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -8353,7 +8575,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8365,7 +8587,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8378,7 +8600,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -8428,7 +8650,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8440,7 +8662,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8453,7 +8675,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -8521,7 +8743,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8533,7 +8755,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8546,7 +8768,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -8586,7 +8808,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8598,7 +8820,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8611,7 +8833,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -8761,7 +8983,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8773,7 +8995,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8786,7 +9008,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -8844,7 +9066,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8856,7 +9078,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8869,7 +9091,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -8979,7 +9201,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8991,7 +9213,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9004,7 +9226,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -9164,7 +9386,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9176,7 +9398,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9189,7 +9411,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -9212,7 +9434,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9224,7 +9446,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9237,7 +9459,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -9280,7 +9502,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9292,7 +9514,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9305,7 +9527,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -9340,7 +9562,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9352,7 +9574,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9365,7 +9587,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -9394,7 +9616,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9406,7 +9628,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9419,7 +9641,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -9461,7 +9683,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9473,7 +9695,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9486,7 +9708,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -9523,7 +9745,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9535,7 +9757,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9548,7 +9770,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -9608,7 +9830,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9620,7 +9842,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9633,7 +9855,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -9736,7 +9958,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9748,7 +9970,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9761,7 +9983,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -9790,7 +10012,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9802,7 +10024,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9815,7 +10037,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -9897,7 +10119,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9909,7 +10131,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9922,7 +10144,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -9956,7 +10178,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9968,7 +10190,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9981,7 +10203,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -10079,7 +10301,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10091,7 +10313,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10104,7 +10326,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Value) GetType() uint32 {
@@ -10131,7 +10353,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10143,7 +10365,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10156,7 +10378,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *Facet) GetKey() string {
@@ -10186,7 +10408,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10198,7 +10420,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10211,7 +10433,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -10262,7 +10484,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10274,7 +10496,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10287,7 +10509,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -10337,7 +10559,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10349,7 +10571,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10362,7 +10584,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -10411,7 +10633,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10423,7 +10645,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10436,7 +10658,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -10521,7 +10743,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10533,7 +10755,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10546,7 +10768,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -10593,7 +10815,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10605,7 +10827,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10618,7 +10840,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -10672,7 +10894,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10684,7 +10906,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10697,7 +10919,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -10719,7 +10941,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10731,7 +10953,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10744,7 +10966,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -10789,7 +11011,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10801,7 +11023,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10814,7 +11036,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -10876,7 +11098,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10888,7 +11110,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10901,7 +11123,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -10979,7 +11201,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10991,7 +11213,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11004,7 +11226,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -11043,7 +11265,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11055,7 +11277,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11068,7 +11290,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 type HomeLease struct {
@@ -11081,7 +11303,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11093,7 +11315,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11106,7 +11328,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -11693,12 +11915,29 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12#\n" +
 	"\x05zeros\x18\x02 \x03(\v2\r.dragg.MemberR\x05zeros\x12 \n" +
-	"\vestablished\x18\x03 \x01(\bR\vestablished\")\n" +
+	"\vestablished\x18\x03 \x01(\bR\vestablished\"z\n" +
 	"\x11TimestampsRequest\x12\x14\n" +
-	"\x05count\x18\x01 \x01(\rR\x05count\"K\n" +
+	"\x05count\x18\x01 \x01(\rR\x05count\x12\x1c\n" +
+	"\twitnesses\x18\x02 \x03(\x04R\twitnesses\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x03 \x01(\tR\tclusterId\x12\x12\n" +
+	"\x04term\x18\x04 \x01(\x04R\x04term\"\x9b\x01\n" +
 	"\x0fTimestampsReply\x12\x14\n" +
 	"\x05first\x18\x01 \x01(\x04R\x05first\x12\"\n" +
-	"\rmax_commit_ts\x18\x02 \x01(\x04R\vmaxCommitTs\"+\n" +
+	"\rmax_commit_ts\x18\x02 \x01(\x04R\vmaxCommitTs\x12'\n" +
+	"\x0fneeds_witnesses\x18\x03 \x01(\bR\x0eneedsWitnesses\x12%\n" +
+	"\x06quorum\x18\x04 \x01(\v2\r.dragg.QuorumR\x06quorum\"z\n" +
+	"\x06Quorum\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x12\n" +
+	"\x04term\x18\x02 \x01(\x04R\x04term\x12%\n" +
+	"\x06others\x18\x03 \x03(\v2\r.dragg.MemberR\x06others\x12\x16\n" +
+	"\x06needed\x18\x04 \x01(\rR\x06needed\"S\n" +
+	"\x0eWitnessRequest\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x12\n" +
+	"\x04term\x18\x03 \x01(\x04R\x04term\"+\n" +
 	"\x0eOutcomeRequest\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\"A\n" +
 	"\fOutcomeReply\x12\x14\n" +
@@ -11710,10 +11949,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"LeaseReply\x12\x14\n" +
 	"\x05first\x18\x01 \x01(\x04R\x05first\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x04R\x05count\"\x0e\n" +
-	"\fStateRequest\"B\n" +
+	"\fStateRequest\"_\n" +
 	"\rStreamRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x1b\n" +
-	"\tafter_seq\x18\x02 \x01(\x04R\bafterSeq\"\n" +
+	"\tafter_seq\x18\x02 \x01(\x04R\bafterSeq\x12\x1b\n" +
+	"\ton_demand\x18\x03 \x01(\bR\bonDemand\"%\n" +
+	"\rDemandRequest\x12\x14\n" +
+	"\x05group\x18\x01 \x01(\rR\x05group\"\n" +
 	"\n" +
 	"\bAckReply\"L\n" +
 	"\tCallBatch\x12\x18\n" +
@@ -12162,17 +12404,19 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"MOVE_ABORT\x10\x05\x12\f\n" +
 	"\bMOVE_PIN\x10\x06\x12\x12\n" +
 	"\x0eMOVE_WANT_JOIN\x10\a\x12\x13\n" +
-	"\x0fMOVE_BEGIN_JOIN\x10\b2\xcd\a\n" +
+	"\x0fMOVE_BEGIN_JOIN\x10\b2\xb1\b\n" +
 	"\x04Zero\x12/\n" +
 	"\aConnect\x12\x12.dragg.JoinRequest\x1a\x10.dragg.JoinReply\x12>\n" +
 	"\n" +
-	"Timestamps\x12\x18.dragg.TimestampsRequest\x1a\x16.dragg.TimestampsReply\x122\n" +
+	"Timestamps\x12\x18.dragg.TimestampsRequest\x1a\x16.dragg.TimestampsReply\x121\n" +
+	"\aWitness\x12\x15.dragg.WitnessRequest\x1a\x0f.dragg.AckReply\x122\n" +
 	"\x06Commit\x12\x14.dragg.CommitRequest\x1a\x12.dragg.CommitReply\x125\n" +
 	"\aOutcome\x12\x15.dragg.OutcomeRequest\x1a\x13.dragg.OutcomeReply\x123\n" +
 	"\tLeaseUids\x12\x13.dragg.LeaseRequest\x1a\x11.dragg.LeaseReply\x126\n" +
 	"\fChangeSchema\x12\x13.dragg.AlterRequest\x1a\x11.dragg.AlterReply\x12.\n" +
 	"\x05State\x12\x13.dragg.StateRequest\x1a\x10.dragg.ZeroState\x124\n" +
-	"\x06Stream\x12\x14.dragg.StreamRequest\x1a\x12.dragg.StreamBatch0\x01\x120\n" +
+	"\x06Stream\x12\x14.dragg.StreamRequest\x1a\x12.dragg.StreamBatch0\x01\x12/\n" +
+	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply\x120\n" +
 	"\vAcknowledge\x12\x10.dragg.StreamAck\x1a\x0f.dragg.AckReply\x12<\n" +
 	"\fRemoveMember\x12\x18.dragg.RemoveNodeRequest\x1a\x12.dragg.RemoveReply\x12)\n" +
 	"\x04Move\x12\x0f.dragg.MoveStep\x1a\x10.dragg.MoveReply\x12-\n" +
@@ -12232,7 +12476,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 151)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 154)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -12306,88 +12550,91 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*IdentifyReply)(nil),         // 69: dragg.IdentifyReply
 	(*TimestampsRequest)(nil),     // 70: dragg.TimestampsRequest
 	(*TimestampsReply)(nil),       // 71: dragg.TimestampsReply
-	(*OutcomeRequest)(nil),        // 72: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 73: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 74: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 75: dragg.LeaseReply
-	(*StateRequest)(nil),          // 76: dragg.StateRequest
-	(*StreamRequest)(nil),         // 77: dragg.StreamRequest
-	(*AckReply)(nil),              // 78: dragg.AckReply
-	(*CallBatch)(nil),             // 79: dragg.CallBatch
-	(*CallPart)(nil),              // 80: dragg.CallPart
-	(*RaftBatch)(nil),             // 81: dragg.RaftBatch
-	(*RaftAck)(nil),               // 82: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 83: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 84: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 85: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 86: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 87: dragg.FollowRequest
-	(*Transaction)(nil),           // 88: dragg.Transaction
-	(*Change)(nil),                // 89: dragg.Change
-	(*Object)(nil),                // 90: dragg.Object
-	(*ObjectFacet)(nil),           // 91: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 92: dragg.BackupRequest
-	(*BackupPart)(nil),            // 93: dragg.BackupPart
-	(*BackupBegin)(nil),           // 94: dragg.BackupBegin
-	(*BackupFile)(nil),            // 95: dragg.BackupFile
-	(*RestoreReply)(nil),          // 96: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 97: dragg.SchemaChange
-	(*JobRequest)(nil),            // 98: dragg.JobRequest
-	(*JobReply)(nil),              // 99: dragg.JobReply
-	(*ContentsRequest)(nil),       // 100: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 101: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 102: dragg.ChangeList
-	(*CopyRequest)(nil),           // 103: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 104: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 105: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 106: dragg.InspectRequest
-	(*InspectReply)(nil),          // 107: dragg.InspectReply
-	(*Survey)(nil),                // 108: dragg.Survey
-	(*TaskRequest)(nil),           // 109: dragg.TaskRequest
-	(*TaskReply)(nil),             // 110: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 111: dragg.ForwardedRequest
-	(*Sender)(nil),                // 112: dragg.Sender
-	(*ForwardedReply)(nil),        // 113: dragg.ForwardedReply
-	(*Task)(nil),                  // 114: dragg.Task
-	(*TextFrequencies)(nil),       // 115: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 116: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 117: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 118: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 119: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 120: dragg.FacetSelection
-	(*FacetTree)(nil),             // 121: dragg.FacetTree
-	(*TaskResult)(nil),            // 122: dragg.TaskResult
-	(*FacetRow)(nil),              // 123: dragg.FacetRow
-	(*WriteRequest)(nil),          // 124: dragg.WriteRequest
-	(*WriteStep)(nil),             // 125: dragg.WriteStep
-	(*Edge)(nil),                  // 126: dragg.Edge
-	(*Value)(nil),                 // 127: dragg.Value
-	(*Facet)(nil),                 // 128: dragg.Facet
-	(*WriteReply)(nil),            // 129: dragg.WriteReply
-	(*LostWrite)(nil),             // 130: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 131: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 132: dragg.Greeting
-	(*PullRequest)(nil),           // 133: dragg.PullRequest
-	(*Window)(nil),                // 134: dragg.Window
-	(*SiteCopyRequest)(nil),       // 135: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 136: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 137: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 138: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 139: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 140: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 141: dragg.HomeLease
-	nil,                           // 142: dragg.Topology.HomesEntry
-	nil,                           // 143: dragg.Topology.ResolversEntry
-	nil,                           // 144: dragg.AlterReply.SeqsEntry
-	nil,                           // 145: dragg.MoveReply.SeqsEntry
-	nil,                           // 146: dragg.RemoveReply.SeqsEntry
-	nil,                           // 147: dragg.ZeroState.LeadersEntry
-	nil,                           // 148: dragg.ZeroState.LastDropsEntry
-	nil,                           // 149: dragg.ZeroState.BusyEntry
-	nil,                           // 150: dragg.CallPart.TraceEntry
-	nil,                           // 151: dragg.Task.FrequenciesEntry
-	nil,                           // 152: dragg.PullRequest.HasEntry
-	nil,                           // 153: dragg.Window.HasEntry
+	(*Quorum)(nil),                // 72: dragg.Quorum
+	(*WitnessRequest)(nil),        // 73: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 74: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 75: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 76: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 77: dragg.LeaseReply
+	(*StateRequest)(nil),          // 78: dragg.StateRequest
+	(*StreamRequest)(nil),         // 79: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 80: dragg.DemandRequest
+	(*AckReply)(nil),              // 81: dragg.AckReply
+	(*CallBatch)(nil),             // 82: dragg.CallBatch
+	(*CallPart)(nil),              // 83: dragg.CallPart
+	(*RaftBatch)(nil),             // 84: dragg.RaftBatch
+	(*RaftAck)(nil),               // 85: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 86: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 87: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 88: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 89: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 90: dragg.FollowRequest
+	(*Transaction)(nil),           // 91: dragg.Transaction
+	(*Change)(nil),                // 92: dragg.Change
+	(*Object)(nil),                // 93: dragg.Object
+	(*ObjectFacet)(nil),           // 94: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 95: dragg.BackupRequest
+	(*BackupPart)(nil),            // 96: dragg.BackupPart
+	(*BackupBegin)(nil),           // 97: dragg.BackupBegin
+	(*BackupFile)(nil),            // 98: dragg.BackupFile
+	(*RestoreReply)(nil),          // 99: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 100: dragg.SchemaChange
+	(*JobRequest)(nil),            // 101: dragg.JobRequest
+	(*JobReply)(nil),              // 102: dragg.JobReply
+	(*ContentsRequest)(nil),       // 103: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 104: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 105: dragg.ChangeList
+	(*CopyRequest)(nil),           // 106: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 107: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 108: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 109: dragg.InspectRequest
+	(*InspectReply)(nil),          // 110: dragg.InspectReply
+	(*Survey)(nil),                // 111: dragg.Survey
+	(*TaskRequest)(nil),           // 112: dragg.TaskRequest
+	(*TaskReply)(nil),             // 113: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 114: dragg.ForwardedRequest
+	(*Sender)(nil),                // 115: dragg.Sender
+	(*ForwardedReply)(nil),        // 116: dragg.ForwardedReply
+	(*Task)(nil),                  // 117: dragg.Task
+	(*TextFrequencies)(nil),       // 118: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 119: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 120: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 121: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 122: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 123: dragg.FacetSelection
+	(*FacetTree)(nil),             // 124: dragg.FacetTree
+	(*TaskResult)(nil),            // 125: dragg.TaskResult
+	(*FacetRow)(nil),              // 126: dragg.FacetRow
+	(*WriteRequest)(nil),          // 127: dragg.WriteRequest
+	(*WriteStep)(nil),             // 128: dragg.WriteStep
+	(*Edge)(nil),                  // 129: dragg.Edge
+	(*Value)(nil),                 // 130: dragg.Value
+	(*Facet)(nil),                 // 131: dragg.Facet
+	(*WriteReply)(nil),            // 132: dragg.WriteReply
+	(*LostWrite)(nil),             // 133: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 134: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 135: dragg.Greeting
+	(*PullRequest)(nil),           // 136: dragg.PullRequest
+	(*Window)(nil),                // 137: dragg.Window
+	(*SiteCopyRequest)(nil),       // 138: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 139: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 140: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 141: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 142: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 143: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 144: dragg.HomeLease
+	nil,                           // 145: dragg.Topology.HomesEntry
+	nil,                           // 146: dragg.Topology.ResolversEntry
+	nil,                           // 147: dragg.AlterReply.SeqsEntry
+	nil,                           // 148: dragg.MoveReply.SeqsEntry
+	nil,                           // 149: dragg.RemoveReply.SeqsEntry
+	nil,                           // 150: dragg.ZeroState.LeadersEntry
+	nil,                           // 151: dragg.ZeroState.LastDropsEntry
+	nil,                           // 152: dragg.ZeroState.BusyEntry
+	nil,                           // 153: dragg.CallPart.TraceEntry
+	nil,                           // 154: dragg.Task.FrequenciesEntry
+	nil,                           // 155: dragg.PullRequest.HasEntry
+	nil,                           // 156: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -12417,8 +12664,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	142, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	143, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	145, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	146, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -12435,7 +12682,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	144, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	147, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	33,  // 48: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -12445,7 +12692,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	39,  // 52: dragg.MoveStep.destination:type_name -> dragg.Digest
 	1,   // 53: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	33,  // 54: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	145, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	148, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	41,  // 56: dragg.Event.decision:type_name -> dragg.Decision
 	42,  // 57: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	43,  // 58: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -12456,14 +12703,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	17,  // 63: dragg.Event.site:type_name -> dragg.OwnSite
 	33,  // 64: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	40,  // 65: dragg.StreamBatch.events:type_name -> dragg.Event
-	146, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	149, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	47,  // 67: dragg.ZeroState.members:type_name -> dragg.Member
 	33,  // 68: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	31,  // 69: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	53,  // 70: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	54,  // 71: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	47,  // 72: dragg.ZeroState.removed:type_name -> dragg.Member
-	147, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	150, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	49,  // 74: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	64,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	65,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -12473,10 +12720,10 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 80: dragg.ZeroState.access:type_name -> dragg.Access
 	4,   // 81: dragg.ZeroState.followers:type_name -> dragg.Follower
 	17,  // 82: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	148, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	151, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	47,  // 84: dragg.ZeroState.joining:type_name -> dragg.Member
 	63,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	149, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	152, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	40,  // 87: dragg.GroupStream.events:type_name -> dragg.Event
 	57,  // 88: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	44,  // 89: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -12490,7 +12737,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	59,  // 97: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
 	42,  // 98: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
 	21,  // 99: dragg.ShardMeta.access:type_name -> dragg.Access
-	97,  // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	100, // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
 	17,  // 101: dragg.ShardMeta.site:type_name -> dragg.OwnSite
 	61,  // 102: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
 	61,  // 103: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
@@ -12498,146 +12745,152 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	65,  // 105: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
 	63,  // 106: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
 	47,  // 107: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	80,  // 108: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	150, // 109: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	89,  // 110: dragg.Transaction.changes:type_name -> dragg.Change
-	97,  // 111: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	90,  // 112: dragg.Change.before:type_name -> dragg.Object
-	90,  // 113: dragg.Change.after:type_name -> dragg.Object
-	126, // 114: dragg.Change.edge:type_name -> dragg.Edge
-	91,  // 115: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	88,  // 116: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	94,  // 117: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 118: dragg.BackupPart.access:type_name -> dragg.Access
-	93,  // 119: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	21,  // 120: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	21,  // 121: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	89,  // 122: dragg.ChangeList.changes:type_name -> dragg.Change
-	97,  // 123: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 124: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	108, // 125: dragg.InspectReply.survey:type_name -> dragg.Survey
-	114, // 126: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	114, // 127: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	122, // 128: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	112, // 129: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	119, // 130: dragg.Task.func:type_name -> dragg.TaskFunc
-	120, // 131: dragg.Task.facets:type_name -> dragg.FacetSelection
-	118, // 132: dragg.Task.edges:type_name -> dragg.TaskQuota
-	118, // 133: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	117, // 134: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	116, // 135: dragg.Task.search:type_name -> dragg.VectorSearch
-	151, // 136: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	121, // 137: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	121, // 138: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	123, // 139: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	128, // 140: dragg.FacetRow.facets:type_name -> dragg.Facet
-	125, // 141: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	126, // 142: dragg.WriteStep.edges:type_name -> dragg.Edge
-	127, // 143: dragg.Edge.value:type_name -> dragg.Value
-	128, // 144: dragg.Edge.facets:type_name -> dragg.Facet
-	127, // 145: dragg.Facet.value:type_name -> dragg.Value
-	130, // 146: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	126, // 147: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 148: dragg.Greeting.topology:type_name -> dragg.Topology
-	152, // 149: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	97,  // 150: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	126, // 151: dragg.Window.edges:type_name -> dragg.Edge
-	153, // 152: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	126, // 153: dragg.SiteDigest.found:type_name -> dragg.Edge
-	115, // 154: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 155: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	70,  // 156: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 157: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	72,  // 158: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	74,  // 159: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 160: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	76,  // 161: dragg.Zero.State:input_type -> dragg.StateRequest
-	77,  // 162: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 163: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 164: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 165: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 166: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 167: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 168: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 169: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 170: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	66,  // 171: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	68,  // 172: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	79,  // 173: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	81,  // 174: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	83,  // 175: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	87,  // 176: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	85,  // 177: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	92,  // 178: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	93,  // 179: dragg.Backup.Write:input_type -> dragg.BackupPart
-	124, // 180: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	131, // 181: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	109, // 182: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	111, // 183: dragg.Peer.Execute:input_type -> dragg.ForwardedRequest
-	106, // 184: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	103, // 185: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	103, // 186: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	66,  // 187: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	101, // 188: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	100, // 189: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	101, // 190: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	98,  // 191: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	132, // 192: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	133, // 193: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	135, // 194: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	136, // 195: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	138, // 196: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	140, // 197: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	138, // 198: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 199: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	71,  // 200: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 201: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	73,  // 202: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	75,  // 203: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 204: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 205: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 206: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	78,  // 207: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 208: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 209: dragg.Zero.Move:output_type -> dragg.MoveReply
-	78,  // 210: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 211: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 212: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	78,  // 213: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 214: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	67,  // 215: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	69,  // 216: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	79,  // 217: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	82,  // 218: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	84,  // 219: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	88,  // 220: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	86,  // 221: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	93,  // 222: dragg.Backup.Read:output_type -> dragg.BackupPart
-	96,  // 223: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	129, // 224: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	129, // 225: dragg.Peer.Close:output_type -> dragg.WriteReply
-	110, // 226: dragg.Peer.Run:output_type -> dragg.TaskReply
-	113, // 227: dragg.Peer.Execute:output_type -> dragg.ForwardedReply
-	107, // 228: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	104, // 229: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	105, // 230: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	67,  // 231: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	102, // 232: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	102, // 233: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	102, // 234: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	99,  // 235: dragg.Jobs.Find:output_type -> dragg.JobReply
-	132, // 236: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	134, // 237: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	134, // 238: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	137, // 239: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	139, // 240: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	141, // 241: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	139, // 242: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	199, // [199:243] is the sub-list for method output_type
-	155, // [155:199] is the sub-list for method input_type
-	155, // [155:155] is the sub-list for extension type_name
-	155, // [155:155] is the sub-list for extension extendee
-	0,   // [0:155] is the sub-list for field type_name
+	72,  // 108: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	47,  // 109: dragg.Quorum.others:type_name -> dragg.Member
+	83,  // 110: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	153, // 111: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	92,  // 112: dragg.Transaction.changes:type_name -> dragg.Change
+	100, // 113: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	93,  // 114: dragg.Change.before:type_name -> dragg.Object
+	93,  // 115: dragg.Change.after:type_name -> dragg.Object
+	129, // 116: dragg.Change.edge:type_name -> dragg.Edge
+	94,  // 117: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	91,  // 118: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	97,  // 119: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	21,  // 120: dragg.BackupPart.access:type_name -> dragg.Access
+	96,  // 121: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	21,  // 122: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	21,  // 123: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	92,  // 124: dragg.ChangeList.changes:type_name -> dragg.Change
+	100, // 125: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 126: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	111, // 127: dragg.InspectReply.survey:type_name -> dragg.Survey
+	117, // 128: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	117, // 129: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	125, // 130: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	115, // 131: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	122, // 132: dragg.Task.func:type_name -> dragg.TaskFunc
+	123, // 133: dragg.Task.facets:type_name -> dragg.FacetSelection
+	121, // 134: dragg.Task.edges:type_name -> dragg.TaskQuota
+	121, // 135: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	120, // 136: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	119, // 137: dragg.Task.search:type_name -> dragg.VectorSearch
+	154, // 138: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	124, // 139: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	124, // 140: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	126, // 141: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	131, // 142: dragg.FacetRow.facets:type_name -> dragg.Facet
+	128, // 143: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	129, // 144: dragg.WriteStep.edges:type_name -> dragg.Edge
+	130, // 145: dragg.Edge.value:type_name -> dragg.Value
+	131, // 146: dragg.Edge.facets:type_name -> dragg.Facet
+	130, // 147: dragg.Facet.value:type_name -> dragg.Value
+	133, // 148: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	129, // 149: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 150: dragg.Greeting.topology:type_name -> dragg.Topology
+	155, // 151: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	100, // 152: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	129, // 153: dragg.Window.edges:type_name -> dragg.Edge
+	156, // 154: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	129, // 155: dragg.SiteDigest.found:type_name -> dragg.Edge
+	118, // 156: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 157: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	70,  // 158: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	73,  // 159: dragg.Zero.Witness:input_type -> dragg.WitnessRequest
+	14,  // 160: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	74,  // 161: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	76,  // 162: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 163: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	78,  // 164: dragg.Zero.State:input_type -> dragg.StateRequest
+	79,  // 165: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	80,  // 166: dragg.Zero.Demand:input_type -> dragg.DemandRequest
+	13,  // 167: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 168: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 169: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 170: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 171: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 172: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 173: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 174: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	66,  // 175: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	68,  // 176: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	82,  // 177: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	84,  // 178: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	86,  // 179: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	90,  // 180: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	88,  // 181: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	95,  // 182: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	96,  // 183: dragg.Backup.Write:input_type -> dragg.BackupPart
+	127, // 184: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	134, // 185: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	112, // 186: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	114, // 187: dragg.Peer.Execute:input_type -> dragg.ForwardedRequest
+	109, // 188: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	106, // 189: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	106, // 190: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	66,  // 191: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	104, // 192: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	103, // 193: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	104, // 194: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	101, // 195: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	135, // 196: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	136, // 197: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	138, // 198: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	139, // 199: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	141, // 200: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	143, // 201: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	141, // 202: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 203: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	71,  // 204: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	81,  // 205: dragg.Zero.Witness:output_type -> dragg.AckReply
+	15,  // 206: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	75,  // 207: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	77,  // 208: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 209: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 210: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 211: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	81,  // 212: dragg.Zero.Demand:output_type -> dragg.AckReply
+	81,  // 213: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 214: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 215: dragg.Zero.Move:output_type -> dragg.MoveReply
+	81,  // 216: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 217: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 218: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	81,  // 219: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 220: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	67,  // 221: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	69,  // 222: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	82,  // 223: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	85,  // 224: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	87,  // 225: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	91,  // 226: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	89,  // 227: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	96,  // 228: dragg.Backup.Read:output_type -> dragg.BackupPart
+	99,  // 229: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	132, // 230: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	132, // 231: dragg.Peer.Close:output_type -> dragg.WriteReply
+	113, // 232: dragg.Peer.Run:output_type -> dragg.TaskReply
+	116, // 233: dragg.Peer.Execute:output_type -> dragg.ForwardedReply
+	110, // 234: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	107, // 235: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	108, // 236: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	67,  // 237: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	105, // 238: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	105, // 239: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	105, // 240: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	102, // 241: dragg.Jobs.Find:output_type -> dragg.JobReply
+	135, // 242: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	137, // 243: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	137, // 244: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	140, // 245: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	142, // 246: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	144, // 247: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	142, // 248: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	203, // [203:249] is the sub-list for method output_type
+	157, // [157:203] is the sub-list for method input_type
+	157, // [157:157] is the sub-list for extension type_name
+	157, // [157:157] is the sub-list for extension extendee
+	0,   // [0:157] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -12651,7 +12904,7 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   151,
+			NumMessages:   154,
 			NumExtensions: 0,
 			NumServices:   10,
 		},

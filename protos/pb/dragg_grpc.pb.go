@@ -24,12 +24,14 @@ const _ = grpc.SupportPackageIsVersion9
 const (
 	Zero_Connect_FullMethodName      = "/dragg.Zero/Connect"
 	Zero_Timestamps_FullMethodName   = "/dragg.Zero/Timestamps"
+	Zero_Witness_FullMethodName      = "/dragg.Zero/Witness"
 	Zero_Commit_FullMethodName       = "/dragg.Zero/Commit"
 	Zero_Outcome_FullMethodName      = "/dragg.Zero/Outcome"
 	Zero_LeaseUids_FullMethodName    = "/dragg.Zero/LeaseUids"
 	Zero_ChangeSchema_FullMethodName = "/dragg.Zero/ChangeSchema"
 	Zero_State_FullMethodName        = "/dragg.Zero/State"
 	Zero_Stream_FullMethodName       = "/dragg.Zero/Stream"
+	Zero_Demand_FullMethodName       = "/dragg.Zero/Demand"
 	Zero_Acknowledge_FullMethodName  = "/dragg.Zero/Acknowledge"
 	Zero_RemoveMember_FullMethodName = "/dragg.Zero/RemoveMember"
 	Zero_Move_FullMethodName         = "/dragg.Zero/Move"
@@ -48,12 +50,16 @@ const (
 type ZeroClient interface {
 	Connect(ctx context.Context, in *JoinRequest, opts ...grpc.CallOption) (*JoinReply, error)
 	Timestamps(ctx context.Context, in *TimestampsRequest, opts ...grpc.CallOption) (*TimestampsReply, error)
+	// Witness fails unless this Zero is in the given term. It needs no leader.
+	Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error)
 	Commit(ctx context.Context, in *CommitRequest, opts ...grpc.CallOption) (*CommitReply, error)
 	Outcome(ctx context.Context, in *OutcomeRequest, opts ...grpc.CallOption) (*OutcomeReply, error)
 	LeaseUids(ctx context.Context, in *LeaseRequest, opts ...grpc.CallOption) (*LeaseReply, error)
 	ChangeSchema(ctx context.Context, in *AlterRequest, opts ...grpc.CallOption) (*AlterReply, error)
 	State(ctx context.Context, in *StateRequest, opts ...grpc.CallOption) (*ZeroState, error)
 	Stream(ctx context.Context, in *StreamRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[StreamBatch], error)
+	// Demand makes Zero send every change to a group at once, for a second.
+	Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error)
 	Acknowledge(ctx context.Context, in *StreamAck, opts ...grpc.CallOption) (*AckReply, error)
 	RemoveMember(ctx context.Context, in *RemoveNodeRequest, opts ...grpc.CallOption) (*RemoveReply, error)
 	Move(ctx context.Context, in *MoveStep, opts ...grpc.CallOption) (*MoveReply, error)
@@ -90,6 +96,16 @@ func (c *zeroClient) Timestamps(ctx context.Context, in *TimestampsRequest, opts
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(TimestampsReply)
 	err := c.cc.Invoke(ctx, Zero_Timestamps_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *zeroClient) Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AckReply)
+	err := c.cc.Invoke(ctx, Zero_Witness_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +180,16 @@ func (c *zeroClient) Stream(ctx context.Context, in *StreamRequest, opts ...grpc
 
 // This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
 type Zero_StreamClient = grpc.ServerStreamingClient[StreamBatch]
+
+func (c *zeroClient) Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AckReply)
+	err := c.cc.Invoke(ctx, Zero_Demand_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
 
 func (c *zeroClient) Acknowledge(ctx context.Context, in *StreamAck, opts ...grpc.CallOption) (*AckReply, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
@@ -271,12 +297,16 @@ func (c *zeroClient) Identify(ctx context.Context, in *IdentifyRequest, opts ...
 type ZeroServer interface {
 	Connect(context.Context, *JoinRequest) (*JoinReply, error)
 	Timestamps(context.Context, *TimestampsRequest) (*TimestampsReply, error)
+	// Witness fails unless this Zero is in the given term. It needs no leader.
+	Witness(context.Context, *WitnessRequest) (*AckReply, error)
 	Commit(context.Context, *CommitRequest) (*CommitReply, error)
 	Outcome(context.Context, *OutcomeRequest) (*OutcomeReply, error)
 	LeaseUids(context.Context, *LeaseRequest) (*LeaseReply, error)
 	ChangeSchema(context.Context, *AlterRequest) (*AlterReply, error)
 	State(context.Context, *StateRequest) (*ZeroState, error)
 	Stream(*StreamRequest, grpc.ServerStreamingServer[StreamBatch]) error
+	// Demand makes Zero send every change to a group at once, for a second.
+	Demand(context.Context, *DemandRequest) (*AckReply, error)
 	Acknowledge(context.Context, *StreamAck) (*AckReply, error)
 	RemoveMember(context.Context, *RemoveNodeRequest) (*RemoveReply, error)
 	Move(context.Context, *MoveStep) (*MoveReply, error)
@@ -305,6 +335,9 @@ func (UnimplementedZeroServer) Connect(context.Context, *JoinRequest) (*JoinRepl
 func (UnimplementedZeroServer) Timestamps(context.Context, *TimestampsRequest) (*TimestampsReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Timestamps not implemented")
 }
+func (UnimplementedZeroServer) Witness(context.Context, *WitnessRequest) (*AckReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Witness not implemented")
+}
 func (UnimplementedZeroServer) Commit(context.Context, *CommitRequest) (*CommitReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Commit not implemented")
 }
@@ -322,6 +355,9 @@ func (UnimplementedZeroServer) State(context.Context, *StateRequest) (*ZeroState
 }
 func (UnimplementedZeroServer) Stream(*StreamRequest, grpc.ServerStreamingServer[StreamBatch]) error {
 	return status.Error(codes.Unimplemented, "method Stream not implemented")
+}
+func (UnimplementedZeroServer) Demand(context.Context, *DemandRequest) (*AckReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Demand not implemented")
 }
 func (UnimplementedZeroServer) Acknowledge(context.Context, *StreamAck) (*AckReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Acknowledge not implemented")
@@ -406,6 +442,24 @@ func _Zero_Timestamps_Handler(srv interface{}, ctx context.Context, dec func(int
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(ZeroServer).Timestamps(ctx, req.(*TimestampsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Zero_Witness_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(WitnessRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroServer).Witness(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Zero_Witness_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroServer).Witness(ctx, req.(*WitnessRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -510,6 +564,24 @@ func _Zero_Stream_Handler(srv interface{}, stream grpc.ServerStream) error {
 
 // This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
 type Zero_StreamServer = grpc.ServerStreamingServer[StreamBatch]
+
+func _Zero_Demand_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DemandRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroServer).Demand(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Zero_Demand_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroServer).Demand(ctx, req.(*DemandRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
 
 func _Zero_Acknowledge_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(StreamAck)
@@ -707,6 +779,10 @@ var Zero_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Zero_Timestamps_Handler,
 		},
 		{
+			MethodName: "Witness",
+			Handler:    _Zero_Witness_Handler,
+		},
+		{
 			MethodName: "Commit",
 			Handler:    _Zero_Commit_Handler,
 		},
@@ -725,6 +801,10 @@ var Zero_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "State",
 			Handler:    _Zero_State_Handler,
+		},
+		{
+			MethodName: "Demand",
+			Handler:    _Zero_Demand_Handler,
 		},
 		{
 			MethodName: "Acknowledge",
