@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -44,6 +45,8 @@ type cluster struct {
 	network sync.WaitGroup          // counts the messages and the transfers of Raft snapshots in flight
 	writers uint64                  // guarded by mu
 	cancel  context.CancelFunc
+
+	appendMessages atomic.Int64 // number of appends and of their responses
 }
 
 // link describes the faults of a connection.
@@ -186,6 +189,9 @@ func (s sender) Send(msgs []*raftpb.Message) {
 func (c *cluster) send(from uint64, m *raftpb.Message) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if m.GetType() == raftpb.MsgApp || m.GetType() == raftpb.MsgAppResp {
+		c.appendMessages.Add(1)
+	}
 	l := c.links[[2]uint64{from, m.GetTo()}]
 	if c.ctx.Err() != nil || l.cut || c.rng.Float64() < l.drop+c.common.drop || l.dropSnapshots && m.GetType() == raftpb.MsgSnap {
 		return

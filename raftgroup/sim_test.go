@@ -268,7 +268,7 @@ func (s *sim) run() (err error) {
 		}
 	}
 	for end := s.step + 600; s.step < end && s.err == nil; s.step++ {
-		if s.step%5 == 0 {
+		if s.step%5 == 0 && s.step < end-4*heartbeatTicks { // followers may apply the last command only after a heartbeat
 			s.command()
 		}
 		s.simulateTick()

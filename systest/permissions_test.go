@@ -358,11 +358,11 @@ func TestNodePortsNeedCertificates(t *testing.T) {
 	}
 }
 
-// noRaft registers the services of an Alpha except Raft, because the Zero on the same gRPC server has registered that service.
+// noRaft registers the services of an Alpha except Raft and Calls, which the Zero on the same gRPC server has registered.
 type noRaft struct{ *grpc.Server }
 
 func (s noRaft) RegisterService(d *grpc.ServiceDesc, impl any) {
-	if d.ServiceName != pb.Raft_ServiceDesc.ServiceName {
+	if d.ServiceName != pb.Raft_ServiceDesc.ServiceName && d.ServiceName != pb.Calls_ServiceDesc.ServiceName {
 		s.Server.RegisterService(d, impl)
 	}
 }

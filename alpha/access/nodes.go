@@ -176,7 +176,7 @@ func (n *Nodes) prepare(t *task.Task) task.Task {
 	conditionTask := *t
 	conditionTask.Limits, conditionTask.Func.UIDs = n.replaceLimits(), n.visible(t.Func.UIDs)
 	if visible := n.visible(t.Frontier); len(visible) < len(t.Frontier) {
-		conditionTask.Frontier = append([]graph.UID{absent}, visible...)
+		conditionTask.Frontier = slices.Compact(append([]graph.UID{absent}, visible...)) // a query can name uid 0, too
 	}
 	if n.dependsOnEdges(t) {
 		conditionTask.Kind, conditionTask.Func, conditionTask.Page, conditionTask.Distinct = task.Edges, task.Func{}, dql.Page{}, false

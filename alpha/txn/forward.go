@@ -84,9 +84,14 @@ func (r *request) forward(ctx context.Context, group graph.GroupID) (err error) 
 	case err != nil && writes:
 		r.abort()
 		return err
-	case err != nil || reply.Declined:
+	case err != nil:
 		return err
-	case reply.Failure != "": // the other Alpha has aborted the transaction
+	case reply.Declined:
+		r.exec.instruments.declined.Add(1)
+		return nil
+	}
+	r.exec.instruments.forwarded.Add(1)
+	if reply.Failure != "" { // the other Alpha has aborted the transaction
 		r.exec.usage.EndTxn(r.user, r.start.Ts)
 		r.retryable = reply.Retryable && r.allocatesStartTs()
 		return fault.New(fault.Class(reply.FailureClass), "%s", reply.Failure)

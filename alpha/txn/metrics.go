@@ -40,6 +40,8 @@ type instruments struct {
 	seconds [kinds]prometheus.Observer
 	failed  [kinds][fault.NotFound + 1]atomic.Int64
 	edges   atomic.Int64 // edges that queries have traversed
+	// Numbers of requests that another group has executed or declined.
+	forwarded, declined atomic.Int64
 
 	requests *prometheus.HistogramVec
 }
@@ -84,6 +86,11 @@ func (e *Executor) AddMetrics(s *metrics.Set) {
 	s.Counter("dragg_query_edges_traversed_total", "Edges that queries traversed.", func() float64 {
 		return float64(e.instruments.edges.Load())
 	})
+	s.Counters("dragg_requests_forwarded_total", "Client requests that were sent to the group with all their tablets, by outcome.",
+		[]string{"outcome"}, func(emit metrics.Emit) {
+			emit(float64(e.instruments.forwarded.Load()), "executed")
+			emit(float64(e.instruments.declined.Load()), "declined")
+		})
 	s.Gauge("dragg_query_memory_bytes", "Memory of running queries.", func() float64 { return float64(e.QueryMemory()) })
 	s.Add(e.instruments.requests)
 }

@@ -4,15 +4,12 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
-	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/internal/seed"
@@ -22,7 +19,8 @@ import (
 // The responses to a user do not depend on data that the user may not read. For random graphs and permissions, the test runs
 // random queries, replaces or drops everything that is hidden, and runs the queries again. Results, errors and metrics are equal.
 func TestHiddenDataHasNoEffect(t *testing.T) {
-	s := serverWithAccess(t)
+	cfg := withAccess(t)
+	s := prepare(t, embedded.ForTestWith(t, cfg), cfg)
 	total := 0
 	for i := range uint64(max(*graphs/4, 1)) {
 		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 7))
@@ -77,22 +75,6 @@ func TestHiddenDataHasNoEffect(t *testing.T) {
 		total += len(list)
 	}
 	t.Logf("%d queries", total)
-}
-
-func serverWithAccess(t *testing.T) *server {
-	t.Helper()
-	file := filepath.Join(t.TempDir(), "password")
-	if err := os.WriteFile(file, []byte("password"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	d := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: file})
-	if _, err := d.Lease(t.Context(), 1000); err != nil {
-		t.Fatal(err)
-	}
-	if err := d.Executor().Alter(t.Context(), access.System(0), &api.Operation{Schema: schema()}); err != nil {
-		t.Fatal(err)
-	}
-	return &server{t: t, d: d}
 }
 
 func (s *server) login(user string) access.Identity {

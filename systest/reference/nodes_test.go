@@ -20,9 +20,12 @@ import (
 // random queries as the user. Then it deletes the hidden graph nodes and runs the queries again. Now a superuser must receive
 // the same responses and errors, and the user must also receive the same metrics. The evaluator determines the hidden graph nodes.
 func TestRulesHideNodes(t *testing.T) {
-	s := serverWithAccess(t)
+	inLayouts(t, withAccess(t), max(*graphs/4, 1), rulesHideNodes)
+}
+
+func rulesHideNodes(t *testing.T, s *server, graphs uint64) {
 	total, shown, hidden := 0, 0, 0
-	for i := range uint64(max(*graphs/4, 1)) {
+	for i := range graphs {
 		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 8))
 		m := &generator{rnd: rnd, g: randomGraph(rnd)}
 		s.load(m.g)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/internal/seed"
@@ -40,9 +41,12 @@ func TestEngineAgreesWithReference(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	s := newServer(t)
+	inLayouts(t, alpha.Config{}, *graphs, engineAgreesWithReference)
+}
+
+func engineAgreesWithReference(t *testing.T, s *server, graphs uint64) {
 	start, total, failures := time.Now(), 0, 0
-	for i := range uint64(*graphs) {
+	for i := range graphs {
 		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 0))
 		g := randomGraph(rnd)
 		s.loadSeed = rnd.Uint64N(2) * (seed.Of(t) + i)
@@ -74,7 +78,7 @@ func TestPathsAgreeWithReference(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	s := newServer(t)
+	s := prepare(t, embedded.ForTest(t), alpha.Config{})
 	start, total, found, failures := time.Now(), 0, 0, 0
 	for i := range uint64(*graphs) {
 		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 1))
@@ -109,23 +113,10 @@ func TestPathsAgreeWithReference(t *testing.T) {
 type server struct {
 	t        *testing.T
 	d        *embedded.Database
-	loadSeed uint64 // seed for the way in which graphs are loaded; see load
+	sender   access.Identity // of queries and upserts
+	loadSeed uint64          // seed for the way in which graphs are loaded; see load
 	// startTs identifies the open transaction that contains the graph, or is 0 if the graph is committed.
 	startTs uint64
-}
-
-func newServer(t *testing.T) *server {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-	defer cancel()
-	d := embedded.ForTest(t)
-	if _, err := d.Lease(ctx, 1000); err != nil {
-		t.Fatal(err)
-	}
-	if err := d.Executor().Alter(ctx, access.System(0), &api.Operation{Schema: schema()}); err != nil {
-		t.Fatal(err)
-	}
-	return &server{t: t, d: d}
 }
 
 // ask runs a query and returns the response.
@@ -136,7 +127,7 @@ func (s *server) answer(text string, vars map[string]string) string {
 	if s.startTs > 0 {
 		req = &api.Request{Query: text, Vars: vars, StartTs: s.startTs}
 	}
-	resp, err := s.d.Executor().Execute(context.Background(), access.System(0), req, txn.Options{})
+	resp, err := s.d.Executor().Execute(context.Background(), s.sender, req, txn.Options{})
 	if err != nil {
 		return "error: " + err.Error()
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
 	"dragg/dql"
@@ -19,8 +20,11 @@ func TestUpsertsAgreeWithReference(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	s := newServer(t)
-	for i := range uint64(*graphs) {
+	inLayouts(t, alpha.Config{}, *graphs, upsertsAgreeWithReference)
+}
+
+func upsertsAgreeWithReference(t *testing.T, s *server, graphs uint64) {
+	for i := range graphs {
 		rnd := rand.New(rand.NewPCG(seed.Of(t)+i, 4))
 		g := randomGraph(rnd)
 		if len(g.nodes) > 40 {
@@ -64,7 +68,7 @@ func (s *server) upsert(u *upsert, inJSON bool) {
 		}
 		req.Mutations = append(req.Mutations, change)
 	}
-	if _, err := s.d.Executor().Execute(context.Background(), access.System(0), req, txn.Options{}); err != nil {
+	if _, err := s.d.Executor().Execute(context.Background(), s.sender, req, txn.Options{}); err != nil {
 		s.t.Fatal(err, u.text())
 	}
 	if s.startTs == 0 { // a strong read waits until the commit is applied
