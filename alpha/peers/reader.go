@@ -106,7 +106,9 @@ func (r *Reader) route(ctx context.Context, readTs graph.Timestamp, batch []task
 }
 
 // runPart runs the tasks of one group, and sets their results.
-func (r *Reader) runPart(ctx context.Context, readTs graph.Timestamp, part *groupBatch, batch []task.Task, results []task.Result) (err error) {
+func (r *Reader) runPart(
+	ctx context.Context, readTs graph.Timestamp, part *groupBatch, batch []task.Task, results []task.Result,
+) (err error) {
 	tasks := batch
 	if len(part.indexes) < len(batch) {
 		tasks = make([]task.Task, len(part.indexes))
@@ -142,7 +144,9 @@ func (r *Reader) runOnGroup(
 		return g == group && (!state.HasParts() || state.Parts(p, readTs) == nil)
 	})
 	encodeAhead(m, ahead)
-	reply, err := callGroup(ctx, r.peers, group, false, func(ctx context.Context, c pb.PeerClient) (*pb.TaskReply, error) { return c.Run(ctx, m) })
+	reply, err := callGroup(ctx, r.peers, group, false, func(ctx context.Context, c pb.PeerClient) (*pb.TaskReply, error) {
+		return c.Run(ctx, m)
+	})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -89,7 +89,8 @@ func (r *request) runForwarded(ctx context.Context, f *forwardedRequest) error {
 	}
 	w.respond()
 	m, written := f.reply, &w.written
-	m.Epochs, m.Keys, m.Groups, m.KnownGroups, m.LeaseEnd = written.Epochs, written.Keys, written.Groups, written.KnownGroups, uint64(w.leaseEnd)
+	m.Epochs, m.Keys, m.Groups, m.KnownGroups = written.Epochs, written.Keys, written.Groups, written.KnownGroups
+	m.LeaseEnd = uint64(w.leaseEnd)
 	return nil
 }
 

@@ -111,7 +111,8 @@ var bans = []ban{
 	{
 		regexp.MustCompile(`\bcontext\.(Background|TODO)\(\)`), "take a context from the caller",
 		// These files apply log entries and write checkpoints, which the context of a caller must not interrupt.
-		[]string{"cmd/", "load/convert/read_files.go", "alpha/shard/apply.go", "alpha/shard/meta.go"},
+		// The goroutines of a pool live until it is closed.
+		[]string{"cmd/", "load/convert/read_files.go", "alpha/shard/apply.go", "alpha/shard/meta.go", "internal/rpc/pool.go"},
 	},
 	{regexp.MustCompile(`\btime\.Sleep\(`), "wait for the event, with a timer and a context", nil},
 	{regexp.MustCompile(`\.Error\(\) ?==|strings\.Contains\([a-z]*[eE]rr\.Error\(\)`), "match errors with errors.Is or errors.As", nil},

@@ -6,7 +6,7 @@
 // not use this package for their connections.
 //
 // A unary call of gRPC costs more than most calls between nodes need for their work. So the frequent ones share a call stream, in which
-// the requests or replies that are waiting travel as one message (docs/decisions/0022-calls-share-streams.md). Callers do not notice
+// the requests or replies that are waiting travel as one message (docs/decisions/0023-calls-share-streams.md). Callers do not notice
 // this. A call is unary if its request is large, if the peer is called rarely, or if the peer's version has no call streams.
 //
 // The pool owns the goroutines that probe its peers and run its call streams. Close waits for them.

@@ -280,12 +280,9 @@ func (l *life) comparePastOfUser(at moment) error {
 	if c := fault.ClassOf(fault.FromGRPC(err)); err != nil && c != fault.Invalid && c != fault.Denied {
 		return err
 	}
-	permitted := l.modelOf(at.site).find(visible)
-	if permitted == "" { // a graph node that has been deleted is judged by its values of then
-		permitted = at.model.find(visible)
-	}
 	for f := range got {
-		if f.uid != permitted {
+		// A label changes only when its graph node is deleted, which is then judged by its values of then.
+		if f.uid != l.modelOf(at.site).find(visible) && f.uid != at.model.find(visible) {
 			return fmt.Errorf("as of step %d, a user with the rule %q sees %v", at.step, visible, f)
 		}
 	}
