@@ -40,7 +40,7 @@ func (r Reader) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 		return nil, err
 	}
 	defer s.gate.leave()
-	signal(s.state.readers)
+	s.AddReader()
 	if err := s.WaitTimestamp(ctx, r.maxCommitTs); err != nil {
 		return nil, err
 	}

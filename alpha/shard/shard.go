@@ -173,6 +173,9 @@ func (s *Shard) WaitForDemand(ctx context.Context, d time.Duration) error {
 // Readers returns a channel that has a value if the replica has had readers since the last one was received.
 func (s *Shard) Readers() <-chan struct{} { return s.state.readers }
 
+// AddReader records that a request reads a snapshot that depends on the watermark; see Readers.
+func (s *Shard) AddReader() { signal(s.state.readers) }
+
 // signal adds a value to a channel, unless it is full.
 func signal(c chan<- struct{}) {
 	select {
@@ -197,7 +200,7 @@ func (s *Shard) waitUntil(ctx context.Context, condition func() bool) error {
 			return nil
 		}
 		signal(s.state.demand)
-		signal(s.state.readers)
+		s.AddReader()
 		select {
 		case <-moved:
 		case <-s.stopped:

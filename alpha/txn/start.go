@@ -20,6 +20,7 @@ func (r *request) assignStartTs(ctx context.Context) error {
 		if err := r.exec.staleness.CheckStaleness(); err != nil {
 			return err
 		}
+		r.exec.shard.AddReader()
 		// The snapshot contains the commits that this replica has applied. Other groups may lag behind, so reads from them wait
 		// until they have applied the same commits.
 		r.newest = cluster.StartTimestamp{Ts: watermark, MaxCommitTs: watermark}

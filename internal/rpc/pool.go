@@ -40,6 +40,8 @@ type Config struct {
 	ProbeTimeout time.Duration
 	// TLS is the configuration of encrypted connections; nil if connections are not encrypted.
 	TLS *tls.Config
+	// IsDistant reports that the peers are in other sites. gRPC then adapts its flow control to each connection.
+	IsDistant bool
 	// Options are further options of every connection.
 	Options []grpc.DialOption
 	// Dial opens a connection; nil selects TCP. Tests use it to simulate a network.
@@ -56,9 +58,9 @@ const (
 	keepaliveWait  = 5 * time.Second
 )
 
-// windowBytes is the flow-control window of a connection and of a stream. Without a fixed size, gRPC would send a ping for nearly every
-// reply, to measure the connection. This is the largest size that it would choose.
-const windowBytes = 16 << 20
+// windowBytes is the flow-control window of a stream. Without a fixed size, gRPC would send a ping for nearly every
+// reply, to measure the connection. It permits 200 MB/s if a round trip takes 10 ms.
+const windowBytes = 2 << 20
 
 // Pool holds the connections of one process. It is safe for concurrent use.
 type Pool struct {
@@ -91,8 +93,10 @@ func NewPool(cfg Config) *Pool {
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(cfg.MaxMessageBytes), grpc.MaxCallSendMsgSize(cfg.MaxMessageBytes)),
 		grpc.WithConnectParams(connectParams(connectTimeout)),
 		grpc.WithStatsHandler(sendTracker{}),
-		grpc.WithStaticStreamWindowSize(windowBytes), grpc.WithStaticConnWindowSize(windowBytes),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveWait, PermitWithoutStream: true}),
+	}
+	if !cfg.IsDistant {
+		options = append(options, grpc.WithStaticStreamWindowSize(windowBytes), grpc.WithStaticConnWindowSize(4*windowBytes))
 	}
 	options = append(options, cfg.Options...)
 	if cfg.Dial != nil {

@@ -63,10 +63,10 @@ func runAlpha(ctx context.Context, f *Flags, a *AlphaFlags, zeros []string, stde
 		return err
 	}
 	memory := LimitMemory(ctx, f.Memory)
-	pool := f.newPool()
+	pool, sitePool := f.newPool(), f.newSitePool()
 	z := cluster.NewClient(cluster.ClientConfig{Addresses: zeros, Pool: pool, Logger: nodeLog})
 	cfg := a.Config(f, f.Data, memory, lg)
-	cfg.Pool, cfg.SitePool = pool, pool
+	cfg.Pool, cfg.SitePool = pool, sitePool
 	cfg.ZeroName = "zero at " + strings.Join(zeros, ", ")
 	stopTelemetry, err := f.startTelemetry(ctx, "alpha", nodeLog, cfg.Metrics)
 	if err != nil {

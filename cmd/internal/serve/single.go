@@ -64,9 +64,9 @@ func serveUp(ctx context.Context, f *Flags, a *AlphaFlags, tour *tour) error {
 		return errors.Join(err, <-zeroDone)
 	}
 	defer stopTelemetry()
-	pool := f.newPool()
-	alphaCfg.Pool, alphaCfg.SitePool = pool, pool // further Alphas can join
-	err = errors.Join(serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run), pool.Close())
+	pool, sitePool := f.newPool(), f.newSitePool()
+	alphaCfg.Pool, alphaCfg.SitePool = pool, sitePool // further Alphas can join
+	err = errors.Join(serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run), pool.Close(), sitePool.Close())
 	stopZero()
 	if alphaCtx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = nil

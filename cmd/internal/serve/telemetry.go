@@ -55,8 +55,13 @@ func (f *Flags) grpcOptions(lg *slog.Logger, requestBytes int, secure *tls.Confi
 }
 
 // newPool returns a pool of connections to other nodes.
-func (f *Flags) newPool() *rpc.Pool {
-	cfg := rpc.Config{MaxMessageBytes: nodeMessageBytes, TLS: f.Security.dialTLS()}
+func (f *Flags) newPool() *rpc.Pool { return f.poolWith(rpc.Config{}) }
+
+// newSitePool returns a pool of connections to other sites.
+func (f *Flags) newSitePool() *rpc.Pool { return f.poolWith(rpc.Config{IsDistant: true}) }
+
+func (f *Flags) poolWith(cfg rpc.Config) *rpc.Pool {
+	cfg.MaxMessageBytes, cfg.TLS = nodeMessageBytes, f.Security.dialTLS()
 	if f.telemetryTo() != "" {
 		cfg.Options = append(cfg.Options, telemetry.DialOption())
 	}
