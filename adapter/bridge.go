@@ -99,7 +99,7 @@ func Run(ctx context.Context, c Config) error {
 			hasRun = true
 			continue
 		}
-		if b.state.uid != "" && ctx.Err() == nil {
+		if (b.state.isPrepared || hasRun && b.state.uid != "") && ctx.Err() == nil {
 			b.showError(ctx, err)
 		}
 		isCopying = isCopying || b.state.isCopying

@@ -169,7 +169,7 @@ func (b *Bridge) doubtSent(r *outRow) {
 	d, t, c := b.doubts, b.mapping.Tables[r.Table], r.change
 	d.touch(&r.Row)
 	d.bury(t, r.id(), r.replaces)
-	if r.isTorn {
+	if r.isTorn || b.aside.changeOf(c.nodeID) != nil { // the graph may have changed while the row was set aside
 		d.add(r.id())
 	}
 	if c.To == 0 && c.OldKey != nil && r.Op != Delete { // the rows that refer to it may have changed concurrently, under the old key

@@ -8,6 +8,7 @@ import (
 
 	"dragg/adapter"
 	"dragg/adapter/postgres"
+	"dragg/internal/seed"
 	"dragg/systest/servers"
 )
 
@@ -61,6 +62,31 @@ func TestServer(t *testing.T) {
 		wantText(t, s.remove(), "drop the replication slot", `set REPLICA IDENTITY USING INDEX "by 'a'" for table t`)
 		if got, again := server.Query(objects), s.remove(); got != before || len(again) > 0 {
 			t.Errorf("got %s, want %s; removed again: %q", got, before, again)
+		}
+	})
+}
+
+// The server can shut down while the receiver of the stream is blocked, as if the graph is unavailable.
+func TestShutdownWhileBlocked(t *testing.T) {
+	if !seed.Long() {
+		t.Skip("waits for a timeout; make test-long runs it")
+	}
+	eachVersion(t, func(t *testing.T, start func(testing.TB) *servers.Postgres) {
+		server := start(t)
+		server.Exec("CREATE TABLE t (id int PRIMARY KEY)")
+		db, errEnd := postgres.New(server.Address(), "test"), errors.New("the server has shut down")
+		if _, err := db.Tables(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if err := db.Read(t.Context(), []string{"t"}, "", func(received *adapter.Transaction) error {
+			if received.Position != "" {
+				return nil
+			}
+			server.Exec("INSERT INTO t VALUES (1)")
+			server.Stop()
+			return errEnd
+		}); !errors.Is(err, errEnd) {
+			t.Error(err)
 		}
 	})
 }
