@@ -46,6 +46,13 @@ func New(address, name string) (*Database, error) {
 	return d, nil
 }
 
+// Close closes the idle connections.
+func (d *Database) Close() error {
+	d.readers.close()
+	d.writers.close()
+	return nil
+}
+
 // Tables implements adapter.Database.
 func (d *Database) Tables(ctx context.Context) (out []adapter.Table, err error) {
 	err = d.readers.use(ctx, func(s *session) error {

@@ -17,8 +17,9 @@ import (
 	"dragg/systest/servers"
 )
 
-// TestServers runs the tests that can share a server, each with an empty database. MySQL 8 has no GTIDs by default, and MySQL 9 has them.
-func TestServers(t *testing.T) {
+// eachServer runs a test for each kind of server. MySQL 8 has no GTIDs by default, and MySQL 9 has them.
+func eachServer(t *testing.T, test func(*testing.T, *servers.MySQL)) {
+	t.Helper()
 	for name, start := range map[string]func(*testing.T) *servers.MySQL{
 		"MariaDB": func(t *testing.T) *servers.MySQL { return servers.StartMariaDB(t) },
 		"MySQL9":  func(t *testing.T) *servers.MySQL { return servers.StartMySQL(t, "9") },
@@ -26,29 +27,37 @@ func TestServers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			server := start(t)
-			for _, test := range []struct {
-				name string
-				run  func(*fixture)
-			}{
-				{"Conformance", testConformance},
-				{"Values", testValues},
-				{"CharacterSets", testCharacterSets},
-				{"Pages", testPages},
-				{"Transactions", testTransactions},
-				{"Definitions", testDefinitions},
-				{"Cascades", testCascades},
-				{"Positions", testPositions},
-				{"Refusals", testRefusals},
-				{"Locks", testLocks},
-				{"Keys", testKeys},
-				{"TimeZone", testTimeZone},
-				{"Plan", testPlan},
-			} {
-				t.Run(test.name, func(t *testing.T) { test.run(newFixture(t, server)) })
-			}
+			test(t, start(t))
 		})
 	}
+}
+
+// TestServers runs the tests that can share a server, each with an empty database.
+func TestServers(t *testing.T) {
+	eachServer(t, func(t *testing.T, server *servers.MySQL) {
+		for _, test := range []struct {
+			name string
+			run  func(*fixture)
+		}{
+			{"Conformance", testConformance},
+			{"Values", testValues},
+			{"CharacterSets", testCharacterSets},
+			{"Pages", testPages},
+			{"Transactions", testTransactions},
+			{"Definitions", testDefinitions},
+			{"Cascades", testCascades},
+			{"Positions", testPositions},
+			{"Refusals", testRefusals},
+			{"Locks", testLocks},
+			{"Keys", testKeys},
+			{"TimeZone", testTimeZone},
+			{"Plan", testPlan},
+			{"Shop", testShop},
+			{"Migration", testMigration},
+		} {
+			t.Run(test.name, func(t *testing.T) { test.run(newFixture(t, server)) })
+		}
+	})
 }
 
 func longOnly(t *testing.T) {
@@ -88,6 +97,7 @@ func (f *fixture) open(address string) *Database {
 	f.Helper()
 	db, err := New(address, "test")
 	f.check(err)
+	f.Cleanup(func() { _ = db.Close() })
 	return db
 }
 

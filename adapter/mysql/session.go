@@ -208,3 +208,11 @@ func (p pool) take(ctx context.Context) (*session, error) {
 	}
 	return p.connect(ctx)
 }
+
+func (p pool) close() {
+	select {
+	case s := <-p.idle:
+		s.close()
+	default:
+	}
+}
