@@ -47,6 +47,9 @@ func (r *trial) compare(aside []adapter.Refusal) error {
 			isExcused := m.Edge == "" && refused[[2]string{t.Name, key}] || m.Edge != "" && (refused[[2]string{t.Name, both[key][" key"]}] ||
 				refused[[2]string{m.From.Table, both[key][" from"]}] || refused[[2]string{m.To.Table, both[key][" to"]}])
 			for _, e := range m.Edges {
+				if e.Table == t.Name && is[e.Predicate] == "" && database[want[e.Predicate]] == nil {
+					delete(want, e.Predicate) // MySQL 9.6 lets an update refer to the former key of its own row
+				}
 				if refused[[2]string{e.Table, want[e.Predicate]}] || refused[[2]string{e.Table, is[e.Predicate]}] {
 					delete(is, e.Predicate)
 					delete(want, e.Predicate)

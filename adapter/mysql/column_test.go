@@ -163,6 +163,7 @@ func testPages(f *fixture) {
 		{"a int, b varchar(9), PRIMARY KEY (a DESC, b)", "n % 3, CONCAT(ELT(n % 3 + 1, 'é', 'Z', 'a'), n)"},
 		{"a binary(16) PRIMARY KEY", "UNHEX(MD5(n))"},
 		{"a enum('z', 'a'), b float, PRIMARY KEY (a, b)", "n % 2 + 1, n / 7"},
+		{"a enum('z', '1', 'a'), b year, c int, PRIMARY KEY (a DESC, b, c)", "n % 3 + 1, n % 7, n"},
 		{"a text, PRIMARY KEY (a(20))", "n"},
 		{"a timestamp(1), b decimal(30), PRIMARY KEY (a, b)", "FROM_UNIXTIME(1000 + n % 2 / 10), 10000000000000000000000000 + n"},
 		{"a int PRIMARY KEY, b longtext", "n, IF(n < 4, REPEAT('x', 5000000), '')"},

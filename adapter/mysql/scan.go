@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	protocol "github.com/go-mysql-org/go-mysql/mysql"
@@ -70,9 +71,9 @@ type pager struct {
 }
 
 func (p *pager) run() error {
-	// The server orders such keys differently than it compares them, or not by the index.
+	// The server orders such keys differently than it compares them, or not by the index. So they need one long query.
 	isPaged := !p.table.hasPrefixKey && !slices.ContainsFunc(p.table.key, func(c *column) bool {
-		return c.kind == choice || c.kind == float || c.typ == "bit" || c.typ == "year"
+		return c.typ == "set" || c.typ == "bit" || c.typ == "enum" && (c.charset.name == "binary" || strings.Contains(c.full, "?"))
 	})
 	for limit := maxPageRows / 8; ; {
 		isFull := false
@@ -115,13 +116,11 @@ func (p *pager) query(isPaged bool, limit int) string {
 	}
 	var order, later []string
 	for i, c := range p.table.key {
-		direction, comparison := "", " > "
-		if c.isDescending {
-			direction, comparison = " DESC", " < "
+		if order = append(order, quote(c.Name)); c.isDescending {
+			order[i] += " DESC"
 		}
-		order = append(order, quote(c.Name)+direction)
 		if p.last != nil {
-			later = append(later, strings.TrimPrefix(p.table.equal(p.last[:i])+" AND "+quote(c.Name)+comparison+p.last[i], " AND "))
+			later = append(later, strings.TrimPrefix(p.table.equal(p.last[:i])+" AND "+c.after(p.last[i]), " AND "))
 		}
 	}
 	if later != nil {
@@ -134,6 +133,23 @@ func (p *pager) query(isPaged bool, limit int) string {
 		query += fmt.Sprintf(" ORDER BY %s LIMIT %d", strings.Join(order, ", "), limit)
 	}
 	return query
+}
+
+// after returns the condition that the column follows a constant in the order of the key.
+func (c *column) after(literal string) string {
+	if c.kind == choice { // the server uses the index of an enum only for single values
+		numbers, last := []string{"NULL"}, number(literal)
+		for n := range len(c.words) + 1 {
+			if n != last && n < last == c.isDescending {
+				numbers = append(numbers, strconv.Itoa(n))
+			}
+		}
+		return quote(c.Name) + " IN (" + strings.Join(numbers, ", ") + ")"
+	}
+	if c.isDescending {
+		return quote(c.Name) + " < " + literal
+	}
+	return quote(c.Name) + " > " + literal
 }
 
 func (p *pager) add(values []protocol.FieldValue) {
@@ -153,10 +169,15 @@ func (p *pager) remember(values []protocol.FieldValue) (err error) {
 	p.last = make([]string, len(p.table.key))
 	for i, c := range p.table.key {
 		v := &values[slices.Index(p.table.columns, c)]
-		if c.kind == characters {
+		switch c.kind {
+		case characters:
 			p.last[i] = fmt.Sprintf("_%s x'%x'", c.charset.name, v.AsString())
-		} else if p.last[i], err = c.literal(c.queried(v)); err != nil {
-			return err
+		case choice:
+			p.last[i] = strconv.Itoa(slices.Index(c.words, c.queried(v)) + 1)
+		default:
+			if p.last[i], err = c.literal(c.queried(v)); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
