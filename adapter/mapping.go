@@ -224,7 +224,8 @@ func (m *Mapping) connect() {
 			isLinked := slices.ContainsFunc(linked, func(columns []string) bool { return slices.Equal(columns, r.Columns) })
 			inKey := t.Edge == "" && slices.ContainsFunc(r.Columns, func(c string) bool { return slices.Contains(t.table.Key, c) })
 			hasValues := inKey || slices.ContainsFunc(r.Columns, func(c string) bool { return t.Columns[c] != "" })
-			onUpdate := r.OnUpdate == SetNull || r.OnUpdate == Cascade && (!isLinked || hasValues)
+			// The graph may have deleted the edge of a join table under its old key, and then nothing leads to the row.
+			onUpdate := r.OnUpdate == SetNull || r.OnUpdate == Cascade && (!isLinked || hasValues || t.Edge != "")
 			to.hidden = append(to.hidden, hiddenAction{name, r.OnDelete != NoAction && !isLinked, onUpdate})
 			if inKey && r.OnUpdate == Cascade { // the rows get new nodes, so the rows that refer to them change too
 				for _, other := range m.referrers(name, map[string]bool{}) {
