@@ -70,7 +70,7 @@ func runAlpha(ctx context.Context, f *Flags, a *AlphaFlags, zeros []string, stde
 	cfg.ZeroName = "zero at " + strings.Join(zeros, ", ")
 	stopTelemetry, err := f.startTelemetry(ctx, "alpha", nodeLog, cfg.Metrics)
 	if err != nil {
-		return errors.Join(err, pool.Close(), held.release())
+		return errors.Join(err, pool.Close(), sitePool.Close(), held.release())
 	}
 	defer stopTelemetry()
 	err = serveAlpha(ctx, f, a, cfg, z, func(ctx context.Context, n *alpha.Node) error {
@@ -79,7 +79,7 @@ func runAlpha(ctx context.Context, f *Flags, a *AlphaFlags, zeros []string, stde
 		}
 		return nil
 	})
-	return errors.Join(err, pool.Close(), held.release())
+	return errors.Join(err, pool.Close(), sitePool.Close(), held.release())
 }
 
 // serveAlpha waits for Zero, opens an Alpha and serves clients. It calls started when the ports are open.
