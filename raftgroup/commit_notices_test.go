@@ -55,6 +55,24 @@ func TestReadAfterLazyEntry(t *testing.T) {
 	})
 }
 
+// A follower that has missed the last entry gets it again, although no further entry follows.
+func TestLostEntryIsSentAgain(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		c := newCluster(t, 3, Config{})
+		leader := c.awaitLeader()
+		follower := c.node(leader.id%3 + 1)
+		time.Sleep(10*tickInterval + tickInterval/7)
+		c.isolate(follower.id)
+		if _, err := leader.ProposeLazy(t.Context(), firstOf(1), nil); err != nil {
+			t.Fatal(err)
+		}
+		c.heal()
+		if time.Sleep(3 * heartbeatTicks * tickInterval); follower.Applied() != leader.Applied() {
+			t.Errorf("the follower has applied %d of %d entries", follower.Applied(), leader.Applied())
+		}
+	})
+}
+
 // firstOf returns the first command of a writer; see counters.
 func firstOf(writer uint64) []byte {
 	b := binary.BigEndian.AppendUint64(nil, writer)

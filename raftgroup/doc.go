@@ -31,6 +31,8 @@
 // leader commits them. They fail with ErrNotLeader if an entry of a later term is applied first, because then they were not
 // executed. After the wait, the outcome is unknown.
 //
+// Followers do not answer the notice that an entry is committed. They get none for a command of ProposeLazy; see commit_notices.go.
+//
 // # Members
 //
 // All initial members of a group begin their log with the same checkpoint: index 1, term 1, all of them voters. No election is

@@ -129,6 +129,31 @@ var plantedSiteBugs = []plantedBug{
 	},
 }
 
+// plantedCallBugs contains bugs in the calls between nodes. Each workload is a directory and one of its tests.
+var plantedCallBugs = []plantedBug{
+	{
+		name: "sent call repeated", file: "internal/rpc/call_stream.go", old: `		if id > s.lastSent {`,
+		new: `		if id > s.lastSent || planted.Is("sent call repeated") {`, workload: "internal/rpc TestCrashDuringCall",
+	},
+	{
+		name: "witness of any term", file: "zero/witness.go", old: `w.Term != r.group.Term() {`,
+		new: `w.Term != r.group.Term() && !planted.Is("witness of any term") {`, workload: "zero TestWitnessesRefuse",
+	},
+	{
+		name: "probe omitted", file: "raftgroup/commit_notices.go", old: `|| slices.Contains(s.notices.probed, m.GetTo()) {`,
+		new: `|| slices.Contains(s.notices.probed, m.GetTo()) && !planted.Is("probe omitted") {`, workload: "raftgroup TestLostEntryIsSentAgain",
+	},
+	{
+		name: "read ahead for other nodes", file: "query/task/task.go", old: `&& slices.Equal(a.Frontier, b.Frontier)`,
+		new: `&& (slices.Equal(a.Frontier, b.Frontier) || planted.Is("read ahead for other nodes"))`, workload: "systest/reference TestRulesHideNodes",
+	},
+	{
+		name: "forwarded without own writes", file: "alpha/txn/forwarded.go", old: `:= r.req.StartTs != 0 && !r.req.ReadOnly`,
+		new:      `:= r.req.StartTs != 0 && !r.req.ReadOnly && !planted.Is("forwarded without own writes")`,
+		workload: "systest/reference TestEngineAgreesWithReference",
+	},
+}
+
 // plantedSource is a package that exists only in the executable with bugs.
 const plantedSource = `package planted
 
@@ -144,7 +169,7 @@ func Is(name string) bool { return bug == name }
 func plantBugs(t *testing.T, root string) map[string]string {
 	t.Helper()
 	sources := map[string]string{"internal/planted/planted.go": plantedSource}
-	for _, b := range slices.Concat(plantedBugs, plantedSiteBugs) {
+	for _, b := range slices.Concat(plantedBugs, plantedSiteBugs, plantedCallBugs) {
 		text := sources[b.file]
 		if text == "" {
 			all, err := os.ReadFile(filepath.Join(root, b.file))
@@ -280,6 +305,21 @@ func TestPlantedSiteBugs(t *testing.T) {
 				t.Fatalf("the simulation did not detect the bug: %v\n%s", err, short(string(out)))
 			}
 			t.Logf("found: %s", short(string(found)))
+		})
+	}
+}
+
+// The tests of the calls between nodes detect each bug in them.
+func TestPlantedCallBugs(t *testing.T) {
+	longOnly(t, "builds programs with bugs")
+	for _, bug := range plantedCallBugs {
+		t.Run(bug.name, func(t *testing.T) {
+			dir, test, _ := strings.Cut(bug.workload, " ")
+			cmd := exec.CommandContext(t.Context(), buildWithBugs(t, "test", "-C", dir, "-c", "-vet=off"), "-test.run", "^"+test+"$")
+			cmd.Dir, cmd.Env = filepath.Join("..", dir), append(os.Environ(), "DRAGG_PLANTED_BUG="+bug.name)
+			if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "--- FAIL: "+test) {
+				t.Fatalf("the test did not detect the bug: %v\n%s", err, short(string(out)))
+			}
 		})
 	}
 }

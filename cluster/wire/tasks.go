@@ -16,10 +16,14 @@ import (
 func EncodeTasks(batch []task.Task) []*pb.Task {
 	out, memory := make([]*pb.Task, len(batch)), make([]pb.Task, len(batch))
 	var frontier []byte
+	var edgeQuota, byteQuota *pb.TaskQuota
 	for i := range batch {
 		t := &batch[i]
 		if i == 0 || !slices.Equal(t.Frontier, batch[i-1].Frontier) {
 			frontier = fromUIDs(t.Frontier)
+		}
+		if i == 0 || t.Limits != batch[i-1].Limits {
+			edgeQuota, byteQuota = fromQuota(t.Limits.Edges), fromQuota(t.Limits.Bytes)
 		}
 		out[i] = &memory[i]
 		memory[i] = pb.Task{
@@ -27,7 +31,7 @@ func EncodeTasks(batch []task.Task) []*pb.Task {
 			Frontier: frontier, Root: t.Root, Langs: t.Langs,
 			First: int64(t.Page.First), Offset: int64(t.Page.Offset), After: uint64(t.Page.After),
 			TopN: fromTopN(t.TopN), Optional: t.Optional, Distinct: t.Distinct, IsPart: t.IsPart, CountsWords: t.CountsWords,
-			Edges: fromQuota(t.Limits.Edges), Bytes: fromQuota(t.Limits.Bytes),
+			Edges: edgeQuota, Bytes: byteQuota,
 		}
 		if f := &t.Func; f.Name != "" || f.Count || len(f.Args)+len(f.UIDs) > 0 {
 			out[i].Func = &pb.TaskFunc{Name: string(f.Name), Args: f.Args, Count: f.Count, Uids: fromUIDs(f.UIDs)}

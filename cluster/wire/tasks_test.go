@@ -60,7 +60,12 @@ func TestTasksRoundTrip(t *testing.T) {
 		{Set: uidset.FromSorted([]graph.UID{1, 2, 3, 1 << 50})},
 		{},
 	}
-	data, err = proto.Marshal(&pb.TaskReply{Results: EncodeResults(results)})
+	checkResults(t, results, EncodeResults(results))
+	checkResults(t, results, PackResults(results))
+}
+
+func checkResults(t *testing.T, results []task.Result, messages []*pb.TaskResult) {
+	data, err := proto.Marshal(&pb.TaskReply{Results: messages})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +91,14 @@ func TestTasksRoundTrip(t *testing.T) {
 
 // Decoding arbitrary bytes does not panic, and the columns of a decoded result have consistent lengths.
 func FuzzResults(f *testing.F) {
+	packed, err := proto.Marshal(&pb.TaskReply{Results: PackResults([]task.Result{
+		{Offsets: []uint32{0, 2}, Values: []types.Value{types.OfString("x"), types.OfInt(1)}},
+	})})
+	if err != nil {
+		f.Fatal(err)
+	}
 	f.Add([]byte{})
+	f.Add(packed)
 	f.Fuzz(func(t *testing.T, data []byte) {
 		var reply pb.TaskReply
 		if proto.Unmarshal(data, &reply) != nil {

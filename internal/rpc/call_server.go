@@ -49,7 +49,7 @@ func (s *callServer) Exchange(stream grpc.BidiStreamingServer[pb.CallBatch, pb.C
 	ctx, cancel := context.WithCancel(telemetry.Untraced(stream.Context()))
 	var goroutines sync.WaitGroup
 	x := &servedStream{
-		server: s, out: newOutbox(), slots: make(chan struct{}, maxStreamCalls), workers: newWorkers(ctx.Done(), goroutines.Go),
+		server: s, out: newOutbox(), slots: make(chan struct{}, maxStreamCalls), workers: newWorkers(ctx, goroutines.Go),
 		running: map[uint64]context.CancelFunc{},
 	}
 	defer goroutines.Wait()

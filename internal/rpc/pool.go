@@ -104,7 +104,7 @@ func NewPool(cfg Config) *Pool {
 	}
 	p := &Pool{options: options, probeTimeout: cfg.ProbeTimeout, maxMessageBytes: cfg.MaxMessageBytes, conns: map[string]*peerConn{}}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
-	p.workers = newWorkers(p.ctx.Done(), func(fn func()) {
+	p.workers = newWorkers(p.ctx, func(fn func()) {
 		if !p.start(func(context.Context) { fn() }) {
 			fn() // its calls fail at once
 		}

@@ -1,6 +1,9 @@
 package rpc
 
-import "sync/atomic"
+import (
+	"context"
+	"sync"
+)
 
 // maxIdleWorkers is the maximum number of goroutines that wait for a further function.
 const maxIdleWorkers = 128
@@ -9,36 +12,56 @@ const maxIdleWorkers = 128
 // than a small call.
 type workers struct {
 	start func(func()) // starts a goroutine
-	done  <-chan struct{}
 
-	next chan func()
-	idle atomic.Int32
+	mu     sync.Mutex
+	idle   []chan func() // the last one has run most recently, so its stack is still cached; guarded by mu
+	closed bool          // guarded by mu
 }
 
-// newWorkers returns workers whose goroutines end when done is closed and their functions have returned.
-func newWorkers(done <-chan struct{}, start func(func())) *workers {
-	return &workers{start: start, done: done, next: make(chan func())}
+// newWorkers returns workers whose goroutines end when ctx has ended and their functions have returned.
+func newWorkers(ctx context.Context, start func(func())) *workers {
+	w := &workers{start: start}
+	context.AfterFunc(ctx, func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		for _, next := range w.idle {
+			close(next)
+		}
+		w.idle, w.closed = nil, true
+	})
+	return w
 }
 
 // run calls fn in another goroutine.
 func (w *workers) run(fn func()) {
-	select {
-	case w.next <- fn:
-	default:
+	w.mu.Lock()
+	last := len(w.idle) - 1
+	if last < 0 {
+		w.mu.Unlock()
 		w.start(func() { w.work(fn) })
+		return
 	}
+	next := w.idle[last]
+	w.idle = w.idle[:last]
+	w.mu.Unlock()
+	next <- fn
 }
 
 func (w *workers) work(fn func()) {
-	for fn != nil {
-		fn()
-		fn = nil
-		if w.idle.Add(1) <= maxIdleWorkers {
-			select {
-			case fn = <-w.next:
-			case <-w.done:
-			}
+	for next := make(chan func(), 1); fn != nil; fn = <-next {
+		if fn(); !w.park(next) {
+			return
 		}
-		w.idle.Add(-1)
 	}
+}
+
+// park adds an idle goroutine, or returns false if it must end.
+func (w *workers) park(next chan func()) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.closed || len(w.idle) >= maxIdleWorkers {
+		return false
+	}
+	w.idle = append(w.idle, next)
+	return true
 }
