@@ -260,7 +260,7 @@ func (b *Bridge) apply(ctx context.Context, rows []*outRow, upto graph.Timestamp
 			case len(rows) == 0:
 				return failure
 			case refusal != nil:
-				return nil
+				return nil //nolint:nilerr // the caller gets the refusal
 			case isProbed: // the database accepts a transaction without the rows, so they are the cause
 				refusal = &RefusedError{Row: -1, Err: failure}
 				return nil

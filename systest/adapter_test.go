@@ -360,7 +360,7 @@ func TestAdapterTutorial(t *testing.T) {
 	command := func(script string) *exec.Cmd {
 		cmd := exec.CommandContext(ctx, "bash", "-ec", script)
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), fmt.Sprint("DRAGG_PORT_OFFSET=", d.offset), "PGHOST="+at.Query().Get("host"), "PGUSER=test",
-			"PATH="+filepath.Dir(bin)+":"+os.Getenv("PATH"))
+			"PATH="+filepath.Dir(bin)+":"+os.Getenv("PATH")+":"+filepath.Join(servers.Dir("postgres-18"), "bin"))
 		return cmd
 	}
 	blocks := regexp.MustCompile("(?ms)^```sh\n(.*?)^```\n(?:\n```(?:json)?\n(.*?)^```\n)?").FindAllStringSubmatch(text, -1)

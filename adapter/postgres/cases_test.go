@@ -226,6 +226,7 @@ func testEffects(s *shop) {
 
 const keyTables = `CREATE TABLE k (c char(5) PRIMARY KEY, v text); CREATE TABLE host (ip inet PRIMARY KEY, v text, k char(3) REFERENCES k);
 	CREATE TABLE u (id uuid PRIMARY KEY, v text); CREATE TABLE own (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v text);
+	CREATE TABLE pay (day date, id serial, PRIMARY KEY (day, id));
 	CREATE TABLE rate (r numeric PRIMARY KEY); CREATE TABLE loan (id int PRIMARY KEY, rate numeric(4,2) REFERENCES rate);
 	CREATE TABLE offer (loan int REFERENCES loan, rate numeric(4,2) REFERENCES rate, PRIMARY KEY (loan, rate));
 	INSERT INTO k VALUES ('ab', 'old'); INSERT INTO host VALUES ('10.0.0.1', 'old');
@@ -245,7 +246,10 @@ func testKeys(s *shop) {
 	create := fmt.Sprintf("_:u <dgraph.type> \"u\" .\n_:u <u.id> %q .\n_:u <u.v> ", uuid("A"))
 	s.Mutate("", create+`"first" .
 		_:u <mine> "kept" .
+		_:p <dgraph.type> "pay" .
+		_:p <pay.day> "2020-06-01" .
 		_:o <dgraph.type> "own" .`, "")
+	s.Await(`{ q(func: has(pay.key)) { pay.key pay.id } }`, `{"q":[{"pay.key":"2020-06-01,1","pay.id":1}]}`)
 	s.awaitRow("SELECT id FROM own", "1")
 	s.db.Exec("UPDATE u SET v = 'second'")
 	s.Await(`{ q(func: has(u.id)) { u.id u.v mine } }`, `{"q":[{"u.id":"`+uuid("a")+`","u.v":"second","mine":"kept"}]}`)

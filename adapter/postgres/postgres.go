@@ -38,11 +38,12 @@ type Database struct {
 }
 
 var (
-	_ adapter.Database  = (*Database)(nil)
-	_ adapter.Planner   = (*Database)(nil)
-	_ adapter.Remover   = (*Database)(nil)
-	_ adapter.Scanner   = (*Database)(nil)
-	_ adapter.Versioner = (*Database)(nil)
+	_ adapter.Database   = (*Database)(nil)
+	_ adapter.KeyChooser = (*Database)(nil)
+	_ adapter.Planner    = (*Database)(nil)
+	_ adapter.Remover    = (*Database)(nil)
+	_ adapter.Scanner    = (*Database)(nil)
+	_ adapter.Versioner  = (*Database)(nil)
 )
 
 // New returns the database at a URL. name identifies the adapter.

@@ -28,33 +28,48 @@ func (d *Database) openWriter(ctx context.Context) (err error) {
 
 // NewKey implements adapter.Database. It uses the defaults of the key columns.
 func (d *Database) NewKey(ctx context.Context, table string) ([]string, error) {
+	return d.KeyFor(ctx, table, nil)
+}
+
+// KeyFor implements adapter.KeyChooser. It uses the defaults of the key columns that have no value.
+func (d *Database) KeyFor(ctx context.Context, table string, values map[string]adapter.Value) ([]string, error) {
 	t, _, err := d.table(table)
 	if err != nil {
 		return nil, err
 	}
-	if len(t.Key) != 1 {
-		return nil, fmt.Errorf("set the columns %s", strings.Join(t.Key, ", "))
-	}
 	if err := d.openWriter(ctx); err != nil {
 		return nil, err
 	}
-	var expression *string
-	if err := d.writer.QueryRow(ctx, `
-		SELECT CASE WHEN a.attidentity <> '' THEN 'nextval(' || quote_literal(pg_get_serial_sequence($1, $2)) || ')'
-			WHEN a.attgenerated = '' THEN coalesce(pg_get_expr(d.adbin, d.adrelid), pg_get_expr(t.typdefaultbin, 0)) END
-		FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
-		WHERE a.attrelid = $1::regclass AND a.attname = $2`, t.quoted, t.Key[0]).Scan(&expression); err != nil {
-		return nil, err
+	key, missing, expressions := t.keyOf(values), []int(nil), []string(nil)
+	for n, name := range t.Key {
+		if v, ok := values[name]; ok && !v.Null {
+			continue
+		}
+		var expression *string
+		if err := d.writer.QueryRow(ctx, `
+			SELECT CASE WHEN a.attidentity <> '' THEN 'nextval(' || quote_literal(pg_get_serial_sequence($1, $2)) || ')'
+				WHEN a.attgenerated = '' THEN coalesce(pg_get_expr(d.adbin, d.adrelid), pg_get_expr(t.typdefaultbin, 0)) END
+			FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
+			WHERE a.attrelid = $1::regclass AND a.attname = $2`, t.quoted, name).Scan(&expression); err != nil {
+			return nil, err
+		}
+		if expression == nil {
+			return nil, fmt.Errorf("column %s has no default, so set it", name)
+		}
+		missing, expressions = append(missing, n), append(expressions, *expression)
 	}
-	if expression == nil {
-		return nil, fmt.Errorf("column %s has no default, so set it", t.Key[0])
-	}
-	result := d.writer.PgConn().ExecParams(ctx, "SELECT "+*expression, nil, nil, nil, nil).Read()
+	result := d.writer.PgConn().ExecParams(ctx, "SELECT "+strings.Join(expressions, ", "), nil, nil, nil, nil).Read()
 	if result.Err != nil {
 		return nil, result.Err
 	}
-	i := t.index(t.Key[0])
-	return []string{valueOf(&t.Columns[i], t.details[i].base, string(result.Rows[0][0])).Text}, nil
+	for at, n := range missing {
+		i, text := t.index(t.Key[n]), result.Rows[0][at]
+		if text == nil {
+			return nil, fmt.Errorf("the default of column %s is null, so set it", t.Key[n])
+		}
+		key[n] = valueOf(&t.Columns[i], t.details[i].base, string(text)).Text
+	}
+	return key, nil
 }
 
 // Apply implements adapter.Database.
