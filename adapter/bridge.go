@@ -36,7 +36,12 @@ type Config struct {
 	// Progress receives the changes that the adapter will make to the database, and a line per second during the first copy.
 	Progress io.Writer
 	// Metrics registers the metrics of Run. It may be nil.
-	Metrics func(...prometheus.Collector) error
+	Metrics Registry
+}
+
+// Registry receives metrics for Prometheus.
+type Registry interface {
+	Register(...prometheus.Collector) error
 }
 
 // Bridge exchanges transactions between a database and the graph. One goroutine owns its fields, except readErrors and meter.
@@ -84,7 +89,7 @@ var (
 func Run(ctx context.Context, c Config) error {
 	m := &meter{}
 	if c.Metrics != nil {
-		if err := c.Metrics(m.collector(c.Mapping.Name)); err != nil {
+		if err := c.Metrics.Register(m.collector(c.Mapping.Name)); err != nil {
 			return err
 		}
 	}

@@ -117,8 +117,6 @@ type keyed struct {
 	K   json.RawMessage // nil if the node has no key
 }
 
-func (k keyed) uid() graph.UID { return parseUID(k.UID) }
-
 // parseUID returns the uid for a text of the server, or 0 if it is none.
 func parseUID(text string) graph.UID {
 	n, _ := strconv.ParseUint(text, 0, 64)

@@ -47,7 +47,7 @@ func (a *adapterTest) expect(command string, fails bool, want ...string) {
 		out, err := runDragg(a.TB, append(args, "--port-offset", fmt.Sprint(a.db.offset))...)
 		for _, text := range want {
 			if !strings.Contains(fmt.Sprint(out, err), text) || fails != (err != nil) {
-				return fmt.Errorf("got %s\n%v\nwant %q", out, err, text)
+				return fmt.Errorf("got %s\nwant %q", fmt.Sprint(out, err), text)
 			}
 		}
 		return nil

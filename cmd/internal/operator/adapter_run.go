@@ -84,7 +84,7 @@ func runAdapter() *cobra.Command {
 					return fmt.Errorf("--listen: %w", err)
 				}
 				registry, routes := metrics.New(cli.Version()), http.NewServeMux()
-				c.Metrics = registry.Register
+				c.Metrics = registry
 				routes.Handle("GET /metrics", registry.Handler())
 				both, ctx := errgroup.WithContext(cmd.Context())
 				both.Go(func() error { return serve.HTTPOn(routes, secure)(ctx, on) })
