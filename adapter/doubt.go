@@ -144,6 +144,9 @@ func (b *Bridge) doubtReleased() {
 			if d.add(r.Rows...); r.Change.To == 0 {
 				d.bury(t, r.Rows[0], r.Change.Node)
 			}
+			if r.IsDeletion || r.OldKey != "" {
+				b.doubtAllActions(t)
+			}
 		}
 	}
 	if len(b.aside.released) > 0 {
@@ -199,6 +202,14 @@ func (b *Bridge) doubtActions(t *TableMapping, isDeleted, isRenamed bool) {
 		if isDeleted && h.onDelete || isRenamed && h.onUpdate {
 			b.doubts.reload(h.table, true)
 		}
+	}
+}
+
+// doubtAllActions reloads all tables that foreign keys change without a report. This is needed if a deletion or a new key has not reached
+// the other side in its order, because the edges of the node then do not lead to the affected rows.
+func (b *Bridge) doubtAllActions(t *TableMapping) {
+	for _, h := range t.hidden {
+		b.doubts.reload(h.table, true)
 	}
 }
 

@@ -166,7 +166,9 @@ func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (aga
 				}
 			}
 		} else if b.inDatabase.touches(r) {
-			b.contest(r.id(), r.oldID())
+			if b.contest(r.id(), r.oldID()); r.Op == Delete || r.OldKey != nil {
+				b.doubtAllActions(b.mapping.Tables[r.Table])
+			}
 			var rest, repeat *Row
 			if err := b.retry(ctx, func() (err error) {
 				rest, repeat, err = b.inDatabase.unknown(b.mapping, r, func(column string, own Write) (bool, error) {
