@@ -22,6 +22,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"dragg/systest/servers"
 )
 
 // broker is a Kafka broker that can be restarted.
@@ -30,10 +31,35 @@ type broker struct {
 	dir     string
 	cluster *kfake.Cluster
 	port    int
+	real    *servers.Kafka // nil for the fake broker
+}
+
+// eachBroker runs a test with a fake broker, and in a long run also with the real one.
+func eachBroker(t *testing.T, test func(*testing.T, *broker)) {
+	t.Parallel() // the tests mostly wait
+	t.Run("fake", func(t *testing.T) {
+		b := &broker{t: t, dir: t.TempDir()}
+		b.start()
+		t.Cleanup(b.stop)
+		test(t, b)
+	})
+	t.Run("real", func(t *testing.T) { test(t, &broker{t: t, real: servers.StartKafka(t)}) })
+}
+
+func (b *broker) stop() {
+	if b.real != nil {
+		b.real.Kill()
+		return
+	}
+	b.cluster.Close()
 }
 
 func (b *broker) start() {
 	b.t.Helper()
+	if b.real != nil {
+		b.real.Start()
+		return
+	}
 	opts := []kfake.Opt{kfake.NumBrokers(1), kfake.DataDir(b.dir), kfake.DefaultNumPartitions(2)}
 	if b.port != 0 {
 		opts = append(opts, kfake.Ports(b.port))
@@ -48,7 +74,12 @@ func (b *broker) start() {
 	}
 }
 
-func (b *broker) address() string { return fmt.Sprintf("127.0.0.1:%d", b.port) }
+func (b *broker) address() string {
+	if b.real != nil {
+		return b.real.Address
+	}
+	return fmt.Sprintf("127.0.0.1:%d", b.port)
+}
 
 // committed returns the commit timestamps in the committed messages of a topic, in the order of the messages. It reads the
 // topic until it finds the timestamp last.
@@ -79,8 +110,9 @@ func (b *broker) committed(ctx context.Context, topic string, last uint64) (all 
 }
 
 // A consumer that reads committed messages receives each transaction once and in order, while the server is killed and the broker fails.
-func TestFeedOnce(t *testing.T) {
-	t.Parallel() // the test mostly waits
+func TestFeedOnce(t *testing.T) { eachBroker(t, testFeedOnce) }
+
+func testFeedOnce(t *testing.T, b *broker) {
 	d := start(t)
 	logOnFailure(t, d)
 	ctx := guarded(t)
@@ -91,8 +123,6 @@ func TestFeedOnce(t *testing.T) {
 	if err := d.AssignUIDs(ctx, 100); err != nil {
 		t.Fatal(err)
 	}
-	b := &broker{t: t, dir: t.TempDir()}
-	b.start()
 	out, err := exec.Command(d.Bin, "feed", "add", "test", "--to", "kafka://"+b.address()+"/changes", "--port-offset", strconv.Itoa(d.offset)).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %s", err, out)
@@ -105,7 +135,7 @@ func TestFeedOnce(t *testing.T) {
 	for round := range *chaosRounds {
 		time.Sleep(time.Duration(500+rng.IntN(2000)) * time.Millisecond)
 		if round%3 == 2 {
-			b.cluster.Close()
+			b.stop()
 			time.Sleep(time.Duration(rng.IntN(500)) * time.Millisecond)
 			b.start()
 			continue

@@ -107,11 +107,10 @@ func TestSiteChain(t *testing.T) {
 }
 
 // Sites that cannot reach each other exchange their changes through Kafka, even after the broker was unavailable.
-func TestSitesThroughKafka(t *testing.T) {
-	t.Parallel() // the test mostly waits
-	w, b := newSiteTest(t), &broker{t: t, dir: t.TempDir()}
-	b.start()
-	defer func() { b.cluster.Close() }()
+func TestSitesThroughKafka(t *testing.T) { eachBroker(t, testSitesThroughKafka) }
+
+func testSitesThroughKafka(t *testing.T, b *broker) {
+	w := newSiteTest(t)
 	topology := "sites:\n"
 	for i, name := range []string{"site1", "site2"} {
 		address := "kafka://" + b.address() + "/" + name
@@ -128,7 +127,7 @@ func TestSitesThroughKafka(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	w.want(`{ q(func: has(name)) { name } }`, `{"q":[{"name":"Ann"}]}`, second)
-	b.cluster.Close()
+	b.stop()
 	w.write(first, `_:bob <old> "Bob" .`, "")
 	w.write(second, `_:cid <new> "Cid" .`, "")
 	b.start()

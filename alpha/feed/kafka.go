@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -43,8 +44,15 @@ func openKafka(ctx context.Context, k *kafkaclient.Address, d *destination) (_ s
 	if err != nil {
 		return nil, err
 	}
+	err = createTopics(ctx, k.Topic, opts)
+	if _, isRefused := errors.AsType[*kerr.Error](err); isRefused { // the broker may only create topics with its own settings
+		err = createTopics(ctx, k.Topic, append(slices.Clone(opts), kgo.AllowAutoTopicCreation()))
+	}
+	if err != nil {
+		return nil, err
+	}
 	client, err := kgo.NewClient(append(opts, kgo.TransactionalID("dragg-"+d.name), kgo.RecordDeliveryTimeout(writeTimeout),
-		kgo.ProducerBatchMaxBytes(maxMessageBytes), kgo.AllowAutoTopicCreation())...)
+		kgo.ProducerBatchMaxBytes(maxMessageBytes))...)
 	if err != nil {
 		return nil, err
 	}
@@ -53,20 +61,27 @@ func openKafka(ctx context.Context, k *kafkaclient.Address, d *destination) (_ s
 			client.Close()
 		}
 	}()
-	err = kafkaclient.CreateTopic(ctx, client, k.Topic, -1, map[string]*string{"max.message.bytes": new(strconv.Itoa(maxMessageBytes))})
-	if errors.Is(err, kerr.InvalidConfig) || errors.Is(err, kerr.PolicyViolation) { // some providers have a lower limit
-		err = kafkaclient.CreateTopic(ctx, client, k.Topic, -1, nil)
-	}
-	if err != nil {
-		return nil, err
-	}
-	if err := kafkaclient.CreateTopic(ctx, client, k.Topic+transactionSuffix, 1, nil); err != nil {
-		return nil, err
-	}
 	if _, _, err := client.ProducerID(ctx); err != nil {
 		return nil, fmt.Errorf("beginning transactions in Kafka: %w", err)
 	}
 	return &kafka{d, k, client}, nil
+}
+
+// createTopics creates the two topics of a feed, unless they exist.
+func createTopics(ctx context.Context, topic string, opts []kgo.Opt) error {
+	client, err := kgo.NewClient(opts...)
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	err = kafkaclient.CreateTopic(ctx, client, topic, -1, map[string]*string{"max.message.bytes": new(strconv.Itoa(maxMessageBytes))})
+	if errors.Is(err, kerr.InvalidConfig) || errors.Is(err, kerr.PolicyViolation) { // some providers have a lower limit
+		err = kafkaclient.CreateTopic(ctx, client, topic, -1, nil)
+	}
+	if err != nil {
+		return err
+	}
+	return kafkaclient.CreateTopic(ctx, client, topic+transactionSuffix, 1, nil)
 }
 
 // transactionEnd is the message in the second topic for the end of a transaction, in the format of Debezium.

@@ -3,9 +3,12 @@ package feed
 import (
 	"context"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -20,16 +23,41 @@ import (
 	"dragg/internal/seed"
 	"dragg/protos/pb"
 	"dragg/schema"
+	"dragg/systest/servers"
 )
 
-func kafkaFeed(t *testing.T, options string) (*kfake.Cluster, *pb.Feed) {
+// fakeKafka returns the address of a broker that creates topics automatically, as Kafka does by default.
+func fakeKafka(t *testing.T) string {
 	t.Helper()
-	c, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.DefaultNumPartitions(3))
+	c, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.DefaultNumPartitions(3), kfake.AllowAutoTopicCreation())
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.Close)
-	return c, &pb.Feed{To: "kafka://" + strings.Join(c.ListenAddrs(), ",") + "/changes" + options}
+	return c.ListenAddrs()[0]
+}
+
+func kafkaFeed(broker, topic string) *pb.Feed { return &pb.Feed{To: "kafka://" + broker + "/" + topic} }
+
+// Feeds work with the real broker as with the fake one, and can log in.
+func TestRealKafka(t *testing.T) {
+	k := servers.StartKafka(t)
+	t.Run("each transaction once", func(t *testing.T) { testEachTransactionOnce(t, k.Address) })
+	t.Run("large transactions", func(t *testing.T) { testLargeTransactions(t, k.Address) })
+	t.Run("feeds in one topic", func(t *testing.T) { testFeedsInOneTopic(t, k.Address) })
+	t.Run("open transaction", func(t *testing.T) { testPositionBehindOpenTransaction(t, k.Address) })
+	encode := base64.RawURLEncoding.EncodeToString
+	claims := fmt.Appendf(nil, `{"sub":"ann","exp":%d}`, time.Now().Add(time.Hour).Unix())
+	for mechanism, password := range map[string]string{"plain": "secret", "oauthbearer": encode([]byte(`{"alg":"none"}`)) + "." + encode(claims) + "."} {
+		file := filepath.Join(t.TempDir(), "password")
+		if err := os.WriteFile(file, []byte(password), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		s := openSinkAs(t, kafkaFeed(k.LoginAddress, "login?user=ann&sasl="+mechanism+"&password-file="+file), mechanism)
+		if err := errors.Join(s.Write(t.Context(), []*pb.Transaction{transaction(1)}), s.Close()); err != nil {
+			t.Errorf("%s: %v", mechanism, err)
+		}
+	}
 }
 
 func openSink(t *testing.T, f *pb.Feed) sink {
@@ -60,8 +88,10 @@ func transaction(ts uint64) *pb.Transaction {
 
 // A consumer that reads only committed messages receives each transaction once and in order, although sinks fail in the middle
 // of their work.
-func TestEachTransactionOnce(t *testing.T) {
-	c, f := kafkaFeed(t, "")
+func TestEachTransactionOnce(t *testing.T) { testEachTransactionOnce(t, fakeKafka(t)) }
+
+func testEachTransactionOnce(t *testing.T, broker string) {
+	f := kafkaFeed(broker, "changes")
 	rnd := seed.Rand(t)
 	const last = 2000
 	for kills := 0; ; kills++ {
@@ -93,7 +123,7 @@ func TestEachTransactionOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	reader, err := kgo.NewClient(kgo.SeedBrokers(c.ListenAddrs()...), kgo.ConsumeTopics("changes"), kgo.FetchIsolationLevel(kgo.ReadCommitted()),
+	reader, err := kgo.NewClient(kgo.SeedBrokers(broker), kgo.ConsumeTopics("changes"), kgo.FetchIsolationLevel(kgo.ReadCommitted()),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
 	if err != nil {
 		t.Fatal(err)
@@ -117,8 +147,10 @@ func TestEachTransactionOnce(t *testing.T) {
 
 // A feed sends transactions that are larger than Kafka's default limit. If a topic has this limit, small transactions still
 // arrive together, and the error for a large one says what to do.
-func TestLargeTransactions(t *testing.T) {
-	c, f := kafkaFeed(t, "")
+func TestLargeTransactions(t *testing.T) { testLargeTransactions(t, fakeKafka(t)) }
+
+func testLargeTransactions(t *testing.T, broker string) {
+	f := kafkaFeed(broker, "large")
 	random := make([]byte, 3<<20) // cannot be compressed below the limit
 	if _, err := rand.NewChaCha8([32]byte{}).Read(random); err != nil {
 		t.Fatal(err)
@@ -134,7 +166,7 @@ func TestLargeTransactions(t *testing.T) {
 		t.Error(err)
 	}
 
-	client, err := kgo.NewClient(kgo.SeedBrokers(c.ListenAddrs()...))
+	client, err := kgo.NewClient(kgo.SeedBrokers(broker))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -142,7 +174,7 @@ func TestLargeTransactions(t *testing.T) {
 	if _, err := kadm.NewClient(client).CreateTopic(t.Context(), 1, 1, nil, "existing"); err != nil {
 		t.Fatal(err)
 	}
-	existing := openSink(t, &pb.Feed{To: strings.Replace(f.To, "/changes", "/existing", 1)})
+	existing := openSink(t, kafkaFeed(broker, "existing"))
 	defer existing.Close()
 	var small []*pb.Transaction
 	for ts := range uint64(10) {
@@ -157,8 +189,10 @@ func TestLargeTransactions(t *testing.T) {
 }
 
 // Feeds can share a topic. Each has its own position.
-func TestFeedsInOneTopic(t *testing.T) {
-	_, f := kafkaFeed(t, "")
+func TestFeedsInOneTopic(t *testing.T) { testFeedsInOneTopic(t, fakeKafka(t)) }
+
+func testFeedsInOneTopic(t *testing.T, broker string) {
+	f := kafkaFeed(broker, "shared")
 	for name, ts := range map[string]uint64{"a": 500, "b": 100} {
 		s := openSinkAs(t, f, name)
 		if err := s.Write(t.Context(), []*pb.Transaction{transaction(ts)}); err != nil {
@@ -174,8 +208,10 @@ func TestFeedsInOneTopic(t *testing.T) {
 }
 
 // A feed finds its position also behind an open transaction of another feed.
-func TestPositionBehindOpenTransaction(t *testing.T) {
-	_, f := kafkaFeed(t, "")
+func TestPositionBehindOpenTransaction(t *testing.T) { testPositionBehindOpenTransaction(t, fakeKafka(t)) }
+
+func testPositionBehindOpenTransaction(t *testing.T, broker string) {
+	f := kafkaFeed(broker, "open")
 	own, other := openSinkAs(t, f, "a"), openSinkAs(t, f, "b").(*kafka)
 	defer own.Close()
 	defer other.Close()

@@ -15,9 +15,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
-	"github.com/twmb/franz-go/pkg/sasl"
-	"github.com/twmb/franz-go/pkg/sasl/plain"
-	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
 // Address is a parsed address of the form kafka://broker,broker/topic?options.
@@ -62,10 +59,13 @@ func Parse(s string) (*Address, error) {
 		k.mechanism = "plain"
 	}
 	switch k.mechanism {
-	case "", "plain", "scram-sha-256", "scram-sha-512":
+	case "", "plain", "scram-sha-256", "scram-sha-512", "oauthbearer":
+		return k, nil
+	case "aws-msk-iam":
+		k.useTLS = true
 		return k, nil
 	}
-	return nil, fmt.Errorf("sasl=%s: must be plain, scram-sha-256 or scram-sha-512", k.mechanism)
+	return nil, fmt.Errorf("sasl=%s: must be plain, scram-sha-256, scram-sha-512, oauthbearer or aws-msk-iam", k.mechanism)
 }
 
 // Options returns the options of every Kafka client. The files for authentication are read again each time, so that they can be
@@ -95,24 +95,12 @@ func (k *Address) Options() ([]kgo.Opt, error) {
 	if k.mechanism == "" {
 		return opts, nil
 	}
-	password, err := os.ReadFile(k.passwordFile)
-	if err != nil {
-		return nil, fmt.Errorf("password-file: %w", err)
-	}
-	return append(opts, kgo.SASL(k.login(strings.TrimSpace(string(password))))), nil
+	login, err := k.login()
+	return append(opts, kgo.SASL(login)), err
 }
 
-func (k *Address) login(password string) sasl.Mechanism {
-	switch k.mechanism {
-	case "scram-sha-256":
-		return scram.Auth{User: k.user, Pass: password}.AsSha256Mechanism()
-	case "scram-sha-512":
-		return scram.Auth{User: k.user, Pass: password}.AsSha512Mechanism()
-	}
-	return plain.Auth{User: k.user, Pass: password}.AsMechanism()
-}
-
-// CreateTopic creates a topic unless it exists. If partitions is -1, the broker's default applies.
+// CreateTopic creates a topic unless it exists. If partitions is -1, the broker's default applies. With a client that has
+// the option AllowAutoTopicCreation, the broker may create the topic with its own settings.
 func CreateTopic(ctx context.Context, client *kgo.Client, topic string, partitions int32, settings map[string]*string) error {
 	admin := kadm.NewClient(client)
 	found, err := admin.ListTopics(ctx, topic)

@@ -19,6 +19,7 @@ import (
 	"dragg/internal/await"
 	"dragg/internal/ports"
 	"dragg/internal/seed"
+	"dragg/systest/servers"
 )
 
 // startBroker starts a broker, and returns the address of a listener there.
@@ -76,6 +77,25 @@ func dial(t *testing.T, address string) (c net.Conn) {
 // Connections that are open at the same time carry every byte in order.
 func TestConnections(t *testing.T) {
 	_, address := startBroker(t)
+	testConnections(t, address)
+}
+
+// Connections also work with the real broker, and again after it was killed.
+func TestRealKafka(t *testing.T) {
+	k := servers.StartKafka(t)
+	testConnections(t, Scheme+k.Address+"/site")
+	k.Kill()
+	k.Start()
+	c, got := dial(t, Scheme+k.Address+"/site"), make([]byte, 1)
+	if _, err := c.Write([]byte("a")); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := io.ReadFull(c, got); err != nil || got[0] != 'a' {
+		t.Error(got, err)
+	}
+}
+
+func testConnections(t *testing.T, address string) {
 	echo(t, address)
 	var all sync.WaitGroup
 	rng := seed.Rand(t)

@@ -7,12 +7,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"syscall"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
 
 	"dragg/internal/await"
+	"dragg/internal/ports"
 )
 
 // Postgres is a running PostgreSQL server.
@@ -21,6 +23,7 @@ type Postgres struct {
 	t       testing.TB
 	program string
 	dir     string
+	port    int // 0 if the server has only its socket
 	attr    *syscall.SysProcAttr
 	server  *exec.Cmd
 }
@@ -68,10 +71,23 @@ func startPostgres(t testing.TB, bin string) *Postgres {
 // Address returns the URL of the database.
 func (p *Postgres) Address() string { return p.url }
 
+// Listen restarts the server with a port on 127.0.0.1, for clients that cannot use its socket.
+func (p *Postgres) Listen() (port int) {
+	p.t.Helper()
+	p.Stop()
+	p.port = ports.One(p.t)
+	p.url += "&port=" + strconv.Itoa(p.port)
+	p.Start()
+	return p.port
+}
+
 // Start starts the server and waits until it accepts connections.
 func (p *Postgres) Start() {
 	p.t.Helper()
 	p.server = exec.Command(p.program, "-D", filepath.Join(p.dir, "data"), "-k", p.dir, "-h", "", "-c", "wal_level=logical")
+	if p.port != 0 {
+		p.server.Args = append(p.server.Args, "-h", "127.0.0.1", "-p", strconv.Itoa(p.port))
+	}
 	p.server.SysProcAttr, p.server.Dir = p.attr, p.dir
 	if err := p.server.Start(); err != nil {
 		p.t.Fatal(err)

@@ -26,10 +26,16 @@ func Program(t testing.TB, server, program string, others ...string) string {
 			return path
 		}
 	}
+	missing(t, server)
+	return ""
+}
+
+// missing skips a test, or fails it in CI.
+func missing(t testing.TB, server string) {
+	t.Helper()
 	end := t.Skipf
 	if os.Getenv("CI") != "" {
 		end = t.Fatalf
 	}
 	end("%s is not installed: run tools/install-servers %[1]s", server)
-	return ""
 }
