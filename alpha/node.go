@@ -375,8 +375,10 @@ func (n *Node) signalStatus(st raftgroup.Status) {
 
 // RegisterPeer adds the services for other nodes to a gRPC server.
 func (n *Node) RegisterPeer(r grpc.ServiceRegistrar) {
-	rpc.RegisterStreamed(r, &pb.Peer_ServiceDesc, peers.NewForwardingService(n.peers, n.txns.ExecuteForwarded), n.lg,
-		pb.Peer_Run_FullMethodName, pb.Peer_Execute_FullMethodName, pb.Peer_Prewrite_FullMethodName, pb.Peer_Close_FullMethodName)
+	r = rpc.WithCallStreams(r, n.lg,
+		pb.Peer_Run_FullMethodName, pb.Peer_Prewrite_FullMethodName, pb.Peer_Close_FullMethodName, pb.PeerRequests_Execute_FullMethodName)
+	pb.RegisterPeerServer(r, peers.NewService(n.peers))
+	pb.RegisterPeerRequestsServer(r, peers.NewRequestService(n.peers, n.txns.ExecuteForwarded))
 	pb.RegisterJobsServer(r, jobs.NewService(n.jobs))
 	n.RegisterSite(r)
 	n.sites.RegisterPeer(r)

@@ -210,8 +210,13 @@ func (c *Client) StreamOnDemand(ctx context.Context, g graph.GroupID, seq uint64
 
 // Demand implements DemandStream.
 func (c *Client) Demand(ctx context.Context, g graph.GroupID) error {
-	_, err := callLeader(ctx, c, callOptions{}, func(ctx context.Context, z pb.ZeroClient) (*pb.AckReply, error) {
-		return z.Demand(ctx, &pb.DemandRequest{Group: uint32(g)})
+	_, err := CallAny(ctx, &c.picker, CallPolicy{}, c.knownAddresses, func(ctx context.Context, address string) (*pb.AckReply, error) {
+		conn, err := c.cfg.Pool.Conn(address)
+		if err != nil {
+			return nil, fault.Wrap(fault.Unavailable, err)
+		}
+		reply, err := pb.NewZeroReadsClient(conn).Demand(ctx, &pb.DemandRequest{Group: uint32(g)})
+		return reply, fault.FromPeer(err)
 	})
 	return err
 }

@@ -81,9 +81,10 @@ func (c *Client) witnessedTimestamps(ctx context.Context, n uint32, q *pb.Quorum
 	for _, m := range q.Others {
 		r.Witnesses = append(r.Witnesses, m.Id)
 		c.cfg.Pool.Go(func() {
-			_, err := callAt(asking, c, m.Address, func(ctx context.Context, z pb.ZeroClient) (*pb.AckReply, error) {
-				return z.Witness(ctx, &pb.WitnessRequest{ClusterId: q.ClusterId, Id: m.Id, Term: q.Term})
-			})
+			conn, err := c.cfg.Pool.Conn(m.Address)
+			if err == nil {
+				_, err = pb.NewZeroReadsClient(conn).Witness(asking, &pb.WitnessRequest{ClusterId: q.ClusterId, Id: m.Id, Term: q.Term})
+			}
 			answers <- err
 		})
 	}

@@ -124,7 +124,10 @@ func grpcPermissions() map[string]string {
 
 // nodeServices are the services whose ports accept only the certificates of nodes.
 func nodeServices() []string {
-	return []string{"dragg.Calls", "dragg.Jobs", "dragg.Peer", "dragg.Raft", "dragg.SiteComparison", "dragg.SiteExchange", "dragg.SitePeer", "dragg.Zero"}
+	return []string{
+		"dragg.Calls", "dragg.Jobs", "dragg.Peer", "dragg.PeerRequests", "dragg.Raft", "dragg.SiteComparison", "dragg.SiteExchange",
+		"dragg.SitePeer", "dragg.Zero", "dragg.ZeroReads",
+	}
 }
 
 // credentialsOf returns the name and value of the header with the credentials of each sender.

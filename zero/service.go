@@ -13,16 +13,19 @@ import (
 	"dragg/raftgroup/transport"
 )
 
-// service implements the gRPC service for other nodes.
+// service implements the gRPC services for other nodes.
 type service struct {
 	pb.UnimplementedZeroServer
+	pb.UnimplementedZeroReadsServer
 	s *Server
 }
 
-// Register adds the service to a gRPC server.
+// Register adds the services to a gRPC server.
 func (s *Server) Register(r grpc.ServiceRegistrar) {
-	rpc.RegisterStreamed(r, &pb.Zero_ServiceDesc, &service{s: s}, s.lg,
-		pb.Zero_Timestamps_FullMethodName, pb.Zero_Witness_FullMethodName, pb.Zero_Commit_FullMethodName)
+	r = rpc.WithCallStreams(r, s.lg, pb.Zero_Timestamps_FullMethodName, pb.Zero_Commit_FullMethodName, pb.ZeroReads_Witness_FullMethodName)
+	v := &service{s: s}
+	pb.RegisterZeroServer(r, v)
+	pb.RegisterZeroReadsServer(r, v)
 	transport.NewServer(s.member).Register(r)
 }
 

@@ -23,8 +23,13 @@ func (p *Peers) Forward(ctx context.Context, r *pb.ForwardedRequest, writes bool
 	if t := until.Load(); t != 0 && time.Now().UnixNano() < t {
 		return declined, nil
 	}
-	reply, err := callGroup(ctx, p, graph.GroupID(r.Group), writes, func(ctx context.Context, c pb.PeerClient) (*pb.ForwardedReply, error) {
-		return c.Execute(ctx, r)
+	reply, err := callMembers(ctx, p, graph.GroupID(r.Group), writes, func(ctx context.Context, address string) (*pb.ForwardedReply, error) {
+		conn, err := p.pool.Conn(address)
+		if err != nil {
+			return nil, fault.Wrap(fault.Unavailable, err)
+		}
+		reply, err := pb.NewPeerRequestsClient(conn).Execute(ctx, r)
+		return reply, fault.FromPeer(err)
 	})
 	if fault.ClassOf(err) == fault.Disabled {
 		until.Store(time.Now().Add(upgradePause).UnixNano())
@@ -33,21 +38,19 @@ func (p *Peers) Forward(ctx context.Context, r *pb.ForwardedRequest, writes bool
 	return reply, err
 }
 
-// ForwardedFunc executes a request that another Alpha has forwarded.
-type ForwardedFunc func(context.Context, *pb.ForwardedRequest) *pb.ForwardedReply
-
-// NewForwardingService is like NewService, but the service also accepts forwarded requests.
-func NewForwardingService(p *Peers, execute ForwardedFunc) pb.PeerServer {
-	return &forwardingService{peerService{peers: p}, execute}
+// NewRequestService returns the service for forwarded requests, which it passes to execute.
+func NewRequestService(p *Peers, execute func(context.Context, *pb.ForwardedRequest) *pb.ForwardedReply) pb.PeerRequestsServer {
+	return &requestService{peers: p, execute: execute}
 }
 
-type forwardingService struct {
-	peerService
-	execute ForwardedFunc
+type requestService struct {
+	pb.UnimplementedPeerRequestsServer
+	peers   *Peers
+	execute func(context.Context, *pb.ForwardedRequest) *pb.ForwardedReply
 }
 
-// Execute implements pb.PeerServer.
-func (s *forwardingService) Execute(ctx context.Context, r *pb.ForwardedRequest) (*pb.ForwardedReply, error) {
+// Execute implements pb.PeerRequestsServer.
+func (s *requestService) Execute(ctx context.Context, r *pb.ForwardedRequest) (*pb.ForwardedReply, error) {
 	if r.Group != uint32(s.peers.group) || !s.peers.Ready() {
 		return nil, fault.ToPeer(ErrNotReady)
 	}

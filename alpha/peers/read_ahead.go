@@ -108,8 +108,8 @@ type earlyResult struct {
 	result *task.Result
 }
 
-// earlyResults returns the tasks that a group has read ahead, with their frontiers. results begins with the n results of the batch.
-func earlyResults(readTs graph.Timestamp, ahead []aheadTask, results []task.Result, n int) []earlyResult {
+// resultsAhead returns the tasks that a group has read ahead, with their frontiers. results begins with the n results of the batch.
+func resultsAhead(readTs graph.Timestamp, ahead []aheadTask, results []task.Result, n int) []earlyResult {
 	early := make([]earlyResult, 0, len(results)-n)
 	for i := range results[n:] {
 		if t := &ahead[i]; i > 0 && t.parent == ahead[i-1].parent {
@@ -124,12 +124,29 @@ func earlyResults(readTs graph.Timestamp, ahead []aheadTask, results []task.Resu
 	return early
 }
 
-// takeEarly returns the result of t if a group has read it ahead, otherwise nil.
-func (r *Reader) takeEarly(readTs graph.Timestamp, t *task.Task) *task.Result {
-	for i, e := range r.early {
-		if e.readTs == readTs && task.SameField(e.task, t) {
-			r.early = slices.Delete(r.early, i, i+1)
-			return e.result
+// earlyResults contains the newest results that groups have read ahead. nil has none.
+type earlyResults []earlyResult
+
+// with adds results, and forgets the oldest ones beyond the limit.
+func (e *earlyResults) with(results []earlyResult) *earlyResults {
+	if len(results) == 0 {
+		return e
+	}
+	if e != nil {
+		results = append(*e, results...)
+	}
+	return new(earlyResults(results[max(0, len(results)-maxAheadTasks):]))
+}
+
+// take removes and returns the result of t, or returns nil if no group has read it ahead.
+func (e *earlyResults) take(readTs graph.Timestamp, t *task.Task) *task.Result {
+	if e == nil {
+		return nil
+	}
+	for i, early := range *e {
+		if early.readTs == readTs && task.SameField(early.task, t) {
+			*e = slices.Delete(*e, i, i+1)
+			return early.result
 		}
 	}
 	return nil

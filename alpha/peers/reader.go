@@ -24,7 +24,7 @@ type Reader struct {
 	maxCommitTs   graph.Timestamp // the highest commit in its snapshots
 	readOwnWrites bool            // read the pending changes of the transaction, too
 	memory        *lookup.Scratch // memory for the results of the local group
-	early         []earlyResult   // results that other groups have read ahead
+	early         *earlyResults   // results that other groups have read ahead
 }
 
 // NewReader returns a reader of all groups. Its snapshots contain the commits up to maxCommitTs and, if readOwnWrites is set,
@@ -84,7 +84,7 @@ func (r *Reader) route(ctx context.Context, readTs graph.Timestamp, batch []task
 	results := make([]task.Result, len(batch))
 	var parts []groupBatch
 	for i := range batch {
-		if result := r.takeEarly(readTs, &batch[i]); result != nil {
+		if result := r.early.take(readTs, &batch[i]); result != nil {
 			results[i] = *result
 			continue
 		}
@@ -97,10 +97,7 @@ func (r *Reader) route(ctx context.Context, readTs graph.Timestamp, batch []task
 	}
 	err := r.peers.fanOut(ctx, len(parts), func(ctx context.Context, k int) error { return r.runPart(ctx, readTs, &parts[k], batch, results) })
 	for _, p := range parts {
-		r.early = append(r.early, p.early...)
-	}
-	if unused := len(r.early) - maxAheadTasks; unused > 0 {
-		r.early = slices.Delete(r.early, 0, unused)
+		r.early = r.early.with(p.early)
 	}
 	return results, err
 }
@@ -157,5 +154,5 @@ func (r *Reader) runOnGroup(
 	if err != nil {
 		return nil, nil, err
 	}
-	return results[:len(tasks)], earlyResults(readTs, ahead, results, len(tasks)), nil
+	return results[:len(tasks)], resultsAhead(readTs, ahead, results, len(tasks)), nil
 }

@@ -19,26 +19,36 @@ import (
 	"dragg/protos/pb"
 )
 
-// callServer serves call streams with the unary methods of one service.
+// callServer serves call streams with unary methods of other services.
 type callServer struct {
 	pb.UnimplementedCallsServer
-	service  any
-	names    []string // full names of the methods
-	handlers []grpc.MethodHandler
+	server   grpc.ServiceRegistrar
+	selected []string // full names of the methods that streams may carry
 	lg       *slog.Logger
+
+	names    []string // those of the selected methods that are registered
+	handlers []func(ctx context.Context, decode func(any) error) (any, error)
 }
 
-// RegisterStreamed adds a service to a gRPC server, together with call streams for the methods with the given full names. Only one service
-// of a server can have them. Calls in a stream have no metadata and pass no interceptors.
-func RegisterStreamed(r grpc.ServiceRegistrar, desc *grpc.ServiceDesc, service any, lg *slog.Logger, methods ...string) {
-	s := &callServer{service: service, lg: lg}
+// WithCallStreams adds call streams to a gRPC server. They carry the methods with the given full names, whose services must be added
+// through the result. Calls in a stream have no metadata and pass no interceptors.
+func WithCallStreams(r grpc.ServiceRegistrar, lg *slog.Logger, methods ...string) grpc.ServiceRegistrar {
+	s := &callServer{server: r, selected: methods, lg: lg}
+	pb.RegisterCallsServer(r, s)
+	return s
+}
+
+// RegisterService implements grpc.ServiceRegistrar.
+func (s *callServer) RegisterService(desc *grpc.ServiceDesc, service any) {
+	s.server.RegisterService(desc, service)
 	for _, m := range desc.Methods {
-		if name := "/" + desc.ServiceName + "/" + m.MethodName; slices.Contains(methods, name) {
-			s.names, s.handlers = append(s.names, name), append(s.handlers, m.Handler)
+		if name := "/" + desc.ServiceName + "/" + m.MethodName; slices.Contains(s.selected, name) {
+			s.names = append(s.names, name)
+			s.handlers = append(s.handlers, func(ctx context.Context, decode func(any) error) (any, error) {
+				return m.Handler(service, ctx, decode, nil)
+			})
 		}
 	}
-	r.RegisterService(desc, service)
-	pb.RegisterCallsServer(r, s)
 }
 
 // Exchange implements pb.CallsServer.
@@ -160,7 +170,7 @@ func (s *callServer) execute(ctx context.Context, request *pb.CallPart) (reply [
 	defer func() { endSpan(err) }()
 	defer Recover(s.lg, name, &err)
 	decode := func(m any) error { return proto.Unmarshal(request.Message, m.(proto.Message)) }
-	m, err := s.handlers[request.Method](s.service, ctx, decode, nil)
+	m, err := s.handlers[request.Method](ctx, decode)
 	if err != nil {
 		return nil, err
 	}

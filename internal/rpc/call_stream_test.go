@@ -81,7 +81,7 @@ func withEcho(t *testing.T, hasStreams bool, test func(e *echo)) {
 				return next(ctx, r)
 			}))
 		if hasStreams {
-			RegisterStreamed(e.server, &pb.Peer_ServiceDesc, e, slog.New(slog.DiscardHandler), pb.Peer_Inspect_FullMethodName)
+			pb.RegisterPeerServer(WithCallStreams(e.server, slog.New(slog.DiscardHandler), pb.Peer_Inspect_FullMethodName), e)
 		} else {
 			pb.RegisterPeerServer(e.server, e)
 		}

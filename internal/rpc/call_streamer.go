@@ -46,7 +46,7 @@ func (c *callStreamer) invoke(
 		if err := s.invoke(ctx, method, request.(proto.Message), reply.(proto.Message)); err != errNotCarried {
 			return err
 		}
-	} else if strings.HasPrefix(method, "/dragg.Peer/") || strings.HasPrefix(method, "/dragg.Zero/") {
+	} else if strings.HasPrefix(method, "/dragg.Peer") || strings.HasPrefix(method, "/dragg.Zero") {
 		c.openIfBusy(conn)
 	}
 	return invoker(ctx, method, request, reply, conn, opts...)

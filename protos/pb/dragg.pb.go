@@ -12404,19 +12404,17 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"MOVE_ABORT\x10\x05\x12\f\n" +
 	"\bMOVE_PIN\x10\x06\x12\x12\n" +
 	"\x0eMOVE_WANT_JOIN\x10\a\x12\x13\n" +
-	"\x0fMOVE_BEGIN_JOIN\x10\b2\xb1\b\n" +
+	"\x0fMOVE_BEGIN_JOIN\x10\b2\xcd\a\n" +
 	"\x04Zero\x12/\n" +
 	"\aConnect\x12\x12.dragg.JoinRequest\x1a\x10.dragg.JoinReply\x12>\n" +
 	"\n" +
-	"Timestamps\x12\x18.dragg.TimestampsRequest\x1a\x16.dragg.TimestampsReply\x121\n" +
-	"\aWitness\x12\x15.dragg.WitnessRequest\x1a\x0f.dragg.AckReply\x122\n" +
+	"Timestamps\x12\x18.dragg.TimestampsRequest\x1a\x16.dragg.TimestampsReply\x122\n" +
 	"\x06Commit\x12\x14.dragg.CommitRequest\x1a\x12.dragg.CommitReply\x125\n" +
 	"\aOutcome\x12\x15.dragg.OutcomeRequest\x1a\x13.dragg.OutcomeReply\x123\n" +
 	"\tLeaseUids\x12\x13.dragg.LeaseRequest\x1a\x11.dragg.LeaseReply\x126\n" +
 	"\fChangeSchema\x12\x13.dragg.AlterRequest\x1a\x11.dragg.AlterReply\x12.\n" +
 	"\x05State\x12\x13.dragg.StateRequest\x1a\x10.dragg.ZeroState\x124\n" +
-	"\x06Stream\x12\x14.dragg.StreamRequest\x1a\x12.dragg.StreamBatch0\x01\x12/\n" +
-	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply\x120\n" +
+	"\x06Stream\x12\x14.dragg.StreamRequest\x1a\x12.dragg.StreamBatch0\x01\x120\n" +
 	"\vAcknowledge\x12\x10.dragg.StreamAck\x1a\x0f.dragg.AckReply\x12<\n" +
 	"\fRemoveMember\x12\x18.dragg.RemoveNodeRequest\x1a\x12.dragg.RemoveReply\x12)\n" +
 	"\x04Move\x12\x0f.dragg.MoveStep\x1a\x10.dragg.MoveReply\x12-\n" +
@@ -12426,7 +12424,10 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tSetPolicy\x12\x16.dragg.RebalancePolicy\x1a\x0f.dragg.AckReply\x125\n" +
 	"\vSetFollower\x12\x15.dragg.FollowerChange\x1a\x0f.dragg.Follower\x12C\n" +
 	"\aPromote\x12\x1c.dragg.TransferLeaderRequest\x1a\x1a.dragg.TransferLeaderReply\x128\n" +
-	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2;\n" +
+	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2o\n" +
+	"\tZeroReads\x121\n" +
+	"\aWitness\x12\x15.dragg.WitnessRequest\x1a\x0f.dragg.AckReply\x12/\n" +
+	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply2;\n" +
 	"\x05Calls\x122\n" +
 	"\bExchange\x12\x10.dragg.CallBatch\x1a\x10.dragg.CallBatch(\x010\x012r\n" +
 	"\x04Raft\x12.\n" +
@@ -12437,19 +12438,20 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\aConfirm\x12\x15.dragg.ConfirmRequest\x1a\x13.dragg.ConfirmReply2l\n" +
 	"\x06Backup\x121\n" +
 	"\x04Read\x12\x14.dragg.BackupRequest\x1a\x11.dragg.BackupPart0\x01\x12/\n" +
-	"\x05Write\x12\x11.dragg.BackupPart\x1a\x13.dragg.RestoreReply2\xea\x04\n" +
+	"\x05Write\x12\x11.dragg.BackupPart\x1a\x13.dragg.RestoreReply2\xaf\x04\n" +
 	"\x04Peer\x122\n" +
 	"\bPrewrite\x12\x13.dragg.WriteRequest\x1a\x11.dragg.WriteReply\x122\n" +
 	"\x05Close\x12\x16.dragg.CloseTxnRequest\x1a\x11.dragg.WriteReply\x12+\n" +
-	"\x03Run\x12\x12.dragg.TaskRequest\x1a\x10.dragg.TaskReply\x129\n" +
-	"\aExecute\x12\x17.dragg.ForwardedRequest\x1a\x15.dragg.ForwardedReply\x125\n" +
+	"\x03Run\x12\x12.dragg.TaskRequest\x1a\x10.dragg.TaskReply\x125\n" +
 	"\aInspect\x12\x15.dragg.InspectRequest\x1a\x13.dragg.InspectReply\x12.\n" +
 	"\x04Copy\x12\x12.dragg.CopyRequest\x1a\x10.dragg.CopyChunk0\x01\x12/\n" +
 	"\x06Digest\x12\x12.dragg.CopyRequest\x1a\x11.dragg.CopyDigest\x12C\n" +
 	"\aPromote\x12\x1c.dragg.TransferLeaderRequest\x1a\x1a.dragg.TransferLeaderReply\x12:\n" +
 	"\aChanges\x12\x1a.dragg.GroupChangesRequest\x1a\x11.dragg.ChangeList0\x01\x127\n" +
 	"\bContents\x12\x16.dragg.ContentsRequest\x1a\x11.dragg.ChangeList0\x01\x12@\n" +
-	"\rSchemaChanges\x12\x1a.dragg.GroupChangesRequest\x1a\x11.dragg.ChangeList0\x0122\n" +
+	"\rSchemaChanges\x12\x1a.dragg.GroupChangesRequest\x1a\x11.dragg.ChangeList0\x012I\n" +
+	"\fPeerRequests\x129\n" +
+	"\aExecute\x12\x17.dragg.ForwardedRequest\x1a\x15.dragg.ForwardedReply22\n" +
 	"\x04Jobs\x12*\n" +
 	"\x04Find\x12\x11.dragg.JobRequest\x1a\x0f.dragg.JobReply2\x97\x01\n" +
 	"\fSiteExchange\x12)\n" +
@@ -12796,24 +12798,24 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	118, // 156: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
 	45,  // 157: dragg.Zero.Connect:input_type -> dragg.JoinRequest
 	70,  // 158: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	73,  // 159: dragg.Zero.Witness:input_type -> dragg.WitnessRequest
-	14,  // 160: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	74,  // 161: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	76,  // 162: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 163: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	78,  // 164: dragg.Zero.State:input_type -> dragg.StateRequest
-	79,  // 165: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	80,  // 166: dragg.Zero.Demand:input_type -> dragg.DemandRequest
-	13,  // 167: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 168: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 169: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 170: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 171: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 172: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 173: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 174: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	66,  // 175: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	68,  // 176: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	14,  // 159: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	74,  // 160: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	76,  // 161: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 162: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	78,  // 163: dragg.Zero.State:input_type -> dragg.StateRequest
+	79,  // 164: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 165: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 166: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 167: dragg.Zero.Move:input_type -> dragg.MoveStep
+	62,  // 168: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 169: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 170: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 171: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 172: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	66,  // 173: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	68,  // 174: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	73,  // 175: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	80,  // 176: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
 	82,  // 177: dragg.Calls.Exchange:input_type -> dragg.CallBatch
 	84,  // 178: dragg.Raft.Messages:input_type -> dragg.RaftBatch
 	86,  // 179: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
@@ -12824,14 +12826,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	127, // 184: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
 	134, // 185: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
 	112, // 186: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	114, // 187: dragg.Peer.Execute:input_type -> dragg.ForwardedRequest
-	109, // 188: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	106, // 189: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	106, // 190: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	66,  // 191: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	104, // 192: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	103, // 193: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	104, // 194: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	109, // 187: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	106, // 188: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	106, // 189: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	66,  // 190: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	104, // 191: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	103, // 192: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	104, // 193: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	114, // 194: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
 	101, // 195: dragg.Jobs.Find:input_type -> dragg.JobRequest
 	135, // 196: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
 	136, // 197: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
@@ -12842,24 +12844,24 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	141, // 202: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
 	46,  // 203: dragg.Zero.Connect:output_type -> dragg.JoinReply
 	71,  // 204: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	81,  // 205: dragg.Zero.Witness:output_type -> dragg.AckReply
-	15,  // 206: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	75,  // 207: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	77,  // 208: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 209: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 210: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 211: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	81,  // 212: dragg.Zero.Demand:output_type -> dragg.AckReply
-	81,  // 213: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 214: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 215: dragg.Zero.Move:output_type -> dragg.MoveReply
-	81,  // 216: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 217: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 218: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	81,  // 219: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 220: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	67,  // 221: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	69,  // 222: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	15,  // 205: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	75,  // 206: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	77,  // 207: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 208: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 209: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 210: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	81,  // 211: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 212: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 213: dragg.Zero.Move:output_type -> dragg.MoveReply
+	81,  // 214: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 215: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 216: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	81,  // 217: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 218: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	67,  // 219: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	69,  // 220: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	81,  // 221: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	81,  // 222: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
 	82,  // 223: dragg.Calls.Exchange:output_type -> dragg.CallBatch
 	85,  // 224: dragg.Raft.Messages:output_type -> dragg.RaftAck
 	87,  // 225: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
@@ -12870,14 +12872,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	132, // 230: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
 	132, // 231: dragg.Peer.Close:output_type -> dragg.WriteReply
 	113, // 232: dragg.Peer.Run:output_type -> dragg.TaskReply
-	116, // 233: dragg.Peer.Execute:output_type -> dragg.ForwardedReply
-	110, // 234: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	107, // 235: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	108, // 236: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	67,  // 237: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	105, // 238: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	105, // 239: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	105, // 240: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	110, // 233: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	107, // 234: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	108, // 235: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	67,  // 236: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	105, // 237: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	105, // 238: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	105, // 239: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	116, // 240: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
 	102, // 241: dragg.Jobs.Find:output_type -> dragg.JobReply
 	135, // 242: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
 	137, // 243: dragg.SiteExchange.Pull:output_type -> dragg.Window
@@ -12906,7 +12908,7 @@ func file_protos_pb_dragg_proto_init() {
 			NumEnums:      3,
 			NumMessages:   154,
 			NumExtensions: 0,
-			NumServices:   10,
+			NumServices:   12,
 		},
 		GoTypes:           file_protos_pb_dragg_proto_goTypes,
 		DependencyIndexes: file_protos_pb_dragg_proto_depIdxs,

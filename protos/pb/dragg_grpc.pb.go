@@ -24,14 +24,12 @@ const _ = grpc.SupportPackageIsVersion9
 const (
 	Zero_Connect_FullMethodName      = "/dragg.Zero/Connect"
 	Zero_Timestamps_FullMethodName   = "/dragg.Zero/Timestamps"
-	Zero_Witness_FullMethodName      = "/dragg.Zero/Witness"
 	Zero_Commit_FullMethodName       = "/dragg.Zero/Commit"
 	Zero_Outcome_FullMethodName      = "/dragg.Zero/Outcome"
 	Zero_LeaseUids_FullMethodName    = "/dragg.Zero/LeaseUids"
 	Zero_ChangeSchema_FullMethodName = "/dragg.Zero/ChangeSchema"
 	Zero_State_FullMethodName        = "/dragg.Zero/State"
 	Zero_Stream_FullMethodName       = "/dragg.Zero/Stream"
-	Zero_Demand_FullMethodName       = "/dragg.Zero/Demand"
 	Zero_Acknowledge_FullMethodName  = "/dragg.Zero/Acknowledge"
 	Zero_RemoveMember_FullMethodName = "/dragg.Zero/RemoveMember"
 	Zero_Move_FullMethodName         = "/dragg.Zero/Move"
@@ -50,16 +48,12 @@ const (
 type ZeroClient interface {
 	Connect(ctx context.Context, in *JoinRequest, opts ...grpc.CallOption) (*JoinReply, error)
 	Timestamps(ctx context.Context, in *TimestampsRequest, opts ...grpc.CallOption) (*TimestampsReply, error)
-	// Witness fails unless this Zero is in the given term. It needs no leader.
-	Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error)
 	Commit(ctx context.Context, in *CommitRequest, opts ...grpc.CallOption) (*CommitReply, error)
 	Outcome(ctx context.Context, in *OutcomeRequest, opts ...grpc.CallOption) (*OutcomeReply, error)
 	LeaseUids(ctx context.Context, in *LeaseRequest, opts ...grpc.CallOption) (*LeaseReply, error)
 	ChangeSchema(ctx context.Context, in *AlterRequest, opts ...grpc.CallOption) (*AlterReply, error)
 	State(ctx context.Context, in *StateRequest, opts ...grpc.CallOption) (*ZeroState, error)
 	Stream(ctx context.Context, in *StreamRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[StreamBatch], error)
-	// Demand makes Zero send every change to a group at once, for a second.
-	Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error)
 	Acknowledge(ctx context.Context, in *StreamAck, opts ...grpc.CallOption) (*AckReply, error)
 	RemoveMember(ctx context.Context, in *RemoveNodeRequest, opts ...grpc.CallOption) (*RemoveReply, error)
 	Move(ctx context.Context, in *MoveStep, opts ...grpc.CallOption) (*MoveReply, error)
@@ -96,16 +90,6 @@ func (c *zeroClient) Timestamps(ctx context.Context, in *TimestampsRequest, opts
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(TimestampsReply)
 	err := c.cc.Invoke(ctx, Zero_Timestamps_FullMethodName, in, out, cOpts...)
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
-}
-
-func (c *zeroClient) Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error) {
-	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
-	out := new(AckReply)
-	err := c.cc.Invoke(ctx, Zero_Witness_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -180,16 +164,6 @@ func (c *zeroClient) Stream(ctx context.Context, in *StreamRequest, opts ...grpc
 
 // This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
 type Zero_StreamClient = grpc.ServerStreamingClient[StreamBatch]
-
-func (c *zeroClient) Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error) {
-	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
-	out := new(AckReply)
-	err := c.cc.Invoke(ctx, Zero_Demand_FullMethodName, in, out, cOpts...)
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
-}
 
 func (c *zeroClient) Acknowledge(ctx context.Context, in *StreamAck, opts ...grpc.CallOption) (*AckReply, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
@@ -297,16 +271,12 @@ func (c *zeroClient) Identify(ctx context.Context, in *IdentifyRequest, opts ...
 type ZeroServer interface {
 	Connect(context.Context, *JoinRequest) (*JoinReply, error)
 	Timestamps(context.Context, *TimestampsRequest) (*TimestampsReply, error)
-	// Witness fails unless this Zero is in the given term. It needs no leader.
-	Witness(context.Context, *WitnessRequest) (*AckReply, error)
 	Commit(context.Context, *CommitRequest) (*CommitReply, error)
 	Outcome(context.Context, *OutcomeRequest) (*OutcomeReply, error)
 	LeaseUids(context.Context, *LeaseRequest) (*LeaseReply, error)
 	ChangeSchema(context.Context, *AlterRequest) (*AlterReply, error)
 	State(context.Context, *StateRequest) (*ZeroState, error)
 	Stream(*StreamRequest, grpc.ServerStreamingServer[StreamBatch]) error
-	// Demand makes Zero send every change to a group at once, for a second.
-	Demand(context.Context, *DemandRequest) (*AckReply, error)
 	Acknowledge(context.Context, *StreamAck) (*AckReply, error)
 	RemoveMember(context.Context, *RemoveNodeRequest) (*RemoveReply, error)
 	Move(context.Context, *MoveStep) (*MoveReply, error)
@@ -335,9 +305,6 @@ func (UnimplementedZeroServer) Connect(context.Context, *JoinRequest) (*JoinRepl
 func (UnimplementedZeroServer) Timestamps(context.Context, *TimestampsRequest) (*TimestampsReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Timestamps not implemented")
 }
-func (UnimplementedZeroServer) Witness(context.Context, *WitnessRequest) (*AckReply, error) {
-	return nil, status.Error(codes.Unimplemented, "method Witness not implemented")
-}
 func (UnimplementedZeroServer) Commit(context.Context, *CommitRequest) (*CommitReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Commit not implemented")
 }
@@ -355,9 +322,6 @@ func (UnimplementedZeroServer) State(context.Context, *StateRequest) (*ZeroState
 }
 func (UnimplementedZeroServer) Stream(*StreamRequest, grpc.ServerStreamingServer[StreamBatch]) error {
 	return status.Error(codes.Unimplemented, "method Stream not implemented")
-}
-func (UnimplementedZeroServer) Demand(context.Context, *DemandRequest) (*AckReply, error) {
-	return nil, status.Error(codes.Unimplemented, "method Demand not implemented")
 }
 func (UnimplementedZeroServer) Acknowledge(context.Context, *StreamAck) (*AckReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Acknowledge not implemented")
@@ -442,24 +406,6 @@ func _Zero_Timestamps_Handler(srv interface{}, ctx context.Context, dec func(int
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(ZeroServer).Timestamps(ctx, req.(*TimestampsRequest))
-	}
-	return interceptor(ctx, in, info, handler)
-}
-
-func _Zero_Witness_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
-	in := new(WitnessRequest)
-	if err := dec(in); err != nil {
-		return nil, err
-	}
-	if interceptor == nil {
-		return srv.(ZeroServer).Witness(ctx, in)
-	}
-	info := &grpc.UnaryServerInfo{
-		Server:     srv,
-		FullMethod: Zero_Witness_FullMethodName,
-	}
-	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
-		return srv.(ZeroServer).Witness(ctx, req.(*WitnessRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -564,24 +510,6 @@ func _Zero_Stream_Handler(srv interface{}, stream grpc.ServerStream) error {
 
 // This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
 type Zero_StreamServer = grpc.ServerStreamingServer[StreamBatch]
-
-func _Zero_Demand_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
-	in := new(DemandRequest)
-	if err := dec(in); err != nil {
-		return nil, err
-	}
-	if interceptor == nil {
-		return srv.(ZeroServer).Demand(ctx, in)
-	}
-	info := &grpc.UnaryServerInfo{
-		Server:     srv,
-		FullMethod: Zero_Demand_FullMethodName,
-	}
-	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
-		return srv.(ZeroServer).Demand(ctx, req.(*DemandRequest))
-	}
-	return interceptor(ctx, in, info, handler)
-}
 
 func _Zero_Acknowledge_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(StreamAck)
@@ -779,10 +707,6 @@ var Zero_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Zero_Timestamps_Handler,
 		},
 		{
-			MethodName: "Witness",
-			Handler:    _Zero_Witness_Handler,
-		},
-		{
 			MethodName: "Commit",
 			Handler:    _Zero_Commit_Handler,
 		},
@@ -801,10 +725,6 @@ var Zero_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "State",
 			Handler:    _Zero_State_Handler,
-		},
-		{
-			MethodName: "Demand",
-			Handler:    _Zero_Demand_Handler,
 		},
 		{
 			MethodName: "Acknowledge",
@@ -854,6 +774,154 @@ var Zero_ServiceDesc = grpc.ServiceDesc{
 			ServerStreams: true,
 		},
 	},
+	Metadata: "protos/pb/dragg.proto",
+}
+
+const (
+	ZeroReads_Witness_FullMethodName = "/dragg.ZeroReads/Witness"
+	ZeroReads_Demand_FullMethodName  = "/dragg.ZeroReads/Demand"
+)
+
+// ZeroReadsClient is the client API for ZeroReads service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// ZeroReads makes reads cheaper. Zeros of version 0.1.0 lack it.
+type ZeroReadsClient interface {
+	// Witness fails unless this Zero is in the given term. It needs no leader.
+	Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error)
+	// Demand makes Zero send every change to a group at once, for a second.
+	Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error)
+}
+
+type zeroReadsClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewZeroReadsClient(cc grpc.ClientConnInterface) ZeroReadsClient {
+	return &zeroReadsClient{cc}
+}
+
+func (c *zeroReadsClient) Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AckReply)
+	err := c.cc.Invoke(ctx, ZeroReads_Witness_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *zeroReadsClient) Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AckReply)
+	err := c.cc.Invoke(ctx, ZeroReads_Demand_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// ZeroReadsServer is the server API for ZeroReads service.
+// All implementations must embed UnimplementedZeroReadsServer
+// for forward compatibility.
+//
+// ZeroReads makes reads cheaper. Zeros of version 0.1.0 lack it.
+type ZeroReadsServer interface {
+	// Witness fails unless this Zero is in the given term. It needs no leader.
+	Witness(context.Context, *WitnessRequest) (*AckReply, error)
+	// Demand makes Zero send every change to a group at once, for a second.
+	Demand(context.Context, *DemandRequest) (*AckReply, error)
+	mustEmbedUnimplementedZeroReadsServer()
+}
+
+// UnimplementedZeroReadsServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedZeroReadsServer struct{}
+
+func (UnimplementedZeroReadsServer) Witness(context.Context, *WitnessRequest) (*AckReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Witness not implemented")
+}
+func (UnimplementedZeroReadsServer) Demand(context.Context, *DemandRequest) (*AckReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Demand not implemented")
+}
+func (UnimplementedZeroReadsServer) mustEmbedUnimplementedZeroReadsServer() {}
+func (UnimplementedZeroReadsServer) testEmbeddedByValue()                   {}
+
+// UnsafeZeroReadsServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to ZeroReadsServer will
+// result in compilation errors.
+type UnsafeZeroReadsServer interface {
+	mustEmbedUnimplementedZeroReadsServer()
+}
+
+func RegisterZeroReadsServer(s grpc.ServiceRegistrar, srv ZeroReadsServer) {
+	// If the following call panics, it indicates UnimplementedZeroReadsServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&ZeroReads_ServiceDesc, srv)
+}
+
+func _ZeroReads_Witness_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(WitnessRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroReadsServer).Witness(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroReads_Witness_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroReadsServer).Witness(ctx, req.(*WitnessRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _ZeroReads_Demand_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DemandRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroReadsServer).Demand(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroReads_Demand_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroReadsServer).Demand(ctx, req.(*DemandRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// ZeroReads_ServiceDesc is the grpc.ServiceDesc for ZeroReads service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var ZeroReads_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.ZeroReads",
+	HandlerType: (*ZeroReadsServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Witness",
+			Handler:    _ZeroReads_Witness_Handler,
+		},
+		{
+			MethodName: "Demand",
+			Handler:    _ZeroReads_Demand_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
 	Metadata: "protos/pb/dragg.proto",
 }
 
@@ -1401,7 +1469,6 @@ const (
 	Peer_Prewrite_FullMethodName      = "/dragg.Peer/Prewrite"
 	Peer_Close_FullMethodName         = "/dragg.Peer/Close"
 	Peer_Run_FullMethodName           = "/dragg.Peer/Run"
-	Peer_Execute_FullMethodName       = "/dragg.Peer/Execute"
 	Peer_Inspect_FullMethodName       = "/dragg.Peer/Inspect"
 	Peer_Copy_FullMethodName          = "/dragg.Peer/Copy"
 	Peer_Digest_FullMethodName        = "/dragg.Peer/Digest"
@@ -1420,8 +1487,6 @@ type PeerClient interface {
 	Close(ctx context.Context, in *CloseTxnRequest, opts ...grpc.CallOption) (*WriteReply, error)
 	// Run executes read tasks. Any member of the group can respond.
 	Run(ctx context.Context, in *TaskRequest, opts ...grpc.CallOption) (*TaskReply, error)
-	// Execute runs a client's query and prewrites its mutations. Any member of the group can respond.
-	Execute(ctx context.Context, in *ForwardedRequest, opts ...grpc.CallOption) (*ForwardedReply, error)
 	// Inspect reports whether a predicate has data, and whether its values can be converted to another type.
 	Inspect(ctx context.Context, in *InspectRequest, opts ...grpc.CallOption) (*InspectReply, error)
 	// Copy streams a part of a tablet copy. Any member of the group can respond.
@@ -1470,16 +1535,6 @@ func (c *peerClient) Run(ctx context.Context, in *TaskRequest, opts ...grpc.Call
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(TaskReply)
 	err := c.cc.Invoke(ctx, Peer_Run_FullMethodName, in, out, cOpts...)
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
-}
-
-func (c *peerClient) Execute(ctx context.Context, in *ForwardedRequest, opts ...grpc.CallOption) (*ForwardedReply, error) {
-	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
-	out := new(ForwardedReply)
-	err := c.cc.Invoke(ctx, Peer_Execute_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -1601,8 +1656,6 @@ type PeerServer interface {
 	Close(context.Context, *CloseTxnRequest) (*WriteReply, error)
 	// Run executes read tasks. Any member of the group can respond.
 	Run(context.Context, *TaskRequest) (*TaskReply, error)
-	// Execute runs a client's query and prewrites its mutations. Any member of the group can respond.
-	Execute(context.Context, *ForwardedRequest) (*ForwardedReply, error)
 	// Inspect reports whether a predicate has data, and whether its values can be converted to another type.
 	Inspect(context.Context, *InspectRequest) (*InspectReply, error)
 	// Copy streams a part of a tablet copy. Any member of the group can respond.
@@ -1635,9 +1688,6 @@ func (UnimplementedPeerServer) Close(context.Context, *CloseTxnRequest) (*WriteR
 }
 func (UnimplementedPeerServer) Run(context.Context, *TaskRequest) (*TaskReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Run not implemented")
-}
-func (UnimplementedPeerServer) Execute(context.Context, *ForwardedRequest) (*ForwardedReply, error) {
-	return nil, status.Error(codes.Unimplemented, "method Execute not implemented")
 }
 func (UnimplementedPeerServer) Inspect(context.Context, *InspectRequest) (*InspectReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Inspect not implemented")
@@ -1731,24 +1781,6 @@ func _Peer_Run_Handler(srv interface{}, ctx context.Context, dec func(interface{
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(PeerServer).Run(ctx, req.(*TaskRequest))
-	}
-	return interceptor(ctx, in, info, handler)
-}
-
-func _Peer_Execute_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
-	in := new(ForwardedRequest)
-	if err := dec(in); err != nil {
-		return nil, err
-	}
-	if interceptor == nil {
-		return srv.(PeerServer).Execute(ctx, in)
-	}
-	info := &grpc.UnaryServerInfo{
-		Server:     srv,
-		FullMethod: Peer_Execute_FullMethodName,
-	}
-	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
-		return srv.(PeerServer).Execute(ctx, req.(*ForwardedRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -1871,10 +1903,6 @@ var Peer_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Peer_Run_Handler,
 		},
 		{
-			MethodName: "Execute",
-			Handler:    _Peer_Execute_Handler,
-		},
-		{
 			MethodName: "Inspect",
 			Handler:    _Peer_Inspect_Handler,
 		},
@@ -1909,6 +1937,114 @@ var Peer_ServiceDesc = grpc.ServiceDesc{
 			ServerStreams: true,
 		},
 	},
+	Metadata: "protos/pb/dragg.proto",
+}
+
+const (
+	PeerRequests_Execute_FullMethodName = "/dragg.PeerRequests/Execute"
+)
+
+// PeerRequestsClient is the client API for PeerRequests service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// PeerRequests executes requests that Alphas of other groups forward. Alphas of version 0.1.0 lack it.
+type PeerRequestsClient interface {
+	// Execute runs a client's query and prewrites its mutations. Any member of the group can respond.
+	Execute(ctx context.Context, in *ForwardedRequest, opts ...grpc.CallOption) (*ForwardedReply, error)
+}
+
+type peerRequestsClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewPeerRequestsClient(cc grpc.ClientConnInterface) PeerRequestsClient {
+	return &peerRequestsClient{cc}
+}
+
+func (c *peerRequestsClient) Execute(ctx context.Context, in *ForwardedRequest, opts ...grpc.CallOption) (*ForwardedReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ForwardedReply)
+	err := c.cc.Invoke(ctx, PeerRequests_Execute_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// PeerRequestsServer is the server API for PeerRequests service.
+// All implementations must embed UnimplementedPeerRequestsServer
+// for forward compatibility.
+//
+// PeerRequests executes requests that Alphas of other groups forward. Alphas of version 0.1.0 lack it.
+type PeerRequestsServer interface {
+	// Execute runs a client's query and prewrites its mutations. Any member of the group can respond.
+	Execute(context.Context, *ForwardedRequest) (*ForwardedReply, error)
+	mustEmbedUnimplementedPeerRequestsServer()
+}
+
+// UnimplementedPeerRequestsServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedPeerRequestsServer struct{}
+
+func (UnimplementedPeerRequestsServer) Execute(context.Context, *ForwardedRequest) (*ForwardedReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Execute not implemented")
+}
+func (UnimplementedPeerRequestsServer) mustEmbedUnimplementedPeerRequestsServer() {}
+func (UnimplementedPeerRequestsServer) testEmbeddedByValue()                      {}
+
+// UnsafePeerRequestsServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to PeerRequestsServer will
+// result in compilation errors.
+type UnsafePeerRequestsServer interface {
+	mustEmbedUnimplementedPeerRequestsServer()
+}
+
+func RegisterPeerRequestsServer(s grpc.ServiceRegistrar, srv PeerRequestsServer) {
+	// If the following call panics, it indicates UnimplementedPeerRequestsServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&PeerRequests_ServiceDesc, srv)
+}
+
+func _PeerRequests_Execute_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ForwardedRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PeerRequestsServer).Execute(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: PeerRequests_Execute_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PeerRequestsServer).Execute(ctx, req.(*ForwardedRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// PeerRequests_ServiceDesc is the grpc.ServiceDesc for PeerRequests service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var PeerRequests_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.PeerRequests",
+	HandlerType: (*PeerRequestsServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Execute",
+			Handler:    _PeerRequests_Execute_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
 	Metadata: "protos/pb/dragg.proto",
 }
 

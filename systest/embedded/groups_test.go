@@ -49,7 +49,7 @@ func (w *watched) intercept(
 	ctx context.Context, method string, request, reply any, conn *grpc.ClientConn, invoker grpc.UnaryInvoker, opts ...grpc.CallOption,
 ) error {
 	w.mu.Lock()
-	if strings.HasPrefix(method, "/dragg.Peer/") {
+	if strings.HasPrefix(method, "/dragg.Peer") {
 		w.calls[path.Base(method)]++
 	}
 	disturb := w.disturb

@@ -38,8 +38,10 @@ func mutationAdvice(path, text string) string {
 		return ""
 	case jsonMutation.MatchString(text):
 		objects := json.NewDecoder(strings.NewReader(text))
-		if objects.Decode(new(json.RawMessage)) != nil || objects.Decode(new(json.RawMessage)) != nil {
-			return ""
+		for range 2 {
+			if objects.Decode(new(json.RawMessage)) != nil {
+				return ""
+			}
 		}
 		return "the input has several JSON objects, and a mutation is one: load objects with set by dragg live -f " + path
 	}
