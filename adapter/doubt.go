@@ -216,11 +216,12 @@ func (b *Bridge) doubtAllActions(t *TableMapping) {
 // sweep doubts the rows that still have edges to or from the nodes of deleted rows. It removes such edges of join tables.
 func (b *Bridge) sweep(ctx context.Context) error {
 	d := b.doubts
+	next, err := b.nextGraves(ctx)
+	if err != nil {
+		return err
+	}
 	graves, uids := map[nodeID][]grave{}, map[string][]graph.UID{}
-	for g := range d.graves {
-		if len(graves) == maxScanKeys {
-			break
-		}
+	for _, g := range next {
 		id := nodeID{g.Row.table, g.Node, 0}
 		graves[id], uids[id.Table] = append(graves[id], g), append(uids[id.Table], g.Node)
 	}
@@ -263,6 +264,25 @@ func (b *Bridge) sweep(ctx context.Context) error {
 	}
 	d.isUnsaved = true
 	return nil
+}
+
+// nextGraves returns the graves for one sweep, and the nodes that now have their keys. A row that a foreign key has changed without a
+// report may have an edge to such a node, if the graph has created it before the row arrived.
+func (b *Bridge) nextGraves(ctx context.Context) (out []grave, err error) {
+	var ids []rowID
+	for g := range b.doubts.graves {
+		if len(b.mapping.Tables[g.Row.table].hidden) > 0 {
+			ids = append(ids, g.Row)
+		}
+		if out = append(out, g); len(out) == maxScanKeys {
+			break
+		}
+	}
+	successors, err := b.reader(0).uids(ctx, ids)
+	for id, node := range successors {
+		out = append(out, grave{id, parseUID(node)})
+	}
+	return out, err
 }
 
 // sweepNode handles the edges of one node. dead has the former keys of all nodes that wait for this.
