@@ -3,6 +3,7 @@ package adapter
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -311,6 +312,10 @@ func (b *Bridge) screen(r *Row) (Row, bool) {
 	}
 	if r.Op == Truncate {
 		return out, true
+	}
+	if r.Problem != "" {
+		b.aside.leaveOut(r, "", errors.New(r.Problem), false)
+		return out, false
 	}
 	if err := t.checkKey(keyText(r.Key)); err != nil {
 		if r.Op != Delete {

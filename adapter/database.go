@@ -114,6 +114,10 @@ type Row struct {
 	Values map[string]Value
 	// Changed contains the names of the changed columns. If it is nil, all columns in Values may have changed.
 	Changed []string
+	// Time is only set for Apply. It is the time at which a client of the graph has written the row.
+	Time time.Time
+	// Problem is the reason why Read cannot decode the change, or "". The Bridge sets such a row aside until it is inserted or deleted.
+	Problem string
 }
 
 // Op is a kind of change.

@@ -109,6 +109,9 @@ func (m *Mapping) Described() (out []Table) {
 		one := Table{Name: name, Key: t.PrimaryKey, Inferred: true}
 		for _, column := range slices.Sorted(maps.Keys(t.Types)) {
 			typ, isList := strings.CutPrefix(t.Types[column], "[")
+			if slices.Contains(t.AsText, column) {
+				typ, isList = "string", false
+			}
 			one.Columns = append(one.Columns, Column{Name: column, Type: strings.TrimSuffix(typ, "]"), List: isList})
 		}
 		out = append(out, one)

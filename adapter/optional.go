@@ -49,6 +49,15 @@ type KeyChooser interface {
 	KeyFor(ctx context.Context, table string, values map[string]Value) (key []string, err error)
 }
 
+// KeyFinder returns the keys of the rows of a table that the graph has, and that begin with some values.
+type KeyFinder func(ctx context.Context, table string, prefix []string) ([][]string, error)
+
+// KeyUser is a Database whose log can name deleted rows by only the first columns of their key, as Cassandra does for a partition.
+type KeyUser interface {
+	// UseKeys is called after Tables. Read may call find; the graph may still lack the transactions that Read has last sent.
+	UseKeys(find KeyFinder)
+}
+
 // ErrHistoryDeleted is the error of Read if the database no longer has all transactions after the position.
 var ErrHistoryDeleted = errors.New("the database has deleted changes that the graph has not received: to copy it again, " +
 	"run dragg adapter remove, dragg adapter run, and dragg adapter verify --repair")

@@ -106,7 +106,7 @@ func guessReferences(t *Table, all []Table) (out []Reference) {
 				continue
 			}
 			key := all[i].column(all[i].Key[0])
-			if key != nil && key.Type == c.Type {
+			if key != nil && key.Type == c.Type && (all[i].Name != t.Name || key.Name != c.Name) {
 				out = append(out, Reference{Columns: []string{c.Name}, Table: all[i].Name})
 			}
 		}

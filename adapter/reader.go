@@ -330,9 +330,29 @@ func (r *reader) pages(ctx context.Context, function, body string, visit func([]
 	}
 }
 
+// findKeys is a KeyFinder.
+func (b *Bridge) findKeys(ctx context.Context, table string, prefix []string) (keys [][]string, err error) {
+	t, start := b.mapping.Tables[table], keyText(append(slices.Clone(prefix), ""))
+	function := fmt.Sprintf("between(<%s>, %s, %s)", t.Key, jsonText(start), jsonText(strings.TrimSuffix(start, ",")+"-")) // - follows ,
+	err = b.reader(0).keysOf(ctx, t, function, func(ids []rowID) error {
+		for _, id := range ids {
+			if key := keyValues(id.key, len(t.table.Key)); strings.HasPrefix(id.key, start) && len(key) == len(t.table.Key) {
+				keys = append(keys, key)
+			}
+		}
+		return nil
+	})
+	return keys, err
+}
+
 // keys calls visit with all rows of a table that the graph has.
 func (r *reader) keys(ctx context.Context, t *TableMapping, visit func([]rowID) error) error {
-	function, body := "has(<"+t.Key+">)", fmt.Sprintf("t: %s k: <%s>", schema.TypePredicate, t.Key)
+	return r.keysOf(ctx, t, "has(<"+t.Key+">)", visit)
+}
+
+// keysOf calls visit with the rows whose nodes a function finds, or with all rows of a join table.
+func (r *reader) keysOf(ctx context.Context, t *TableMapping, function string, visit func([]rowID) error) error {
+	body := fmt.Sprintf("t: %s k: <%s>", schema.TypePredicate, t.Key)
 	if t.Edge != "" {
 		function = "has(<" + t.Edge + ">)"
 		body = fmt.Sprintf("k: <%s> e: <%s> { k: <%s> }", r.mapping.Tables[t.From.Table].Key, t.Edge, r.mapping.Tables[t.To.Table].Key)

@@ -238,6 +238,7 @@ func (b *Bridge) apply(ctx context.Context, rows []*outRow, upto graph.Timestamp
 	t := &Transaction{Time: time.Now(), Rows: make([]Row, len(rows))}
 	for i, r := range rows {
 		t.Rows[i], t.Time = b.mapping.Tables[r.Table].writable(r.Row), r.time
+		t.Rows[i].Time = r.time
 	}
 	began := time.Now()
 	err = b.retry(ctx, func() error {

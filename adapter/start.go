@@ -40,6 +40,9 @@ func (b *Bridge) examine(ctx context.Context) (stored storedState, changes []str
 	if err := b.bindMapping(ctx); err != nil {
 		return stored, nil, err
 	}
+	if u, ok := b.cfg.Database.(KeyUser); ok {
+		u.UseKeys(b.findKeys)
+	}
 	if p, ok := b.cfg.Database.(Planner); ok {
 		if changes, err = p.Plan(ctx, b.mapping.names(), s.received); err != nil && !errors.Is(err, errors.ErrUnsupported) {
 			return stored, nil, err
