@@ -5,6 +5,7 @@ package document
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +23,8 @@ type Field struct {
 	Type   string // "" if it is unknown, because the value is null or an empty list
 	IsList bool
 	Kind   bson.Type // type of the value, or of the elements of a list
+
+	list *bson.A // the elements with their types, or nil
 }
 
 // Flatten returns the columns of a document. The key _id is always one column.
@@ -47,7 +50,7 @@ func FieldOf(v any) Field {
 	if !ok {
 		return scalar(v)
 	}
-	out := Field{IsList: true, Value: adapter.Value{List: []string{}}}
+	out := Field{IsList: true, Value: adapter.Value{List: []string{}}, list: &list}
 	for _, one := range list {
 		f := scalar(one)
 		if f.Null || f.Kind == bson.TypeEmbeddedDocument || f.Kind == bson.TypeArray {
@@ -106,6 +109,9 @@ func ParseJSON(text string) (any, error) {
 	var out bson.D
 	if err := bson.UnmarshalExtJSON([]byte(`{"v":`+text+"}"), false, &out); err != nil {
 		return nil, err
+	}
+	if len(out) != 1 {
+		return nil, errors.New("the text is not one value in JSON")
 	}
 	return out[0].Value, nil
 }
@@ -176,6 +182,8 @@ func Row(t *adapter.Table, fields map[string]Field) map[string]adapter.Value {
 			f.Null = true
 		case c.List && !f.IsList && !f.Null:
 			f.Value = adapter.Value{List: []string{f.Text}}
+		case !c.List && f.list != nil:
+			f.Value = adapter.Value{Text: jsonOf(*f.list)}
 		case !c.List && f.IsList:
 			text, _ := json.Marshal(f.List) // strings always have a JSON form
 			f.Value = adapter.Value{Text: string(text)}
@@ -183,4 +191,19 @@ func Row(t *adapter.Table, fields map[string]Field) map[string]adapter.Value {
 		out[c.Name] = f.Value
 	}
 	return out
+}
+
+// Merge compares a list of the database with its new elements in the graph, where a list has no order and no duplicates. It returns the
+// old elements that remain, in their order, and the new ones. Elements that the graph cannot store remain.
+func Merge[T any](c *adapter.Column, was []T, text func(T) string, is []string) (kept []T, added []string) {
+	isWanted, isPresent := map[string]bool{}, map[string]bool{}
+	for _, one := range is {
+		isWanted[c.Normal(one)] = true
+	}
+	for _, one := range was {
+		if normal := c.Normal(text(one)); isWanted[normal] || c.Check(text(one)) != nil {
+			kept, isPresent[normal] = append(kept, one), true
+		}
+	}
+	return kept, slices.DeleteFunc(slices.Clone(is), func(one string) bool { return isPresent[c.Normal(one)] })
 }

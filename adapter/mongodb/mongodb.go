@@ -3,10 +3,11 @@
 package mongodb
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +15,10 @@ import (
 	"go.mongodb.org/mongo-driver/v2/bson"
 	"go.mongodb.org/mongo-driver/v2/mongo"
 	"go.mongodb.org/mongo-driver/v2/mongo/options"
+	"go.mongodb.org/mongo-driver/v2/mongo/readconcern"
+	"go.mongodb.org/mongo-driver/v2/mongo/readpref"
+	"go.mongodb.org/mongo-driver/v2/mongo/writeconcern"
+	"go.mongodb.org/mongo-driver/v2/x/mongo/driver/connstring"
 
 	"dragg/adapter"
 	"dragg/adapter/document"
@@ -30,30 +35,70 @@ type Database struct {
 	tables    []table
 }
 
-var _ adapter.Database = (*Database)(nil)
+var (
+	_ adapter.Database = (*Database)(nil)
+	_ adapter.Planner  = (*Database)(nil)
+	_ adapter.Scanner  = (*Database)(nil)
+	_ adapter.Remover  = (*Database)(nil)
+)
 
 // table is a collection.
 type table struct {
 	adapter.Table
-	kinds map[string]bson.Type // types of the stored values, of which the graph knows only the text
+	// kinds has the types of the stored values, of which the graph knows only the text. The most frequent one of a column is first.
+	kinds map[string][]bson.Type
 }
 
 // New returns the database at a URL such as mongodb://db-server/shop. name identifies the adapter. described are the tables that
 // the mapping file describes.
 func New(address, name string, described []adapter.Table) (*Database, error) {
-	u, err := url.Parse(address)
+	parsed, err := connstring.ParseAndValidate(address)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("the address of the database: %w", err)
+	case parsed.Database == "":
+		return nil, errors.New("add the name of the database to the address, as in mongodb://db-server/shop")
+	case len(parsed.UnknownOptions) > 0:
+		return nil, fmt.Errorf("the address has the unknown option %s; see the connection string options of MongoDB",
+			strings.Join(slices.Sorted(maps.Keys(parsed.UnknownOptions)), ", "))
+	}
+	client, err := mongo.Connect(options.Client().SetServerSelectionTimeout(10 * time.Second).ApplyURI(address). // connects later
+															SetReadPreference(readpref.Primary()).SetReadConcern(readconcern.Majority()).SetWriteConcern(writeconcern.Majority()))
 	if err != nil {
 		return nil, err
 	}
-	database := strings.Trim(u.Path, "/")
-	if database == "" {
-		return nil, fmt.Errorf("%s: add the name of the database, as in mongodb://db-server/shop", u.Redacted())
+	return &Database{name: name, db: client.Database(parsed.Database), described: described}, nil
+}
+
+// Close closes the connections.
+func (d *Database) Close(ctx context.Context) error {
+	ctx, stop := context.WithTimeout(ctx, abortTimeout)
+	defer stop()
+	return d.db.Client().Disconnect(ctx)
+}
+
+// collection is the description of a collection.
+type collection struct {
+	Name, Type string
+	Options    struct {
+		Capped bool
+		Images struct{ Enabled bool } `bson:"changeStreamPreAndPostImages"`
 	}
-	client, err := mongo.Connect(options.Client().SetServerSelectionTimeout(10 * time.Second).ApplyURI(address)) // connects later
+}
+
+// collections returns the collections and views by their names.
+func (d *Database) collections(ctx context.Context) (map[string]collection, error) {
+	found, err := d.db.ListCollections(ctx, bson.D{})
 	if err != nil {
 		return nil, err
 	}
-	return &Database{name: name, db: client.Database(database), described: described}, nil
+	var list []collection
+	err = found.All(ctx, &list)
+	out := map[string]collection{}
+	for _, c := range list {
+		out[c.Name] = c
+	}
+	return out, err
 }
 
 const sampleSize = 1000 // documents
@@ -61,10 +106,11 @@ const sampleSize = 1000 // documents
 // Tables implements adapter.Database. The columns are those in the mapping file or, if it describes no tables, those in a sample of each
 // collection.
 func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
-	names, err := d.db.ListCollectionNames(ctx, bson.D{{Key: "type", Value: "collection"}})
+	existing, err := d.collections(ctx)
 	if err != nil {
 		return nil, err
 	}
+	names := slices.Collect(maps.Keys(existing))
 	for _, t := range d.described {
 		names = append(names, t.Name)
 	}
@@ -76,12 +122,19 @@ func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 		if name == stateCollection || strings.HasPrefix(name, "system.") || i < 0 && len(d.described) > 0 {
 			continue
 		}
+		if kind := existing[name].Type; kind != "" && kind != "collection" {
+			out = append(out, adapter.Table{Name: name, Unsupported: "MongoDB reports no changes of a " + kind + "; use a plain collection"})
+			continue
+		}
 		t, err := d.sample(ctx, name)
 		if err != nil {
 			return nil, fmt.Errorf("collection %s: %w", name, err)
 		}
 		if i >= 0 {
 			t.Table = d.described[i]
+		}
+		if existing[name].Options.Capped {
+			t.Notes = append(t.Notes, "it is capped, so MongoDB refuses the changes of the graph.")
 		}
 		d.tables = append(d.tables, t)
 		out = append(out, t.Table)
@@ -91,12 +144,13 @@ func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 
 // sample infers the columns of a collection.
 func (d *Database) sample(ctx context.Context, name string) (table, error) {
-	t := table{Table: adapter.Table{Name: name, Key: []string{"_id"}, Inferred: true}, kinds: map[string]bson.Type{}}
+	t := table{Table: adapter.Table{Name: name, Key: []string{"_id"}, Inferred: true}, kinds: map[string][]bson.Type{}}
 	found, err := d.db.Collection(name).Aggregate(ctx, bson.A{bson.D{{Key: "$sample", Value: bson.D{{Key: "size", Value: sampleSize}}}}})
 	if err != nil {
 		return t, err
 	}
 	var columns document.Columns
+	counts := map[string]map[bson.Type]int{}
 	columns.Add(map[string]document.Field{"_id": {}})
 	for found.Next(ctx) {
 		var doc bson.D
@@ -106,10 +160,16 @@ func (d *Database) sample(ctx context.Context, name string) (table, error) {
 		fields := document.Flatten(doc)
 		columns.Add(fields)
 		for column, f := range fields {
+			if counts[column] == nil {
+				counts[column] = map[bson.Type]int{}
+			}
 			if f.Kind != 0 && f.Kind != bson.TypeNull {
-				t.kinds[column] = f.Kind
+				counts[column][f.Kind]++
 			}
 		}
+	}
+	for column, n := range counts {
+		t.kinds[column] = slices.SortedFunc(maps.Keys(n), func(a, b bson.Type) int { return cmp.Or(n[b]-n[a], cmp.Compare(a, b)) })
 	}
 	t.Columns = columns.List()
 	return t, errors.Join(found.Err(), found.Close(ctx))
@@ -129,7 +189,7 @@ func (d *Database) NewKey(_ context.Context, name string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	if kind := t.kinds["_id"]; kind != 0 && kind != bson.TypeObjectID {
+	if kinds := t.kinds["_id"]; len(kinds) > 0 && !slices.Contains(kinds, bson.TypeObjectID) || t.typeOf("_id") != "string" {
 		return nil, errors.New("set _id, because the collection does not use object ids")
 	}
 	return []string{bson.NewObjectID().Hex()}, nil

@@ -2,10 +2,13 @@ package mongodb
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"go.mongodb.org/mongo-driver/v2/bson"
@@ -17,112 +20,112 @@ import (
 )
 
 const (
-	copyTogether = 500                    // documents
-	awaitTime    = 100 * time.Millisecond // time without events after which there are no more transactions at the moment
+	awaitTime = 100 * time.Millisecond // time without events after which there are no more transactions at the moment
+	// maxImageBytes is the size of the documents in an event, which may have 16 MiB.
+	maxImageBytes = 15 << 20
 )
+
+// errInvalidated is the error of follow if the database was dropped. A new stream can continue after that event.
+var errInvalidated = errors.New("the server has ended the change stream")
 
 // Read implements adapter.Database. The first copy is not a snapshot of one moment: the changes since it began follow, and make
 // it consistent.
 func (d *Database) Read(ctx context.Context, tables []string, after string, send func(*adapter.Transaction) error) error {
-	if err := d.keepImages(ctx, tables); err != nil {
-		return err
+	err := errInvalidated
+	for errors.Is(err, errInvalidated) {
+		err = d.read(ctx, tables, after, func(t *adapter.Transaction) error {
+			after = cmp.Or(t.Position, after)
+			return send(t)
+		})
 	}
-	if after == "" {
-		if _, err := d.db.Collection(stateCollection).DeleteOne(ctx, byID(d.name)); err != nil {
-			return err
-		}
+	if hasCode(err, historyLost, tokenNotFound) {
+		return fmt.Errorf("%w (%w)", adapter.ErrHistoryDeleted, err)
+	}
+	return err
+}
+
+func (d *Database) read(ctx context.Context, tables []string, after string, send func(*adapter.Transaction) error) error {
+	if err := d.keepImages(ctx, tables); err != nil && !errors.Is(err, errBusy) {
+		return err
 	}
 	stream, err := d.watch(ctx, tables, after)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = stream.Close(context.WithoutCancel(ctx)) }() // nothing was written
+	defer func() {
+		closing, stop := context.WithTimeout(context.WithoutCancel(ctx), abortTimeout)
+		defer stop()
+		_ = stream.Close(closing) // nothing was written
+	}()
 	if after == "" {
-		position := stream.ResumeToken().Lookup("_data").StringValue()
+		var position resumeToken
+		if err := bson.Unmarshal(stream.ResumeToken(), &position); err != nil {
+			return fmt.Errorf("the change stream has no position: %w", err)
+		}
+		// This write also waits until a majority has all changes before the stream, so that the copy contains them.
+		if _, err := d.db.Collection(stateCollection).DeleteOne(ctx, byID(d.name)); err != nil {
+			return err
+		}
 		for _, name := range tables {
-			if err := d.copy(ctx, name, send); err != nil {
+			if err := d.Scan(ctx, name, nil, func(rows []adapter.Row) error { return send(&adapter.Transaction{Rows: rows}) }); err != nil {
 				return fmt.Errorf("copying collection %s: %w", name, err)
 			}
 		}
-		if err := send(&adapter.Transaction{Position: position, Time: time.Now()}); err != nil {
+		if err := send(&adapter.Transaction{Position: position.String(), Time: time.Now()}); err != nil {
 			return err
 		}
 	}
-	return d.follow(ctx, stream, send)
-}
-
-// keepImages makes the server keep each document as it was before and after a change.
-func (d *Database) keepImages(ctx context.Context, tables []string) error {
-	existing, err := d.db.ListCollectionNames(ctx, bson.D{})
-	if err != nil {
-		return err
-	}
-	for _, name := range tables {
-		images := bson.D{{Key: "enabled", Value: true}}
-		if slices.Contains(existing, name) {
-			err = d.db.RunCommand(ctx, bson.D{{Key: "collMod", Value: name}, {Key: "changeStreamPreAndPostImages", Value: images}}).Err()
-		} else {
-			err = d.db.CreateCollection(ctx, name, options.CreateCollection().SetChangeStreamPreAndPostImages(images))
+	var tried time.Time
+	return d.follow(ctx, stream, tables, func(t *adapter.Transaction) error {
+		if time.Since(tried) > imagesInterval && slices.ContainsFunc(t.Rows, func(r adapter.Row) bool { return r.Op == adapter.Reload }) {
+			tried = time.Now()
+			_ = d.keepImages(ctx, tables) // a new collection lacks them; until it has them, its documents are read again
 		}
-		if err != nil {
-			return fmt.Errorf("enabling changeStreamPreAndPostImages for collection %s: %w", name, err)
-		}
-	}
-	return nil
+		return send(t)
+	})
 }
 
 // watch opens the change stream after a position, or at its end.
 func (d *Database) watch(ctx context.Context, tables []string, after string) (*mongo.ChangeStream, error) {
-	wanted := bson.D{{Key: "ns.coll", Value: bson.D{{Key: "$in", Value: append(slices.Clone(tables), stateCollection)}}}}
+	const is, was = "fullDocument", "fullDocumentBeforeChange"
+	names := bson.M{"$in": append(slices.Clone(tables), stateCollection)}
+	size := func(image string) bson.M { return bson.M{"$ifNull": bson.A{bson.M{"$bsonSize": "$" + image}, 0}} }
+	ifFits := func(image string, sizes ...any) bson.M {
+		return bson.M{"$cond": bson.A{bson.M{"$gt": bson.A{bson.M{"$add": sizes}, maxImageBytes}}, nil, "$" + image}}
+	}
 	o := options.ChangeStream().SetMaxAwaitTime(awaitTime).
 		SetFullDocument(options.WhenAvailable).SetFullDocumentBeforeChange(options.WhenAvailable)
 	if after != "" {
-		o.SetStartAfter(bson.D{{Key: "_data", Value: after}})
+		data, text, _ := strings.Cut(after, ":")
+		bits, err := hex.DecodeString(text)
+		if err != nil {
+			return nil, fmt.Errorf("position %q: %w", after, err)
+		}
+		o.SetStartAfter(resumeToken{data, bits})
 	}
-	return d.db.Watch(ctx, mongo.Pipeline{{{Key: "$match", Value: wanted}}}, o)
+	return d.db.Watch(ctx, bson.A{
+		bson.M{"$match": bson.M{"$or": bson.A{bson.M{"ns.coll": names}, bson.M{"to.coll": names}, bson.M{"operationType": "invalidate"}}}},
+		bson.M{"$unset": "updateDescription"},
+		bson.M{"$set": bson.M{is: ifFits(is, size(is)), was: ifFits(was, size(is), size(was))}},
+	}, o)
 }
 
-// copy sends all documents of a collection.
-func (d *Database) copy(ctx context.Context, name string, send func(*adapter.Transaction) error) error {
-	t, err := d.table(name)
-	if err != nil {
-		return err
-	}
-	found, err := d.db.Collection(name).Find(ctx, bson.D{})
-	if err != nil {
-		return err
-	}
-	defer func() { _ = found.Close(context.WithoutCancel(ctx)) }() // nothing was written
-	part := &adapter.Transaction{}
-	for found.Next(ctx) {
-		var doc bson.D
-		if err := found.Decode(&doc); err != nil {
-			return err
-		}
-		fields := document.Flatten(doc)
-		part.Rows = append(part.Rows, adapter.Row{
-			Table: name, Op: adapter.Insert, Key: []string{fields["_id"].Text}, Values: document.Row(&t.Table, fields),
-		})
-		if len(part.Rows) == copyTogether {
-			if err := send(part); err != nil {
-				return err
-			}
-			part = &adapter.Transaction{}
-		}
-	}
-	if err := found.Err(); err != nil || len(part.Rows) == 0 {
-		return err
-	}
-	return send(part)
+// resumeToken is a position in a change stream.
+type resumeToken struct {
+	Data string `bson:"_data"`
+	// TypeBits has the types of the numbers in Data. Without them, the server does not find an event with a large key.
+	TypeBits []byte `bson:"_typeBits,omitempty"`
+}
+
+func (t resumeToken) String() string {
+	return strings.TrimSuffix(t.Data+":"+hex.EncodeToString(t.TypeBits), ":")
 }
 
 // event is an event of a change stream.
 type event struct {
-	ID struct {
-		Data string `bson:"_data"`
-	} `bson:"_id"`
-	OperationType string `bson:"operationType"`
-	NS            struct{ Coll string }
+	ID            resumeToken `bson:"_id"`
+	OperationType string      `bson:"operationType"`
+	NS, To        struct{ Coll string }
 	DocumentKey   bson.D    `bson:"documentKey"`
 	After         bson.D    `bson:"fullDocument"`
 	Before        bson.D    `bson:"fullDocumentBeforeChange"`
@@ -133,7 +136,7 @@ type event struct {
 }
 
 // follow sends the transactions of a change stream.
-func (d *Database) follow(ctx context.Context, stream *mongo.ChangeStream, send func(*adapter.Transaction) error) error {
+func (d *Database) follow(ctx context.Context, stream *mongo.ChangeStream, tables []string, send func(*adapter.Transaction) error) error {
 	var t *adapter.Transaction
 	var last event
 	idle := false
@@ -179,10 +182,11 @@ func (d *Database) follow(ctx context.Context, stream *mongo.ChangeStream, send 
 		if t == nil {
 			t = &adapter.Transaction{}
 		}
-		t.Position, t.Time, last = e.ID.Data, e.WallTime, e
-		if err := d.add(t, &e); err != nil {
-			return fmt.Errorf("collection %s: %w", e.NS.Coll, err)
+		t.Position, t.Time, last = e.ID.String(), e.WallTime, e
+		if e.OperationType == "invalidate" {
+			return cmp.Or(flush(), errInvalidated)
 		}
+		d.add(t, &e, tables)
 		if e.Session == nil {
 			if err := flush(); err != nil {
 				return err
@@ -192,27 +196,30 @@ func (d *Database) follow(ctx context.Context, stream *mongo.ChangeStream, send 
 }
 
 // add adds the change of an event to a transaction.
-func (d *Database) add(t *adapter.Transaction, e *event) error {
+func (d *Database) add(t *adapter.Transaction, e *event, tables []string) {
+	if slices.Contains(tables, e.To.Coll) { // another collection has replaced it, as with $out
+		t.Rows = append(t.Rows, adapter.Row{Table: e.To.Coll, Op: adapter.Reload})
+	}
 	if e.NS.Coll == stateCollection {
 		if fields := document.Flatten(e.After); fields["_id"].Text == d.name {
 			t.Applied = fields["position"].Text
 		}
-		return nil
+		return
 	}
 	of, err := d.table(e.NS.Coll)
-	if err != nil {
-		return err
+	if err != nil || !slices.Contains(tables, of.Name) {
+		return
 	}
-	r := adapter.Row{Table: of.Name, Key: []string{document.Flatten(e.DocumentKey)["_id"].Text}}
+	r := adapter.Row{Table: of.Name, Key: []string{keyOf(e.DocumentKey)}}
 	switch e.OperationType {
-	case "insert":
-		r.Op, r.Values = adapter.Insert, document.Row(&of.Table, document.Flatten(e.After))
-	case "update", "replace":
-		if e.After == nil {
-			return errors.New("the server has deleted the changed document too early: raise expireAfterSeconds of changeStreamOptions, and " +
-				"copy the database again under another name")
+	case "insert", "update", "replace":
+		if e.After == nil { // the server has not kept it, or it is too large
+			r.Op = adapter.Reload
+			break
 		}
-		r.Op, r.Values = adapter.Update, document.Row(&of.Table, document.Flatten(e.After))
+		if r.Values = document.Row(&of.Table, document.Flatten(e.After)); e.OperationType != "insert" {
+			r.Op = adapter.Update
+		}
 		if e.Before != nil {
 			r.Changed = changed(r.Values, document.Row(&of.Table, document.Flatten(e.Before)))
 		}
@@ -221,10 +228,9 @@ func (d *Database) add(t *adapter.Transaction, e *event) error {
 	case "drop", "rename":
 		r.Op, r.Key = adapter.Truncate, nil
 	default:
-		return nil
+		return
 	}
 	t.Rows = append(t.Rows, r)
-	return nil
 }
 
 // changed returns the names of the columns that differ.
