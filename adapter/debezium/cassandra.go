@@ -2,7 +2,10 @@ package debezium
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"strings"
+	"time"
 
 	"dragg/adapter"
 )
@@ -13,6 +16,40 @@ const cassandra = "cassandra" // name of the connector
 type cell struct {
 	Value json.RawMessage
 	Set   bool
+	// Deletion is the time in microseconds at which the value expires or was deleted, or 0.
+	Deletion int64 `json:"deletion_ts"`
+}
+
+func isNull(raw json.RawMessage) bool { return len(raw) == 0 || string(raw) == "null" }
+
+// decodeCells adds the expiry of the values to an event. If the event deletes several rows, it adds the tombstone and returns true.
+func (e *event) decodeCells(t *adapter.Table, m *envelope, schema *connectSchema) (isTombstone bool, err error) {
+	var cells map[string]*cell
+	var deleted tombstone
+	if err := errors.Join(json.Unmarshal(m.After, &cells), json.Unmarshal(m.After, &deleted)); err != nil {
+		return false, fmt.Errorf("row: %w", err)
+	}
+	for name, c := range cells {
+		if c != nil && c.Deletion != 0 && !isNull(c.Value) {
+			if e.expires == nil {
+				e.expires = map[string]time.Time{}
+			}
+			e.expires[name] = time.UnixMicro(c.Deletion)
+		}
+	}
+	var prefix []string
+	for _, name := range t.Key {
+		if cells[name] == nil || isNull(cells[name].Value) {
+			break
+		}
+		prefix = append(prefix, schema.column(name, cassandra).fieldOf(cells[name].Value).Text)
+	}
+	isRange := deleted.Start != nil || deleted.End != nil // the operation is "r", which other connectors use for a snapshot
+	if !isRange && m.Op != "d" || len(prefix) == len(t.Key) || len(prefix) == 0 {
+		return false, nil
+	}
+	e.row, e.tombstone = &adapter.Row{Table: t.Name, Key: prefix, Op: adapter.Delete}, &deleted
+	return true, nil
 }
 
 // cellsOf returns the values of the changed columns.
@@ -60,6 +97,19 @@ func (l *latestWrites) row(id writtenRow) *rowWrites {
 	}
 	l.recent[id] = w
 	return w
+}
+
+// keys returns the keys of the known rows that begin with some values.
+func (l *latestWrites) keys(table string, prefix []string) (keys [][]string) {
+	start := strings.Join(prefix, "\x00") + "\x00"
+	for _, rows := range []map[writtenRow]*rowWrites{l.recent, l.older} {
+		for id := range rows {
+			if id.table == table && strings.HasPrefix(id.key, start) {
+				keys = append(keys, strings.Split(id.key, "\x00"))
+			}
+		}
+	}
+	return keys
 }
 
 // filter removes what later writes have replaced from the change of a row. It returns false if nothing remains.

@@ -29,9 +29,13 @@ type Database struct {
 	described []adapter.Table
 	latest    latestWrites // up to position
 	position  string       // of the last transaction that Read has sent
+	findKeys  adapter.KeyFinder
 }
 
-var _ adapter.Database = (*Database)(nil)
+var (
+	_ adapter.Database = (*Database)(nil)
+	_ adapter.KeyUser  = (*Database)(nil)
+)
 
 // New returns the database at an address such as kafka://broker:9092/shop, where shop is the topic.prefix of the connector.
 // described are the tables that the mapping file describes.
@@ -39,6 +43,9 @@ func New(address string, described []adapter.Table) (*Database, error) {
 	a, err := kafkaclient.Parse(strings.TrimPrefix(address, "kafka://"))
 	return &Database{address: a, described: described}, err
 }
+
+// UseKeys implements adapter.KeyUser.
+func (d *Database) UseKeys(find adapter.KeyFinder) { d.findKeys = find }
 
 // Apply implements adapter.Database.
 func (*Database) Apply(context.Context, *adapter.Transaction) (string, error) {
@@ -87,13 +94,19 @@ func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 		return nil, err
 	}
 	var out []adapter.Table
+	var problem error
 	for _, s := range samples {
 		if s.latest != nil { // the messages have schemas
 			s.columns = document.Columns{}
 			s.columns.Add(s.latest)
 		}
-		s.table.Columns = s.columns.List()
+		if s.table.Columns = s.columns.List(); len(s.table.Columns) == 0 && s.problem != nil {
+			s.table.Unsupported, problem = s.problem.Error(), s.problem
+		}
 		out = append(out, s.table)
+	}
+	if problem != nil && !slices.ContainsFunc(out, func(t adapter.Table) bool { return len(t.Columns) > 0 }) {
+		return nil, problem
 	}
 	slices.SortFunc(out, func(a, b adapter.Table) int { return strings.Compare(a.Name, b.Name) })
 	return out, nil
@@ -105,6 +118,7 @@ type sample struct {
 	decoder decoder
 	columns document.Columns
 	latest  map[string]document.Field // columns in the latest schema, or nil
+	problem error                     // of the last message that cannot be decoded
 }
 
 // readSamples reads the latest messages of each topic.
@@ -145,7 +159,7 @@ func readSamples(ctx context.Context, client *kgo.Client, admin *kadm.Client, sa
 		for records := fetched.RecordIter(); !records.Done(); {
 			m := records.Next()
 			if err := samples[m.Topic].add(m); err != nil {
-				return fmt.Errorf("topic %s, offset %d: %w", m.Topic, m.Offset, err)
+				samples[m.Topic].problem = fmt.Errorf("topic %s, offset %d: %w", m.Topic, m.Offset, err)
 			}
 			if id := (kadm.Partition{Topic: m.Topic, Partition: m.Partition}); m.Offset+1 >= waiting[id] {
 				delete(waiting, id)

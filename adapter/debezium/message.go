@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,6 +28,10 @@ type event struct {
 	source      source
 	written     time.Time // when Kafka has received it
 	offset      int64
+	from        *partition
+
+	tombstone *tombstone           // set if the message deletes several rows of Cassandra; row then has the key of their partition
+	expires   map[string]time.Time // by column
 }
 
 // source is the place of a change in the log of the database. Connectors set different fields.
@@ -63,6 +68,7 @@ type envelope struct {
 // decoder decodes the messages of a topic. It parses a schema only if it differs from that of the message before.
 type decoder struct {
 	key, value parsedSchema
+	isKeyOnly  bool // see ReadKeys
 }
 
 type parsedSchema struct {
@@ -118,18 +124,33 @@ func (d *decoder) decode(t *adapter.Table, r *kgo.Record) (*event, error) {
 	if m.Transaction != nil {
 		e.transaction, e.order = transactionID(m.Transaction.ID), m.Transaction.Order
 	}
-	row := &adapter.Row{Table: t.Name}
+	if d.isKeyOnly {
+		e.row = changedKey(t, m.After)
+		return e, nil
+	}
+	if m.Source.Connector == cassandra && !isNull(m.After) {
+		if isTombstone, err := e.decodeCells(t, &m, schema.child("after")); isTombstone || err != nil {
+			return e, err
+		}
+	}
 	e.isSnapshot = m.Op == "r"
+	e.row, err = d.rowOf(t, r, &m, schema.child("after"))
+	return e, err
+}
+
+// rowOf returns the change of a message, or nil if it has none. schema is that of the row.
+func (d *decoder) rowOf(t *adapter.Table, r *kgo.Record, m *envelope, schema *connectSchema) (row *adapter.Row, err error) {
+	row = &adapter.Row{Table: t.Name}
 	switch m.Op {
 	case "c", "i", "r", "u": // compaction can remove the message that has created a row, so an update may create it
 		row.Op = adapter.Insert
 	case "d":
 		row.Op = adapter.Delete
 	case "t":
-		row.Op, e.row = adapter.Truncate, row
-		return e, nil
+		row.Op = adapter.Truncate
+		return row, nil
 	case "m": // a message that a client has written to the log of PostgreSQL; it has no row
-		return e, nil
+		return nil, nil
 	default:
 		return nil, fmt.Errorf("unknown operation %q: remove transformations such as ExtractNewRecordState from the connector", m.Op)
 	}
@@ -137,27 +158,30 @@ func (d *decoder) decode(t *adapter.Table, r *kgo.Record) (*event, error) {
 		return nil, err
 	}
 	if row.Op == adapter.Delete {
-		if d.headerKey(t, r, newKeyHeader) == nil { // with a new key, the next message changes the key of the row
-			e.row = row
+		if d.headerKey(t, r, newKeyHeader) != nil { // the next message changes the key of the row
+			row = nil
 		}
-		return e, nil
+		return row, nil
 	}
-	if old := d.headerKey(t, r, oldKeyHeader); old != nil {
-		row.OldKey = old
+	row.OldKey = d.headerKey(t, r, oldKeyHeader)
+	fields, err := columnsOf(m.After, schema, m.Source.Connector)
+	if err != nil { // if the connector has not found a document because it was deleted, the deletion follows and ends the problem
+		row.Op, row.Problem = adapter.Update, err.Error()
+		return row, nil //nolint:nilerr // the row is set aside
 	}
-	fields, err := columnsOf(m.After, schema.child("after"), m.Source.Connector)
-	if err != nil {
-		return nil, err
+	row.Values = document.Row(t, fields)
+	if m.Source.Connector != mongodb { // a missing column has not changed
+		maps.DeleteFunc(row.Values, func(name string, _ adapter.Value) bool {
+			_, ok := fields[name]
+			return !ok
+		})
 	}
-	if e.row = row; m.Source.Connector == mongodb {
-		row.Values = document.Row(t, fields)
-		return e, nil
-	}
-	row.Values = map[string]adapter.Value{}
 	for name, f := range fields {
-		row.Values[name] = f.Value
+		if _, ok := row.Values[name]; !ok && m.Source.Connector != mongodb {
+			row.Values[name] = f.Value
+		}
 	}
-	return e, nil
+	return row, nil
 }
 
 const (
@@ -276,6 +300,7 @@ func transactionID(id string) string {
 type end struct {
 	Status      string
 	ID          string
+	TsMs        int64 `json:"ts_ms"`
 	Collections []struct {
 		Name  string `json:"data_collection"`
 		Count int    `json:"event_count"`
@@ -315,6 +340,9 @@ func (s *sample) add(r *kgo.Record) error {
 	if err := json.Unmarshal(payload, &m); err != nil {
 		return err
 	}
+	if m.Source.Connector == cassandra {
+		s.table.Notes = []string{"if a client adds to a collection or removes from it, the message lacks the other elements; use cassandra://."}
+	}
 	if len(r.Key) > 0 && m.Op != "m" {
 		if s.table.Key, err = s.decoder.keyNames(r.Key, m.Source.Connector); err != nil {
 			return err
@@ -324,11 +352,13 @@ func (s *sample) add(r *kgo.Record) error {
 		s.latest = map[string]document.Field{}
 		for i := range after.Fields {
 			c := after.column(after.Fields[i].Field, m.Source.Connector)
-			s.latest[after.Fields[i].Field] = document.Field{Type: c.graphType(), IsList: c.isList()}
+			if c != nil { // the bounds of a range of Cassandra are no columns
+				s.latest[after.Fields[i].Field] = document.Field{Type: c.graphType(), IsList: c.isList()}
+			}
 		}
 		return nil
 	}
-	if len(m.After) == 0 || string(m.After) == "null" {
+	if isNull(m.After) {
 		return nil
 	}
 	fields, err := columnsOf(m.After, nil, m.Source.Connector)

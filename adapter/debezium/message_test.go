@@ -65,6 +65,9 @@ func show(r *adapter.Row) string {
 		return "nothing"
 	}
 	out := []string{[]string{"insert", "update", "delete", "truncate"}[r.Op], strings.Join(r.Key, ",")}
+	if r.Problem != "" {
+		out = append(out, r.Problem)
+	}
 	if r.OldKey != nil {
 		out = append(out, "was "+strings.Join(r.OldKey, ","))
 	}
@@ -122,7 +125,13 @@ func TestMessages(t *testing.T) {
 				"false", "c"), "", "insert 1 born=1969-12-31 clock=01:02:03.000001 ms=2018-06-20T15:13:16.945Z ns=2018-06-20T15:13:16.945104001Z " +
 				"us=2018-06-20T15:13:16.945104Z zoned=2018-06-20T13:37:03Z",
 		},
-		{"infinite time", customers, key(1), value(`{"us":9223372036825200000}`, "false", "c"), "", "insert 1 us=null"},
+		{"infinite time", customers, key(1), value(`{"us":9223372036825200000}`, "false", "c"), "", "insert 1 us=294247-01-10T04:00:25.2Z"}, // the graph reports it
+		{"decimal as number", customers, key(1), value(`{"price":12.5}`, "false", "c"), "", "insert 1 price=12.5"},
+		{"time beyond a day", customers, key(1), value(`{"clock":108000000000}`, "false", "c"), "", "insert 1 clock=30:00:00"},
+		{"negative time", customers, key(1), value(`{"clock":-1500000}`, "false", "c"), "", "insert 1 clock=-00:00:01.5"},
+		{"unchanged lists and hstore", customers, key(1), value(`{"id":1,"tags":["b68a35a7-17ad-35b3-af2a-ae46edb4545a"],
+			"numbers":[95,95,100,101,98,101,122,105,117,109,95,117,110,97,118,97,105,108,97,98,108,101,95,118,97,108,117,101],
+			"notes":"{\"__debezium_unavailable_value\":\"__debezium_unavailable_value\"}"}`, "false", "u"), "", "insert 1 id=1"},
 		{"list", customers, key(1), value(`{"tags":["a","b, c"]}`, "false", "c"), "", `insert 1 tags=["a" "b, c"]`},
 		{"delete", customers, key(1), value("null", "false", "d"), "", "delete 1"},
 		{"tombstone", customers, key(1), "", "", "no message"},
@@ -145,7 +154,7 @@ func TestMessages(t *testing.T) {
 			`insert 596e275826f08b2730779e1f _id=596e275826f08b2730779e1f address.city=Ulm missing=null name=Anne orders=[{"n":1}] price=1.20 seen=2019-05-28T08:58:24.863Z tags=["a" "b"]`,
 		},
 		{"deleted document", documents, `{"id":"1004"}`, `{"op":"d","after":null,` + sourceOf("mongodb") + `}`, "", "delete 1004"},
-		{"document without its content", documents, `{"id":"1004"}`, `{"op":"u","updateDescription":{"updatedFields":"{}"},` + sourceOf("mongodb") + `}`, "", "capture.mode"},
+		{"document without its content", documents, `{"id":"1004"}`, `{"op":"u","updateDescription":{"updatedFields":"{}"},` + sourceOf("mongodb") + `}`, "", "update 1004 the message has no document: set capture.mode=change_streams_update_full in the connector"},
 		{
 			"inserted row of Cassandra", visits, visitKey, visitValue("c", `"name":{"value":"Anne","deletion_ts":null,"set":true},"email":{"value":"a@b.org","deletion_ts":null,"set":true}`),
 			"", "insert 1001,2019-07-04T01:15:42.545Z email=a@b.org id=1001 name=Anne registered=2019-07-04T01:15:42.545Z",

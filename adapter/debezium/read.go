@@ -24,7 +24,7 @@ const (
 	// settleTime is the time to wait for missing messages of a transaction. After that, Kafka must have deleted them.
 	settleTime = time.Minute
 	pollTime   = time.Second
-	topicsTime = 30 * time.Second // interval at which new topics are found
+	topicsTime = 2 * time.Second // interval at which new topics are found
 )
 
 // partition is a partition of a topic with its messages that were received and not sent.
@@ -40,25 +40,34 @@ type partition struct {
 	sent   int64 // offset after the sent messages
 	last   int64 // offset after the last message in Kafka
 	paused bool
+	// resumed is the offset after the messages that an earlier reader has sent. They are only read for the values that expire.
+	resumed int64
 }
 
 // reader merges the messages of all tables in the order of the database.
 type reader struct {
 	client       *kgo.Client
+	prefix       string                    // of the topics, with the dot
+	wanted       map[string]*adapter.Table // by name
+	isKeyOnly    bool
 	tables       []*partition
-	transactions *partition // nil if the connector writes no transaction metadata
+	transactions []*partition // none if the connector writes no transaction metadata
 	byID         map[kadm.Partition]*partition
+	discovered   time.Time // when the reader has last looked for new partitions
+	missedEnds   time.Time // when it has first lacked the topic with transaction metadata, or zero
 	latest       *latestWrites
+	expiring     expiring
+	findKeys     adapter.KeyFinder // may be nil
 }
 
 // Read implements adapter.Database. The first copy consists of the snapshot with which each topic begins, as far as it is in Kafka.
 func (d *Database) Read(ctx context.Context, tables []string, after string, send func(*adapter.Transaction) error) error {
-	r, err := d.open(ctx, tables, after)
+	r, err := d.open(ctx, tables, after, false)
 	if err != nil {
 		return err
 	}
 	defer r.client.Close()
-	if after == "" || after != d.position { // the caller may lack what was sent before
+	if after == "" || after != d.position || strings.Contains(after, expirySuffix) { // the reader needs messages that were sent before
 		d.latest = latestWrites{}
 	}
 	deliver := send
@@ -74,30 +83,22 @@ func (d *Database) Read(ctx context.Context, tables []string, after string, send
 			return err
 		}
 	}
-	idle := false
-	for opened := time.Now(); ; {
-		t := r.nextTransaction(time.Now())
+	for idle := false; ; {
+		t, err := r.nextTransaction(ctx, time.Now())
+		if err != nil {
+			d.position = ""
+			return err
+		}
 		if t != nil || !idle && r.isAtEnd() {
 			if idle = t == nil; idle {
 				t = &adapter.Transaction{}
 			}
-			if err := send(t); err != nil {
-				return err
-			}
-			continue
+			err = send(t)
+		} else {
+			err = r.receive(ctx)
 		}
-		if err := r.receive(ctx); err != nil {
+		if err != nil {
 			return err
-		}
-		if time.Since(opened) > topicsTime {
-			found, err := d.partitions(ctx, r.client, tables)
-			if err != nil {
-				return err
-			}
-			if len(found) != len(r.byID) {
-				return errors.New("there are new topics or partitions, which the next attempt will read")
-			}
-			opened = time.Now()
 		}
 	}
 }
@@ -110,16 +111,14 @@ func (r *reader) copy(ctx context.Context, send func(*adapter.Transaction) error
 	for {
 		t, isComplete := &adapter.Transaction{}, true
 		for _, p := range r.tables {
-			for len(p.events) > 0 && p.events[0].isSnapshot {
+			for len(p.events) > 0 && p.events[0].isSnapshot && p.events[0].row.Problem == "" {
 				row := p.events[0].row
 				id := rowID{row.Table, strings.Join(row.Key, "\x00")}
 				if sent[id] {
 					break
 				}
 				sent[id] = true
-				if e := p.pop(); r.isLatest(e) {
-					t.Rows = append(t.Rows, *e.row)
-				}
+				t.Rows = append(t.Rows, r.valid(p.pop(), *row)...)
 			}
 			isComplete = isComplete && (len(p.events) > 0 || p.next >= p.last)
 		}
@@ -132,53 +131,9 @@ func (r *reader) copy(ctx context.Context, send func(*adapter.Transaction) error
 	}
 }
 
-// partitions returns the partitions of the topics of some tables, and of the topic with transaction metadata.
-func (d *Database) partitions(ctx context.Context, client *kgo.Client, tables []string) ([]*partition, error) {
-	topics, err := kadm.NewClient(client).ListTopics(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("connecting to Kafka: %w", err)
-	}
-	var out []*partition
-	for _, topic := range topics.Sorted() {
-		collection, ok := strings.CutPrefix(topic.Topic, d.address.Topic+".")
-		if !ok {
-			continue
-		}
-		i := slices.IndexFunc(d.described, func(t adapter.Table) bool { return t.Name == tableName(collection) })
-		for _, p := range topic.Partitions.Sorted() {
-			one := &partition{id: kadm.Partition{Topic: topic.Topic, Partition: p.Partition}, collection: collection}
-			if collection != transactionTopic {
-				if i < 0 || !slices.Contains(tables, tableName(collection)) {
-					continue
-				}
-				one.table = &d.described[i]
-			}
-			out = append(out, one)
-		}
-	}
-	return out, nil
-}
-
 // open connects to Kafka at a position.
-func (d *Database) open(ctx context.Context, tables []string, after string) (_ *reader, err error) {
+func (d *Database) open(ctx context.Context, tables []string, after string, isKeyOnly bool) (*reader, error) {
 	opts, err := d.address.Options()
-	if err != nil {
-		return nil, err
-	}
-	r := &reader{byID: map[kadm.Partition]*partition{}, latest: &d.latest}
-	// NoResetOffset returns an error if Kafka has deleted the next message, instead of skipping it. KeepControlRecords is needed because
-	// the last record of a partition may be a control record, and the reader must notice that it has reached the end.
-	r.client, err = kgo.NewClient(append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords(),
-		kgo.ConsumeResetOffset(kgo.NoResetOffset()), kgo.FetchMaxWait(pollTime/4))...)
-	if err != nil {
-		return nil, err
-	}
-	defer func() {
-		if err != nil {
-			r.client.Close()
-		}
-	}()
-	found, err := d.partitions(ctx, r.client, tables)
 	if err != nil {
 		return nil, err
 	}
@@ -188,40 +143,92 @@ func (d *Database) open(ctx context.Context, tables []string, after string) (_ *
 			return nil, fmt.Errorf("position %q: %w", after, err)
 		}
 	}
-	var topics []string
-	for _, p := range found {
-		topics = append(topics, p.id.Topic)
-		if r.byID[p.id] = p; p.table == nil {
-			r.transactions = p
-		} else {
-			r.tables = append(r.tables, p)
+	r := &reader{
+		prefix: d.address.Topic + ".", wanted: map[string]*adapter.Table{}, isKeyOnly: isKeyOnly, byID: map[kadm.Partition]*partition{},
+		latest: &d.latest, findKeys: d.findKeys,
+	}
+	for i, t := range d.described {
+		if slices.Contains(tables, t.Name) {
+			r.wanted[t.Name] = &d.described[i]
 		}
 	}
-	if len(topics) == 0 {
-		return r, nil
-	}
-	starts, err := kadm.NewClient(r.client).ListStartOffsets(ctx, slices.Compact(topics)...)
+	// NoResetOffset returns an error if Kafka has deleted the next message, instead of skipping it. KeepControlRecords is needed because
+	// the last record of a partition may be a control record, and the reader must notice that it has reached the end.
+	r.client, err = kgo.NewClient(append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords(),
+		kgo.ConsumeResetOffset(kgo.NoResetOffset()), kgo.FetchMaxWait(pollTime/4), kgo.MetadataMinAge(topicsTime/2))...)
 	if err != nil {
 		return nil, err
 	}
-	from := map[string]map[int32]kgo.Offset{}
-	for _, p := range found {
-		first, _ := starts.Lookup(p.id.Topic, p.id.Partition)
-		at, known := position[p.name()]
-		if known && at < first.Offset && p.table != nil {
-			return nil, fmt.Errorf("topic %s: Kafka has deleted messages after offset %d that the graph has not received: take a new snapshot with "+
+	if err = r.discover(ctx, position); err == nil {
+		err = r.readEnds(ctx)
+	}
+	if err != nil {
+		r.client.Close()
+		return nil, err
+	}
+	return r, nil
+}
+
+// discover begins to read the partitions that the reader does not yet know: at their offsets in position, or else at their start.
+func (r *reader) discover(ctx context.Context, position map[string]int64) error {
+	admin := kadm.NewClient(r.client)
+	topics, err := admin.ListTopics(ctx)
+	if err != nil {
+		return fmt.Errorf("connecting to Kafka: %w", err)
+	}
+	r.discovered = time.Now()
+	for _, topic := range topics.Sorted() {
+		collection, ok := strings.CutPrefix(topic.Topic, r.prefix)
+		table, numbers := r.wanted[tableName(collection)], topic.Partitions.Numbers()
+		numbers = slices.DeleteFunc(numbers, func(n int32) bool { return r.byID[kadm.Partition{Topic: topic.Topic, Partition: n}] != nil })
+		if collection == transactionTopic {
+			table = nil
+		}
+		if !ok || len(numbers) == 0 || table == nil && collection != transactionTopic {
+			continue
+		}
+		starts, err := admin.ListStartOffsets(ctx, topic.Topic)
+		if err = cmp.Or(err, starts.Error()); err != nil {
+			return fmt.Errorf("topic %s: %w", topic.Topic, err)
+		}
+		for _, n := range slices.Sorted(slices.Values(numbers)) {
+			p := &partition{id: kadm.Partition{Topic: topic.Topic, Partition: n}, table: table, collection: collection}
+			first, _ := starts.Lookup(topic.Topic, n)
+			if err := r.consume(p, position, first.Offset); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// consume begins to read a partition, whose oldest message has the offset first.
+func (r *reader) consume(p *partition, position map[string]int64, first int64) error {
+	at, known := position[p.name()]
+	if known && at < first && p.table != nil {
+		if r.isKeyOnly { // the rows can be read again
+			p.events = []*event{{row: &adapter.Row{Table: p.table.Name, Op: adapter.Reload}, offset: first - 1, from: p}}
+		} else {
+			return fmt.Errorf("topic %s: Kafka has deleted messages after offset %d that the graph has not received: take a new snapshot with "+
 				"the connector, and change the name in the mapping file", p.id.Topic, at)
 		}
-		p.sent = max(at, first.Offset)
-		p.next = p.sent
-		if from[p.id.Topic] == nil {
-			from[p.id.Topic] = map[int32]kgo.Offset{}
-		}
-		from[p.id.Topic][p.id.Partition] = kgo.NewOffset().At(p.next)
 	}
-	r.client.AddConsumePartitions(from)
-	return r, r.readEnds(ctx)
+	p.sent, p.decoder.isKeyOnly = max(at, first), r.isKeyOnly
+	p.next, p.resumed = p.sent, p.sent
+	if oldest, ok := position[p.name()+expirySuffix]; ok {
+		p.next, p.sent = max(oldest, first), max(oldest, first)
+	}
+	if r.byID[p.id] = p; p.table == nil {
+		r.transactions = append(r.transactions, p)
+	} else {
+		r.tables = append(r.tables, p)
+	}
+	r.client.AddConsumePartitions(map[string]map[int32]kgo.Offset{p.id.Topic: {p.id.Partition: kgo.NewOffset().At(p.next)}})
+	return nil
 }
+
+// expirySuffix follows the name of a partition in positions, for the offset of its oldest value that has yet to expire.
+const expirySuffix = " expiring"
 
 // name returns the name of a partition in positions.
 func (p *partition) name() string { return fmt.Sprintf("%s/%d", p.collection, p.id.Partition) }
@@ -230,7 +237,12 @@ func (p *partition) name() string { return fmt.Sprintf("%s/%d", p.collection, p.
 func (r *reader) position() string {
 	out := make(map[string]int64, len(r.byID))
 	for _, p := range r.byID {
-		out[p.name()] = p.sent
+		out[p.name()] = max(p.sent, p.resumed)
+		if oldest, ok := r.expiring.oldest(p); ok {
+			out[p.name()+expirySuffix] = oldest
+		} else if p.sent < p.resumed {
+			out[p.name()+expirySuffix] = p.sent
+		}
 	}
 	text, _ := json.Marshal(out) // has only texts and numbers
 	return string(text)
@@ -273,10 +285,7 @@ func (r *reader) receive(ctx context.Context) error {
 	}
 	for records := fetched.RecordIter(); !records.Done(); {
 		m := records.Next()
-		p := r.byID[kadm.Partition{Topic: m.Topic, Partition: m.Partition}]
-		if err := p.add(m); err != nil {
-			return fmt.Errorf("topic %s, partition %d, offset %d: %w", m.Topic, m.Partition, m.Offset, err)
-		}
+		r.byID[kadm.Partition{Topic: m.Topic, Partition: m.Partition}].add(m)
 	}
 	for id, p := range r.byID {
 		// A partition is not paused while all its queued messages belong to one transaction, because the transaction can be sent only when
@@ -293,24 +302,37 @@ func (r *reader) receive(ctx context.Context) error {
 			}
 		}
 	}
+	if time.Since(r.discovered) > topicsTime {
+		if err := r.discover(ctx, nil); err != nil {
+			return err
+		}
+	}
 	return r.readEnds(ctx)
 }
 
-// add decodes a message.
-func (p *partition) add(m *kgo.Record) error {
+// add decodes a message. If that fails, it queues a row that reports the problem, because the message will never change.
+func (p *partition) add(m *kgo.Record) {
 	p.next = m.Offset + 1
 	if p.table == nil {
-		e, err := p.decoder.decodeEnd(m)
-		if e != nil {
+		if e, _ := p.decoder.decodeEnd(m); e != nil { // without its end, a transaction is sent after settleTime
 			p.ends = append(p.ends, e)
 		}
-		return err
+		return
 	}
 	e, err := p.decoder.decode(p.table, m)
-	if e != nil {
-		p.events = append(p.events, e)
+	if err != nil {
+		if e == nil {
+			e = &event{written: m.Timestamp, offset: m.Offset}
+		}
+		e.row = &adapter.Row{Table: p.table.Name, Op: adapter.Reload}
+		if !p.decoder.isKeyOnly {
+			e.row.Op, e.row.Key = adapter.Update, []string{fmt.Sprint("(partition ", m.Partition, ")")}
+			e.row.Problem = fmt.Sprintf("the graph lacks the message at offset %d, and maybe earlier ones: %v", m.Offset, err)
+		}
 	}
-	return err
+	if e != nil {
+		e.from, p.events = p, append(p.events, e)
+	}
 }
 
 func (p *partition) pop() *event {
@@ -322,113 +344,4 @@ func (p *partition) pop() *event {
 // isAtEnd reports whether all messages were sent.
 func (r *reader) isAtEnd() bool {
 	return !slices.ContainsFunc(r.tables, func(p *partition) bool { return len(p.events) > 0 || p.next < p.last })
-}
-
-// first returns the partition with the next change, or nil if there is none. Changes without transaction metadata come first, as
-// in a snapshot. It returns false if an older change may have to be received first.
-func (r *reader) first() (first *partition, ok bool) {
-	for _, p := range r.tables {
-		if len(p.events) == 0 {
-			if p.next < p.last {
-				return nil, false
-			}
-			continue
-		}
-		if first == nil {
-			first = p
-			continue
-		}
-		e, other := p.events[0], first.events[0]
-		if lone := r.isLone(e); lone != r.isLone(other) && lone || lone == r.isLone(other) && e.source.compare(&other.source) < 0 {
-			first = p
-		}
-	}
-	return first, true
-}
-
-// isLone reports whether a change does not belong to a transaction with metadata. An example is a change from a snapshot.
-func (r *reader) isLone(e *event) bool { return e.transaction == "" || r.transactions == nil }
-
-// nextTransaction returns the next transaction, or nil if messages are missing.
-func (r *reader) nextTransaction(now time.Time) *adapter.Transaction {
-	for {
-		first, ok := r.first()
-		if !ok || first == nil {
-			return nil
-		}
-		var events []*event
-		if r.isLone(first.events[0]) {
-			for len(events) < rowsTogether && ok && first != nil && r.isLone(first.events[0]) {
-				events = append(events, first.pop())
-				first, ok = r.first()
-			}
-		} else if events, ok = r.popTransaction(first, now); !ok {
-			return nil
-		}
-		t := &adapter.Transaction{Position: r.position()}
-		for _, e := range events {
-			t.Time = time.Unix(0, e.source.time())
-			if e.row != nil && r.isLatest(e) {
-				t.Rows = append(t.Rows, *e.row)
-			}
-		}
-		if len(t.Rows) > 0 {
-			return t
-		}
-	}
-}
-
-// isLatest reports whether a change must be sent. It removes what later writes have replaced.
-func (r *reader) isLatest(e *event) bool {
-	return e.source.Connector != cassandra || r.latest.filter(e.row, e.source.time())
-}
-
-// popTransaction returns the messages of the next transaction. first is the partition with the oldest change. ok is false if messages are
-// missing.
-func (r *reader) popTransaction(first *partition, now time.Time) (events []*event, ok bool) {
-	if len(r.transactions.ends) == 0 {
-		// If Kafka has deleted the metadata about the end of the transaction, its messages at the beginning of the queues are sent.
-		head := first.events[0]
-		if r.transactions.next < r.transactions.last || now.Sub(head.written) < settleTime {
-			return nil, false
-		}
-		return r.popAll(head.transaction), true
-	}
-	e := r.transactions.ends[0]
-	missing := 0
-	for _, c := range e.Collections {
-		for _, p := range r.tables {
-			if p.id.Partition == 0 && (c.Name == p.collection || strings.HasSuffix(c.Name, "."+p.collection)) {
-				missing += c.Count
-			}
-		}
-	}
-	for _, p := range r.tables {
-		missing -= p.count(e.ID)
-	}
-	// If messages are missing for a long time, compaction has removed them.
-	if missing > 0 && now.Sub(e.written) < settleTime {
-		return nil, false
-	}
-	r.transactions.ends, r.transactions.sent = r.transactions.ends[1:], e.offset+1
-	return r.popAll(e.ID), true
-}
-
-// count returns the number of messages of a transaction at the beginning of the queue.
-func (p *partition) count(transaction string) (n int) {
-	for n < len(p.events) && p.events[n].transaction == transaction {
-		n++
-	}
-	return n
-}
-
-// popAll removes the messages of a transaction from the queues, and returns them in their order.
-func (r *reader) popAll(transaction string) (out []*event) {
-	for _, p := range r.tables {
-		for range p.count(transaction) {
-			out = append(out, p.pop())
-		}
-	}
-	slices.SortStableFunc(out, func(a, b *event) int { return cmp.Compare(a.order, b.order) })
-	return out
 }

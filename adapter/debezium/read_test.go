@@ -84,14 +84,14 @@ func TestTransactions(t *testing.T) {
 		}{"public.orders", orders})
 		return e
 	}
-	r := &reader{transactions: &partition{collection: transactionTopic}, byID: map[kadm.Partition]*partition{}}
+	r := &reader{transactions: []*partition{{collection: transactionTopic}}, byID: map[kadm.Partition]*partition{}}
 	for i := range int32(2) {
 		r.tables = append(r.tables, &partition{id: kadm.Partition{Topic: "shop.public.orders", Partition: i}, collection: "public.orders"})
 	}
 	expect := func(goal, want string) {
 		t.Helper()
 		got := "nothing"
-		if next := r.nextTransaction(now); next != nil {
+		if next, _ := r.nextTransaction(t.Context(), now); next != nil {
 			got = ""
 			for _, row := range next.Rows {
 				got += row.Key[0] + " "
@@ -105,7 +105,7 @@ func TestTransactions(t *testing.T) {
 	a.events = []*event{row("", 0), row("1", 1), row("2", 2)}
 	expect("a row of a snapshot", "-0 ")
 	expect("the end is missing", "nothing")
-	r.transactions.ends = []*end{ends("1", 2, now), ends("2", 1, now)}
+	r.transactions[0].ends = []*end{ends("1", 2, now), ends("2", 1, now)}
 	expect("a row is missing", "nothing")
 	b.events = []*event{row("1", 7)}
 	expect("complete", "1-1 1-7 ")
@@ -113,7 +113,21 @@ func TestTransactions(t *testing.T) {
 	expect("an older row can follow in the other partition", "nothing")
 	b.next = 9
 	expect("complete", "2-2 ")
-	a.events, r.transactions.ends = []*event{row("3", 3), row("4", 4)}, []*end{ends("3", 5, now.Add(-time.Hour)), ends("4", 1, now)}
+	a.events, r.transactions[0].ends = []*event{row("3", 3), row("4", 4)}, []*end{ends("3", 5, now.Add(-time.Hour)), ends("4", 1, now)}
 	expect("rows were deleted", "3-3 ")
 	expect("the next transaction", "4-4 ")
+
+	other := &partition{collection: transactionTopic}
+	r.transactions = append(r.transactions, other)
+	a.events, r.transactions[0].ends = []*event{row("5", 5), row("6", 6), row("7", 7)}, []*end{ends("6", 1, now)}
+	expect("an earlier end can follow in another partition", "nothing")
+	other.ends = []*end{ends("5", 1, now), ends("7", 1, now)}
+	expect("the ends are merged", "5-5 ")
+	expect("the ends are merged", "6-6 ")
+	expect("the ends are merged", "7-7 ")
+	late := row("8", 8)
+	late.written = now.Add(-time.Hour)
+	a.events, other.ends = []*event{late, row("9", 9)}, []*end{ends("9", 1, now)}
+	expect("a message without an end does not block the later ones", "8-8 ")
+	expect("the next transaction", "9-9 ")
 }

@@ -1,12 +1,17 @@
 package debezium
 
 import (
+	"crypto/md5" //nolint:gosec // see placeholders
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"math/big"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
+
+	"github.com/google/uuid"
 
 	"dragg/adapter"
 	"dragg/adapter/document"
@@ -47,14 +52,26 @@ func (s *connectSchema) column(name, connector string) *connectSchema {
 // unavailable is the value of a column that the connector does not know, because it has not changed.
 const unavailable = "__debezium_unavailable_value"
 
-// isUnavailable reports whether a value is missing in the message.
-func isUnavailable(raw json.RawMessage) bool {
-	switch text := string(raw); text {
-	case `"` + unavailable + `"`, `["` + unavailable + `"]`, `"` + base64.StdEncoding.EncodeToString([]byte(unavailable)) + `"`:
-		return true
+// isUnavailable reports whether a value is missing in the message. The connector writes the placeholder in the type of the column.
+func isUnavailable(raw json.RawMessage) bool { return placeholders()[string(raw)] }
+
+var placeholders = sync.OnceValue(func() map[string]bool {
+	id := uuid.UUID(md5.Sum([]byte(unavailable))) //nolint:gosec // as UUID.nameUUIDFromBytes of Java
+	id[6], id[8] = id[6]&0x0f|0x30, id[8]&0x3f|0x80
+	var numbers []string
+	for _, b := range []byte(unavailable) {
+		numbers = append(numbers, strconv.Itoa(int(b)))
 	}
-	return false
-}
+	text := strconv.Quote(unavailable)
+	pair := "{" + text + ":" + text + "}"
+	out := map[string]bool{
+		pair: true, strconv.Quote(pair): true, "[" + strings.Join(numbers, ",") + "]": true, "[" + strings.Join(numbers, ".0,") + ".0]": true,
+	}
+	for _, one := range []string{text, strconv.Quote(base64.StdEncoding.EncodeToString([]byte(unavailable))), strconv.Quote(id.String())} {
+		out[one], out["["+one+"]"] = true, true
+	}
+	return out
+})
 
 // fieldOf returns a value in the form that the graph reads. s is nil if the messages have no schema.
 func (s *connectSchema) fieldOf(raw json.RawMessage) document.Field {
@@ -110,7 +127,7 @@ func (s *connectSchema) graphType() string {
 	return "string"
 }
 
-// text returns a value as text. It returns false if the graph cannot have the value, such as an infinite time.
+// text returns a value as text. It returns false for null. It leaves a value unchanged if it cannot decode it.
 func (s *connectSchema) text(raw json.RawMessage) (string, bool) {
 	if string(raw) == "null" {
 		return "", false
@@ -128,14 +145,14 @@ func (s *connectSchema) text(raw json.RawMessage) (string, bool) {
 	case name == "NanoTimestamp" && isNumber:
 		return formatTime(time.Unix(0, n), time.RFC3339Nano)
 	case name == "Time" && isNumber:
-		return formatTime(time.UnixMilli(n), "15:04:05.999")
+		return formatClock(time.Duration(n) * time.Millisecond), true
 	case name == "MicroTime" && isNumber:
-		return formatTime(time.UnixMicro(n), "15:04:05.999999")
+		return formatClock(time.Duration(n) * time.Microsecond), true
 	case name == "NanoTime" && isNumber:
-		return formatTime(time.Unix(0, n), "15:04:05.999999999")
+		return formatClock(time.Duration(n) * time.Nanosecond), true
 	case name == "IsoDate":
 		return strings.TrimSuffix(text, "Z"), true
-	case name == "Decimal":
+	case name == "Decimal" && raw[0] == '"': // otherwise the converter has decimal.format=NUMERIC
 		return decimal(text, s.Parameters["scale"])
 	case name == "VariableScaleDecimal":
 		var v struct {
@@ -143,17 +160,23 @@ func (s *connectSchema) text(raw json.RawMessage) (string, bool) {
 			Value string
 		}
 		if json.Unmarshal(raw, &v) != nil {
-			return "", false
+			return text, true
 		}
 		return decimal(v.Value, v.Scale.String())
 	}
 	return text, true
 }
 
-// formatTime returns a time as text. It returns false if the year does not have four digits.
-func formatTime(at time.Time, layout string) (string, bool) {
-	at = at.UTC()
-	return at.Format(layout), at.Year() >= 0 && at.Year() <= 9999
+// formatTime returns a time as text, also if the graph cannot store its year.
+func formatTime(at time.Time, layout string) (string, bool) { return at.UTC().Format(layout), true }
+
+// formatClock returns a time of day. That of MySQL can be negative, and can have more than 24 hours.
+func formatClock(d time.Duration) string {
+	sign := ""
+	if d < 0 {
+		sign, d = "-", -d
+	}
+	return fmt.Sprintf("%s%02d%s", sign, d/time.Hour, time.Time{}.Add(d%time.Hour).Format(":04:05.999999999"))
 }
 
 // decimal returns a decimal number as text. unscaled is the number without the decimal point, as a big-endian integer in two's complement
@@ -161,7 +184,7 @@ func formatTime(at time.Time, layout string) (string, bool) {
 func decimal(unscaled, scale string) (string, bool) {
 	digits, err := base64.StdEncoding.DecodeString(unscaled)
 	if err != nil {
-		return "", false
+		return unscaled, true
 	}
 	n := new(big.Int).SetBytes(digits)
 	if len(digits) > 0 && digits[0] >= 0x80 {
@@ -197,5 +220,9 @@ func withoutSchema(raw json.RawMessage) document.Field {
 	if err != nil {
 		return document.Field{Value: adapter.Value{Text: string(raw)}, Type: "string"}
 	}
-	return document.FieldOf(v)
+	f := document.FieldOf(v)
+	if f.Type == "float" && !f.IsList && len(raw) > 17 && raw[0] != '{' { // a float may lose digits
+		f.Text = string(raw)
+	}
+	return f
 }
