@@ -17,12 +17,12 @@ import (
 	"dragg/protos/pb"
 
 	"dragg/internal/seed"
+	"dragg/systest/servers"
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
-	"dragg/systest/servers"
 )
 
 // broker is a Kafka broker that can be restarted.

@@ -208,7 +208,9 @@ func testFeedsInOneTopic(t *testing.T, broker string) {
 }
 
 // A feed finds its position also behind an open transaction of another feed.
-func TestPositionBehindOpenTransaction(t *testing.T) { testPositionBehindOpenTransaction(t, fakeKafka(t)) }
+func TestPositionBehindOpenTransaction(t *testing.T) {
+	testPositionBehindOpenTransaction(t, fakeKafka(t))
+}
 
 func testPositionBehindOpenTransaction(t *testing.T, broker string) {
 	f := kafkaFeed(broker, "open")

@@ -33,7 +33,7 @@ func needJava(t testing.TB, server string) {
 	}
 }
 
-// newJava returns a server that is not yet running, with the libraries of an installed one. If the test fails, it prints the end of the log.
+// newJava returns a server that is not yet running, with the libraries of an installed one. A failed test prints the end of the log.
 func newJava(t testing.TB, server string, heapMiB int) *java {
 	t.Helper()
 	needJava(t, server)

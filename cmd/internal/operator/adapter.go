@@ -11,6 +11,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"dragg/adapter"
+	"dragg/adapter/cassandra"
 	"dragg/adapter/debezium"
 	"dragg/adapter/mongodb"
 	"dragg/adapter/mysql"
@@ -37,17 +38,16 @@ func Adapter() *cobra.Command {
 
 // openDatabase returns the database at a URL. described are the tables that the mapping file describes.
 func openDatabase(source, name string, described []adapter.Table) (adapter.Database, error) {
-	u, err := url.Parse(source)
-	if err != nil {
-		return nil, fmt.Errorf("the address of the database: %w", err)
-	}
-	switch u.Scheme {
+	scheme, _, _ := strings.Cut(source, ":") // url.Parse refuses some lists of hosts
+	switch strings.ToLower(scheme) {
 	case "postgres", "postgresql":
 		return postgres.New(source, name), nil
 	case "mysql", "mariadb":
 		return mysql.New(source, name)
 	case "mongodb", "mongodb+srv":
 		return mongodb.New(source, name, described)
+	case "cassandra":
+		return cassandra.New(source, name)
 	case "kafka":
 		return debezium.New(source, described)
 	case "grpc":
@@ -61,9 +61,21 @@ func openDatabase(source, name string, described []adapter.Table) (adapter.Datab
 		}
 		return plugin.New(conn), nil
 	}
-	return nil, fmt.Errorf("%q: use an address such as postgres://ann@db-server/shop, mysql://ann@db-server/shop or "+
-		"mongodb://db-server/shop, kafka://broker:9092/shop for the topics of Debezium, or that of a plugin, such as "+
+	return nil, fmt.Errorf("%q: use an address such as postgres://ann@db-server/shop, mysql://ann@db-server/shop, "+
+		"mongodb://db-server/shop or cassandra://node/shop?kafka=broker:9092/cdc, "+
+		"kafka://broker:9092/shop for the topics of Debezium, or that of a plugin, such as "+
 		"grpc://localhost:7200", source)
+}
+
+// databaseName returns the path of an address, which may have several hosts.
+func databaseName(source string) string {
+	_, rest, _ := strings.Cut(source, "://")
+	rest, _, _ = strings.Cut(rest, "?")
+	_, path, _ := strings.Cut(rest, "/")
+	if text, err := url.PathUnescape(path); err == nil {
+		path = text
+	}
+	return strings.Trim(path, "/")
 }
 
 func initAdapter() *cobra.Command {
@@ -73,12 +85,8 @@ func initAdapter() *cobra.Command {
 		Long: "Print a mapping of all tables to the graph. Change it before you run the adapter: rename predicates, and remove the columns\n" +
 			"and tables that the graph does not need.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			u, err := url.Parse(args[0])
-			if err != nil {
-				return err
-			}
 			if name == "" {
-				name = strings.Trim(u.Path, "/")
+				name = databaseName(args[0])
 			}
 			db, err := openDatabase(args[0], name, nil)
 			if err != nil {
