@@ -107,7 +107,8 @@ func testMongoDB(t *testing.T, k *servers.Kafka) {
 	if _, err := notes.InsertMany(t.Context(), []bson.M{{"_id": 1, "v": "a"}, {"_id": 2, "v": "b"}}); err != nil {
 		t.Fatal(err)
 	}
-	p := follow(t, k, "mongodb", 1, "mongodb.connection.string="+strings.TrimSuffix(server.URL, "shop"), "database.include.list=shop")
+	p := follow(t, k, "mongodb", 1, "mongodb.connection.string="+strings.TrimSuffix(server.URL, "shop")+"?replicaSet=rs",
+		"database.include.list=shop")
 	const query = `{ q(func: has(note._id)) { v: note.v } }`
 	p.Await(`{ q(func: has(note._id)) { count(uid) } }`, `{"q":[{"count":2}]}`)
 	// The connector looks the document up after the commit, and so does not find it for the update.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +20,7 @@ import (
 	"dragg/adapter/document"
 	"dragg/adapter/mongodb"
 	"dragg/internal/await"
+	"dragg/internal/certs"
 	"dragg/internal/seed"
 	"dragg/systest/embedded"
 	"dragg/systest/servers"
@@ -41,12 +43,12 @@ func TestAddress(t *testing.T) {
 	}
 }
 
-func start(t *testing.T) *servers.MongoDB {
+func start(t *testing.T, flags ...string) *servers.MongoDB {
 	t.Helper()
 	if !seed.Long() {
 		t.Skip("needs a MongoDB server: runs in make test-long, or with TEST_LONG=1")
 	}
-	return servers.StartMongoDB(t)
+	return servers.StartMongoDB(t, flags...)
 }
 
 // shop is a database with an adapter.
@@ -242,6 +244,32 @@ func TestPlanAndRemove(t *testing.T) {
 	})
 	if names, err := s.db.ListCollectionNames(t.Context(), bson.D{}); err != nil || !slices.Equal(names, []string{"c"}) || s.hasImages() {
 		t.Errorf("the collections are %q, images %t: %v", names, s.hasImages(), err)
+	}
+}
+
+// The adapter logs in with TLS and a password, and names the missing rights.
+func TestLogin(t *testing.T) {
+	dir := t.TempDir()
+	err := errors.Join(certs.CreateCA(dir), certs.CreateNode(dir, []string{"127.0.0.1"}, time.Hour))
+	key, err1 := os.ReadFile(dir + "/node.key")
+	cert, err2 := os.ReadFile(dir + "/node.crt")
+	if err := errors.Join(err, err1, err2, os.WriteFile(dir+"/both.pem", append(key, cert...), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	server := start(t, "--tlsMode=allowTLS", "--tlsCertificateKeyFile="+dir+"/both.pem", "--tlsCAFile="+dir+"/ca.crt",
+		"--tlsAllowConnectionsWithoutCertificates")
+	s := &shop{t: t, db: server.DB}
+	s.insert("c", `{"_id":1}`)
+	for i, one := range []struct{ roles, want string }{{`"readWrite","dbAdmin"`, ""}, {`"readWrite"`, "lacks collMod on shop.c:"}, {`"read"`, "insert"}} {
+		s.run(fmt.Sprintf(`{"createUser":"u%d","pwd":"secret","roles":[%s]}`, i, one.roles))
+		db, err := mongodb.New(strings.Replace(server.URL, "//", fmt.Sprintf("//u%d:secret@", i), 1)+"?tls=true&tlsCAFile="+dir+"/ca.crt", "test", nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = db.Plan(t.Context(), []string{"c"}, "")
+		if _ = db.Close(t.Context()); (err == nil) != (one.want == "") || err != nil && !strings.Contains(err.Error(), one.want) {
+			t.Errorf("%+v: %v", one, err)
+		}
 	}
 }
 

@@ -27,7 +27,7 @@ type MongoDB struct {
 }
 
 // StartMongoDB starts a server with the empty database shop. If MongoDB is not installed, it skips the test, or fails it in CI.
-func StartMongoDB(t *testing.T) *MongoDB {
+func StartMongoDB(t *testing.T, flags ...string) *MongoDB {
 	t.Helper()
 	program := Program(t, "mongodb", "mongod", "mongod")
 	port := ports.One(t)
@@ -37,6 +37,7 @@ func StartMongoDB(t *testing.T) *MongoDB {
 		program, "--replSet", "rs", "--port", fmt.Sprint(port), "--bind_ip", "127.0.0.1", "--dbpath", dir, "--logpath", filepath.Join(dir, "log"),
 		"--logappend", "--unixSocketPrefix", dir, "--wiredTigerCacheSizeGB", "0.25",
 	}}
+	m.args = append(m.args, flags...)
 	m.Start()
 	t.Cleanup(m.Kill)
 	ctx, stop := context.WithTimeout(context.Background(), await.Limit)
