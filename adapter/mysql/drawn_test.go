@@ -25,7 +25,8 @@ const (
 
 func list(values ...string) []string { return values }
 
-// dialectOf returns the types and features of a server.
+// dialectOf returns the types and features of a server. No two keys differ only in case, because Run compares references by their text;
+// testShop and testRefusals have such keys.
 func dialectOf(server *servers.MySQL) adaptertest.Dialect {
 	actions := []adapter.Action{adapter.NoAction, adapter.Cascade, adapter.SetNull}
 	time := strings.Replace(selectTime, "{1}", map[bool]string{true: `\\1`, false: "$1"}[server.IsMariaDB()], 1)
@@ -65,7 +66,7 @@ func dialectOf(server *servers.MySQL) adaptertest.Dialect {
 			},
 			{Name: "time(1)", Graph: "string", Values: list("00:00:00.0", "-838:00:00.5"), Odd: list("7:05", "late")},
 			{
-				Name: "char(5) CHARACTER SET latin1", Graph: "string", IsKey: true, Values: list("ab", "AB", "abcde", "ü", "x y"),
+				Name: "char(5) CHARACTER SET latin1", Graph: "string", IsKey: true, Values: list("ab", "CB", "abcde", "ü", "x y"),
 				Odd: list("cd ", "too long", "中"),
 			},
 			{Name: "varchar(4) COLLATE utf8mb4_bin", Graph: "string", IsKey: true, Values: list("a", "😀", "äöüß", "A"), Odd: list("too long")},
