@@ -323,7 +323,7 @@ func TestMongoDBChaos(t *testing.T) {
 			n := rng.IntN(1000)
 			_, _ = m.client.Query(ctx, &api.Request{ // any outcome is fine
 				CommitNow: true, Query: fmt.Sprintf(`{ c as var(func: type(customers), first: 1, offset: %d) }`, n%20),
-				Mutations: []*api.Mutation{{SetNquads: []byte([]string{
+				Mutations: []*api.Mutation{{Cond: "@if(eq(len(c), 1))", SetNquads: []byte([]string{
 					fmt.Sprintf(`uid(c) <customers.name> "g%d" .`, n),
 					fmt.Sprintf(`uid(c) <customers.address.city> "g%d" .`, n),
 					fmt.Sprintf("_:n <dgraph.type> \"customers\" .\n_:n <customers.name> \"made%d\" .\n_:n <customers.customer> uid(c) .", n),
@@ -337,6 +337,7 @@ func TestMongoDBChaos(t *testing.T) {
 		if rng.IntN(3) == 0 {
 			m.server.Kill()
 			m.server.Start()
+			await.Until(t, "the primary", func() error { return m.server.DB.Client().Ping(ctx, nil) }) // an adapter that starts without it ends
 		} else {
 			m.stop()
 			m.start()

@@ -3,17 +3,21 @@ package cassandra_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"dragg/adapter"
 	"dragg/adapter/adaptertest"
 	"dragg/adapter/cassandra"
 	"dragg/adapter/debezium"
 	"dragg/internal/await"
+	"dragg/internal/certs"
 	"dragg/systest/embedded"
 	"dragg/systest/servers"
 )
@@ -29,6 +33,35 @@ func TestAddress(t *testing.T) {
 	} {
 		if _, err := cassandra.New(address, "test"); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", address, err, want)
+		}
+	}
+}
+
+// The adapter logs in with TLS and a password, checks the certificate, and names a missing right.
+func TestLogin(t *testing.T) {
+	dir, other := t.TempDir(), t.TempDir()
+	err := errors.Join(certs.CreateCA(dir), certs.CreateCA(other), certs.CreateNode(dir, []string{"127.0.0.1"}, time.Hour))
+	key, err1 := os.ReadFile(dir + "/node.key")
+	cert, err2 := os.ReadFile(dir + "/node.crt")
+	if err := errors.Join(err, err1, err2, os.WriteFile(dir+"/both.pem", append(key, cert...), 0o600),
+		os.WriteFile(dir+"/password", []byte("secret\n"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	c := servers.StartCassandra(t, "authenticator: PasswordAuthenticator", "authorizer: CassandraAuthorizer",
+		fmt.Sprintf("client_encryption_options: {enabled: true, optional: true, keystore: %s/both.pem, truststore: %[1]s/ca.crt, "+
+			"ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}}", dir))
+	c.Exec(t, "CREATE TABLE a (id int PRIMARY KEY) WITH cdc = true", "CREATE TABLE b (id int PRIMARY KEY) WITH cdc = true",
+		"CREATE ROLE ann WITH LOGIN = true AND PASSWORD = 'secret'", "GRANT SELECT ON a TO ann")
+	for _, one := range []struct{ ca, table, want string }{{dir, "a", ""}, {dir, "b", "SELECT permission"}, {other, "a", "certificate"}} {
+		db, err := cassandra.New(fmt.Sprintf("cassandra://ann@%s/shop?kafka=%[1]s/cdc&password-file=%s/password&ca=%s/ca.crt", c.Address, dir, one.ca), "test")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err = db.Tables(t.Context()); err == nil {
+			_, err = db.Plan(t.Context(), []string{one.table}, "")
+		}
+		if _ = db.Close(); (err == nil) != (one.want == "") || err != nil && !strings.Contains(err.Error(), one.want) {
+			t.Errorf("%+v: %v", one, err)
 		}
 	}
 }
@@ -78,10 +111,12 @@ func TestCassandra(t *testing.T) {
 	c := &cluster{kafka: servers.StartKafka(t), Cassandra: servers.StartCassandra(t)}
 	const columns = " (p int, c int, v text, tags set<text>, l list<int>, PRIMARY KEY (p, c)) WITH cdc = true"
 	c.Exec(t, "CREATE TABLE direct"+columns, "CREATE TABLE topics"+columns+" AND CLUSTERING ORDER BY (c DESC)", "CREATE TABLE written"+columns,
-		"CREATE TABLE chosen (id uuid PRIMARY KEY, v text) WITH cdc = true", "CREATE TABLE unlogged_rows (id int PRIMARY KEY)")
+		"CREATE TABLE chosen (id uuid PRIMARY KEY, v text) WITH cdc = true", "CREATE TABLE unlogged_rows (id int PRIMARY KEY)",
+		"CREATE TABLE counted (id int PRIMARY KEY, n counter) WITH cdc = true", "CREATE TYPE address (city text)",
+		"CREATE TABLE typed (id int PRIMARY KEY, a list<frozen<address>>) WITH cdc = true")
 	c.StartDebezium(t, c.kafka)
 	t.Run("cases", func(t *testing.T) {
-		for name, test := range map[string]func(*testing.T){"direct": c.testDirect, "topics": c.testTopics, "writes": c.testWrites} {
+		for name, test := range map[string]func(*testing.T){"direct": c.testDirect, "topics": c.testTopics, "writes": c.testWrites, "types": c.testTypes} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				test(t)
@@ -158,9 +193,28 @@ func (c *cluster) testTopics(t *testing.T) {
 	p.AwaitSetAside()
 }
 
+// testTypes tests the types that Run does not draw, and changes of a table.
+func (c *cluster) testTypes(t *testing.T) {
+	c.Exec(t, "CREATE TABLE pairs (p int, c int, v text, t tuple<int, text>, s text STATIC, PRIMARY KEY (p, c)) WITH cdc = true",
+		"INSERT INTO pairs (p, c, v, t) VALUES (1, 1, 'a', (1, 'x'))", "INSERT INTO pairs (p, s) VALUES (2, 'only static')")
+	p := c.pair(t, "pairs")
+	p.Start()
+	c.Exec(t, "UPDATE pairs SET v = 'b', t = (2, 'y'), s = 's' WHERE p = 1 AND c = 1")
+	p.Await(`{ q(func: has(pairs.key)) { pairs.t } }`, `{"q":[{"pairs.t":"[2, \"y\"]"}]}`)
+	c.Exec(t, "ALTER TABLE pairs ADD n int", "UPDATE pairs SET v = 'c', n = 1 WHERE p = 1 AND c = 1")
+	awaitRows(p, "pairs", "c")
+	c.Exec(t, "ALTER TABLE pairs DROP t")
+	c.Exec(t, "UPDATE pairs SET v = 'd' WHERE p = 1 AND c = 1")
+	awaitRows(p, "pairs", "d") // the adapter compares the table, because the connector may fail to read a change next to ALTER TABLE
+	c.Exec(t, "UPDATE pairs SET v = 'e' WHERE p = 1 AND c = 1")
+	awaitRows(p, "pairs", "e")
+}
+
 func (c *cluster) testWrites(t *testing.T) {
-	if m := c.pair(t, "unlogged_rows").Mapping; len(m.Tables) > 0 {
-		t.Error("a table without cdc is proposed")
+	for _, name := range []string{"unlogged_rows", "counted", "typed"} {
+		if m := c.pair(t, name).Mapping; len(m.Tables) > 0 {
+			t.Errorf("table %s is proposed, although the connector does not report its changes", name)
+		}
 	}
 	c.Exec(t, "INSERT INTO written (p, c, v, l) VALUES (1, 1, 'a', [3, 1, 1, 2])", "INSERT INTO written (p, c, v) VALUES (1, 2, 'b') USING TTL 9000")
 	p := adaptertest.NewPair(t, embedded.ForTest(t).Connect(t), "written", c.opener("written", "chosen"))

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -40,6 +41,13 @@ func graphType(cql string) string {
 		return "string"
 	}
 	return ""
+}
+
+// hasUserType reports whether a type of CQL contains a user-defined one.
+func hasUserType(cql string) bool {
+	return slices.ContainsFunc(strings.FieldsFunc(cql, func(r rune) bool { return strings.ContainsRune("<>, ", r) }), func(word string) bool {
+		return graphType(word) == "" && !slices.Contains([]string{"frozen", "list", "set", "map", "tuple"}, word)
+	})
 }
 
 func (c *column) setType() {

@@ -156,6 +156,8 @@ func (t *table) add(c column) {
 		t.Unsupported = "Debezium's connector does not report counters"
 	case strings.Contains(c.cql, "vector<"):
 		t.Unsupported = "Debezium's connector cannot read vectors; move column " + c.Name + " to another table"
+	case hasUserType(c.cql):
+		t.Unsupported = "Debezium's connector cannot read user-defined types; move column " + c.Name + " to another table"
 	case c.kind == "static":
 		t.Notes = append(t.Notes, "column "+c.Name+" is static, and is left out because Debezium's connector does not report it.")
 		return

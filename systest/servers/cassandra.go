@@ -36,9 +36,9 @@ func cassandraModules() (out []string) {
 	return out
 }
 
-// StartCassandra starts a node with the empty keyspace shop, and with the settings that docs/adapters.md names. It skips the test unless
-// TEST_LONG is set. See Program for a missing server.
-func StartCassandra(t testing.TB) *Cassandra {
+// StartCassandra starts a node with the empty keyspace shop, and with the settings that docs/adapters.md names and the given ones. It skips
+// the test unless TEST_LONG is set. See Program for a missing server.
+func StartCassandra(t testing.TB, settings ...string) *Cassandra {
 	t.Helper()
 	port, storagePort := ports.One(t), ports.One(t)
 	c := &Cassandra{java: newJava(t, "cassandra", 768), Address: fmt.Sprint("127.0.0.1:", port)}
@@ -47,13 +47,14 @@ func StartCassandra(t testing.TB) *Cassandra {
 		fmt.Sprint("storage_port: ", storagePort), "commitlog_sync: periodic",
 		fmt.Sprintf(`seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: "127.0.0.1:%d"}]}]`,
 			storagePort),
-		"cdc_enabled: true", "commitlog_sync_period: 1000ms")
+		"cdc_enabled: true", "commitlog_sync_period: 1000ms", strings.Join(settings, "\n"))
 	jamm, _ := filepath.Glob(filepath.Join(Dir("cassandra"), "lib", "jamm-*.jar")) // the pattern is valid
 	c.args = append(append(c.args, cassandraModules()...), "-javaagent:"+strings.Join(jamm, ""), "-Dcassandra-foreground=yes",
 		"-Dcassandra.config=file://"+c.settings, "-Dcassandra.storagedir="+c.dir, "-Dcassandra.skip_wait_for_gossip_to_settle=0")
 	c.start("Startup complete", "org.apache.cassandra.service.CassandraDaemon")
 	cluster := gocql.NewCluster(c.Address)
 	cluster.Timeout, cluster.ReconnectInterval, cluster.Logger = await.Limit, time.Second, gocql.NewLogger(gocql.LogLevelNone)
+	cluster.Authenticator = gocql.PasswordAuthenticator{Username: "cassandra", Password: "cassandra"} // if the settings demand one
 	connect := func() {
 		await.Until(t, "Cassandra accepts connections", func() (err error) {
 			c.Session, err = cluster.CreateSession()
