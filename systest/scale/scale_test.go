@@ -27,7 +27,7 @@ import (
 
 // go test -v ./systest/scale -args -sizes 300x10000 measures a cluster.
 var (
-	sizes    = flag.String("sizes", fmt.Sprintf("9x100,%dx%d", seed.Rounds(60, 300), seed.Rounds(600, 10_000)),
+	sizes = flag.String("sizes", fmt.Sprintf("9x100,%dx%d", seed.Rounds(60, 300), seed.Rounds(600, 10_000)),
 		"sizes of clusters, as numbers of Alphas and tablets: 9x1000,300x100000")
 	interval = flag.Duration("interval", 0, "time between two moves that balance two groups, as in dragg zero --rebalance-interval; 0 for its default")
 	balance  = flag.Duration("balance", 12*time.Hour, "simulated time after which the groups must be balanced; 0 skips this part")

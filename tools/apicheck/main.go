@@ -53,7 +53,7 @@ func run(args []string) error {
 	return err
 }
 
-// load returns the packages of a module that other modules can import, by path.
+// load returns the packages of a module that other modules can import, by path. The helpers of the tests are not among them.
 func load(dir string) (map[string]*types.Package, error) {
 	all, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedTypes}, "./...")
 	if err != nil {
@@ -64,7 +64,7 @@ func load(dir string) (map[string]*types.Package, error) {
 	}
 	public := map[string]*types.Package{}
 	for _, p := range all {
-		if p.Name != "main" && !strings.Contains(p.PkgPath+"/", "/internal/") {
+		if p.Name != "main" && !strings.Contains(p.PkgPath+"/", "/internal/") && !strings.Contains(p.PkgPath+"/", "/systest/") {
 			public[p.PkgPath] = p.Types
 		}
 	}
