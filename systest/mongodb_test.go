@@ -16,6 +16,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"go.mongodb.org/mongo-driver/v2/bson"
+	"go.mongodb.org/mongo-driver/v2/mongo"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
@@ -97,7 +98,8 @@ func (m *mongoTest) start() {
 	go func() {
 		defer close(done)
 		db, err := mongodb.New(m.server.URL, "shop", m.mapping.Described())
-		if err == nil {
+		// An adapter that starts without the server ends. Its service manager then starts it again.
+		for isDue := err == nil; isDue && ctx.Err() == nil; isDue = mongo.IsTimeout(err) || mongo.IsNetworkError(err) {
 			err = adapter.Run(ctx, adapter.Config{
 				Client: m.client, Changes: m.changes, Database: db, Mapping: m.mapping, Logger: slog.New(slog.NewTextHandler(m.Output(), nil)),
 			})
@@ -337,7 +339,6 @@ func TestMongoDBChaos(t *testing.T) {
 		if rng.IntN(3) == 0 {
 			m.server.Kill()
 			m.server.Start()
-			await.Until(t, "the primary", func() error { return m.server.DB.Client().Ping(ctx, nil) }) // an adapter that starts without it ends
 		} else {
 			m.stop()
 			m.start()

@@ -111,7 +111,7 @@ func TestCassandra(t *testing.T) {
 	c := &cluster{kafka: servers.StartKafka(t), Cassandra: servers.StartCassandra(t)}
 	const columns = " (p int, c int, v text, tags set<text>, l list<int>, PRIMARY KEY (p, c)) WITH cdc = true"
 	c.Exec(t, "CREATE TABLE direct"+columns, "CREATE TABLE topics"+columns+" AND CLUSTERING ORDER BY (c DESC)", "CREATE TABLE written"+columns,
-		"CREATE TABLE chosen (id uuid PRIMARY KEY, v text) WITH cdc = true", "CREATE TABLE unlogged_rows (id int PRIMARY KEY)",
+		"CREATE TABLE chosen (id uuid PRIMARY KEY, v text, at timestamp) WITH cdc = true", "CREATE TABLE unlogged_rows (id int PRIMARY KEY)",
 		"CREATE TABLE counted (id int PRIMARY KEY, n counter) WITH cdc = true", "CREATE TYPE address (city text)",
 		"CREATE TABLE typed (id int PRIMARY KEY, a list<frozen<address>>) WITH cdc = true")
 	c.StartDebezium(t, c.kafka)
@@ -234,6 +234,15 @@ func (c *cluster) testWrites(t *testing.T) {
 	c.awaitValue(t, "SELECT toJson(count(*)) FROM written WHERE p = 1", "1")
 	p.Mutate("", `_:n <dgraph.type> "chosen" .`+"\n"+`_:n <chosen.v> "new" .`, "")
 	c.awaitValue(t, "SELECT v FROM chosen", "new")
+	c.Exec(t, "INSERT INTO chosen (id, v) VALUES ("+uuid("a")+", 'first')")
+	p.Mutate("", fmt.Sprintf("_:n <dgraph.type> \"chosen\" .\n_:n <chosen.id> %q .\n_:n <chosen.v> \"second\" .", uuid("A")), "")
+	p.AwaitSetAside("chosen " + uuid("A") + " database")
+	c.awaitValue(t, "SELECT v FROM chosen WHERE id = "+uuid("a"), "first")
+	p.Await(fmt.Sprintf("{ q(func: eq(chosen.id, %q)) { chosen.v } }", uuid("a")), `{"q":[{"chosen.v":"first"}]}`)
+	p.Mutate(fmt.Sprintf("n as var(func: eq(chosen.id, %q))", uuid("A")), "", "uid(n) * * .")
+	p.AwaitSetAside()
+	p.Mutate(`n as var(func: has(chosen.v))`, `uid(n) <chosen.at> "1970-01-01T00:00:00.001Z" .`, "")
+	c.awaitValue(t, "SELECT toJson(at) FROM chosen WHERE id = "+uuid("a"), `"1970-01-01 00:00:00.001Z"`)
 	p.AwaitEqual()
 
 	t.Log("the later write wins, also if the adapter was stopped")

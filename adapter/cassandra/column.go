@@ -152,7 +152,7 @@ func (c *column) jsonOf(text string) (string, error) {
 	case text == "" && c.scalar != "text" && c.scalar != "varchar" && c.scalar != "ascii":
 		return "", fmt.Errorf("column %s cannot be an empty text", c.Name)
 	case c.scalar == "timestamp" && err == nil:
-		return strconv.FormatInt(at.UnixMilli(), 10), nil
+		text = strconv.FormatInt(at.UnixMilli(), 10) // as a number, it would be refused if it fits 32 bits
 	case c.scalar == "date" && err == nil:
 		text = at.UTC().Format(time.DateOnly)
 	case c.scalar == "inet" && strings.Trim(text, "0123456789.") != "" && !strings.Contains(text, ":"): // the server would look the name up

@@ -29,6 +29,7 @@ type Database struct {
 	tables   map[string]*table
 	findKeys adapter.KeyFinder // may be nil
 	hasState bool              // Apply has created stateTable
+	created  sync.Map          // ids of the rows that Apply may have created without storing its position
 	// unconfirmed is the last transaction of Apply, while it is unknown whether Cassandra has stored its position.
 	unconfirmed *adapter.Transaction
 	wake        chan struct{} // signals a new transaction in applied

@@ -47,6 +47,9 @@ func (d *Database) Apply(ctx context.Context, t *adapter.Transaction) (stored st
 	if err := d.session.Query("INSERT INTO "+stateTable+" (name, position) VALUES (?, ?)", d.name, t.Position).ExecContext(ctx); err != nil {
 		return "", err
 	}
+	for i := range t.Rows {
+		d.created.Delete(idOf(&t.Rows[i]))
+	}
 	d.report()
 	return t.Position, nil
 }
@@ -68,7 +71,7 @@ func (d *Database) writeAll(ctx context.Context, rows []adapter.Row) (inserted [
 	group.SetLimit(maxRequests)
 	seen := map[string]bool{}
 	for i := range rows {
-		id := fmt.Sprintf("%s %q", rows[i].Table, rows[i].Key)
+		id := idOf(&rows[i])
 		if seen[id] || rows[i].OldKey != nil { // a row may depend on an earlier one
 			group.SetLimit(1)
 		}
@@ -117,6 +120,9 @@ func (d *Database) write(ctx context.Context, t *table, r *adapter.Row) error {
 	if err != nil {
 		return err
 	}
+	if err := d.checkDuplicate(ctx, t, r, was); err != nil {
+		return err
+	}
 	isNew, isMoved := was == nil, false
 	if r.OldKey != nil && isNew { // otherwise an earlier attempt has moved it
 		was, err = d.get(ctx, t, r.OldKey)
@@ -155,6 +161,30 @@ func (d *Database) write(ctx context.Context, t *table, r *adapter.Row) error {
 		return err
 	}
 	return d.remove(ctx, t, r.OldKey, at-1)
+}
+
+func idOf(r *adapter.Row) string { return fmt.Sprintf("%s %q", r.Table, r.Key) }
+
+// checkDuplicate returns an error if a row would replace another one, whose key is only spelled differently. was has the key of r, or is
+// nil. An earlier attempt of the same transaction may have created it.
+func (d *Database) checkDuplicate(ctx context.Context, t *table, r *adapter.Row, was *storedRow) error {
+	if r.Op != adapter.Insert && r.OldKey == nil {
+		return nil
+	}
+	if was == nil {
+		d.created.Store(idOf(r), true)
+		return nil
+	}
+	key := d.rowOf(t, was).Key
+	if _, isOwn := d.created.Load(idOf(r)); isOwn || slices.Equal(key, r.Key) {
+		return nil
+	}
+	if r.OldKey != nil {
+		if old, err := d.get(ctx, t, r.OldKey); err != nil || old != nil && slices.Equal(d.rowOf(t, old).Key, key) {
+			return err
+		}
+	}
+	return fmt.Errorf("%w: the table already has this key, as %s", errUnfit, strings.Join(key, ","))
 }
 
 // assignment is the value of a column in JSON.

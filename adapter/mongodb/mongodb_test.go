@@ -180,6 +180,11 @@ func TestWrites(t *testing.T) {
 			s.awaitDocument(`{"_id":` + id + `,"v":"new"}`)
 		}
 		s.AwaitEqual()
+		s.insert("c", `{"_id":"7","v":"twin"}`)
+		s.AwaitSetAside("c 7 graph")
+		s.run(`{"delete":"c","deletes":[{"q":{"_id":"7"},"limit":1}]}`)
+		s.AwaitSetAside()
+		s.Await(`{ q(func: eq(c._id, "7")) { c.v } }`, `{"q":[{"c.v":"new"}]}`)
 	})
 	t.Run("lists and types", func(t *testing.T) {
 		s := newShop(t, server, `{"_id":1,"l":[3,1,1,2],"n":{"$numberLong":"1"},"a":{"b":1}}`, `{"_id":2,"l":[1],"n":1}`)

@@ -139,7 +139,7 @@ type event struct {
 func (d *Database) follow(ctx context.Context, stream *mongo.ChangeStream, tables []string, send func(*adapter.Transaction) error) error {
 	var t *adapter.Transaction
 	var last event
-	idle := false
+	idle, kinds := false, map[string][]bson.Type{}
 	flush := func() error {
 		if t == nil {
 			return nil
@@ -186,7 +186,12 @@ func (d *Database) follow(ctx context.Context, stream *mongo.ChangeStream, table
 		if e.OperationType == "invalidate" {
 			return cmp.Or(flush(), errInvalidated)
 		}
-		d.add(t, &e, tables)
+		n := len(t.Rows)
+		if d.add(t, &e, tables); len(t.Rows) > n && t.Rows[n].Key != nil {
+			if err := d.checkTwin(ctx, &t.Rows[n], lookUp(e.DocumentKey, "_id"), kinds); err != nil {
+				return err
+			}
+		}
 		if e.Session == nil {
 			if err := flush(); err != nil {
 				return err
@@ -231,6 +236,33 @@ func (d *Database) add(t *adapter.Transaction, e *event, tables []string) {
 		return
 	}
 	t.Rows = append(t.Rows, r)
+}
+
+// checkTwin keeps a change from the node of another document, whose key has the same text in another type. It asks the server only if the
+// collection has mixed keys. kinds has the types of the keys so far, by collection.
+func (d *Database) checkTwin(ctx context.Context, r *adapter.Row, id any, kinds map[string][]bson.Type) error {
+	t, err := d.table(r.Table)
+	if err != nil {
+		return err
+	}
+	if kinds[t.Name] == nil {
+		kinds[t.Name] = slices.Clone(t.kinds["_id"])
+	}
+	if kind := document.FieldOf(id).Kind; !slices.Contains(kinds[t.Name], kind) {
+		kinds[t.Name] = append(kinds[t.Name], kind)
+	}
+	if len(kinds[t.Name]) < 2 || len(idsOf(r.Key[0])) < 2 {
+		return nil
+	}
+	others := byID(bson.D{{Key: "$in", Value: idsOf(r.Key[0])}, {Key: "$ne", Value: id}})
+	return each(ctx, d.db.Collection(t.Name), others, func(bson.D, int) error {
+		if r.Op == adapter.Delete || r.Op == adapter.Reload {
+			r.Op = adapter.Reload
+		} else {
+			*r = adapter.Row{Table: r.Table, Key: r.Key, Op: adapter.Update, Problem: errTwins.Error()}
+		}
+		return nil
+	}, options.Find().SetProjection(byID(1)))
 }
 
 // changed returns the names of the columns that differ.

@@ -107,6 +107,8 @@ func refusal(row int, err error) error {
 // errUnfit is the error for a change that the document cannot take.
 var errUnfit = errors.New("the change does not fit")
 
+var errTwins = errors.New("several documents have an _id with this text, in different types; give one of them another _id")
+
 func byID(id any) bson.D { return bson.D{{Key: "_id", Value: id}} }
 
 // writer changes the documents of a collection in a transaction.
@@ -154,7 +156,7 @@ func (w *writer) take(ctx context.Context, key []string) (doc bson.D, err error)
 	}
 	found := w.stored[key[0]]
 	if delete(w.stored, key[0]); len(found) > 1 {
-		return nil, fmt.Errorf("%w: several documents have an _id with this text, in different types; give one of them another _id", errUnfit)
+		return nil, fmt.Errorf("%w: %w", errUnfit, errTwins)
 	}
 	if len(found) == 1 {
 		doc = found[0]
