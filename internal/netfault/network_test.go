@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -205,7 +206,7 @@ func TestSlow(t *testing.T) {
 		far, peer := net.Pipe()
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
-		way := &tunnel{near: near, far: far, forward: newFlow(), backward: newFlow(), cancel: cancel}
+		way := &tunnel{pieces: new(atomic.Int64), near: near, far: far, forward: newFlow(), backward: newFlow(), cancel: cancel}
 		go way.run(ctx)
 		go func() { _, _ = io.Copy(peer, peer) }() // ends with the tunnel
 		r, in := &rig{T: t}, bufio.NewReader(c)
