@@ -117,6 +117,10 @@ func (l *life) set(a arguments) error {
 	if ok {
 		l.apply(s, func(m *model) { m.set(f, facet) })
 	}
+	if ok && d.crdt != "" && l.cut == nil {
+		// If the value was there before, the sites look equal at once. The write would survive a deletion at a site that it has not reached.
+		return l.awaitExchange()
+	}
 	return err
 }
 
