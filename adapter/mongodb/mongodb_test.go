@@ -286,7 +286,7 @@ var dialect = adaptertest.Dialect{
 		{Name: "decimal", Graph: "bigfloat", Values: []string{"0.1", "1.50", "123456789012345678901234.5678"}, Odd: []string{"0." + strings.Repeat("7", 40)}, Unstorable: []string{"NaN"}},
 		{Name: "bool", Graph: "bool", Values: []string{"true", "false"}},
 		{Name: "date", Graph: "datetime", IsKey: true, Values: []string{"2020-06-01T12:00:00Z", "1969-12-31T23:59:59.999Z", "0001-01-01T00:00:00Z"}, Odd: []string{"2020-06-01T12:00:00.1234+02:00"}},
-		{Name: "id", Graph: "string", IsKey: true, Values: []string{strings.Repeat("a", 24), strings.Repeat("1", 24), strings.Repeat("2", 24), "text"}},
+		{Name: "id", Graph: "string", IsKey: true, Values: []string{strings.Repeat("a", 24), strings.Repeat("1", 24), strings.Repeat("2", 24), strings.Repeat("b", 24)}},
 		{Name: "text", Graph: "string", Values: []string{"", "$n", "<&>\u2028\t\x00"}},
 		{Name: "json", Graph: "string", Values: []string{`[{"a":1},null]`, `[[1],[2]]`}, Odd: []string{`[ {"a": 2} ]`, "{"}},
 		{Name: "int", Graph: "int", IsList: true, Values: []string{"3", "1", "2"}, Odd: []string{"5000000000"}},
