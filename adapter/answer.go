@@ -28,8 +28,8 @@ func (a *answers) take(mark string) (rows []*outRow) {
 	return rows
 }
 
-// receiveOwn adds to a batch what the database has made of a transaction of this adapter, as far as it differs from what the graph has
-// sent.
+// receiveOwn handles a transaction that this adapter wrote. If the stored rows differ from those that it sent, for example because of
+// a trigger, it adds the differences to the batch.
 func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 	sent := b.answers.take(t.Applied)
 	b.inDatabase.seen(t.Applied)

@@ -63,10 +63,11 @@ func (p *Pair) Config() (c adapter.Config, done func()) {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	return adapter.Config{
+	cfg := adapter.Config{
 		Client: p.Client, Changes: pb.NewChangeStreamClient(p.graph), Database: db, Mapping: p.Mapping,
 		Logger: slog.New(slog.NewTextHandler(p.t.Output(), nil)),
-	}, func() {
+	}
+	return cfg, func() {
 		switch db := db.(type) {
 		case interface{ Close(context.Context) error }:
 			_ = db.Close(context.WithoutCancel(p.t.Context())) // the server may have been killed

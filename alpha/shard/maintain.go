@@ -35,12 +35,8 @@ func (s *Shard) Maintain(ctx context.Context, isLeader func() bool, onBuilt OnIn
 }
 
 func (s *Shard) wake() {
-	for _, c := range []chan struct{}{s.janitorWake, s.indexBuilder.wake} {
-		select {
-		case c <- struct{}{}:
-		default:
-		}
-	}
+	signal(s.janitorWake)
+	signal(s.indexBuilder.wake)
 }
 
 // loadVectors loads the vector indexes of all tablets into memory. Otherwise the first search would have to load them. Commits keep

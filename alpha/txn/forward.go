@@ -24,7 +24,7 @@ import (
 // The other Alpha declines a request that fails before its prewrite. The client's Alpha then executes the request itself, so that errors,
 // limits and audit entries do not depend on where tablets are.
 
-// Limits of a forwarded request. They protect the memory of both Alphas, which accounts only for the requests of their own clients.
+// Limits of a forwarded request. No memory budget covers its messages.
 const (
 	maxForwardedRequest  = 1 << 20
 	maxForwardedResponse = 16 << 20
@@ -66,8 +66,7 @@ func (r *request) destination() graph.GroupID {
 func (r *request) isForwardable() bool {
 	o := &r.opts
 	limitsPending := len(r.quads) > 0 && !r.req.CommitNow && r.user != nil && r.user.Limits.PendingBytes != 0
-	return o.forwarded == nil && o.Program == nil && o.predicates == nil && !o.PasswordHashes && !o.Explain && !o.session.IsSystem() &&
-		!limitsPending
+	return o.Program == nil && o.predicates == nil && !o.PasswordHashes && !o.Explain && !o.session.IsSystem() && !limitsPending
 }
 
 // forward lets another group execute the request, and sets r.forwarded unless that group declines.

@@ -187,7 +187,7 @@ func (l loaded) profile(b *testing.B, r costRequest) {
 
 // BenchmarkMessages measures what requests need of the network between the nodes. With one client, it reports the latency if each message
 // takes 1 ms, the number of round trips that follow one another, and the number of messages. With 64 clients, it reports the number of
-// messages. A message is what a node writes to a connection at once; those of an idle cluster are included.
+// messages. Each write to a connection counts as one message, including heartbeats.
 func BenchmarkMessages(b *testing.B) {
 	_, data := writeSocial(b, costPeople)
 	for _, layout := range []layout{threeGroups, replicated} {

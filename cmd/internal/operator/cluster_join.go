@@ -30,15 +30,7 @@ func joinParts() *cobra.Command {
 				}
 				return o.operations([]admin.Operation{op})
 			}
-			raw, err := o.Send(cmd.Context(), method, path, body)
-			if err == nil {
-				err = o.Read(raw, &op)
-			}
-			if err != nil {
-				return err
-			}
-			w := moveWatcher{Operation: o, progress: cmd.ErrOrStderr()}
-			return w.wait(cmd.Context(), op)
+			return o.startAndWait(cmd, method, path, body)
 		},
 	}
 	cmd.Flags().Uint64Var(&want.Namespace, "namespace", 0, "namespace of the predicate")

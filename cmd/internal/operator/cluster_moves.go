@@ -41,15 +41,7 @@ func moveTablet() *cobra.Command {
 				_, err = fmt.Fprintf(o.out, "Move %s has started; dragg cluster operations %s shows its outcome.\n", op.ID, op.ID)
 				return err
 			}
-			raw, err := o.Send(cmd.Context(), http.MethodPost, path, want)
-			if err == nil {
-				err = o.Read(raw, &op)
-			}
-			if err != nil {
-				return err
-			}
-			w := moveWatcher{Operation: o, progress: cmd.ErrOrStderr()}
-			return w.wait(cmd.Context(), op)
+			return o.startAndWait(cmd, http.MethodPost, path, want)
 		},
 	}
 	cmd.Flags().Uint64Var(&want.Namespace, "namespace", 0, "namespace of the predicate")
@@ -347,4 +339,18 @@ func (o *Operation) operations(all []admin.Operation) error {
 		rows = append(rows, []any{op.ID, op.Kind, what, op.State, took, op.Reason})
 	}
 	return o.printTable("ID KIND OBJECT STATE DURATION REASON", rows)
+}
+
+// startAndWait sends a request that starts an operation, and shows its progress until it ends.
+func (o *Operation) startAndWait(cmd *cobra.Command, method, path string, body any) error {
+	raw, err := o.Send(cmd.Context(), method, path, body)
+	if err != nil {
+		return err
+	}
+	var op admin.Operation
+	if err := o.Read(raw, &op); err != nil {
+		return err
+	}
+	w := moveWatcher{Operation: o, progress: cmd.ErrOrStderr()}
+	return w.wait(cmd.Context(), op)
 }
