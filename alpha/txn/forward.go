@@ -73,9 +73,9 @@ func (r *request) isForwardable() bool {
 func (r *request) forward(ctx context.Context, group graph.GroupID) (err error) {
 	ctx, end := telemetry.Span(ctx, "forward", attribute.Int("group", int(group)))
 	defer func() { end(err) }()
-	m, err := r.encodeForwarded(group)
-	if err != nil {
-		return err
+	m, ok := r.encodeForwarded(group)
+	if !ok {
+		return nil
 	}
 	writes := len(r.quads) > 0
 	reply, err := r.exec.peers.Forward(ctx, m, writes)
@@ -100,7 +100,8 @@ func (r *request) forward(ctx context.Context, group graph.GroupID) (err error) 
 	return proto.UnmarshalOptions{Merge: true}.Unmarshal(reply.Response, &r.resp.Response)
 }
 
-func (r *request) encodeForwarded(group graph.GroupID) (*pb.ForwardedRequest, error) {
+// encodeForwarded returns the message for another group. It returns false if the query is not valid UTF-8, which HTTP permits.
+func (r *request) encodeForwarded(group graph.GroupID) (*pb.ForwardedRequest, bool) {
 	req, err := proto.Marshal(r.req)
 	l := r.limits
 	return &pb.ForwardedRequest{
@@ -111,7 +112,7 @@ func (r *request) encodeForwarded(group graph.GroupID) (*pb.ForwardedRequest, er
 		TimeoutNs: int64(l.Timeout), SlowQueryNs: int64(r.exec.limits.SlowQuery), Edges: int64(l.Edges), MemoryBytes: int64(l.MemoryBytes),
 		ResponseBytes: int64(l.ResponseBytes), RecurseDepth: int64(l.RecurseDepth),
 		MutationEdges: int64(r.exec.limits.MutationEdges), MutationBytes: int64(r.exec.limits.MutationBytes),
-	}, err
+	}, err == nil
 }
 
 // commitForwarded is the rest of mutate, after another group has made the prewrite.

@@ -127,6 +127,9 @@ func (r *request) queryForwarded(ctx context.Context, f *forwardedRequest) (err 
 	if err := r.queryHere(ctx, time.Now()); err != nil {
 		return err
 	}
+	if len(r.resp.Json)+len(r.resp.Rdf) > maxForwardedResponse { // the last object can exceed the limit of the encoder
+		return errors.New("the client's Alpha must encode this response")
+	}
 	if f.SlowQueryNs > 0 && time.Since(r.startTime) >= time.Duration(f.SlowQueryNs) {
 		f.reply.Plan = r.loggedPlan()
 	}

@@ -40,7 +40,9 @@ func (r *request) query(ctx context.Context) error {
 	defer r.exec.running.Remove(q)
 	var err error
 	if group != 0 {
-		err = r.forward(forwarding, group)
+		if err = r.forward(forwarding, group); err != nil {
+			timed = forwarding // the error of a prewrite is no timeout of the query
+		}
 	}
 	if err == nil && r.forwarded == nil {
 		err = r.queryHere(timed, startTime)
