@@ -79,6 +79,12 @@ func GroupsForTest(tb testing.TB, cfg alpha.Config, n int, intercept grpc.UnaryC
 // Place moves each predicate of namespace 0 to the group that groupOf returns. It leaves a predicate where it is if that is 0.
 func (g *Groups) Place(tb testing.TB, groupOf func(predicate string) uint32) {
 	tb.Helper()
+	g.PlaceIn(tb, 0, groupOf)
+}
+
+// PlaceIn is like Place, for any namespace.
+func (g *Groups) PlaceIn(tb testing.TB, ns graph.Namespace, groupOf func(predicate string) uint32) {
+	tb.Helper()
 	await.Until(tb, "the predicates have moved", func() error {
 		st, err := g.zero.State(tb.Context())
 		if err != nil {
@@ -86,11 +92,13 @@ func (g *Groups) Place(tb testing.TB, groupOf func(predicate string) uint32) {
 		}
 		for _, t := range st.Tablets {
 			to := groupOf(t.Predicate)
-			if t.Namespace != 0 || to == 0 {
+			if t.Namespace != uint64(ns) || to == 0 {
 				continue
 			}
-			if _, _, missing := slices.Concat([]*alpha.Node{g.Node}, g.Others)[to-1].TabletCopy(graph.Pred(t.Predicate)); missing != nil {
-				_, refusal := g.zero.Move(tb.Context(), &pb.MoveStep{Predicate: t.Predicate, Kind: pb.MoveKind_MOVE_BEGIN, To: to})
+			name := graph.Predicate{Namespace: ns, Name: t.Predicate}
+			if _, _, missing := slices.Concat([]*alpha.Node{g.Node}, g.Others)[to-1].TabletCopy(name); missing != nil {
+				begin := &pb.MoveStep{Namespace: t.Namespace, Predicate: t.Predicate, Kind: pb.MoveKind_MOVE_BEGIN, To: to}
+				_, refusal := g.zero.Move(tb.Context(), begin)
 				err = errors.Join(err, missing, refusal)
 			}
 		}

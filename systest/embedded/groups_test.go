@@ -36,6 +36,7 @@ type watched struct {
 	mu      sync.Mutex
 	calls   map[string]int                             // guarded by mu
 	disturb func(request any, send func() error) error // replaces a call unless it is nil; guarded by mu
+	replies []*pb.ForwardedReply                       // guarded by mu
 	log     bytes.Buffer                               // guarded by mu
 }
 
@@ -51,6 +52,9 @@ func (w *watched) intercept(
 	w.mu.Lock()
 	if strings.HasPrefix(method, "/dragg.Peer") {
 		w.calls[path.Base(method)]++
+	}
+	if r, ok := reply.(*pb.ForwardedReply); ok {
+		w.replies = append(w.replies, r)
 	}
 	disturb := w.disturb
 	w.mu.Unlock()
@@ -82,7 +86,9 @@ func withGroups(t *testing.T, cfg alpha.Config, test func(w *watched)) {
 		for i := range 4 {
 			fmt.Fprintf(&quads, "_:n%d <key> \"k%[1]d\" .\n_:n%[1]d <name> \"n%[1]d\" .\n_:n%[1]d <age> \"%[1]d\" .\n_:n%[1]d <knows> _:n%d .\n", i, (i+1)%4)
 		}
-		w.must(upsert("", quads.String()))
+		if _, err := w.Executor().Execute(w.Context(), access.System(0), upsert("", quads.String()), txn.Options{}); err != nil {
+			t.Fatal(err)
+		}
 		test(w)
 	})
 }
