@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -206,9 +207,17 @@ func (s source) Copy(ctx context.Context, from graph.GroupID, part shard.CopyRan
 			if s.c.planted(bugLastChunk) && len(chunk.Next) == 0 && chunk.Count > 1 {
 				chunk = &pb.CopyChunk{}
 			}
+			if s.c.planted(bugEmptyUpperPart) && s.isUpperPart(part.Copy) {
+				chunk = &pb.CopyChunk{Next: chunk.Next}
+			}
 			return each(chunk)
 		})
 	})
+}
+
+// isUpperPart reports whether a copy receives the upper part of a split.
+func (s source) isUpperPart(id uint64) bool {
+	return slices.ContainsFunc(s.n.alpha.Incoming(), func(in shard.IncomingTablet) bool { return in.Copy == id && in.Move.Id != id })
 }
 
 func (s source) Digest(ctx context.Context, from graph.GroupID, part shard.CopyRange) (d posting.Digest, err error) {

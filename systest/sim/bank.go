@@ -159,8 +159,8 @@ func (x *txn) begin() error {
 	return nil
 }
 
-// runTasks runs tasks on the groups that serve their tablets at the snapshot.
-func (x *txn) runTasks(batch []task.Task) ([]task.Result, error) {
+// route runs tasks on the groups that serve their tablets at the snapshot.
+func (x *txn) route(batch []task.Task) ([]task.Result, error) {
 	if x.n.startCount != x.startCount {
 		return nil, errResponseLost
 	}
@@ -169,6 +169,8 @@ func (x *txn) runTasks(batch []task.Task) ([]task.Result, error) {
 	for i := range batch {
 		if group, ok := x.n.alpha.State().Route(batch[i].Predicate, x.startTs); ok {
 			parts[group-1] = append(parts[group-1], i)
+		} else if batch[i].IsPart { // like peers.Reader
+			parts[x.n.alpha.group-1] = append(parts[x.n.alpha.group-1], i)
 		}
 	}
 	for g, places := range parts {
@@ -279,7 +281,7 @@ func (x *txn) commit() error {
 	r := &pb.CommitRequest{StartTs: uint64(x.startTs)}
 	parts := make([][]graph.Edge, len(x.c.groups))
 	var known graph.Timestamp
-	for _, e := range x.edges {
+	for _, e := range x.n.alpha.State().Locate([][]graph.Edge{x.edges})[0] {
 		g, ok := x.n.alpha.State().Route(e.Predicate, graph.MaxTimestamp)
 		if !ok {
 			return fault.New(fault.Aborted, "predicate %s does not exist", e.Predicate)

@@ -29,6 +29,8 @@ type cluster struct {
 	decided []decidedAt    // history of Zero's decisions; see discardEvents
 	counts  map[string]int // number of events by name, to verify that the simulation covers them
 	closed  bool           // clients begin no new transactions
+
+	ignoredEpochs []uint64 // see bugUnfencedUpperPart
 }
 
 // Plan configures a simulation. Zero values mean the defaults.
@@ -40,6 +42,8 @@ type Plan struct {
 	Zeros, Groups, Replicas int
 	// Lasting is the simulated time during which faults occur; the default is 3 s.
 	Lasting time.Duration
+	// Parts adds splits and joins to the moves.
+	Parts bool
 	// Trace receives a line for each event; it may be nil.
 	Trace func(string)
 	// Bug is a bug to inject.
@@ -51,19 +55,21 @@ type Bug int
 
 // Bugs that the simulation must detect.
 const (
-	noBug             Bug = iota
-	bugNoEpochs           // Zero ignores the epochs of a transaction, so a move has no fence
-	bugLastChunk          // the last chunk of a transfer is lost, and Zero does not compare the copies
-	bugNoWait             // reads do not wait for the decisions in their snapshot
-	bugUnconfirmed        // a deposed Zero allocates timestamps
-	bugAllocatedFence     // a move uses the timestamp requested for its fence, although the fence took effect later
-	bugLostConflicts      // a new leader of the Zeros does not know the conflict keys of transactions that began before its term
-	bugLostDecision       // a group misses a decision
-	bugRetry              // a commit with an unknown outcome is retried as a new transaction
-	bugUnapplied          // index changes are derived before the snapshot is complete
-	bugDurable            // a replica overestimates its durable log index
-	bugLostLog            // a leader acknowledges entries that are not on its disk
-	bugRepeatedDrop       // a schema change whose response was lost is retried as a new change
+	noBug                Bug = iota
+	bugNoEpochs              // Zero ignores the epochs of a transaction, so a move has no fence
+	bugLastChunk             // the last chunk of a transfer is lost, and Zero does not compare the copies
+	bugNoWait                // reads do not wait for the decisions in their snapshot
+	bugUnconfirmed           // a deposed Zero allocates timestamps
+	bugAllocatedFence        // a move uses the timestamp requested for its fence, although the fence took effect later
+	bugLostConflicts         // a new leader of the Zeros does not know the conflict keys of transactions that began before its term
+	bugLostDecision          // a group misses a decision
+	bugRetry                 // a commit with an unknown outcome is retried as a new transaction
+	bugUnapplied             // index changes are derived before the snapshot is complete
+	bugDurable               // a replica overestimates its durable log index
+	bugLostLog               // a leader acknowledges entries that are not on its disk
+	bugRepeatedDrop          // a schema change whose response was lost is retried as a new change
+	bugEmptyUpperPart        // a split copies nothing to the upper part, and Zero does not compare the copies
+	bugUnfencedUpperPart     // a join has no fence on its upper part
 	bugs
 )
 

@@ -8,7 +8,6 @@ import (
 	"dragg/fsck"
 	"dragg/graph"
 	"dragg/posting"
-	"dragg/protos/pb"
 	"dragg/storage"
 )
 
@@ -166,7 +165,7 @@ func (c *cluster) runMaintenance(t *fiber) {
 	}
 }
 
-// moveTablets starts random moves.
+// moveTablets starts random moves, splits and joins.
 func (c *cluster) moveTablets(t *fiber, until time.Duration) {
 	for c.w.now < until {
 		t.sleep(c.w.between(0, 150*time.Millisecond))
@@ -174,11 +173,8 @@ func (c *cluster) moveTablets(t *fiber, until time.Duration) {
 		if z == nil || z.zero.next == 0 {
 			continue
 		}
-		m := &pb.MoveStep{
-			Predicate: predicate(c.w.rng.IntN(predicates)).Name, Kind: pb.MoveKind_MOVE_BEGIN, To: uint32(1 + c.w.rng.IntN(len(c.groups))),
-		}
-		if _, err := c.move(z, m); err == nil {
-			c.counts["moves begun"]++
+		if reply, err := c.move(z, c.randomMove(z.zero)); err == nil {
+			c.counts[kindOf(reply.Tablet.Move)+" begun"]++
 		}
 	}
 }
@@ -224,6 +220,9 @@ func (c *cluster) checkGroup(g *group) error {
 		}
 		if here, away := n.alpha.State().MovingCopies(); len(here) > 0 {
 			return fmt.Errorf("%s has unfinished moves: incoming %v, outgoing %v", n.name, here, away)
+		}
+		if err := c.checkParts(n); err != nil {
+			return err
 		}
 		held, err := c.digests(n)
 		if err != nil {

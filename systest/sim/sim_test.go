@@ -11,7 +11,7 @@ import (
 
 var seeds = flag.Int("seeds", seed.Rounds(300, 2000), "number of seeds to run, beginning with that of -seed")
 
-// A cluster stays consistent in spite of faults and moves. To debug one seed, run with -seed N -seeds 1 -v.
+// A cluster stays consistent in spite of faults, moves, splits and joins. To debug one seed, run with -seed N -seeds 1 -v.
 func TestSeeds(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
@@ -23,7 +23,7 @@ func TestSeeds(t *testing.T) {
 	}
 	first := seed.Of(t)
 	for seed := first; seed < first+uint64(*seeds); seed++ {
-		r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Trace: trace})
+		r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%3 != 0, Trace: trace})
 		if err != nil {
 			t.Fatalf("seed %d: %v\n%v", seed, err, r)
 		}
@@ -32,6 +32,11 @@ func TestSeeds(t *testing.T) {
 		}
 	}
 	t.Log(Result{Counts: total})
+	for _, what := range []string{"moves completed", "splits completed", "joins completed", "reads from before a split or join"} {
+		if *seeds >= 100 && total[what] < *seeds/10 {
+			t.Errorf("only %d %s in %d seeds", total[what], what, *seeds)
+		}
+	}
 }
 
 // The same seed always has the same result.
@@ -39,7 +44,7 @@ func TestReplay(t *testing.T) {
 	for seed := range uint64(5) {
 		var once string
 		for i := range 2 {
-			r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir()})
+			r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%2 == 0})
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
@@ -74,10 +79,13 @@ func TestPlantedBugs(t *testing.T) {
 		{bugDurable, 1, "did not become idle"},
 		{bugLostLog, 1, "the accounts hold"},
 		{bugRepeatedDrop, 1, "note .* is missing"},
+		{bugEmptyUpperPart, 1, "the accounts hold"},
+		{bugUnfencedUpperPart, 1, "the accounts hold"},
 	} {
 		found := false
 		for seed := c.from; seed < c.from+400 && !found; seed++ {
-			_, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Bug: c.bug})
+			needsParts := c.bug == bugEmptyUpperPart || c.bug == bugUnfencedUpperPart
+			_, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Bug: c.bug, Parts: needsParts})
 			if err == nil {
 				continue
 			}

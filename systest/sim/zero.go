@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -8,6 +9,8 @@ import (
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
+	"dragg/schema"
 	"dragg/zero/state"
 )
 
@@ -113,6 +116,7 @@ func (c *cluster) commit(n *node, r *pb.CommitRequest) (*pb.CommitReply, error) 
 	if c.planted(bugNoEpochs) {
 		r.Epochs = nil
 	}
+	r.Epochs = slices.DeleteFunc(r.Epochs, func(e uint64) bool { return slices.Contains(c.ignoredEpochs, e) })
 	if c.planted(bugLostConflicts) && r.StartTs < n.zero.firstTs {
 		r.Keys = nil
 	}
@@ -133,10 +137,11 @@ func (c *cluster) move(n *node, m *pb.MoveStep) (*pb.MoveReply, error) {
 	}
 	m = proto.CloneOf(m)
 	m.Ts = uint64(ts)
-	if c.planted(bugLastChunk) {
+	before := n.zero.Tablet(graph.Pred(m.Predicate)).GetMove()
+	if c.planted(bugLastChunk) || c.planted(bugEmptyUpperPart) {
 		m.Destination = m.Source
 	}
-	res, err := c.toZero(n, &pb.ZeroEntry{Move: m})
+	res, err := c.toZero(n, &pb.ZeroEntry{Move: m, Format: fsm.JoinFormat})
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +152,11 @@ func (c *cluster) move(n *node, m *pb.MoveStep) (*pb.MoveReply, error) {
 		reply.Tablet.Move.Fence = min(reply.Tablet.Move.Fence, m.Ts)
 	}
 	if m.Kind == pb.MoveKind_MOVE_CUTOVER && reply.Tablet.Incarnation == m.Id {
-		c.counts["moves completed"]++
+		c.counts[kindOf(before)+" completed"]++
+	}
+	if at := reply.Tablet.Move.GetJoinAt(); at != 0 && c.planted(bugUnfencedUpperPart) {
+		upper := n.zero.Tablet(graph.Pred(schema.PartName(m.Predicate, graph.UID(at))))
+		c.ignoredEpochs = append(c.ignoredEpochs, upper.GetEpoch())
 	}
 	return reply, nil
 }
