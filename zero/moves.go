@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"dragg/cluster/admin"
+	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
@@ -43,6 +44,9 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 		}
 		format, m.OldestSnapshot = fsm.JoinFormat, s.reports.oldestSnapshot()
 	}
+	if m.Kind == pb.MoveKind_MOVE_CUTOVER && s.changesParts(m) && admin.CheckJoinSupport(s.describe()) == nil {
+		format = fsm.JoinFormat // lets the state machine refuse a late cutover
+	}
 	res, err := s.commits.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry {
 		m.Ts, m.AtMs = ts, time.Now().UnixMilli()
 		return &pb.ZeroEntry{Move: m, Format: format}
@@ -53,6 +57,12 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 	reply := res.(*pb.MoveReply)
 	s.logStep(m, reply.Tablet)
 	return reply, nil
+}
+
+// changesParts reports whether a step belongs to a split or a join.
+func (s *mover) changesParts(m *pb.MoveStep) bool {
+	move := s.machine.Tablet(graph.Predicate{Namespace: graph.Namespace(m.Namespace), Name: m.Predicate}).GetMove()
+	return move.GetSplitAt() != 0 || move.GetJoinAt() != 0
 }
 
 // logStep logs the result of a step of a move.

@@ -45,7 +45,8 @@ const SplitFormat = 7
 // loads and sites, and only if every Zero supports them.
 const UIDRangeFormat = 8
 
-// JoinFormat is the format of entries about pins and about joined parts of predicates. Zero writes them only if every node supports them.
+// JoinFormat is the format of entries about pins and about joined parts of predicates, and of cutovers of splits that Zero refuses if they
+// are late. Zero writes them only if every node supports them.
 const JoinFormat = 8
 
 // IsJoined reports whether a tablet has former parts, or is being joined with another part.

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"dragg/graph"
+	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/zero/oracle"
@@ -95,6 +96,9 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 		}
 		if e.Format < fsm.JoinFormat && e.Move.Kind > pb.MoveKind_MOVE_ABORT {
 			e.Move.Kind = pb.MoveKind_MOVE_NONE // an older leader does not know this kind
+		}
+		if e.Format >= fsm.JoinFormat && c.isLateCutover(e.Move) {
+			return fault.New(fault.Conflict, "the timestamp for the cutover of predicate %s has passed; try again", e.Move.Predicate)
 		}
 		return c.applyMove(e.Move)
 	case e.Drain != nil:

@@ -166,3 +166,20 @@ func TestPins(t *testing.T) {
 	d.apply(&pb.ZeroEntry{Remove: &pb.RemoveNodeRequest{Id: 1, Group: 1}})
 	expect("the removal of the group", 0)
 }
+
+// A split or join never takes effect at a timestamp that groups may have passed without it. The next attempt succeeds.
+func TestLateCutoverOfParts(t *testing.T) {
+	d := twoGroups(t)
+	for _, begin := range []*pb.MoveStep{moveTo(2, 16), ofKind(pb.MoveKind_MOVE_BEGIN_JOIN)} {
+		id := d.mustOn("p", begin).Move.Id
+		fenced := d.mustOn("p", &pb.MoveStep{Kind: pb.MoveKind_MOVE_FENCE, Id: id})
+		cutover := &pb.MoveStep{Kind: pb.MoveKind_MOVE_CUTOVER, Id: id, Epoch: fenced.Epoch, Source: same, Destination: same}
+		d.ts--
+		d.refuses("a late cutover", "p", cutover, fault.Conflict)
+		if done := d.mustOn("p", cutover); done.Incarnation != id {
+			t.Errorf("the next cutover returned %v", done)
+		}
+		d.ts--
+		d.mustOn("p", cutover) // a repeated request may be late
+	}
+}

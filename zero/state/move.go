@@ -43,6 +43,13 @@ func (c *clusterState) applyMove(s *pb.MoveStep) any {
 	return &pb.MoveReply{Tablet: next, Seqs: c.seqs()}
 }
 
+// isLateCutover reports whether s would split or join a tablet at a timestamp that is already decided. Groups may have this timestamp as
+// their watermark, so two of them would assume different parts for the same snapshot, and a part could appear to be empty.
+func (c *clusterState) isLateCutover(s *pb.MoveStep) bool {
+	m := c.tablets.all[graph.Predicate{Namespace: graph.Namespace(s.Namespace), Name: s.Predicate}].GetMove()
+	return s.Kind == pb.MoveKind_MOVE_CUTOVER && s.Ts <= c.decided && m.GetId() == s.Id && (m.GetSplitAt() != 0 || m.GetJoinAt() != 0)
+}
+
 // executeStep changes t and the other parts that its move concerns, and informs the groups. It returns t after the step.
 func (c *clusterState) executeStep(t *pb.Tablet, s *pb.MoveStep) (next *pb.Tablet, err error) {
 	if s.Kind == pb.MoveKind_MOVE_BEGIN_JOIN {
