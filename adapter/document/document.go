@@ -1,11 +1,13 @@
 // Package document converts documents to the rows of an adapter. Each scalar is a column, and the columns of nested documents
-// have names with dots. A list of scalars is a column with several values. Other lists are text in extended JSON.
+// have names with dots, unless the table has a nested document as one column. A list of scalars is a column with several values.
+// Other lists and whole documents are text in extended JSON.
 package document
 
 import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,23 +26,55 @@ type Field struct {
 	IsList bool
 	Kind   bson.Type // type of the value, or of the elements of a list
 
-	list *bson.A // the elements with their types, or nil
+	list *bson.A  // the elements with their types, or nil
+	in   *nesting // the nested document that has the field, or nil
+}
+
+// nesting is a nested document.
+type nesting struct {
+	name string
+	doc  bson.D
+	in   *nesting
+}
+
+// nestings returns the nested documents of a row, by their names.
+func nestings(fields map[string]Field) (out map[string]*nesting) {
+	for _, f := range fields {
+		for n := f.in; n != nil && out[n.name] == nil; n = n.in {
+			if out == nil {
+				out = map[string]*nesting{}
+			}
+			out[n.name] = n
+		}
+	}
+	return out
+}
+
+// IsWhole reports whether a column of a table contains a nested document as a whole, because none of its fields is a column.
+func IsWhole(t *adapter.Table, c *adapter.Column) bool {
+	return !c.List && !slices.ContainsFunc(t.Columns, func(other adapter.Column) bool { return isInside(other.Name, c.Name) })
+}
+
+func isInside(name, outer string) bool {
+	return len(name) > len(outer) && name[len(outer)] == '.' && strings.HasPrefix(name, outer)
 }
 
 // Flatten returns the columns of a document. The key _id is always one column.
 func Flatten(d bson.D) map[string]Field {
 	out := map[string]Field{}
-	flatten(out, "", d)
+	flatten(out, "", d, nil)
 	return out
 }
 
-func flatten(out map[string]Field, prefix string, d bson.D) {
+func flatten(out map[string]Field, prefix string, d bson.D, in *nesting) {
 	for _, e := range d {
 		if nested, ok := e.Value.(bson.D); ok && len(nested) > 0 && prefix+e.Key != "_id" {
-			flatten(out, prefix+e.Key+".", nested)
+			flatten(out, prefix+e.Key+".", nested, &nesting{prefix + e.Key, nested, in})
 			continue
 		}
-		out[prefix+e.Key] = FieldOf(e.Value)
+		f := FieldOf(e.Value)
+		f.in = in
+		out[prefix+e.Key] = f
 	}
 }
 
@@ -132,14 +166,37 @@ func join(a, b string) string {
 
 // Columns collects the columns of some rows.
 type Columns struct {
-	list []adapter.Column
-	at   map[string]int
+	list   []adapter.Column
+	at     map[string]int
+	nested map[string]*usage // by the name of the nested document
+}
+
+// usage counts the fields of a nested document in all rows.
+type usage struct {
+	rows, fields int
+	names        map[string]bool
+}
+
+// isDictionary reports whether the names of the fields are data, such as ids or days: there are many, and a row has few of them.
+func (u *usage) isDictionary() bool {
+	const minNames, rarity = 50, 10
+	return len(u.names) > minNames && rarity*u.fields < u.rows*len(u.names)
 }
 
 // Add adds the columns of a row. It appends new columns in the order of their names.
 func (c *Columns) Add(fields map[string]Field) {
 	if c.at == nil {
-		c.at = map[string]int{}
+		c.at, c.nested = map[string]int{}, map[string]*usage{}
+	}
+	for name, n := range nestings(fields) {
+		if c.nested[name] == nil {
+			c.nested[name] = &usage{names: map[string]bool{}}
+		}
+		u := c.nested[name]
+		u.rows, u.fields = u.rows+1, u.fields+len(n.doc)
+		for _, e := range n.doc {
+			u.names[e.Key] = true
+		}
 	}
 	var added []string
 	for name, f := range fields {
@@ -159,10 +216,17 @@ func (c *Columns) Add(fields map[string]Field) {
 }
 
 // List returns the columns. A column without values has the type string. It is omitted if other rows have a nested document of its name.
+// A dictionary is one column, because later rows will have other fields.
 func (c *Columns) List() []adapter.Column {
-	out := slices.DeleteFunc(slices.Clone(c.list), func(empty adapter.Column) bool {
-		isNested := func(other adapter.Column) bool { return strings.HasPrefix(other.Name, empty.Name+".") }
-		return empty.Type == "" && slices.ContainsFunc(c.list, isNested)
+	all := slices.Clone(c.list)
+	for _, name := range slices.Backward(slices.Sorted(maps.Keys(c.nested))) { // the inner ones first
+		if c.nested[name].isDictionary() {
+			all = slices.DeleteFunc(all, func(part adapter.Column) bool { return part.Name == name || isInside(part.Name, name) })
+			all = append(all, adapter.Column{Name: name, Type: "string"})
+		}
+	}
+	out := slices.DeleteFunc(slices.Clone(all), func(empty adapter.Column) bool {
+		return empty.Type == "" && slices.ContainsFunc(all, func(other adapter.Column) bool { return isInside(other.Name, empty.Name) })
 	})
 	for i := range out {
 		if out[i].Type == "" {
@@ -174,10 +238,12 @@ func (c *Columns) List() []adapter.Column {
 
 // Row returns the values of a row for the columns of a table. If a column is missing, its value is null.
 func Row(t *adapter.Table, fields map[string]Field) map[string]adapter.Value {
-	out := map[string]adapter.Value{}
+	out, nested := make(map[string]adapter.Value, len(t.Columns)), nestings(fields)
 	for _, c := range t.Columns {
 		f, ok := fields[c.Name]
 		switch {
+		case !ok && nested[c.Name] != nil && IsWhole(t, &c):
+			f.Text = jsonOf(nested[c.Name].doc)
 		case !ok:
 			f.Null = true
 		case c.List && !f.IsList && !f.Null:

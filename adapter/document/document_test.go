@@ -42,3 +42,22 @@ func TestRow(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// A nested document is one column if the names of its fields are data, but not if all rows have the same many fields.
+func TestDictionary(t *testing.T) {
+	var c Columns
+	var wide bson.D
+	for i := range 60 {
+		wide = append(wide, bson.E{Key: fmt.Sprint("f", i), Value: 1})
+	}
+	var last map[string]Field
+	for i := range 60 {
+		tiers := bson.D{{Key: fmt.Sprint("id", i), Value: bson.D{{Key: "tier", Value: "gold"}}}}
+		last = Flatten(bson.D{{Key: "wide", Value: wide}, {Key: "a", Value: bson.D{{Key: "n", Value: 1}, {Key: "tiers", Value: tiers}}}})
+		c.Add(last)
+	}
+	row := Row(&adapter.Table{Columns: c.List()}, last)
+	if len(row) != len(wide)+2 || row["a.n"].Text != "1" || row["a.tiers"].Text != `{"id59":{"tier":"gold"}}` {
+		t.Error(row)
+	}
+}

@@ -133,6 +133,7 @@ func (d *Database) Tables(ctx context.Context) ([]adapter.Table, error) {
 		if i >= 0 {
 			t.Table = d.described[i]
 		}
+		t.addWholeKinds()
 		if existing[name].Options.Capped {
 			t.Notes = append(t.Notes, "it is capped, so MongoDB refuses the changes of the graph.")
 		}
@@ -173,6 +174,23 @@ func (d *Database) sample(ctx context.Context, name string) (table, error) {
 	}
 	t.Columns = columns.List()
 	return t, errors.Join(found.Err(), found.Close(ctx))
+}
+
+// addWholeKinds completes the kinds of the columns that contain nested documents, of which the sample has only the fields.
+func (t *table) addWholeKinds() {
+	isNested := map[string]bool{}
+	for name := range t.kinds {
+		for i, c := range name {
+			if c == '.' {
+				isNested[name[:i]] = true
+			}
+		}
+	}
+	for i := range t.Columns {
+		if c := &t.Columns[i]; isNested[c.Name] && document.IsWhole(&t.Table, c) {
+			t.kinds[c.Name] = append(t.kinds[c.Name], bson.TypeEmbeddedDocument)
+		}
+	}
 }
 
 func (d *Database) table(name string) (*table, error) {

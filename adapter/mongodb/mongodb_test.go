@@ -198,6 +198,23 @@ func TestWrites(t *testing.T) {
 		s.AwaitSetAside("c 2 database")
 		s.awaitDocument(`{"a":[{"x":1}]}`)
 	})
+	t.Run("dictionary", func(t *testing.T) {
+		var documents []string
+		for i := range 60 {
+			documents = append(documents, fmt.Sprintf(`{"_id":%d,"v":{"id%[1]d":{"n":1}}}`, i))
+		}
+		s := newShop(t, server, documents...)
+		s.Start()
+		s.set("1", `{"v.new":2}`)
+		s.Await(`{ q(func: eq(c._id, 1)) { c.v } }`, `{"q":[{"c.v":"{\"id1\":{\"n\":1},\"new\":2}"}]}`)
+		s.Mutate("n as var(func: eq(c._id, 2))", `uid(n) <c.v> "{\"b\": 3}" .`, "")
+		s.awaitDocument(`{"_id":2,"v":{"b":3}}`)
+		s.Mutate("n as var(func: eq(c._id, 2))", "", `uid(n) <c.v> * .`)
+		s.awaitDocument(`{"_id":2,"v":{"$exists":false}}`)
+		s.Mutate("n as var(func: eq(c._id, 2))", `uid(n) <c.v> "{\"c\":4}" .`, "")
+		s.awaitDocument(`{"_id":2,"v":{"c":4}}`)
+		s.AwaitEqual()
+	})
 	t.Run("refusals", func(t *testing.T) {
 		s := newShop(t, server, `{"_id":"a","v":"a"}`)
 		s.run(`{"drop":"c"}`)

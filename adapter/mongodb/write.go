@@ -13,6 +13,7 @@ import (
 	"go.mongodb.org/mongo-driver/v2/mongo/options"
 
 	"dragg/adapter"
+	"dragg/adapter/document"
 )
 
 // state is the document with the position of an adapter.
@@ -249,7 +250,7 @@ func (t *table) changes(r *adapter.Row, doc bson.D) (set bson.D, unset []string,
 		}
 		was := lookUp(doc, c.Name)
 		if _, isList := was.(bson.A); v.Null && (!c.List || !isList) {
-			if nested, _ := was.(bson.D); was != nil && len(nested) == 0 { // the fields of a nested document are other columns
+			if nested, _ := was.(bson.D); was != nil && (len(nested) == 0 || document.IsWhole(&t.Table, c)) {
 				unset = append(unset, c.Name)
 			}
 			continue
