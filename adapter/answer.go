@@ -11,6 +11,7 @@ type answers struct {
 	open []openTransaction // the oldest first
 	// contested contains the rows that both sides have changed concurrently, with the mark of the adapter's last write.
 	contested map[rowID]string
+	early     map[rowID]earlyWrite // the rows in open whose tables have no transactions
 }
 
 type openTransaction struct {
@@ -18,10 +19,44 @@ type openTransaction struct {
 	rows []*outRow
 }
 
+type earlyWrite struct {
+	since time.Time // start of the first open write
+	mark  string    // of the last one
+}
+
+// add adds a transaction. began is the time before the adapter has sent it, or zero if that is unknown.
+func (a *answers) add(m *Mapping, t openTransaction, began time.Time) {
+	a.open = append(a.open, t)
+	for _, r := range t.rows {
+		if !m.Tables[r.Table].table.NoTransactions {
+			continue
+		}
+		w, ok := a.early[r.id()]
+		if w.mark = t.mark; !ok {
+			w.since = began.Truncate(time.Second) // a log may have only whole seconds
+		}
+		a.early[r.id()] = w
+	}
+}
+
+// timeOf returns the time at which a client has made a change that was committed at a time. It is zero if the change counts as a write of
+// the adapter, which must not win against a later write of the graph.
+func (a *answers) timeOf(r *Row, committed time.Time) time.Time {
+	if len(a.early) > 0 {
+		if w, ok := a.early[r.id()]; ok && !committed.Before(w.since) {
+			return time.Time{}
+		}
+	}
+	return committed
+}
+
 // take removes a transaction and the older ones, and returns its rows.
 func (a *answers) take(mark string) (rows []*outRow) {
 	if i := slices.IndexFunc(a.open, func(t openTransaction) bool { return t.mark == mark }); i >= 0 {
 		rows = a.open[i].rows
+		for _, t := range a.open[:i+1] {
+			maps.DeleteFunc(a.early, func(_ rowID, w earlyWrite) bool { return w.mark == t.mark })
+		}
 		clear(a.open[:i+1])
 		a.open = a.open[i+1:]
 	}
@@ -36,8 +71,9 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 	b.state.echoed = t.Applied
 	b.doubts.reach(t.Applied)
 	answered := map[*outRow]bool{}
-	for i, s := range match(sent, t.Rows) {
-		r := &t.Rows[i]
+	rows := joinMoves(sent, t.Rows)
+	for i, s := range match(sent, rows) {
+		r := &rows[i]
 		if s == nil {
 			b.aside.supersede(r)
 		} else {
@@ -70,6 +106,37 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 		}
 	}
 	maps.DeleteFunc(b.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })
+}
+
+// joinMoves returns the rows of a transaction of Apply with one update for each new key that the database reports as a deletion and an
+// insertion, as for a row that moves to another partition. The node of such a row must remain.
+func joinMoves(sent []*outRow, rows []Row) []Row {
+	moved, others := map[rowID]*outRow{}, map[rowID]bool{}
+	for _, s := range sent {
+		if s.OldKey != nil {
+			moved[s.oldID()] = s
+		}
+	}
+	if len(moved) == 0 {
+		return rows
+	}
+	for _, s := range sent {
+		if others[s.id()] = true; s.Op == Delete {
+			delete(moved, s.id())
+		}
+	}
+	out := make([]Row, 0, len(rows))
+	for i := 0; i < len(rows); i++ {
+		r := rows[i]
+		if s := moved[r.id()]; s != nil && r.Op == Delete && i+1 < len(rows) {
+			if next := rows[i+1]; next.Op == Insert && next.Table == r.Table && (next.id() == s.id() || !others[next.id()]) {
+				next.Op, next.OldKey = Update, r.Key
+				r, i = next, i+1
+			}
+		}
+		out = append(out, r)
+	}
+	return out
 }
 
 // match returns, for each row in a transaction of Apply, the sent row that has caused it, or nil. The database may have changed a key, for

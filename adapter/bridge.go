@@ -121,8 +121,9 @@ func Run(ctx context.Context, c Config) error {
 
 func newBridge(c Config, m *meter) *Bridge {
 	return &Bridge{
-		cfg: c, meter: m, inDatabase: newOwnWrites(), inGraph: newOwnWrites(), answers: answers{contested: map[rowID]string{}},
-		images: newImages(), aside: newAsideRows(), doubts: newDoubts(), state: state{isFailing: true},
+		cfg: c, meter: m, inDatabase: newOwnWrites(), inGraph: newOwnWrites(), state: state{isFailing: true},
+		images: newImages(), aside: newAsideRows(), doubts: newDoubts(),
+		answers: answers{contested: map[rowID]string{}, early: map[rowID]earlyWrite{}},
 	}
 }
 

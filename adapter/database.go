@@ -50,6 +50,8 @@ type Table struct {
 	// Inferred is set if the database has no schema. The columns and types then come from a sample of rows, and the mapping file
 	// contains them. A row can refer to a row that does not exist.
 	Inferred bool
+	// NoTransactions is set if Read reports the changes of Apply to this table in transactions of their own, before that of Apply.
+	NoTransactions bool
 	// Unsupported is the reason why the table cannot be followed, and what to do, as in "it is unlogged; use ALTER TABLE … SET LOGGED".
 	// Propose omits such a table, and a mapping that contains it is refused.
 	Unsupported string

@@ -36,7 +36,7 @@ type doubts struct {
 // grave is the node of a row that was deleted or has got another key. Its edges may be wrong.
 type grave struct {
 	Row  rowID     `json:"row"`
-	Node graph.UID `json:"node"`
+	Node graph.UID `json:"node"` // 0 if only the node that now has the key is affected
 }
 
 // storedDoubts is the form in which the graph stores doubts.
@@ -82,8 +82,14 @@ func (d *doubts) reload(table string, mayDelete bool) {
 
 // bury records that the node of a row was deleted, or has got another key.
 func (d *doubts) bury(t *TableMapping, id rowID, node graph.UID) {
-	if d.isEnabled && len(t.links) > 0 && node != 0 {
-		d.graves[grave{id, node}], d.isUnsaved = true, true
+	if node != 0 {
+		d.addGrave(t, grave{id, node})
+	}
+}
+
+func (d *doubts) addGrave(t *TableMapping, g grave) {
+	if d.isEnabled && len(t.links) > 0 {
+		d.graves[g], d.isUnsaved = true, true
 	}
 }
 
@@ -126,7 +132,7 @@ func (d *doubts) restore(m *Mapping, from storedDoubts) {
 	}
 	for _, g := range from.Graves {
 		if t := m.Tables[g.Row.table]; t != nil {
-			d.bury(t, g.Row, g.Node)
+			d.addGrave(t, g)
 		}
 	}
 	for table, mayDelete := range from.Tables {
@@ -165,6 +171,33 @@ func (b *Bridge) doubtEffects(c *rowChange) {
 		b.doubts.bury(c.table, c.rowID, parseUID(c.node))
 	}
 	b.doubtActions(c.table, c.deleted || c.reset, c.isRenamed())
+}
+
+// doubtSteps adds the rows that may differ because of single changes, which the combined change of their row does not show. former has the
+// nodes of the rows before the changes.
+func (b *Bridge) doubtSteps(rows []Row, former map[rowID]string) {
+	var hadRow map[rowID]bool
+	for i := range rows {
+		r := &rows[i]
+		t := b.mapping.Tables[r.Table]
+		if t != nil && r.OldKey != nil {
+			b.doubts.add(r.oldID(), r.id())
+			b.doubtActions(t, false, true)
+		}
+		if t == nil || len(t.hidden) == 0 {
+			continue
+		}
+		id := r.id()
+		// Another row had this key. A foreign key may have deleted it without a report, and with it the rows that refer to it.
+		if (r.Op == Insert || r.OldKey != nil) && (hadRow[id] || former[id] != "") {
+			b.doubts.addGrave(t, grave{Row: id})
+			b.doubtActions(t, true, false)
+		}
+		if hadRow == nil {
+			hadRow = map[rowID]bool{}
+		}
+		hadRow[id], hadRow[r.oldID()] = true, true
+	}
 }
 
 // doubtSent adds the rows that may differ after a change that the database receives.
@@ -223,7 +256,9 @@ func (b *Bridge) sweep(ctx context.Context) error {
 	graves, uids := map[nodeID][]grave{}, map[string][]graph.UID{}
 	for _, g := range next {
 		id := nodeID{g.Row.table, g.Node, 0}
-		graves[id], uids[id.Table] = append(graves[id], g), append(uids[id.Table], g.Node)
+		if graves[id] = append(graves[id], g); g.Node != 0 {
+			uids[id.Table] = append(uids[id.Table], g.Node)
+		}
 	}
 	tables := slices.Sorted(maps.Keys(uids))
 	var blocks []block

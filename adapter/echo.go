@@ -116,6 +116,13 @@ func (o *ownWrites) seen(mark string) {
 	o.order = o.order[n:]
 }
 
+// seenUpTo is like seen for marks that ascend as texts. The change stream never returns the mark of a transaction that was refused.
+func (o *ownWrites) seenUpTo(mark string) {
+	for len(o.order) > 0 && o.order[0].mark <= mark {
+		o.seen(o.order[0].mark)
+	}
+}
+
 // touches reports whether the adapter has written a row, under its old or its new key.
 func (o *ownWrites) touches(r *Row) bool {
 	return o.rows[r.id()].mark != "" || r.OldKey != nil && o.rows[r.oldID()].mark != "" || o.truncated[r.Table] != ""

@@ -158,6 +158,7 @@ func (b *Bridge) accept(rows []Row) []Row {
 func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (again []*outRow, err error) {
 	for i := range t.Rows {
 		r := &t.Rows[i]
+		at := b.answers.timeOf(r, t.Time)
 		b.aside.supersede(r)
 		if r.Op == Truncate {
 			for id := range b.inDatabase.rows {
@@ -172,7 +173,7 @@ func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (aga
 			var rest, repeat *Row
 			if err := b.retry(ctx, func() (err error) {
 				rest, repeat, err = b.inDatabase.unknown(b.mapping, r, func(column string, own Write) (bool, error) {
-					c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: Write{r.Values[column], t.Time}, Graph: own}
+					c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: Write{r.Values[column], at}, Graph: own}
 					return b.databaseWins(ctx, c)
 				})
 				return err
@@ -186,7 +187,7 @@ func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (aga
 				continue
 			}
 		}
-		w.add(b, r, t.Time)
+		w.add(b, r, at)
 	}
 	return again, nil
 }

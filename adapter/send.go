@@ -72,7 +72,7 @@ func (b *Bridge) send(ctx context.Context, txns []*pb.Transaction) error {
 			if err := b.sendTogether(ctx, txns[from:i]); err != nil {
 				return err
 			}
-			b.inGraph.seen(markOf(written))
+			b.inGraph.seenUpTo(markOf(written))
 			b.state.sent, from = graph.Timestamp(t.CommitTs), i+1
 		}
 	}
@@ -275,7 +275,7 @@ func (b *Bridge) apply(ctx context.Context, rows []*outRow, upto graph.Timestamp
 		return nil, err
 	}
 	if refusal == nil {
-		b.recordApplied(rows, t.Position)
+		b.recordApplied(rows, t.Position, began)
 	}
 	return refusal, nil
 }
@@ -311,7 +311,7 @@ func (b *Bridge) applyOnce(ctx context.Context, t *Transaction, upto graph.Times
 }
 
 // recordApplied remembers the rows of a transaction that the database has committed.
-func (b *Bridge) recordApplied(rows []*outRow, mark string) {
+func (b *Bridge) recordApplied(rows []*outRow, mark string, began time.Time) {
 	if len(rows) == 0 {
 		return
 	}
@@ -325,7 +325,7 @@ func (b *Bridge) recordApplied(rows []*outRow, mark string) {
 			r.isContested = true
 		}
 	}
-	b.answers.open = append(b.answers.open, openTransaction{mark, rows})
+	b.answers.add(b.mapping, openTransaction{mark, rows}, began)
 	b.aside.progress(b.mapping, rows)
 }
 

@@ -261,7 +261,8 @@ func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks 
 			for _, r := range rows {
 				b.doubts.add(r.id(), r.oldID())
 			}
-			b.answers.open, waiting = append(b.answers.open, openTransaction{marks[0], rows}), nil
+			b.answers.add(b.mapping, openTransaction{marks[0], rows}, time.Time{})
+			waiting = nil
 		}
 		return nil
 	}

@@ -144,6 +144,7 @@ func (b *Bridge) write(ctx context.Context, rows []Row, end *checkpoint) error {
 		}
 		b.doubtEffects(c)
 	}
+	b.doubtSteps(rows, former)
 	b.doubts.add(m.incomplete...)
 	if end == nil {
 		err = b.commit(ctx, m, r.startTs)

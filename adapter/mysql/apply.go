@@ -47,13 +47,26 @@ func (d *Database) apply(s *session, t *adapter.Transaction) error {
 			continue
 		}
 		err = fmt.Errorf("table %s: %w", t.Rows[i].Table, err)
-		if slices.Contains(serverFailures, codeOf(err)) || s.exec("ROLLBACK") != nil {
+		if slices.Contains(serverFailures, codeOf(err)) || d.abandon(s, t.Rows[:i]) != nil {
 			return err
 		}
 		return &adapter.RefusedError{Row: i, Busy: isBusy(err), Err: err}
 	}
 	// The position is last, because MySQL with GTIDs refuses a change of a table without transactions after other changes.
 	return s.exec("REPLACE INTO "+stateTable+" VALUES ("+quoteText(d.name)+", "+quoteText(t.Position)+")", "COMMIT")
+}
+
+// abandon ends a transaction after a refusal. If a trigger of the rows that it has written has changed a table without transactions, it
+// commits them: that change would remain, and could make the trigger fail when the rows are written again. It then stores the former
+// position again, by which Read recognizes the transaction.
+func (d *Database) abandon(s *session, written []adapter.Row) error {
+	trigger, err := d.lastingTrigger(s, written)
+	if err != nil || trigger == "" {
+		return errors.Join(err, s.exec("ROLLBACK"))
+	}
+	own := stateTable + " WHERE name = " + quoteText(d.name)
+	return s.exec("SET @dragg_position = (SELECT position FROM "+own+")", "DELETE FROM "+own,
+		"INSERT INTO "+stateTable+" VALUES ("+quoteText(d.name)+", @dragg_position)", "COMMIT")
 }
 
 // serverFailures are the errors of a statement that do not depend on its row.

@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -70,6 +71,11 @@ func testLocks(f *fixture) {
 	}), errEnd.Error())
 }
 
+// permitsMixedEngines reports whether a statement may change tables with and without transactions.
+func (f *fixture) permitsMixedEngines() bool {
+	return f.Query("SELECT @@enforce_gtid_consistency") != "ON"
+}
+
 // New keys come from AUTO_INCREMENT or a default, and leave no trace.
 func testKeys(f *fixture) {
 	f.exec(`CREATE TABLE audit (n int); CREATE TABLE old (id int AUTO_INCREMENT PRIMARY KEY) ENGINE=MyISAM;
@@ -78,6 +84,8 @@ func testKeys(f *fixture) {
 		CREATE TABLE mail (id int AUTO_INCREMENT, day date, address varchar(9) UNIQUE, PRIMARY KEY (id, day));
 		INSERT INTO mail VALUES (7, '2020-01-01', 'a');
 		CREATE TABLE loud (id int AUTO_INCREMENT PRIMARY KEY); CREATE TRIGGER keep AFTER INSERT ON loud FOR EACH ROW INSERT INTO old VALUES ();
+		CREATE TABLE big (id int AUTO_INCREMENT PRIMARY KEY, v longtext) ENGINE=MyISAM; INSERT INTO big (v) VALUES (repeat('x', 9000000));
+		CREATE TABLE grouped (a int, id int AUTO_INCREMENT, PRIMARY KEY (a, id)) ENGINE=MyISAM;
 		CREATE TABLE named (id char(36) DEFAULT (uuid()) PRIMARY KEY);
 		CREATE TABLE bytes (id binary(16) DEFAULT (unhex(replace(uuid(), '-', ''))) PRIMARY KEY); CREATE TABLE bare (id int PRIMARY KEY)`)
 	f.copy("t")
@@ -90,10 +98,30 @@ func testKeys(f *fixture) {
 	if key, err := keyFor("mail", "day", "2020-01-02", "address", "a"); err != nil || !slices.Equal(key, []string{"9", "2020-01-02"}) {
 		f.Errorf("the key is %v: %v", key, err)
 	}
-	for table, reason := range map[string]string{"old": "no transactions", "loud": "trigger keep", "bare": "set id"} {
-		_, err := keyFor(table)
+	for table, reason := range map[string]string{"big": "8 MiB", "grouped": "separately", "bare": "set id"} {
+		_, err := f.db.KeyFor(f.Context(), table, map[string]adapter.Value{"a": {Text: "1"}})
 		f.wantError(err, reason)
 	}
+	counted := []string{"old"}
+	if f.permitsMixedEngines() {
+		counted = append(counted, "loud")
+	}
+	for _, table := range counted {
+		last := 0
+		for range 4 {
+			key, err := keyFor(table)
+			if f.check(err); number(key[0]) <= last {
+				f.Errorf("table %s has the key %s after %d", table, key, last)
+			}
+			last = number(key[0])
+		}
+		f.wantRows(fmt.Sprintf("SELECT auto_increment > %d FROM information_schema.tables WHERE table_name = '%s'", last, table), "1")
+	}
+	f.exec("BEGIN; SELECT * FROM old")
+	f.db.counter = counter{}
+	_, err := keyFor("old")
+	f.wantError(err, "no transactions", "timeout")
+	f.exec("COMMIT")
 	for _, table := range []string{"named", "bytes"} {
 		key, err := keyFor(table)
 		f.check(err)

@@ -136,8 +136,9 @@ func newTable(name string, isVersioned bool, engine string) *table {
 	case "FEDERATED", "MRG_MYISAM", "BLACKHOLE", "CONNECT", "SPIDER":
 		t.Unsupported = "the binary log does not show its rows, because it has the engine " + engine + "; map the tables that store them"
 	default:
-		t.Notes = append(t.Notes, "The engine "+engine+" has no transactions: writes of the graph become visible row by row, and new "+
-			"nodes need a key.")
+		t.NoTransactions = true
+		t.Notes = append(t.Notes, "The engine "+engine+" has no transactions: writes of the graph become visible row by row, and a new "+
+			"node without a key locks the table for a moment.")
 	}
 	if isVersioned {
 		t.Notes = append(t.Notes, "The graph has only the present version of each row.")

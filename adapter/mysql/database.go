@@ -21,6 +21,7 @@ type Database struct {
 	readers, writers pool
 	charsets         *charsets
 	catalog          atomic.Pointer[catalog] // the newest that was read
+	counter          counter                 // only KeyFor uses it
 	// sent is the number of transactions with rows that Read has sent, and visible the number of them that queries surely see.
 	sent, visible atomic.Int64
 }

@@ -53,6 +53,8 @@ func TestServers(t *testing.T) {
 			{"TimeZone", testTimeZone},
 			{"Plan", testPlan},
 			{"Shop", testShop},
+			{"ReusedKeys", testReusedKeys},
+			{"NoTransactions", testNoTransactions},
 			{"Migration", testMigration},
 		} {
 			t.Run(test.name, func(t *testing.T) { test.run(newFixture(t, server)) })

@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"fmt"
+	"strings"
 
 	"dragg/adapter"
 	"dragg/adapter/adaptertest"
@@ -61,6 +62,65 @@ func testShop(f *fixture) {
 	p.Await(users, `{"q":[{"usr.name":"Max"}]}`)
 	p.Await(`{ f(func: has(file.id)) { uid } t(func: has(tag.n)) { uid } }`, `{"f":[],"t":[]}`)
 	p.AwaitSetAside()
+}
+
+// The graph follows a cascade although the key that has caused it is in use again when the adapter reads the transaction. Each case has its
+// own tables, so that none profits from the comparisons of another.
+func testReusedKeys(f *fixture) {
+	cases := []struct{ action, statements string }{
+		{"DELETE CASCADE", "INSERT INTO a# VALUES (3); INSERT INTO b# VALUES (3, 3); DELETE FROM a# WHERE id = 3; INSERT INTO a# VALUES (3)"},
+		{"UPDATE CASCADE", "INSERT INTO a# VALUES (3); INSERT INTO b# VALUES (3, 3); UPDATE a# SET id = 4 WHERE id = 3; INSERT INTO a# VALUES (3)"},
+		{"UPDATE SET NULL", "UPDATE a# SET id = 3 WHERE id = 1; UPDATE a# SET id = 1 WHERE id = 3"},
+		{"DELETE CASCADE", "DELETE FROM a# WHERE id = 1; INSERT INTO b# VALUES (1, 2)"},
+		{"DELETE CASCADE", "INSERT INTO b# VALUES (3, 2); INSERT INTO c# VALUES (3, 3); DELETE FROM a# WHERE id = 2; INSERT INTO b# VALUES (3, 1)"},
+	}
+	exec := func(n int, statements string) { f.exec(strings.ReplaceAll(statements, "#", fmt.Sprint(n))) }
+	for n, c := range cases {
+		exec(n, `CREATE TABLE a# (id int PRIMARY KEY);
+			CREATE TABLE b# (id int PRIMARY KEY, a int, FOREIGN KEY (a) REFERENCES a# (id) ON `+c.action+`);
+			CREATE TABLE c# (id int PRIMARY KEY, b int, FOREIGN KEY (b) REFERENCES b# (id) ON DELETE CASCADE);
+			INSERT INTO a# VALUES (1), (2); INSERT INTO b# VALUES (1, 1); INSERT INTO c# VALUES (1, 1)`)
+	}
+	p := f.pair()
+	for n, c := range cases {
+		exec(n, "BEGIN; "+c.statements+"; COMMIT")
+	}
+	p.AwaitEqual()
+}
+
+// A table without transactions gets new nodes without keys, and loses no write of the graph to the report of an earlier one. A refusal
+// does not make the trigger of another row run twice.
+func testNoTransactions(f *fixture) {
+	f.exec("CREATE TABLE old (id int AUTO_INCREMENT PRIMARY KEY, n decimal(4,1) DEFAULT 0) ENGINE=MyISAM; INSERT INTO old VALUES (1, 0)")
+	hasTriggers := f.permitsMixedEngines()
+	if hasTriggers {
+		f.exec(`CREATE TABLE film (id int AUTO_INCREMENT PRIMARY KEY); CREATE TABLE film_text (id int PRIMARY KEY) ENGINE=MyISAM;
+			CREATE TRIGGER copy AFTER INSERT ON film FOR EACH ROW INSERT INTO film_text VALUES (NEW.id);
+			CREATE TABLE shelf (id int PRIMARY KEY, n int NOT NULL)`)
+	}
+	p := f.pair()
+	for n := range 3 {
+		p.Mutate("", `_:n <dgraph.type> "old" .`, "")
+		f.awaitRows("SELECT count(*) FROM old", fmt.Sprint(2+2*n))
+		f.exec("INSERT INTO old VALUES ()")
+	}
+	for round := range 5 {
+		for n := range 10 {
+			p.Mutate("o as var(func: eq(old.id, 1))", fmt.Sprintf(`uid(o) <old.n> "%d%d.01" .`, round, n), "")
+		}
+		f.awaitRows("SELECT n FROM old WHERE id = 1", fmt.Sprint(10*round+9, ".0"))
+	}
+	p.AwaitEqual()
+	f.wantRows("SELECT count(*), sum(n) FROM old", "7 49.0")
+	if hasTriggers {
+		p.Mutate("", `_:f <dgraph.type> "film" .
+			_:s <dgraph.type> "shelf" .
+			_:s <shelf.id> "1" .`, "")
+		p.AwaitSetAside("shelf 1 database")
+		f.awaitRows("SELECT id FROM film UNION ALL SELECT id FROM film_text", "1\n1")
+		p.Mutate("s as var(func: has(shelf.id))", `uid(s) <shelf.n> "1" .`, "")
+		p.AwaitEqual()
+	}
 }
 
 // Columns and tables can be moved, added, changed and dropped, whether the adapter runs or not.

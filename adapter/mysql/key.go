@@ -70,8 +70,18 @@ func (d *Database) evaluate(ctx context.Context, c *column) (text string, err er
 // insert a row, and to roll it back. The row has the given values, so that it passes the checks and triggers of the table. If it does not,
 // for example because the same transaction deletes a row with the same unique value, reserve tries the defaults.
 func (d *Database) reserve(ctx context.Context, s *session, t *table, values map[string]adapter.Value) (string, error) {
-	if err := d.checkRollback(s, t); err != nil {
+	trigger, err := d.lastingTrigger(s, []adapter.Row{{Table: t.Name, Op: adapter.Insert}})
+	if err != nil {
 		return "", err
+	}
+	if trigger != "" || !t.isTransactional {
+		key, err := d.counter.take(s, t)
+		if err != nil && trigger != "" {
+			err = fmt.Errorf("set the key, because trigger %s uses a table without transactions, and %w", trigger, err)
+		} else if err != nil {
+			err = fmt.Errorf("set the key, because the table has no transactions, and %w", err)
+		}
+		return key, err
 	}
 	values = maps.Clone(values)
 	maps.DeleteFunc(values, func(name string, _ adapter.Value) bool { return t.column(name) == nil || t.column(name).isSequence })
@@ -95,30 +105,30 @@ func (d *Database) reserve(ctx context.Context, s *session, t *table, values map
 	return strconv.FormatUint(id, 10), err
 }
 
-// checkRollback returns an error if an insertion into a table may have effects that a rollback does not undo.
-func (d *Database) checkRollback(s *session, t *table) error {
-	if !t.isTransactional {
-		return errors.New("set the key, because the table has no transactions")
-	}
+// lastingTrigger returns the name of a trigger that uses a table without transactions, so that a rollback may not undo its effects, or "".
+// It looks at the triggers for the changes of some rows.
+func (d *Database) lastingTrigger(s *session, rows []adapter.Row) (string, error) {
 	c, others := d.catalog.Load(), []string{}
 	for id, other := range c.tables {
 		if !other.isTransactional {
 			others = append(others, id.name)
 		}
 	}
-	if len(others) == 0 {
-		return nil
+	if len(others) == 0 || len(rows) == 0 {
+		return "", nil
 	}
-	triggers, err := s.rows("SELECT trigger_name, action_statement FROM information_schema.triggers WHERE event_object_schema = " +
-		quoteText(c.database) + " AND event_object_table = " + quoteText(t.Name) + " AND event_manipulation = 'INSERT'")
+	triggers, err := s.rows("SELECT trigger_name, action_statement, event_object_table, event_manipulation " +
+		"FROM information_schema.triggers WHERE event_object_schema = " + quoteText(c.database))
+	events := map[adapter.Op]string{adapter.Insert: "INSERT", adapter.Update: "UPDATE", adapter.Delete: "DELETE"}
 	for _, v := range triggers {
-		if slices.ContainsFunc(tokenize(v[1]), func(word token) bool {
-			return slices.ContainsFunc(others, func(name string) bool { return strings.EqualFold(name, word.text) })
-		}) {
-			return fmt.Errorf("set the key, because trigger %s uses a table without transactions", v[0])
+		if slices.ContainsFunc(rows, func(r adapter.Row) bool { return r.Table == v[2] && events[r.Op] == v[3] }) &&
+			slices.ContainsFunc(tokenize(v[1]), func(word token) bool {
+				return slices.ContainsFunc(others, func(name string) bool { return strings.EqualFold(name, word.text) })
+			}) {
+			return v[0], nil
 		}
 	}
-	return err
+	return "", err
 }
 
 // insertAndRollBack returns the value of AUTO_INCREMENT for a row. The row may lack values, and refer to rows that do not exist yet.

@@ -103,7 +103,7 @@ func parseStatement(text, schema string) statement {
 		}
 		return statement{redefines, []tableID{{schema, ""}}}
 	case t.skip("ALTER"):
-		if t.skip("ONLINE", "IGNORE"); t.skip("TABLE") {
+		if t.skip("ONLINE", "IGNORE"); t.skip("TABLE") && !t.onlySetsCounter() {
 			return t.list(schema, "RENAME", "TO", "AS", "TABLE")
 		}
 	case t.skip("CREATE"):
@@ -130,6 +130,13 @@ func parseStatement(text, schema string) statement {
 		return s
 	}
 	return statement{}
+}
+
+// onlySetsCounter reports whether the rest of ALTER TABLE is a name and a new value of AUTO_INCREMENT.
+func (t *tokens) onlySetsCounter() bool {
+	rest := *t
+	rest.table("")
+	return len(rest) == 3 && rest[0].is("AUTO_INCREMENT") && rest[1].is("=")
 }
 
 // list returns the statement that redefines the next table, and those after some words.

@@ -18,6 +18,8 @@ var statements = map[string]string{
 	"CREATE OR REPLACE TABLE t (a int REFERENCES u)":                   "{2 [`db`.`t`]}",
 	"CREATE TABLE IF NOT EXISTS t (a int)":                             "{0 []}",
 	"DROP /*!40005 TEMPORARY */ TABLE t":                               "{0 []}",
+	"ALTER TABLE t AUTO_INCREMENT = 7":                                 "{0 []}",
+	"ALTER TABLE t AUTO_INCREMENT = 7, DROP a":                         "{2 [`db`.`t`]}",
 	"GRANT UPDATE ON db.t TO ann":                                      "{0 []}",
 	"UPDATE a.t SET b = 'c.d'":                                         "{3 [`db`.`` `a`.``]}",
 }

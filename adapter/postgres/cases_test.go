@@ -98,6 +98,7 @@ func TestCases(t *testing.T) {
 			{name: "effects", tables: effectTables, run: testEffects},
 			{name: "keys", tables: keyTables, run: testKeys},
 			{name: "inheritance", tables: inheritanceTables, run: testInheritance},
+			{name: "moves", tables: moveTables, run: testMoves},
 			{name: "arrays", tables: arrayTables, run: testArrays},
 			{name: "unstorable", tables: unstorableTables, run: testUnstorable},
 			{name: "migration", tables: migrationTables, run: testMigration},
@@ -380,6 +381,21 @@ func testLocks(s *shop) {
 	s.awaitRow("SELECT count(*) FROM t WHERE a = 'new'", "2")
 	commit2()
 	s.awaitRow("SELECT a || b FROM t WHERE id = 1", "newlocked")
+}
+
+const moveTables = `CREATE TABLE p (id int, at timestamptz, n numeric(3,1), PRIMARY KEY (at, id)) PARTITION BY RANGE (at);
+	CREATE TABLE p1 PARTITION OF p FOR VALUES FROM ('2020-01-01') TO ('2021-01-01'); CREATE TABLE p2 PARTITION OF p DEFAULT;
+	INSERT INTO p VALUES (1, '2020-06-01', 1)`
+
+// A node remains if a write of the graph moves its row to another partition, also if the database spells the new key differently.
+func testMoves(s *shop) {
+	s.Start()
+	const node = "p as var(func: has(p.id))"
+	s.Mutate(node, `uid(p) <note> "kept" .`, "")
+	for i, at := range [][2]string{{"2022-06-01T00:00:00Z", "2022-06-01T00:00:00Z"}, {"2020-06-01T02:00:00+02:00", "2020-06-01T00:00:00Z"}} {
+		s.Mutate(node, fmt.Sprintf("uid(p) <p.at> %q .\nuid(p) <p.n> \"%d.51\" .", at[0], i), "")
+		s.Await(`{ q(func: type(p)) { p.key p.n note } }`, fmt.Sprintf(`{"q":[{"p.key":"%s,1","p.n":%d.5,"note":"kept"}]}`, at[1], i))
+	}
 }
 
 const partitionTables = `CREATE TABLE p (id int PRIMARY KEY, a int, b int) PARTITION BY RANGE (id);
