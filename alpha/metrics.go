@@ -53,6 +53,9 @@ func (n *Node) showShard(s *metrics.Set) {
 		metrics.NewField("dragg_posting_cache_bytes", "Memory of the posting lists in the cache.", func(w shard.Stats) int64 {
 			return w.CacheBytes
 		}),
+		metrics.NewField("dragg_posting_stripes_bytes", "Memory of the stripes that scans have read.", func(w shard.Stats) int64 {
+			return w.StripeBytes
+		}),
 	)
 	metrics.Counters(s, read,
 		metrics.NewField("dragg_posting_cache_hits_total", "Posting lists read from the cache.", func(w shard.Stats) int64 {

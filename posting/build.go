@@ -355,6 +355,7 @@ func (b *builder) flush(ctx context.Context) error {
 	}
 	for i := range ops {
 		b.s.keySets.add(ops[i].Key)
+		b.s.stripes.markChanged(ops[i].Key)
 		b.s.cache.Evict(ops[i].Key) // a cached list that has newer changes would lack the version that was just written
 	}
 	b.batch = storage.Batch{}

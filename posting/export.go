@@ -266,6 +266,7 @@ func (s *Store) Replace(ctx context.Context, note []byte, fill func(storage.Stag
 	s.cache.Clear()
 	s.keySets.dropAll()
 	s.vectors.dropAll()
+	s.stripes.dropAll()
 	clear(s.mu.retired)
 	return nil
 }

@@ -248,7 +248,7 @@ func listText(t testing.TB, l posting.List, values bool) string {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if facets != nil && !l.HasFacets() || !l.Contains(u) || l.Contains(u+1000) {
+			if facets != nil && !l.HasFacets() || !l.Contains(u) || l.Contains(u^1<<50) {
 				t.Errorf("uid %s: facets %v, contained %v", u, facets, l.Contains(u))
 			}
 			out = append(out, fmt.Sprintf("%016x{%s}", uint64(u), facetText(facets)))

@@ -14,7 +14,8 @@ import (
 
 // Config configures a Store. The zero Config is valid.
 type Config struct {
-	// CacheBytes is the maximum memory of cached lists; default 64 MiB. If it is negative, lists are not cached.
+	// CacheBytes is the maximum memory of cached lists; default 64 MiB. If it is negative, lists are not cached. The stripes of scans take up to half
+	// as much again.
 	CacheBytes int64
 	// VectorBytes is the maximum memory of the vector indexes; default half of CacheBytes.
 	VectorBytes int64
@@ -61,6 +62,7 @@ type Store struct {
 
 	keySets *keySets
 	vectors *vectorIndexes
+	stripes *stripeCache
 
 	plainLists plainLists
 
@@ -78,6 +80,7 @@ func NewStore(engine storage.Engine, cfg Config) *Store {
 	s := &Store{engine: engine, cfg: cfg.withDefaults(), keySets: newKeySets()}
 	s.cache = cache.New(s.cfg.CacheBytes, cacheSource{s})
 	s.vectors = newVectorIndexes(s.cfg.VectorBytes)
+	s.stripes = newStripeCache(max(s.cfg.CacheBytes/2, 0))
 	s.queue = newRollupQueue()
 	s.mu.retired = make(map[graph.Incarnation]bool)
 	s.mu.builds = make(map[graph.Timestamp]int)
@@ -106,10 +109,14 @@ func (s *Store) EvictCopy(inc graph.Incarnation) {
 	s.cache.EvictCopy(inc)
 	s.keySets.dropIncarnation(inc)
 	s.vectors.drop(inc)
+	s.stripes.drop(inc)
 }
 
 // CacheStats returns the number and the size of the cached lists, and the numbers of cache hits and misses.
 func (s *Store) CacheStats() (lists int, bytes, hits, misses int64) { return s.cache.Stats() }
+
+// StripeBytes returns the size of the stripes in memory.
+func (s *Store) StripeBytes() int64 { return s.stripes.size() }
 
 // oldest returns the timestamp below which no reader is open, or 0 if it is unknown.
 func (s *Store) oldest() graph.Timestamp {

@@ -32,6 +32,11 @@ func (v *View) Reset(s *Store, readTs graph.Timestamp, ownChanges *Pending) {
 	*v = View{s: s, ts: min(readTs, mvcc.MaxTimestamp), ownChanges: ownChanges, batch: v.batch}
 }
 
+// Clone returns a view of the same snapshot, which another goroutine may use. It must be closed, too.
+func (v *View) Clone() *View {
+	return &View{s: v.s, ts: v.ts, ownChanges: v.ownChanges, ready: v.ready}
+}
+
 // ReadTs returns the timestamp of the view.
 func (v *View) ReadTs() graph.Timestamp { return v.ts }
 

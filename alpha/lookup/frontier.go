@@ -1,12 +1,15 @@
 package lookup
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
+	"dragg/query/task"
 )
 
 // Posting lists are read together in batches. The first batch has only firstBatch lists, because the caller may need no more.
@@ -16,12 +19,16 @@ const (
 	firstBatch = 32
 )
 
+// largeFrontier is the number of graph nodes from which on their posting lists may be read from stripes.
+const largeFrontier = 1024
+
 // frontier reads the posting lists of graph nodes in order and in batches. A runner may use only one frontier at a time.
 type frontier struct {
 	r       *runner
 	p       Tablet
 	reverse bool
 	nodes   []graph.UID
+	dense   *posting.Rows // nil for a small frontier
 	batch   *posting.Batch
 	from    int // index of the batch's first graph node in the frontier
 	to      int // index after the batch's last graph node in the frontier
@@ -30,11 +37,35 @@ type frontier struct {
 // rows returns a frontier that reads the posting lists of graph nodes: their values or edges, or with reverse the edges that lead to
 // them.
 func (r *runner) rows(p Tablet, reverse bool, nodes []graph.UID) frontier {
-	return frontier{r: r, p: p, reverse: reverse, nodes: nodes}
+	return r.rowsIn(posting.Column{Incarnation: p.Incarnation, Reverse: reverse}, p, nodes)
+}
+
+// rowsOf returns the frontier of a task. Its edges lack their facets unless the task needs them.
+func (r *runner) rowsOf(t *task.Task, p Tablet) frontier {
+	return r.rowsIn(columnOf(t, p), p, t.Frontier)
+}
+
+func columnOf(t *task.Task, p Tablet) posting.Column {
+	return posting.Column{Incarnation: p.Incarnation, Reverse: t.Reverse, OnlyUIDs: p.IsUID() && t.Facets == nil}
+}
+
+func (r *runner) rowsIn(c posting.Column, p Tablet, nodes []graph.UID) frontier {
+	f := frontier{r: r, p: p, reverse: c.Reverse, nodes: nodes}
+	if len(nodes) >= largeFrontier && p.Type != types.Vector { // vectors are too large to read those that are not wanted
+		f.dense = r.view.Rows(c, nodes)
+	}
+	return f
 }
 
 // list returns the posting list of the i-th graph node. i must not decrease between calls.
 func (f *frontier) list(i int) (posting.List, error) {
+	if f.dense != nil {
+		if l, ok, err := f.dense.List(i); err != nil {
+			return posting.List{}, f.failed(i, err)
+		} else if ok {
+			return l, nil
+		}
+	}
 	if i >= f.to {
 		if err := f.loadBatch(i); err != nil {
 			return posting.List{}, f.failed(i, err)
@@ -82,4 +113,26 @@ func (f *frontier) loadBatch(i int) error {
 	var err error
 	f.batch, err = f.r.view.Batch(b, size)
 	return err
+}
+
+// eachRow calls visit for every graph node that has the predicate, in ascending order.
+func (r *runner) eachRow(ctx context.Context, p Tablet, visit func(graph.UID, posting.List) error) error {
+	return r.eachRowAfter(ctx, posting.Column{Incarnation: p.Incarnation}, p, 0, visit)
+}
+
+// eachRowAfter is like eachRow for the graph nodes of a column that are above after.
+func (r *runner) eachRowAfter(
+	ctx context.Context, c posting.Column, p Tablet, after graph.UID, visit func(graph.UID, posting.List) error,
+) error {
+	var visitErr error
+	err := r.view.EachRow(c, after, func(uid graph.UID, l posting.List) error {
+		if visitErr = r.tick.check(ctx); visitErr == nil {
+			visitErr = visit(uid, l)
+		}
+		return visitErr
+	})
+	if visitErr != nil || err == nil {
+		return visitErr
+	}
+	return fmt.Errorf("scan %s: %w", p.Name, err)
 }

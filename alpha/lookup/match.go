@@ -7,7 +7,6 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
-	"dragg/posting/keys"
 	"dragg/posting/record"
 	"dragg/posting/uidset"
 	"dragg/query/task"
@@ -223,32 +222,19 @@ func (r *runner) selected(l posting.List, p Tablet, tags tagSet) (vals []record.
 // testAll tests every graph node that has the predicate.
 func (r *runner) testAll(
 	ctx context.Context, p Tablet, tags tagSet, test func([]record.Posting) (bool, error),
-) (set uidset.Set, err error) {
+) (uidset.Set, error) {
 	var matches []graph.UID
-	prefix := keys.DataPrefix(p.Incarnation)
-	it := r.view.Scan(prefix, keys.PrefixEnd(prefix))
-	defer func() {
-		if e := it.Close(); err == nil && e != nil {
-			err = fmt.Errorf("scan %s: %w", p.Name, e)
-		}
-	}()
-	for it.Next() {
-		if err := r.tick.check(ctx); err != nil {
-			return uidset.Set{}, err
-		}
-		l, err := it.List()
-		if err != nil {
-			return uidset.Set{}, fmt.Errorf("scan %s: %w", p.Name, err)
-		}
+	err := r.eachRow(ctx, p, func(uid graph.UID, l posting.List) error {
 		ok, err := r.testRow(l, p, tags, test)
 		if err != nil {
-			return uidset.Set{}, fmt.Errorf("%s of %s: %w", p.Name, keys.UID(it.Key()), err)
+			return fmt.Errorf("%s of %s: %w", p.Name, uid, err)
 		}
 		if ok {
-			matches = append(matches, keys.UID(it.Key()))
+			matches = append(matches, uid)
 		}
-	}
-	return uidset.FromSorted(matches), nil
+		return nil
+	})
+	return uidset.FromSorted(matches), err
 }
 
 // anyValue returns a test that passes if matches returns true for at least one of the values.

@@ -2,7 +2,6 @@ package lookup
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -211,26 +210,6 @@ func (r *runner) compareList(t *task.Task, p Tablet, s *vectorSearch, uid graph.
 // checkNeighbors returns an error if the neighbors exceed the memory limit of the query.
 func (r *runner) checkNeighbors(t *task.Task, s *vectorSearch) error {
 	return r.checkLimits(t, &task.Result{}, len(s.best)*(task.TargetBytes+task.ValueBytes))
-}
-
-// eachRow calls visit for every graph node that has the predicate, in ascending order.
-func (r *runner) eachRow(ctx context.Context, p Tablet, visit func(graph.UID, posting.List) error) (err error) {
-	prefix := keys.DataPrefix(p.Incarnation)
-	it := r.view.Scan(prefix, keys.PrefixEnd(prefix))
-	defer func() { err = errors.Join(err, it.Close()) }()
-	for it.Next() {
-		if err := r.tick.check(ctx); err != nil {
-			return err
-		}
-		l, err := it.List()
-		if err != nil {
-			return fmt.Errorf("scan %s: %w", p.Name, err)
-		}
-		if err := visit(keys.UID(it.Key()), l); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // vector returns the vector in a posting list, or nil if there is none.

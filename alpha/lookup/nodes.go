@@ -10,6 +10,7 @@ import (
 
 	"dragg/dql"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/uidset"
@@ -43,6 +44,16 @@ func (r *runner) matchHas(ctx context.Context, t *task.Task, p Tablet) (uidset.S
 			return set, err
 		}
 	}
+	if t.Root && t.Page.First <= 0 && p.Type != types.Vector {
+		var all uidset.Builder
+		err := r.eachRowAfter(ctx, columnOf(t, p), p, t.Page.After, func(uid graph.UID, l posting.List) error {
+			if has(l) {
+				all.Add(uid)
+			}
+			return nil
+		})
+		return page(all.Set(), t.Page), err
+	}
 	if t.Root {
 		return r.scanHas(ctx, t, p, p.Lang && !t.Reverse && !tags.anyTag, has)
 	}
@@ -55,7 +66,7 @@ func (r *runner) pick(
 	ctx context.Context, t *task.Task, p Tablet, match func(posting.List) bool,
 ) (uidset.Set, error) {
 	var matches []graph.UID
-	rows := r.rows(p, t.Reverse, t.Frontier)
+	rows := r.rowsOf(t, p)
 	for i, uid := range t.Frontier {
 		if err := r.tick.check(ctx); err != nil {
 			return uidset.Set{}, err

@@ -37,7 +37,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		return task.Result{}, err
 	}
 	bytes := 0 // size of the facets
-	rows := r.rows(p, t.Reverse, t.Frontier)
+	rows := r.rowsOf(t, p)
 	for i, uid := range t.Frontier {
 		if err := r.tick.check(ctx); err != nil {
 			return task.Result{}, err
@@ -71,7 +71,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 // graph nodes, so it stores each target once.
 func (r *runner) readDistinctTargets(ctx context.Context, t *task.Task, p Tablet) (task.Result, error) {
 	var found uidUnion
-	rows := r.rows(p, t.Reverse, t.Frontier)
+	rows := r.rowsOf(t, p)
 	for i := range t.Frontier {
 		if err := r.tick.check(ctx); err != nil {
 			return task.Result{}, err
@@ -283,7 +283,7 @@ func (r *runner) readCounts(ctx context.Context, t *task.Task, p Tablet) (task.R
 	if err != nil {
 		return task.Result{}, err
 	}
-	rows := r.rows(p, t.Reverse, t.Frontier)
+	rows := r.rowsOf(t, p)
 	for i, uid := range t.Frontier {
 		if err := r.tick.check(ctx); err != nil {
 			return task.Result{}, err

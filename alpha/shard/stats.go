@@ -8,6 +8,7 @@ type Stats struct {
 	Building     int   // tablets with an index that is not complete on this replica
 	CacheLists   int   // decoded lists in the cache
 	CacheBytes   int64 // size of the decoded lists
+	StripeBytes  int64 // size of the stripes of scans
 	CacheHits    int64 // reads of a cached list
 	CacheMisses  int64 // reads of a list that was not cached
 }
@@ -16,6 +17,7 @@ type Stats struct {
 func (s *Shard) Stats() Stats {
 	var w Stats
 	w.CacheLists, w.CacheBytes, w.CacheHits, w.CacheMisses = s.store.CacheStats()
+	w.StripeBytes = s.store.StripeBytes()
 	for _, t := range s.State().tablets {
 		if len(t.localDef.Building) > 0 {
 			w.Building++

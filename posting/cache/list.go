@@ -2,6 +2,7 @@ package cache
 
 import (
 	"fmt"
+	"slices"
 
 	"dragg/graph"
 	"dragg/posting/mvcc"
@@ -14,7 +15,11 @@ type List struct {
 	state  *mvcc.State // nil if the list is packed or empty
 	packed packed
 	ts     graph.Timestamp
+	form   listForm // of the bytes in packed; only a Stripe has other forms than formPacked
 }
+
+// ids returns the ids of a list with formIDs.
+func (l List) ids() []graph.UID { return uidsAt(l.packed, len(l.packed)/8) }
 
 // ListOf returns the content of st as of ts.
 func ListOf(st *mvcc.State, ts graph.Timestamp) List { return List{state: st, ts: ts} }
@@ -25,6 +30,10 @@ func (l List) IsZero() bool { return l.state == nil && l.packed == nil }
 // Len returns the number of elements.
 func (l List) Len() int {
 	switch {
+	case l.form == formPayload:
+		return 1
+	case l.form == formIDs:
+		return len(l.packed) / 8
 	case l.packed != nil:
 		return l.packed.len()
 	case l.state != nil:
@@ -36,6 +45,10 @@ func (l List) Len() int {
 // Set returns the ids of the elements.
 func (l List) Set() uidset.Set {
 	switch {
+	case l.form == formPayload:
+		return uidset.FromSorted([]graph.UID{0})
+	case l.form == formIDs:
+		return uidset.FromSorted(l.ids())
 	case l.packed != nil:
 		return l.packed.set()
 	case l.state != nil:
@@ -47,6 +60,13 @@ func (l List) Set() uidset.Set {
 // Find returns the payload of an element and reports whether the list contains it.
 func (l List) Find(id uint64) (payload []byte, ok bool) {
 	switch {
+	case l.form == formPayload && id == 0:
+		return l.packed, true
+	case l.form == formPayload:
+		return nil, false
+	case l.form == formIDs:
+		_, ok = slices.BinarySearch(l.ids(), graph.UID(id))
+		return nil, ok
 	case l.packed != nil:
 		return l.packed.get(id)
 	case l.state != nil:
@@ -58,6 +78,14 @@ func (l List) Find(id uint64) (payload []byte, ok bool) {
 // Each visits the elements in order, with their payloads.
 func (l List) Each(fn func(record.Element) bool) {
 	switch {
+	case l.form == formPayload:
+		fn(record.Element{Payload: l.packed})
+	case l.form == formIDs:
+		for _, u := range l.ids() {
+			if !fn(record.Element{ID: uint64(u)}) {
+				return
+			}
+		}
 	case l.packed != nil:
 		l.packed.each(fn)
 	case l.state != nil:
@@ -68,6 +96,8 @@ func (l List) Each(fn func(record.Element) bool) {
 // HasPayloads reports whether an element may have a payload.
 func (l List) HasPayloads() bool {
 	switch {
+	case l.form != formPacked:
+		return l.form == formPayload
 	case l.packed != nil:
 		return l.packed.payloadForm() != record.PayloadsNone
 	case l.state != nil:
@@ -76,7 +106,7 @@ func (l List) HasPayloads() bool {
 	return false
 }
 
-// StateBefore returns the state of the list, or nil if it contains changes at or above ts.
+// StateBefore returns the state of the list, or nil if it contains changes at or above ts. The list must come from a Cache.
 func (l List) StateBefore(ts graph.Timestamp) *mvcc.State {
 	switch {
 	case l.packed != nil:
@@ -123,6 +153,16 @@ func (c *Cache) Get(key []byte, ts graph.Timestamp) (l List, hit bool, err error
 	}
 	l, err = c.read(key, ts)
 	return l, false, err
+}
+
+// Has reports whether the cache holds a version of the list of key. This does not count as a use.
+func (c *Cache) Has(key []byte) bool {
+	h := c.hash(key)
+	sh := c.shardOf(h)
+	sh.mu.RLock()
+	defer sh.mu.RUnlock()
+	p, e := sh.find(h, key)
+	return p != nil || e != nil
 }
 
 // read returns the list of key from the source.
