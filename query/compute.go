@@ -64,6 +64,9 @@ func (l *level) compute(r *execution) error {
 		if l.parent.parent == nil {
 			n = len(l.parent.rows.targets)
 		}
+		if l.parent.counts != nil {
+			n = int(l.parent.counts[0])
+		}
 		v := &Var{Constant: types.OfInt(int64(n)), IsConstant: true}
 		return l.block.define(l.VarName, l.parent, v, nil)
 	case dql.ValField:
@@ -123,13 +126,14 @@ func (l *level) computeAggregate(r *execution) error {
 	v, loc := r.findVariable(l.block, l.Field.ValVar)
 	agg := arith.Aggregate{Op: l.Field.Agg}
 	if l.parent.isEmptyBlock() {
-		for _, x := range v.Values {
-			agg.Add(x)
-		}
+		agg.AddAll(v.Values)
 		if v.IsConstant {
 			agg.Add(v.Constant)
 		}
 		x, ok := agg.Value()
+		if v.totals != nil {
+			x, ok = v.totals.Aggregate(agg.Op)
+		}
 		if ok {
 			l.setOne(x)
 		}

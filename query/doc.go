@@ -31,6 +31,8 @@
 // When a block has no pending tasks, its formulas and aggregates are computed, @cascade removes incomplete graph nodes, and its
 // variables become visible to other blocks. After all blocks are done, their levels are converted to [output.Data].
 //
+// Counts of a root, totals of a variable and the sizes of groups are computed by the tablets; see summary.go.
+//
 // Invariants: frontiers are in ascending order without duplicates, rows.index refers to rows.uids, and continuations do not
 // block.
 //

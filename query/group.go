@@ -29,7 +29,8 @@ type grouping struct {
 // groupBucket is one group: the values of its keys, and its graph nodes as indexes into the frontier.
 type groupBucket struct {
 	keys  []types.Value
-	nodes []uint32
+	size  int
+	nodes []uint32 // nil if only the size is needed
 }
 
 // fetchGroups fetches the keys and the aggregated values of a level, and builds the groups (docs/dql-facts.md, facts 68 to 71).
@@ -47,6 +48,9 @@ func (r *execution) fetchGroups(l *level) error {
 			t.Kind = task.Edges
 		}
 		tasks = append(tasks, t)
+	}
+	if l.CountsGroups() && l.rows.len() == 1 && len(l.rows.targets) == len(src) {
+		return r.countGroups(l, tasks[0])
 	}
 	var bodies []int // index of the task of each child, or -1
 	for _, c := range l.Node.Children {
@@ -161,12 +165,17 @@ func (g *grouping) fillBuckets(r *execution, nodes []uint32) ([]*groupBucket, er
 	if err := r.reserveMemory(d.bytes); err != nil {
 		return nil, err
 	}
-	list := d.list
+	sortBuckets(r, d.list)
+	return d.list, r.canceledError()
+}
+
+// sortBuckets sorts groups by size and then by their keys.
+func sortBuckets(r *execution, list []*groupBucket) {
 	slices.SortStableFunc(list, func(a, b *groupBucket) int {
 		if r.isCanceled() {
 			return 0
 		}
-		if c := cmp.Compare(len(a.nodes), len(b.nodes)); c != 0 {
+		if c := cmp.Compare(a.size, b.size); c != 0 {
 			return c
 		}
 		for i := range a.keys {
@@ -176,7 +185,6 @@ func (g *grouping) fillBuckets(r *execution, nodes []uint32) ([]*groupBucket, er
 		}
 		return 0
 	})
-	return list, r.canceledError()
 }
 
 // groupBuilder builds groups.
@@ -245,7 +253,7 @@ func (d *groupBuilder) newGroup(keys []types.Value) *groupBucket {
 
 // add adds a graph node to a group.
 func (d *groupBuilder) add(b *groupBucket, node uint32) error {
-	b.nodes = append(b.nodes, node)
+	b.nodes, b.size = append(b.nodes, node), b.size+1
 	d.bytes += memberBytes
 	return d.reservePeriodically()
 }
@@ -292,7 +300,7 @@ func (g *grouping) outputGroup(b *groupBucket) output.Group {
 func (g *grouping) fieldValue(i int, b *groupBucket) (types.Value, bool) {
 	c := g.level.Node.Children[i]
 	if c.Kind == dql.CountUIDField {
-		return types.OfInt(int64(len(b.nodes))), true
+		return types.OfInt(int64(b.size)), true
 	}
 	res := g.columns[i]
 	if res == nil {

@@ -22,6 +22,7 @@ type level struct {
 	rows rows
 	// values contains the values of a value field, a computed field or checkpwd.
 	values values
+	// counts contains the counts of a count field. For a root that is only counted, it has one element, and rows is empty.
 	counts []int64
 	groups groups
 	// fetched reports whether the field was requested. Fields of unknown predicates never are.
@@ -87,6 +88,9 @@ func (r *execution) startBlock(b *blockExecution) error {
 	t := task.Task{
 		Kind: task.Match, Root: true, Predicate: b.Fn.Pred, Reverse: b.Fn.Reverse, Langs: b.Fn.Langs,
 		Func: b.Fn.TaskFunc(texts, nil),
+	}
+	if b.CountsOnly() {
+		return r.countRoot(l, t)
 	}
 	paged := l.Filter == nil && len(l.Order) == 0 && l.Cascade == nil
 	if paged {
@@ -336,7 +340,11 @@ func valuesTask(n *plan.Node) task.Task {
 
 func (r *execution) fetchValues(c *level, src []graph.UID) error {
 	t := valuesTask(c.Node)
-	t.Frontier = src
+	if t.Frontier = src; c.VarName != "" && r.opts.OnlyOutput {
+		if t.Summary = r.plan.TotalsOf(c.VarName); t.Summary != 0 {
+			return r.fetchTotals(c, t)
+		}
+	}
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.fetched = true
 		c.values = values{

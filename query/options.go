@@ -4,6 +4,8 @@ package query
 type Options struct {
 	// Profile enables Result.Profile.
 	Profile bool
+	// OnlyOutput reports that the caller does not read Result.Vars. A variable may then lack its values, if only their totals are needed.
+	OnlyOutput bool
 	// Distributed reports that the runner calls other nodes. The query then takes care to need few calls.
 	Distributed bool
 	// MemoryBytes is the maximum memory of the uids, values and facets of a query. Default 512 MiB.

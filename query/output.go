@@ -131,7 +131,7 @@ func (l *level) outputField(n *output.Field, alloc *fieldMemory) bool {
 		n.Kind = output.UID
 		return true
 	case dql.CountUIDField:
-		n.Kind = output.CountUID
+		n.Kind, n.Counts = output.CountUID, l.parent.counts
 		return true
 	case dql.CountField:
 		n.Kind, n.Counts = output.Count, l.counts

@@ -7,6 +7,7 @@ import (
 	"dragg/graph/types"
 	"dragg/query/output"
 	"dragg/query/plan"
+	"dragg/query/task"
 )
 
 // Result is the result of an execution.
@@ -81,6 +82,8 @@ type Var struct {
 	Constant   types.Value
 	IsConstant bool
 
+	// totals replaces UIDs and Values if they are only aggregated; see Options.OnlyOutput.
+	totals *task.Summarizer
 	// names contains the values of graph nodes with several values, for expand(val(x)).
 	names []types.Value
 	// path contains the UIDs in the order of the path, for the variable of a shortest block (docs/dql-facts.md, fact 79). For a

@@ -176,7 +176,7 @@ func (s *scheduler) checkResult(t *task.Task, res *task.Result) error {
 	elements := 0
 	switch t.Kind {
 	case task.Edges, task.Values:
-		if res.Offsets == nil && (t.Optional || t.Distinct && len(res.Counts) == 1) {
+		if res.Offsets == nil && (t.Optional || t.Distinct && len(res.Counts) == 1 || res.IsSummaryOf(t)) {
 			break
 		}
 		elements = max(len(res.Targets), len(res.Values))
@@ -196,11 +196,7 @@ func (s *scheduler) checkResult(t *task.Task, res *task.Result) error {
 		}
 	}
 	if t.Kind == task.Edges {
-		n := len(res.Targets)
-		if res.Offsets == nil && len(res.Counts) == 1 {
-			n = int(res.Counts[0])
-		}
-		if err := s.countEdges(n); err != nil {
+		if err := s.countEdges(res.EdgeCount()); err != nil {
 			return err
 		}
 	}

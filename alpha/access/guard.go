@@ -48,6 +48,8 @@ func (g *Guard) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 	for i := range batch {
 		if t := &batch[i]; t.Predicate == typePredicate && t.Kind == task.Match {
 			t.Func.Args = visibleTypes(t.Func.Args)
+		} else if t.Predicate == typePredicate {
+			t.Summary = 0 // hideTypes needs the rows
 		}
 	}
 	results, err := g.Runner.Run(ctx, readTs, batch)

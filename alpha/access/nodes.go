@@ -174,6 +174,7 @@ func (n *Nodes) replaceLimits() task.Limits {
 // prepare returns the task to send to the underlying runner in place of t.
 func (n *Nodes) prepare(t *task.Task) task.Task {
 	conditionTask := *t
+	conditionTask.Summary = 0 // it would include hidden graph nodes
 	conditionTask.Limits, conditionTask.Func.UIDs = n.replaceLimits(), n.visible(t.Func.UIDs)
 	if visible := n.visible(t.Frontier); len(visible) < len(t.Frontier) {
 		conditionTask.Frontier = slices.Compact(append([]graph.UID{absent}, visible...)) // a query can name uid 0, too
@@ -304,6 +305,7 @@ const (
 // search executes a task of kind Match with Root. It reads pages of matching graph nodes until it has enough visible ones.
 func (n *Nodes) search(ctx context.Context, readTs graph.Timestamp, t *task.Task) (uidset.Set, error) {
 	conditionTask, countsEdges, wanted := *t, n.dependsOnEdges(t), 0
+	conditionTask.Summary = 0 // it would include hidden graph nodes
 	conditionTask.Limits, conditionTask.TopN, conditionTask.Page = n.replaceLimits(), task.TopN{}, dql.Page{After: t.Page.After}
 	if t.Page.First > 0 {
 		wanted = min(t.Page.First, maxPage) + min(t.Page.Offset, maxPage)

@@ -55,7 +55,7 @@ func Run(ctx context.Context, m *Scratch, view *posting.View, tablets Tablets, b
 		if err != nil {
 			return nil, err
 		}
-		res.Lists, res.CacheHits = view.Lists()-lists, view.CacheHits()-hits
+		res.Lists, res.CacheHits = res.Lists+view.Lists()-lists, res.CacheHits+view.CacheHits()-hits
 		r.countResult(t, &res)
 		results[i] = res
 	}
@@ -76,12 +76,8 @@ type runner struct {
 
 // countResult adds the size of a result to returnedEdges and returnedBytes.
 func (r *runner) countResult(t *task.Task, res *task.Result) {
-	switch {
-	case t.Kind != task.Edges:
-	case res.Offsets == nil && len(res.Counts) == 1:
-		r.returnedEdges += int(res.Counts[0])
-	default:
-		r.returnedEdges += len(res.Targets)
+	if t.Kind == task.Edges {
+		r.returnedEdges += res.EdgeCount()
 	}
 	if t.Limits.Bytes.Limit > 0 {
 		r.returnedBytes += res.Bytes()
@@ -98,6 +94,9 @@ func (r *runner) checkLimits(t *task.Task, res *task.Result, bytes int) error {
 }
 
 func (r *runner) run(ctx context.Context, t *task.Task, p Tablet) (task.Result, error) {
+	if t.Summary != 0 {
+		return r.summarize(ctx, t, p)
+	}
 	if t.Reverse {
 		if err := p.checkReverse(); err != nil {
 			if t.Optional {

@@ -72,6 +72,12 @@ func addReads(out *task.Result, parts []task.Result) {
 // divide returns the tasks on the parts, and the function that merges their results.
 func (d *divider) divide(ctx context.Context, t *task.Task, parts []shard.Part) ([]task.Task, merger, error) {
 	switch {
+	case t.Summary == task.Size && t.Reverse: // several parts can find the same graph node
+		complete := *t
+		complete.Summary = 0
+		return d.divide(ctx, &complete, parts)
+	case t.Summary != 0:
+		return divideSummary(t, parts)
 	case t.Kind == task.Match && t.Func.Count && t.Reverse:
 		return d.divideReverseCount(t, parts)
 	case t.Kind == task.Nearest && t.Search.Vector == nil:
@@ -98,6 +104,23 @@ func (d *divider) divide(ctx context.Context, t *task.Task, parts []shard.Part) 
 	}
 	return byFrontier(t, parts), func(_ context.Context, results []task.Result) (task.Result, error) {
 		return mergeConsecutive(results), nil
+	}, nil
+}
+
+// divideSummary divides a task whose parts each summarize their own graph nodes.
+func divideSummary(t *task.Task, parts []shard.Part) ([]task.Task, merger, error) {
+	all := onAll(t, parts)
+	if !t.Root && !t.Reverse {
+		all = byFrontier(t, parts)
+	}
+	return all, func(_ context.Context, results []task.Result) (task.Result, error) {
+		s := task.NewSummarizer(t)
+		for i := range results {
+			s.Add(&results[i])
+		}
+		sum := s.Result()
+		sum.Lists, sum.CacheHits = 0, 0 // Run adds those of the parts
+		return sum, nil
 	}, nil
 }
 

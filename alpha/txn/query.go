@@ -134,6 +134,7 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 	}
 	opts := r.limits.queryOptions(r.running.Memory)
 	opts.Profile = r.opts.Profile || r.exec.limits.SlowQuery > 0 || r.opts.forwarded != nil && r.opts.forwarded.SlowQueryNs > 0
+	opts.OnlyOutput = len(r.quads) == 0
 	opts.Distributed = !r.exec.shard.State().ServesAll(r.start.Ts) && r.opts.forwarded == nil
 	if r.opts.Program != nil {
 		opts.MaxSortedRows = unlimitedRows

@@ -31,7 +31,7 @@ func EncodeTasks(batch []task.Task) []*pb.Task {
 			Frontier: frontier, Root: t.Root, Langs: t.Langs,
 			First: int64(t.Page.First), Offset: int64(t.Page.Offset), After: uint64(t.Page.After),
 			TopN: fromTopN(t.TopN), Optional: t.Optional, Distinct: t.Distinct, IsPart: t.IsPart, CountsWords: t.CountsWords,
-			Edges: edgeQuota, Bytes: byteQuota,
+			Edges: edgeQuota, Bytes: byteQuota, Summary: uint32(t.Summary),
 		}
 		if f := &t.Func; f.Name != "" || f.Count || len(f.Args)+len(f.UIDs) > 0 {
 			out[i].Func = &pb.TaskFunc{Name: string(f.Name), Args: f.Args, Count: f.Count, Uids: fromUIDs(f.UIDs)}
@@ -116,10 +116,13 @@ func toTask(m *pb.Task) (task.Task, error) {
 		Page:      dql.Page{First: int(m.GetFirst()), Offset: int(m.GetOffset()), After: graph.UID(m.GetAfter())},
 		TopN:      task.TopN{N: int(m.GetTopN().GetN()), Desc: m.GetTopN().GetDesc(), ByUID: m.GetTopN().GetByUid()},
 		Optional:  m.GetOptional(), Distinct: m.GetDistinct(), IsPart: m.GetIsPart(), CountsWords: m.GetCountsWords(),
-		Limits: task.Limits{Edges: toQuota(m.GetEdges()), Bytes: toQuota(m.GetBytes())},
+		Limits: task.Limits{Edges: toQuota(m.GetEdges()), Bytes: toQuota(m.GetBytes())}, Summary: task.Summary(m.GetSummary()),
 	}
 	if m.GetKind() < uint32(task.Edges) || m.GetKind() > uint32(task.Search) {
 		return t, fault.New(fault.Invalid, "task has unknown kind %d", m.GetKind())
+	}
+	if s := m.GetSummary(); s > uint32(task.Size) && s != uint32(task.Groups) {
+		t.Summary = 0 // a runner may ignore the summaries that it does not know
 	}
 	for lang, f := range m.GetFrequencies() {
 		if t.Frequencies == nil {

@@ -9195,6 +9195,7 @@ type Task struct {
 	IsPart        bool                        `protobuf:"varint,19,opt,name=is_part,json=isPart,proto3" json:"is_part,omitempty"`
 	CountsWords   bool                        `protobuf:"varint,20,opt,name=counts_words,json=countsWords,proto3" json:"counts_words,omitempty"`
 	Frequencies   map[string]*TextFrequencies `protobuf:"bytes,21,rep,name=frequencies,proto3" json:"frequencies,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Summary       uint32                      `protobuf:"varint,22,opt,name=summary,proto3" json:"summary,omitempty"` // version 0.1 ignores it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9374,6 +9375,13 @@ func (x *Task) GetFrequencies() map[string]*TextFrequencies {
 		return x.Frequencies
 	}
 	return nil
+}
+
+func (x *Task) GetSummary() uint32 {
+	if x != nil {
+		return x.Summary
+	}
+	return 0
 }
 
 // TextFrequencies is the encoding of one language of task.Frequencies.
@@ -12179,7 +12187,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\afailure\x18\t \x01(\tR\afailure\x12#\n" +
 	"\rfailure_class\x18\n" +
 	" \x01(\rR\ffailureClass\x12\x1c\n" +
-	"\tretryable\x18\v \x01(\bR\tretryable\"\xfd\x05\n" +
+	"\tretryable\x18\v \x01(\bR\tretryable\"\x97\x06\n" +
 	"\x04Task\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -12202,7 +12210,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06search\x18\x12 \x01(\v2\x13.dragg.VectorSearchR\x06search\x12\x17\n" +
 	"\ais_part\x18\x13 \x01(\bR\x06isPart\x12!\n" +
 	"\fcounts_words\x18\x14 \x01(\bR\vcountsWords\x12>\n" +
-	"\vfrequencies\x18\x15 \x03(\v2\x1c.dragg.Task.FrequenciesEntryR\vfrequencies\x1aV\n" +
+	"\vfrequencies\x18\x15 \x03(\v2\x1c.dragg.Task.FrequenciesEntryR\vfrequencies\x12\x18\n" +
+	"\asummary\x18\x16 \x01(\rR\asummary\x1aV\n" +
 	"\x10FrequenciesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12,\n" +
 	"\x05value\x18\x02 \x01(\v2\x16.dragg.TextFrequenciesR\x05value:\x028\x01\")\n" +

@@ -28,6 +28,29 @@ func (a *Aggregate) Add(v types.Value) {
 	}
 }
 
+// AddAll adds values, like Add for each of them.
+func (a *Aggregate) AddAll(values []types.Value) {
+	add := a.addSum
+	if a.Op == "min" || a.Op == "max" {
+		add = a.addExtreme
+	}
+	for _, v := range values {
+		add(v)
+	}
+}
+
+// Partial returns the sum or extreme of the values so far, and their number.
+func (a *Aggregate) Partial() (v types.Value, n int64) { return a.value, a.n }
+
+// AddPartial adds the values of another aggregate with the same Op, given the results of its method Partial.
+func (a *Aggregate) AddPartial(v types.Value, n int64) {
+	if before := a.n; n > 0 {
+		if a.Add(v); a.n > before {
+			a.n = before + n
+		}
+	}
+}
+
 // addExtreme keeps the first of several vectors, because they have no order.
 func (a *Aggregate) addExtreme(v types.Value) {
 	if !types.Comparable(v.Type()) && v.Type() != types.Vector {

@@ -45,7 +45,7 @@ const (
 	Scalar                   // Offsets, Values, Langs, Facets
 	Count                    // Counts
 	UID                      // none: the uid of the object itself
-	CountUID                 // none: the length of the enclosing Edge's row
+	CountUID                 // the length of the enclosing Edge's row, or Counts if a root was only counted
 	Groups                   // Groups
 )
 

@@ -138,10 +138,14 @@ func (e *encoder) countObjects(n *Field, row int, normalize bool) {
 			continue
 		}
 		from, to := n.row(row)
+		count := int64(to - from)
+		if c.Counts != nil {
+			count = c.Counts[row]
+		}
 		e.sep()
 		e.byte('{')
 		e.key(c.Key)
-		e.buf = strconv.AppendInt(e.buf, int64(to-from), 10)
+		e.buf = strconv.AppendInt(e.buf, count, 10)
 		e.byte('}')
 	}
 }

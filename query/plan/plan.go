@@ -20,7 +20,8 @@ type Plan struct {
 	SchemaQuery       *dql.SchemaQuery
 	Searches          []*dql.Func // calls of search in the document
 	unknownPredicates []string
-	memory            *Memory // nil after Release
+	totals            map[string]task.Summary // see TotalsOf
+	memory            *Memory                 // nil after Release
 }
 
 // UnknownPredicates returns the predicates of the document that do not exist, in the order of the document. Their names may be
@@ -176,6 +177,7 @@ func Build(doc *dql.Document, snapshot schema.Snapshot) (*Plan, error) {
 	if err := p.schedule(); err != nil {
 		return nil, err
 	}
+	p.markTotals()
 	return p, nil
 }
 

@@ -67,6 +67,8 @@ type Task struct {
 	// Distinct permits the runner to return the result of Edges without rows. Offsets is then nil, Targets contains the distinct
 	// targets in ascending order, and Counts contains the number of edges.
 	Distinct bool
+	// Summary permits the runner to return only a summary of the result. A runner that changes results must not pass it on.
+	Summary Summary
 	// IsPart is set if the predicate is split, and Predicate is the name of one of its parts. Only the runner that divides tasks sets it.
 	IsPart bool
 	// A Search on a part needs the frequencies of the whole predicate for its scores. With CountsWords, it only returns those of the
@@ -92,7 +94,7 @@ func SameField(a, b *Task) bool {
 }
 
 func (t *Task) readsField() bool {
-	return t.Kind <= Counts && t.Func.Name == "" && t.TopN == TopN{} && !t.Optional && !t.IsPart
+	return t.Kind <= Counts && t.Func.Name == "" && t.TopN == TopN{} && !t.Optional && !t.IsPart && t.Summary == 0
 }
 
 // IsRanking reports whether t is a ranking: a search for the graph nodes with the nearest vectors or the best texts.

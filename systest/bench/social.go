@@ -12,6 +12,8 @@ import (
 // Social is a synthetic network of people, cities and messages. The same size always gives the same graph.
 type Social struct {
 	People int
+	// Typed adds the types Person and Message, and a score to each message.
+	Typed bool
 }
 
 // Numbers of different names, cities and words.
@@ -39,6 +41,9 @@ posted: datetime @index(year) .
 author: uid @reverse @count .
 `
 
+// TypedSchema is SocialSchema for a Typed network.
+const TypedSchema = SocialSchema + "score: int .\n"
+
 // FirstName returns the i-th first name. All first names are equally frequent.
 func FirstName(i int) string { return word(i % firstNames) }
 
@@ -61,7 +66,7 @@ func word(n int) string {
 	return string(append(text, 'k'))
 }
 
-// Write writes the network as N-Quads, about 22 per person.
+// Write writes the network as N-Quads, about 22 per person, or 27 if it is Typed.
 func (s Social) Write(to io.Writer) error {
 	w := bufio.NewWriter(to)
 	rnd := rand.New(rand.NewPCG(uint64(s.People), 0))
@@ -86,6 +91,9 @@ func (s Social) Write(to io.Writer) error {
 				w.WriteString(Word(int(words.Uint64())) + " ")
 			}
 			fmt.Fprintf(w, "\" .\n_:m%d.%d <author> _:p%d .\n_:m%d.%d <posted> \"%s\" .\n", i, m, i, i, m, date(rnd, 2005, 20))
+			if s.Typed {
+				fmt.Fprintf(w, "_:m%d.%d <dgraph.type> \"Message\" .\n_:m%d.%d <score> \"%d\" .\n", i, m, i, m, (i*7919+m*104729)%1000)
+			}
 		}
 	}
 	return w.Flush()
@@ -105,6 +113,9 @@ func (s Social) person(w io.Writer, rnd *rand.Rand, i, city int) {
 		fmt.Fprintf(w, "_:p%d <%s> %q .\n", i, f[0], f[1])
 	}
 	fmt.Fprintf(w, "_:p%d <city> _:c%d .\n", i, city)
+	if s.Typed {
+		fmt.Fprintf(w, "_:p%d <dgraph.type> \"Person\" .\n", i)
+	}
 }
 
 // date returns a random date in the given number of years, which begin with the year from.
