@@ -153,6 +153,11 @@ func (b *Bridge) doubtReleased() {
 			if r.IsDeletion || r.OldKey != "" {
 				b.doubtAllActions(t)
 			}
+			for _, l := range t.links {
+				if r.OldKey != "" { // the node may have lost its own edges, and have got those of the row whose key it has taken
+					d.reload(l.from.table.Name, b.state.ownRows)
+				}
+			}
 		}
 	}
 	if len(b.aside.released) > 0 {

@@ -99,6 +99,7 @@ func TestCases(t *testing.T) {
 			{name: "keys", tables: keyTables, run: testKeys},
 			{name: "inheritance", tables: inheritanceTables, run: testInheritance},
 			{name: "moves", tables: moveTables, run: testMoves},
+			{name: "taken", tables: takenTables, run: testTakenKey},
 			{name: "arrays", tables: arrayTables, run: testArrays},
 			{name: "unstorable", tables: unstorableTables, run: testUnstorable},
 			{name: "migration", tables: migrationTables, run: testMigration},
@@ -396,6 +397,26 @@ func testMoves(s *shop) {
 		s.Mutate(node, fmt.Sprintf("uid(p) <p.at> %q .\nuid(p) <p.n> \"%d.51\" .", at[0], i), "")
 		s.Await(`{ q(func: type(p)) { p.key p.n note } }`, fmt.Sprintf(`{"q":[{"p.key":"%s,1","p.n":%d.5,"note":"kept"}]}`, at[1], i))
 	}
+}
+
+const takenTables = `CREATE TABLE a (id int PRIMARY KEY); CREATE TABLE b (id int PRIMARY KEY);
+	CREATE TABLE j (b int REFERENCES b, a int REFERENCES a, PRIMARY KEY (b, a));
+	INSERT INTO a VALUES (1), (2); INSERT INTO b VALUES (1), (2), (3); INSERT INTO j VALUES (1, 1), (2, 2)`
+
+// While the new key of a node is set aside, the node receives the edges of the row that still has this key. They must not end with it.
+func testTakenKey(s *shop) {
+	s.Start()
+	node := func(id int) string { return fmt.Sprintf("n as var(func: eq(a.id, %d))", id) }
+	s.Mutate(node(1), "", "uid(n) * * .")
+	s.AwaitSetAside("a 1 database")
+	s.Mutate(node(2), `uid(n) <a.id> "1" .`, "")
+	s.AwaitSetAside("a 1 database", "a 1 database")
+	s.db.Exec("INSERT INTO j VALUES (3, 1)")
+	s.Await(`{ q(func: eq(b.id, 3)) @filter(has(j) OR has(~j)) { b.id } }`, `{"q":[{"b.id":3}]}`)
+	s.Mutate(node(1), "", "uid(n) * * .")
+	s.AwaitSetAside("a 1 database", "a 2 database")
+	s.Mutate("", "_:m <dgraph.type> \"a\" .\n_:m <a.id> \"1\" .\n_:n <dgraph.type> \"a\" .\n_:n <a.id> \"2\" .", "")
+	s.AwaitSetAside()
 }
 
 const partitionTables = `CREATE TABLE p (id int PRIMARY KEY, a int, b int) PARTITION BY RANGE (id);
