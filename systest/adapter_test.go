@@ -61,20 +61,33 @@ type adapterTest struct {
 	log     bytes.Buffer
 }
 
-func newAdapterTest(t testing.TB, other otherDatabase, statements string) *adapterTest {
+// newAdapterGraph returns a test with only the graph.
+func newAdapterGraph(t testing.TB) *adapterTest {
 	t.Helper()
 	ctx := guarded(t)
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := &adapterTest{TB: t, ctx: ctx, db: &Dragg{Bin: bin, Data: t.TempDir()}, shop: other}
+	a := &adapterTest{TB: t, ctx: ctx, db: &Dragg{Bin: bin, Data: t.TempDir()}}
 	if err := a.db.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = a.db.Kill() })
 	a.client = connect(t, a.db)
 	a.mapping = filepath.Join(t.TempDir(), "shop.yaml")
+	t.Cleanup(func() {
+		if mapping, _ := os.ReadFile(a.mapping); t.Failed() {
+			t.Logf("mapping:\n%s\nadapter:\n%s", mapping, a.log.String())
+		}
+	})
+	return a
+}
+
+func newAdapterTest(t testing.TB, other otherDatabase, statements string) *adapterTest {
+	t.Helper()
+	a := newAdapterGraph(t)
+	a.shop = other
 	a.shop.Exec(statements)
 	out, err := runDragg(t, "adapter", "init", a.shop.Address(), "--name", "shop")
 	if err != nil {
@@ -83,11 +96,6 @@ func newAdapterTest(t testing.TB, other otherDatabase, statements string) *adapt
 	if err := os.WriteFile(a.mapping, []byte(out), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Logf("mapping:\n%s\nadapter:\n%s", out, a.log.String())
-		}
-	})
 	a.start()
 	return a
 }
