@@ -170,8 +170,10 @@ type Func struct {
 	Var     string // OnVal, OnLen
 	// Args contains the arguments after the subject. The elements of a list [a, b] are separate arguments.
 	Args []Arg
-	// Options contains the named arguments of similar_to or nearest, in the order of the text.
+	// Options contains the named arguments with a literal, such as those of similar_to, in the order of the text.
 	Options []Option
+	// Algorithm is set for a graph algorithm, such as pagerank.
+	Algorithm *Algorithm
 }
 
 // ArgKind is the kind of an Arg.
@@ -225,6 +227,9 @@ type Cascade struct{ Names []string }
 type GroupKey struct {
 	Alias string
 	Attr  Attr
+	// Var is the variable of the key val(x), and IsScore is set for the key score(). Attr is empty for both.
+	Var     string
+	IsScore bool
 }
 
 // Recurse is @recurse(depth: n, loop: bool). Depth 0 means that the recursion ends when it finds no new graph nodes.

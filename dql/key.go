@@ -34,6 +34,19 @@ func (f *Field) Key() string {
 	return f.Attr.tagged()
 }
 
+// Key returns the key in a result: the alias or, without one, the requested expression.
+func (k *GroupKey) Key() string {
+	switch {
+	case k.Alias != "":
+		return k.Alias
+	case k.IsScore:
+		return Score
+	case k.Var != "":
+		return "val(" + k.Var + ")"
+	}
+	return k.Attr.Key()
+}
+
 func (e *Expand) key() string {
 	switch {
 	case e.All:

@@ -123,20 +123,32 @@ func (p *parser) parseGroupBy(t *token) ([]GroupKey, error) {
 			k.Alias = p.next().text
 			p.i++
 		}
-		a, err := p.attr()
-		if err != nil {
+		if err := p.parseGroupKey(&k); err != nil {
 			return nil, err
 		}
 		if err := p.countArg(); err != nil {
 			return nil, err
 		}
-		k.Attr = a
 		keys = append(keys, k)
 	}
 	if comma {
 		return nil, p.failAt(t, "Expected a predicate: Unnecessary comma in groupby()")
 	}
 	return keys, nil
+}
+
+// parseGroupKey parses a predicate, val(x) or score().
+func (p *parser) parseGroupKey(k *GroupKey) (err error) {
+	switch isCall := p.peekAt(1).is("("); {
+	case isCall && p.acceptWord("val"):
+		k.Var, err = p.bracketVar()
+	case isCall && p.acceptWord(Score):
+		p.i++
+		k.IsScore, err = true, p.expect(")")
+	default:
+		k.Attr, err = p.attr()
+	}
+	return err
 }
 
 // parseRecurse parses (depth: n, loop: b).

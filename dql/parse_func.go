@@ -28,7 +28,7 @@ func functionArity(name string) (a arity, ok bool) {
 	case "type", "uid", Fuse:
 		return arity{0, unbounded}, true
 	}
-	return arity{}, false
+	return arity{0, unbounded}, isAlgorithm(name)
 }
 
 // isListFunction reports whether an argument in brackets is a list of arguments. For the other functions, it is a single shape.
@@ -63,6 +63,9 @@ func (p *parser) parseFunction(root bool) (*Func, error) {
 		return nil, p.failAt(t, "Function name: checkpwd is not valid here: request it as a field")
 	}
 	if _, ok := functionArity(f.Name); !ok {
+		if name := algorithmKnownAs(f.Name); name != "" {
+			return nil, p.failAt(t, "Invalid function name. Function name: %s is not valid: this algorithm is called %s", t.text, name)
+		}
 		return nil, p.failAt(t, "Invalid function name. Function name: %s is not valid", t.text)
 	}
 	if root && f.Name == "uid_in" {
@@ -71,6 +74,9 @@ func (p *parser) parseFunction(root bool) (*Func, error) {
 	if !root && f.IsRanking() {
 		return nil, p.failAt(t, "%s is only possible at the root of a block. Write x as var(func: %s(...)), and then @filter(uid(x))",
 			f.Name, f.Name)
+	}
+	if isAlgorithm(f.Name) {
+		return f, p.parseAlgorithm(f, t)
 	}
 	p.omitted.isInEquality = f.Name == "eq" || f.Name == "uid"
 	defer func() { p.omitted.isInEquality = false }()

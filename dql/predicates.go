@@ -53,6 +53,11 @@ func (v predicateVisitor) function(f *Func) {
 	case f == nil:
 	case f.Name == "type":
 		v(typePredicate)
+	case f.Algorithm != nil:
+		for _, attr := range f.Algorithm.Edges {
+			v(attr.Name)
+		}
+		v.function(f.Algorithm.Nodes)
 	default:
 		v(f.Attr.Name)
 	}

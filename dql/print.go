@@ -222,6 +222,9 @@ func isBare(s string) bool {
 }
 
 func (f *Func) appendText(dst []byte) []byte {
+	if f.Algorithm != nil {
+		return f.appendAlgorithm(dst)
+	}
 	dst = append(append(dst, f.Name...), '(')
 	start := len(dst)
 	switch f.Subject {
@@ -242,10 +245,15 @@ func (f *Func) appendText(dst []byte) []byte {
 		}
 		dst = a.appendText(dst)
 	}
+	return append(f.appendOptions(dst, start), ')')
+}
+
+// appendOptions appends the named arguments. start is the index at which the arguments begin.
+func (f *Func) appendOptions(dst []byte, start int) []byte {
 	for _, o := range f.Options {
 		dst = appendQuoted(append(append(appendSep(dst, start), o.Name...), ": "...), o.Text)
 	}
-	return append(dst, ')')
+	return dst
 }
 
 // appendText appends the filter. top means that a list of operands needs no parentheses.
@@ -304,7 +312,14 @@ func appendGroupBy(dst []byte, keys []GroupKey) []byte {
 		if k.Alias != "" {
 			dst = append(append(dst, k.Alias...), ": "...)
 		}
-		dst = k.Attr.appendText(dst)
+		switch {
+		case k.IsScore:
+			dst = appendCall(dst, Score, "")
+		case k.Var != "":
+			dst = appendCall(dst, "val", k.Var)
+		default:
+			dst = k.Attr.appendText(dst)
+		}
 	}
 	if len(keys) > 0 {
 		dst = append(dst, ')')

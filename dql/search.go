@@ -8,14 +8,17 @@ const (
 	Fuse   = "fuse"   // by their ranks in several variables
 )
 
-// Score is the function in formulas that returns the score that Search or Fuse has computed.
+// Score is the function in formulas that returns the score that Search, Fuse or a graph algorithm has computed.
 const Score = "score"
 
 // highlight is the function that returns the part of a text with the most words of a search, and marks these words.
 const highlight = "highlight"
 
-// IsRanking reports whether the results of f begin with the best. A filter applies before f selects them.
-func (f *Func) IsRanking() bool { return f.Name == Nearest || f.Name == Search || f.Name == Fuse }
+// IsRanking reports whether the results of f begin with the best. A filter applies before a search selects them, but after a graph
+// algorithm has computed their scores.
+func (f *Func) IsRanking() bool {
+	return f.Name == Nearest || f.Name == Search || f.Name == Fuse || isAlgorithm(f.Name)
+}
 
 // parseFuse parses (k, a, b, ...): the maximum number of graph nodes, and the variables whose rankings it combines.
 func (p *parser) parseFuse(f *Func, t *token) error {

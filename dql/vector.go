@@ -86,7 +86,7 @@ func (p *parser) checkVectorArgs(f *Func, t *token) error {
 	return nil
 }
 
-// MaxResults returns the maximum number of graph nodes that f returns. f must rank graph nodes or search vectors.
+// MaxResults returns the maximum number of graph nodes that f returns. f must be Search or Fuse, or search vectors.
 func (f *Func) MaxResults() int {
 	n, _ := strconv.ParseInt(f.Args[0].Text, 0, 32) // the parser has checked it
 	return int(n)

@@ -10,6 +10,7 @@
 //   - query/plan binds a document to a schema.
 //   - query/task defines the requests to tablets, and the interface of their [task.Runner].
 //   - query/arith implements math() and the aggregates.
+//   - query/analytics implements the graph algorithms.
 //   - query/output holds the result and encodes it as JSON or RDF.
 //
 // # Execution

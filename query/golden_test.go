@@ -29,9 +29,9 @@ var sharedScripts = map[string][]string{
 		"bugs-crash", "bugs-lang", "bugs-paging", "bugs-rdf", "bugs-shortest", "bugs-uid", "bugs-values",
 	},
 	"lang": {
-		"aggregate", "between", "cascade", "count", "deep-wide", "empty-results", "eq-forms", "errors-parse", "expand-args",
-		"facets-filter", "facets-select", "filters", "groupby-child", "groupby-root", "has", "inequality", "json-text", "lang",
-		"lists", "math", "normalize", "numbers", "order", "paging-child", "paging-root", "params", "password", "rdf-response", "recurse",
+		"aggregate", "algorithms", "between", "cascade", "count", "deep-wide", "empty-results", "eq-forms", "errors-parse",
+		"expand-args", "facets-filter", "facets-select", "filters", "groupby-child", "groupby-root", "has", "inequality", "json-text",
+		"lang", "lists", "math", "normalize", "numbers", "order", "paging-child", "paging-root", "params", "password", "rdf-response", "recurse",
 		"reflex-fragments", "schema-query", "shape", "shortest", "shortest-k", "type-expand", "uid-uidin", "uid-vars", "value-vars", "var-order",
 	},
 }

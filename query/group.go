@@ -36,7 +36,7 @@ type groupBucket struct {
 // fetchGroups fetches the keys and the aggregated values of a level, and builds the groups (docs/dql-facts.md, facts 68 to 71).
 func (r *execution) fetchGroups(l *level) error {
 	for _, k := range l.GroupBy {
-		if k.Def == nil {
+		if k.Def == nil && !k.IsComputed() {
 			return nil // there are no groups if a key has no values
 		}
 	}
@@ -46,6 +46,9 @@ func (r *execution) fetchGroups(l *level) error {
 		t := task.Task{Kind: task.Values, Predicate: k.Pred, Reverse: k.Attr.Reverse, Langs: k.Attr.Langs, Frontier: src}
 		if k.Edges {
 			t.Kind = task.Edges
+		}
+		if k.IsComputed() {
+			t.Frontier = nil // the scheduler omits this task
 		}
 		tasks = append(tasks, t)
 	}
@@ -60,9 +63,14 @@ func (r *execution) fetchGroups(l *level) error {
 			tasks = append(tasks, task.Task{Kind: task.Values, Predicate: c.Pred, Langs: c.Attr.Langs, Frontier: src})
 		}
 	}
-	return r.rounds.enqueue(l, tasks, func(_ *level, res []task.Result) error {
+	return r.rounds.enqueue(l, tasks, func(_ *level, res []task.Result) (err error) {
 		g := &grouping{level: l}
 		for i, k := range l.GroupBy {
+			if k.IsComputed() {
+				if res[i], err = r.computedKey(l, k.VarName); err != nil {
+					return err
+				}
+			}
 			g.keys = append(g.keys, keyColumn{&res[i], k.Edges})
 		}
 		for _, at := range bodies {

@@ -65,6 +65,9 @@ func (r *execution) startBlock(b *blockExecution) error {
 	if b.Document.Recurse != nil {
 		b.recursion = newRecursion(b)
 	}
+	if b.Fn.Kind == plan.RunsAlgorithm {
+		return r.startAlgorithm(l)
+	}
 	if b.Fn.Kind == plan.FusesRankings {
 		return r.startFuse(l)
 	}

@@ -57,6 +57,12 @@ func (lim *limiter) reserveMemory(bytes int) error {
 	return nil
 }
 
+// releaseMemory releases reserved memory before the query ends.
+func (lim *limiter) releaseMemory(bytes int) {
+	lim.opts.Budget.release(bytes)
+	lim.result.dataBytes -= bytes
+}
+
 // countEdges records that n more edges were followed.
 func (lim *limiter) countEdges(n int) error {
 	if err := lim.limits().Edges.Check(n, task.QuotaEdges); err != nil {

@@ -75,7 +75,7 @@ func Execute(
 	}
 	if err := r.runRounds(); err != nil {
 		result.Release()
-		return nil, err
+		return nil, r.explainLimit(err)
 	}
 	for i := range r.blocks {
 		r.addToOutput(&r.blocks[i])

@@ -53,8 +53,12 @@ func Parse(r *pb.NodeRule, user string, groups []string) (out Rule, err error) {
 // eachFunction calls visit for all functions in the blocks, until visit returns an error.
 func eachFunction(blocks []*dql.Block, visit func(*dql.Func) error) error {
 	for _, b := range blocks {
-		if b.Func != nil {
-			if err := visit(b.Func); err != nil {
+		f := b.Func
+		if f != nil && f.Algorithm != nil {
+			f = f.Algorithm.Nodes // the other arguments cannot be a list of groups
+		}
+		if f != nil {
+			if err := visit(f); err != nil {
 				return err
 			}
 		}

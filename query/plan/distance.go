@@ -13,15 +13,19 @@ var (
 	errDistance = errors.New("distance() is only possible in a block with func: similar_to(...) or func: nearest(...), " +
 		"and not below its edges")
 	// errScore reports that score() has no result, because the graph nodes were not found by a search that computes scores.
-	errScore = errors.New("score() is only possible in a block with func: search(...) or func: fuse(...), and not below its edges")
+	errScore = errors.New("score() is only possible in a block with func: search(...) or func: fuse(...), and not below its edges; " +
+		"graph algorithms such as pagerank(...) also have scores")
 )
 
 // checkRankValues returns an error if a field uses distance() or score() outside of the blocks that compute them.
 func (b *Block) checkRankValues() error {
-	hasDistances := b.Fn != nil && b.Fn.Src.SearchesVectors()
-	hasScores := b.Fn != nil && (b.Fn.Name == dql.Search || b.Fn.Name == dql.Fuse)
+	hasDistances := b.Fn != nil && (b.Fn.Src.SearchesVectors() || b.Fn.Name == dql.Distances)
+	hasScores := b.Fn != nil && (b.Fn.Name == dql.Search || b.Fn.Name == dql.Fuse || b.Fn.Kind == RunsAlgorithm)
 	var err error
 	b.Root.Walk(func(n *Node) {
+		if slices.ContainsFunc(n.GroupBy, func(k groupKey) bool { return k.IsScore }) && (!hasScores || n != b.Root) {
+			err = errGroupScore
+		}
 		if n.Field == nil || n.Field.Math == nil {
 			return
 		}

@@ -92,6 +92,8 @@ func (b *Block) operation() string {
 func (f *Function) operation() string {
 	text := (&dql.Filter{Op: dql.FilterFunc, Func: f.Src}).String()
 	switch {
+	case f.Kind == RunsAlgorithm:
+		return text + f.Graph.operation()
 	case f.Kind == MatchesNone:
 		return text + ": no match, the predicate does not exist"
 	case f.Kind != EvaluatedByTablet:

@@ -22,6 +22,7 @@ const (
 	EvaluatesLength                           // eq(len(v), ...), evaluated without a tablet
 	MatchesNone                               // matches no graph node, because the predicate is unknown
 	FusesRankings                             // fuse(...), evaluated without a tablet
+	RunsAlgorithm                             // a graph algorithm, evaluated in memory on the edges of Function.Graph
 )
 
 // Function is a planned function call.
@@ -41,6 +42,9 @@ type Function struct {
 
 	UIDs []graph.UID // uids in the arguments of uid and uid_in, in ascending order
 	Vars []string    // variables in the arguments of uid, uid_in and fuse
+
+	// Graph is set for a graph algorithm. UIDs and Vars then contain its option from.
+	Graph *Graph
 }
 
 // Filter is a planned filter tree.
@@ -125,6 +129,8 @@ func (b *Builder) function(f *dql.Func) (*Function, error) {
 		fn.Kind = EvaluatesUIDs
 		fn.splitUIDs()
 		return fn, nil
+	case f.Algorithm != nil:
+		return fn, b.planAlgorithm(fn, f)
 	case f.Name == dql.Fuse:
 		fn.Kind = FusesRankings
 		for _, a := range f.Args[1:] {
@@ -222,6 +228,9 @@ func (fn *Function) splitUIDs() {
 func (fn *Function) visitVars(visit func(name string)) {
 	if fn == nil {
 		return
+	}
+	if fn.Graph != nil {
+		fn.Graph.Nodes.visitVars(visit)
 	}
 	if fn.Src.Var != "" {
 		visit(fn.Src.Var)

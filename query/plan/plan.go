@@ -133,6 +133,9 @@ type groupKey struct {
 	Attr  dql.Attr
 	Def   *schema.Predicate // nil for an unknown predicate
 	Edges bool
+	// VarName is set for val(x), and IsScore for score(). isCommunity reports that this score is the uid of a graph node.
+	VarName              string
+	IsScore, isCommunity bool
 }
 
 // Build binds a document to a schema. It does not read data. It returns an error if the schema does not permit the query: for
@@ -224,6 +227,9 @@ func (b *Builder) block(src *dql.Block) (*Block, error) {
 	if err := b.planLevel(root, src.Filter, src.Order, src.Page, src.GroupBy); err != nil {
 		return nil, err
 	}
+	if len(root.GroupBy) == 1 && root.GroupBy[0].IsScore {
+		root.GroupBy[0].isCommunity = src.Func != nil && src.Func.FindsCommunities()
+	}
 	root.Cascade = cascadeOf(src.Cascade, nil)
 	anyLevel := len(src.GroupBy) > 0 || src.Func == nil // aggregates may be at another level than their variable
 	if root.Children, err = b.fields(src.Fields, root.Cascade, anyLevel); err != nil {
@@ -264,14 +270,15 @@ func (b *Builder) planLevel(
 	}
 	n.Page = p
 	for _, k := range keys {
+		if k.Var != "" || k.IsScore {
+			n.GroupBy = append(n.GroupBy, groupKey{Key: k.Key(), VarName: k.Var, IsScore: k.IsScore})
+			continue
+		}
 		def, err := b.lookUpPredicate(k.Attr)
 		if err != nil {
 			return err
 		}
-		g := groupKey{Key: k.Alias, Pred: b.Schema.Resolve(k.Attr.Name), Attr: k.Attr, Def: def}
-		if g.Key == "" {
-			g.Key = k.Attr.Key()
-		}
+		g := groupKey{Key: k.Key(), Pred: b.Schema.Resolve(k.Attr.Name), Attr: k.Attr, Def: def}
 		g.Edges = def != nil && def.IsUID()
 		n.GroupBy = append(n.GroupBy, g)
 	}
@@ -281,7 +288,7 @@ func (b *Builder) planLevel(
 // checkGroupVars returns an error if the body of a @groupby defines a variable, unless it groups by a single edge
 // (docs/dql-facts.md, fact 71).
 func (n *Node) checkGroupVars() error {
-	if len(n.GroupBy) == 0 || len(n.GroupBy) == 1 && (n.GroupBy[0].Edges || n.GroupBy[0].Def == nil) {
+	if len(n.GroupBy) == 0 || len(n.GroupBy) == 1 && n.GroupBy[0].namesGraphNodes() {
 		return nil
 	}
 	for _, c := range n.Children {

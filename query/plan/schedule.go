@@ -177,6 +177,11 @@ func (b *Block) visitVars(visit func(name string, selectsNodes bool)) {
 				visit(o.VarName, true)
 			}
 		}
+		for _, k := range n.GroupBy {
+			if k.VarName != "" {
+				visit(k.VarName, true)
+			}
+		}
 		if n.Field == nil {
 			return
 		}
@@ -215,6 +220,11 @@ func usesOfField(f *dql.Field, visit func(name string, selectsNodes bool)) {
 	for _, o := range f.Order {
 		if o.Var != "" {
 			visit(o.Var, true)
+		}
+	}
+	for _, k := range f.GroupBy {
+		if k.Var != "" {
+			visit(k.Var, true)
 		}
 	}
 	if f.Expand != nil && f.Expand.Var != "" {
