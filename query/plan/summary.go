@@ -66,8 +66,10 @@ func (b *Block) CountsOnly() bool {
 		root.Page == (dql.Page{}) && root.Cascade == nil && len(root.GroupBy) == 0
 }
 
-// CountsGroups reports whether n has a @groupby with one key, and needs only the sizes of the groups.
-func (n *Node) CountsGroups() bool { return len(n.GroupBy) == 1 && n.hasOnlyCounts() }
+// CountsGroups reports whether n has a @groupby with one predicate, and needs only the sizes of the groups.
+func (n *Node) CountsGroups() bool {
+	return len(n.GroupBy) == 1 && !n.GroupBy[0].IsComputed() && n.hasOnlyCounts()
+}
 
 func (n *Node) hasOnlyCounts() bool {
 	return len(n.Children) > 0 && !slices.ContainsFunc(n.Children, func(c *Node) bool { return c.Kind != dql.CountUIDField })
