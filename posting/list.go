@@ -25,13 +25,18 @@ func (l List) IsEmpty() bool { return l.Len() == 0 }
 
 // Len returns the number of uids, or of values in all languages.
 func (l List) Len() int {
-	if l.ownChanges != nil && l.ownChanges.Complete {
+	if l.ownChanges == nil {
+		return l.stored.Len()
+	}
+	return l.lenMerged() // a separate function, because its loops would move the count to the heap
+}
+
+// lenMerged is Len for a list that the transaction itself has changed.
+func (l List) lenMerged() int {
+	if l.ownChanges.Complete {
 		return l.ownChanges.Added.Len()
 	}
 	n := l.stored.Len()
-	if l.ownChanges == nil {
-		return n
-	}
 	l.ownChanges.Added.Each(func(e record.Element) bool {
 		if _, ok := l.stored.Find(e.ID); !ok {
 			n++

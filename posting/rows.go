@@ -1,10 +1,10 @@
 package posting
 
 import (
-	"errors"
 	"slices"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/cores"
 	"dragg/posting/cache"
 	"dragg/posting/keys"
@@ -87,10 +87,14 @@ func (c *stripeCursor) list(uid graph.UID) (List, error) {
 		c.key = c.column.appendKey(c.key[:0], uid)
 		return c.v.List(c.key)
 	}
-	if c.v.lists++; c.isCached {
-		c.v.hits++
-	}
+	c.countReads(1)
 	return List{stored: c.current.lists.List(row)}, nil
+}
+
+func (c *stripeCursor) countReads(n int) {
+	if c.v.lists += n; c.isCached {
+		c.v.hits += n
+	}
 }
 
 // Rows reads the lists of many graph nodes from stripes, where these nodes are dense. It belongs to its view.
@@ -118,6 +122,54 @@ func (r *Rows) List(i int) (l List, ok bool, err error) {
 	}
 	l, err = r.list(r.nodes[i])
 	return l, true, err
+}
+
+// inStripe returns the graph nodes from i on that belong to the current stripe.
+func (r *Rows) inStripe(i int) []graph.UID {
+	if r.current == nil || i >= r.end {
+		return nil
+	}
+	return r.nodes[i:r.end]
+}
+
+// AppendValues is a shortcut for the graph nodes from i on, after List was called for the one before. It appends their values without a
+// language, and for each graph node the length of values to ends. It stops at the first one for which the caller must use List: at the
+// end of a stripe, or because the list has anything but one value of type typ.
+func (r *Rows) AppendValues(i int, typ types.ID, values []types.Value, ends []uint32) ([]types.Value, []uint32) {
+	before := len(ends)
+	for _, uid := range r.inStripe(i) {
+		row := int(uid % cache.StripeRows)
+		payload, ok := r.current.lists.Payload(row)
+		if !ok || r.elsewhere.Has(row) || payload != nil && payload[0] != byte(typ) {
+			break
+		}
+		if payload != nil {
+			v, err := types.View(typ, payload[1:])
+			if err != nil {
+				break // List.Value reports it
+			}
+			values = append(values, v)
+		}
+		ends = append(ends, uint32(len(values)))
+	}
+	r.countReads(len(ends) - before)
+	return values, ends
+}
+
+// EachUIDs is like AppendValues for edges. It calls visit with the targets of each graph node, and returns the number of calls. The
+// targets must not be modified.
+func (r *Rows) EachUIDs(i int, visit func(targets []graph.UID)) (n int) {
+	for _, uid := range r.inStripe(i) {
+		row := int(uid % cache.StripeRows)
+		targets, ok := r.current.lists.IDs(row)
+		if !ok || r.elsewhere.Has(row) {
+			break
+		}
+		visit(targets)
+		n++
+	}
+	r.countReads(n)
+	return n
 }
 
 // advance moves to the stripe of graph node i. If necessary, it reads this stripe and the next ones that are worth it.
@@ -155,106 +207,4 @@ func (r *Rows) isWorthReading(nodes []graph.UID) bool {
 	}
 	r.key = r.column.appendKey(r.key[:0], nodes[len(nodes)/2])
 	return !r.v.s.cache.Has(r.key)
-}
-
-// EachRow visits the graph nodes above after whose list is not empty, in ascending order. It stops at the first error of visit, and returns
-// it. It uses stripes where the graph nodes are dense, and reads ahead, so Scan is cheaper for a few of them.
-func (v *View) EachRow(c Column, after graph.UID, visit func(graph.UID, List) error) error {
-	if err := v.await(); err != nil {
-		return err
-	}
-	w := columnWalk{stripeCursor{v: v, column: c}, after, visit}
-	for {
-		more, err := w.visitSparse()
-		if err == nil && more {
-			more, err = w.visitDense()
-		}
-		if err != nil || !more {
-			return err
-		}
-	}
-}
-
-// columnWalk is a call of EachRow.
-type columnWalk struct {
-	stripeCursor
-	after graph.UID // the graph nodes up to this one are done
-	visit func(graph.UID, List) error
-}
-
-// visitSparse visits graph nodes with an iterator, until it reaches a stripe that is in memory or has many of them. more is false at the
-// end of the column.
-func (w *columnWalk) visitSparse() (more bool, err error) {
-	it := w.v.Scan(append(w.column.appendKey(nil, w.after), 0), w.column.end())
-	defer func() { err = errors.Join(err, it.Close()) }()
-	for inStripe := 0; it.Next(); inStripe++ {
-		uid := keys.UID(it.Key())
-		if stripeStart(uid) != stripeStart(w.after) {
-			inStripe = 0
-		}
-		if w.v.s.cache.Enabled() && (inStripe == minStripeNodes || inStripe == 0 && w.enter(stripeStart(uid))) {
-			w.after = uid - 1
-			return true, nil
-		}
-		l, err := it.List()
-		if err == nil {
-			w.after, err = uid, w.visit(uid, l)
-		}
-		if err != nil {
-			return false, err
-		}
-	}
-	return false, nil
-}
-
-// visitDense visits graph nodes from stripes, until a stripe with few of them is followed by one that is not in memory.
-func (w *columnWalk) visitDense() (more bool, err error) {
-	for isDense := true; w.after != ^graph.UID(0); {
-		first := stripeStart(w.after + 1)
-		if !w.enter(first) {
-			if !isDense {
-				return true, nil
-			}
-			if err := w.load(w.missingFrom(first)); err != nil {
-				return false, err
-			}
-		}
-		rows := w.current.lists.Rows()
-		for i := range rows {
-			rows[i] |= w.elsewhere[i]
-		}
-		if err := w.visitRows(first, &rows); err != nil {
-			return false, err
-		}
-		w.after, isDense = first+cache.StripeRows-1, rows.Len() >= minStripeNodes
-	}
-	return false, nil
-}
-
-// missingFrom returns the next window: the stripe at first, and those soon after it that are not in memory.
-func (w *columnWalk) missingFrom(first graph.UID) []graph.UID {
-	starts := []graph.UID{first}
-	for i := 1; i < w.windowSize(); i++ {
-		if next := first + graph.UID(i)*cache.StripeRows; next > first && w.isMissing(next) {
-			starts = append(starts, next)
-		}
-	}
-	return starts
-}
-
-func (w *columnWalk) visitRows(first graph.UID, rows *cache.RowSet) error {
-	for row := range rows.All() {
-		uid := first + graph.UID(row)
-		if uid <= w.after {
-			continue
-		}
-		l, err := w.list(uid)
-		if err == nil && !l.IsEmpty() {
-			err = w.visit(uid, l)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

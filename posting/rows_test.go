@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/seed"
 	"dragg/posting"
 	"dragg/posting/keys"
@@ -76,18 +77,43 @@ func checkRows(t *testing.T, v *posting.View, c posting.Column, isValues bool, n
 		if err != nil || rowErr != nil || ok && text(dense) != text(l) {
 			t.Fatalf("%+v of %s at %d: got %s, want %s; %v, %v", c, u, v.ReadTs(), text(dense), text(l), rowErr, err)
 		}
+		checkShortcuts(t, rows, i, l)
 		if u > after && !l.IsEmpty() {
 			want = append(want, fmt.Sprint(u, text(l)))
 		}
 	}
+	var wantNodes, gotNodes []graph.UID
 	err := v.EachRow(c, after, func(u graph.UID, l posting.List) error {
-		if u < 100_000 || u > 101_000 { // other targets of large lists
+		if wantNodes = append(wantNodes, u); u < 100_000 || u > 101_000 { // other targets of large lists
 			got = append(got, fmt.Sprint(u, text(l)))
 		}
 		return nil
 	})
 	if err != nil || !slices.Equal(got, want) {
 		t.Fatalf("%+v after %s at %d: %d rows, want %d; %v", c, after, v.ReadTs(), len(got), len(want), err)
+	}
+	err = v.EachNode(c, after, func(u graph.UID) error {
+		gotNodes = append(gotNodes, u)
+		return nil
+	})
+	if err != nil || !slices.Equal(gotNodes, wantNodes) {
+		t.Fatalf("%+v after %s at %d: %d nodes, want %d; %v", c, after, v.ReadTs(), len(gotNodes), len(wantNodes), err)
+	}
+}
+
+// checkShortcuts compares what the shortcuts of rows return for graph node i, if anything, with its list.
+func checkShortcuts(t *testing.T, rows *posting.Rows, i int, l posting.List) {
+	t.Helper()
+	var targets [][]graph.UID
+	if rows.EachUIDs(i, func(uids []graph.UID) { targets = append(targets, uids) }) > 0 && !slices.Equal(targets[0], l.UIDs().Slice()) {
+		t.Fatalf("row %d has the targets %v, want %v", i, targets[0], l.UIDs().Slice())
+	}
+	values, ends := rows.AppendValues(i, types.Int, nil, nil)
+	if len(ends) == 0 {
+		return
+	}
+	if want, _, _ := l.Value(""); int(ends[0]) != l.Len() || ends[0] == 1 && !types.Equal(values[0], want) {
+		t.Fatalf("row %d has %d values, want %s", i, ends[0], want.Text())
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
+	"dragg/posting/uidset"
 	"dragg/query/task"
 )
 
@@ -117,15 +118,8 @@ func (f *frontier) loadBatch(i int) error {
 
 // eachRow calls visit for every graph node that has the predicate, in ascending order.
 func (r *runner) eachRow(ctx context.Context, p Tablet, visit func(graph.UID, posting.List) error) error {
-	return r.eachRowAfter(ctx, posting.Column{Incarnation: p.Incarnation}, p, 0, visit)
-}
-
-// eachRowAfter is like eachRow for the graph nodes of a column that are above after.
-func (r *runner) eachRowAfter(
-	ctx context.Context, c posting.Column, p Tablet, after graph.UID, visit func(graph.UID, posting.List) error,
-) error {
 	var visitErr error
-	err := r.view.EachRow(c, after, func(uid graph.UID, l posting.List) error {
+	err := r.view.EachRow(posting.Column{Incarnation: p.Incarnation}, 0, func(uid graph.UID, l posting.List) error {
 		if visitErr = r.tick.check(ctx); visitErr == nil {
 			visitErr = visit(uid, l)
 		}
@@ -135,4 +129,17 @@ func (r *runner) eachRowAfter(
 		return visitErr
 	}
 	return fmt.Errorf("scan %s: %w", p.Name, err)
+}
+
+// allNodes returns the graph nodes above t.Page.After that have a value or an edge.
+func (r *runner) allNodes(ctx context.Context, t *task.Task, p Tablet) (uidset.Set, error) {
+	var all uidset.Builder
+	err := r.view.EachNode(columnOf(t, p), t.Page.After, func(uid graph.UID) error {
+		all.Add(uid)
+		return r.tick.check(ctx)
+	})
+	if err != nil {
+		return uidset.Set{}, fmt.Errorf("scan %s: %w", p.Name, err)
+	}
+	return all.Set(), nil
 }

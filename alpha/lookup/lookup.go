@@ -3,6 +3,7 @@ package lookup
 import (
 	"context"
 	"fmt"
+	"math"
 
 	"dragg/dql"
 	"dragg/graph"
@@ -86,6 +87,9 @@ func (r *runner) countResult(t *task.Task, res *task.Result) {
 
 // checkLimits returns an error if the partial result of a task exceeds a limit. bytes is the size of its facets and texts.
 func (r *runner) checkLimits(t *task.Task, res *task.Result, bytes int) error {
+	if uint64(max(len(res.Targets), len(res.Values))) > math.MaxUint32 {
+		return errTooMany
+	}
 	bytes += task.TargetBytes*len(res.Targets) + task.ValueBytes*len(res.Values)
 	if err := t.Limits.Edges.Check(r.returnedEdges+len(res.Targets), task.QuotaEdges); err != nil {
 		return err
@@ -198,3 +202,6 @@ func (t *ticks) check(ctx context.Context) error {
 	}
 	return nil
 }
+
+// countMany counts many steps, so that the next check looks at the context.
+func (t *ticks) countMany() { *t = tickInterval - 1 }

@@ -44,18 +44,13 @@ func (r *runner) matchHas(ctx context.Context, t *task.Task, p Tablet) (uidset.S
 			return set, err
 		}
 	}
-	if t.Root && t.Page.First <= 0 && p.Type != types.Vector {
-		var all uidset.Builder
-		err := r.eachRowAfter(ctx, columnOf(t, p), p, t.Page.After, func(uid graph.UID, l posting.List) error {
-			if has(l) {
-				all.Add(uid)
-			}
-			return nil
-		})
-		return page(all.Set(), t.Page), err
+	readsLists := p.Lang && !t.Reverse && !tags.anyTag
+	if t.Root && t.Page.First <= 0 && !readsLists && p.Type != types.Vector {
+		all, err := r.allNodes(ctx, t, p)
+		return page(all, t.Page), err
 	}
 	if t.Root {
-		return r.scanHas(ctx, t, p, p.Lang && !t.Reverse && !tags.anyTag, has)
+		return r.scanHas(ctx, t, p, readsLists, has)
 	}
 	return r.pick(ctx, t, p, func(l posting.List) bool { return has(l) })
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 
 	"dragg/dql"
 	"dragg/graph"
@@ -18,14 +17,6 @@ import (
 // errTooMany reports a result that does not fit the 32-bit offsets of task.Result.
 var errTooMany = errors.New("a level of the query returns more than 2^32 edges or values")
 
-// toOffset converts n to an element of task.Result.Offsets.
-func toOffset(n int) (uint32, error) {
-	if uint64(n) > math.MaxUint32 {
-		return 0, errTooMany
-	}
-	return uint32(n), nil
-}
-
 // readEdges executes task.Edges.
 func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Result, error) {
 	res := task.Result{Offsets: r.scratch.takeOffsets(len(t.Frontier) + 1)[:1]}
@@ -38,7 +29,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 	}
 	bytes := 0 // size of the facets
 	rows := r.rowsOf(t, p)
-	for i, uid := range t.Frontier {
+	for i := 0; i < len(t.Frontier); i = len(res.Offsets) - 1 {
 		if err := r.tick.check(ctx); err != nil {
 			return task.Result{}, err
 		}
@@ -50,19 +41,22 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		if sel.isEmpty() {
 			res.Targets = appendPage(res.Targets, l.UIDs(), t.Page)
 		} else if err := sel.appendEdges(ctx, &r.tick, &res, l, t.Page); err != nil {
-			return task.Result{}, fmt.Errorf("facets of %s of %s: %w", p.Name, uid, err)
+			return task.Result{}, fmt.Errorf("facets of %s of %s: %w", p.Name, t.Frontier[i], err)
 		}
 		for _, f := range res.Facets[shown:] {
 			bytes += task.FacetBytes(f)
 		}
+		res.Offsets = append(res.Offsets, uint32(len(res.Targets)))
+		if rows.dense != nil && sel.isEmpty() && t.Page == (dql.Page{}) {
+			r.tick.countMany()
+			rows.dense.EachUIDs(i+1, func(targets []graph.UID) {
+				res.Targets = append(res.Targets, targets...)
+				res.Offsets = append(res.Offsets, uint32(len(res.Targets)))
+			})
+		}
 		if err := r.checkLimits(t, &res, bytes); err != nil {
 			return task.Result{}, err
 		}
-		end, err := toOffset(len(res.Targets))
-		if err != nil {
-			return task.Result{}, err
-		}
-		res.Offsets = append(res.Offsets, end)
 	}
 	return res, nil
 }
@@ -72,7 +66,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 func (r *runner) readDistinctTargets(ctx context.Context, t *task.Task, p Tablet) (task.Result, error) {
 	var found uidUnion
 	rows := r.rowsOf(t, p)
-	for i := range t.Frontier {
+	for i := 0; i < len(t.Frontier); i++ {
 		if err := r.tick.check(ctx); err != nil {
 			return task.Result{}, err
 		}
@@ -81,6 +75,10 @@ func (r *runner) readDistinctTargets(ctx context.Context, t *task.Task, p Tablet
 			return task.Result{}, err
 		}
 		found.add(l.UIDs())
+		if rows.dense != nil {
+			r.tick.countMany()
+			i += rows.dense.EachUIDs(i+1, found.addSlice)
+		}
 		if err := t.Limits.Edges.Check(r.returnedEdges+found.added, task.QuotaEdges); err != nil {
 			return task.Result{}, err
 		}
@@ -120,7 +118,7 @@ func (r *runner) valuesOf(ctx context.Context, t *task.Task, p Tablet, nodes []g
 		w.res.Langs = make([]string, 0, len(nodes))
 	}
 	rows := r.rows(p, false, nodes)
-	for i, uid := range nodes {
+	for i := 0; i < len(nodes); i = len(w.res.Offsets) - 1 {
 		if err := r.tick.check(ctx); err != nil {
 			return task.Result{}, err
 		}
@@ -129,16 +127,16 @@ func (r *runner) valuesOf(ctx context.Context, t *task.Task, p Tablet, nodes []g
 			return task.Result{}, err
 		}
 		if err := w.addRow(l); err != nil {
-			return task.Result{}, fmt.Errorf("%s of %s: %w", p.Name, uid, err)
+			return task.Result{}, fmt.Errorf("%s of %s: %w", p.Name, nodes[i], err)
+		}
+		w.res.Offsets = append(w.res.Offsets, uint32(len(w.res.Values)))
+		if rows.dense != nil && w.untaggedOnly {
+			r.tick.countMany()
+			w.addPlain(rows.dense, i+1)
 		}
 		if err := r.checkLimits(t, &w.res, w.bytes); err != nil {
 			return task.Result{}, err
 		}
-		end, err := toOffset(len(w.res.Values))
-		if err != nil {
-			return task.Result{}, err
-		}
-		w.res.Offsets = append(w.res.Offsets, end)
 	}
 	r.vals = w.scratch
 	return w.res, nil
@@ -188,6 +186,15 @@ func (w *valueRows) addRow(l posting.List) error {
 		w.applyPage(bytesBefore)
 	}
 	return nil
+}
+
+// addPlain adds the rows from i on, as far as the shortcut of dense reaches.
+func (w *valueRows) addPlain(dense *posting.Rows, i int) {
+	before := len(w.res.Values)
+	w.res.Values, w.res.Offsets = dense.AppendValues(i, w.p.Type, w.res.Values, w.res.Offsets)
+	for j := before; j < len(w.res.Values); j++ {
+		w.bytes += w.res.Values[j].HeapBytes()
+	}
 }
 
 // addUntagged adds the untagged value of a graph node.

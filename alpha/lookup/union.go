@@ -25,9 +25,11 @@ const (
 	maxUIDSpread = 256
 )
 
-func (u *uidUnion) add(set uidset.Set) {
-	u.added += set.Len()
-	for _, x := range set.Slice() {
+func (u *uidUnion) add(set uidset.Set) { u.addSlice(set.Slice()) }
+
+func (u *uidUnion) addSlice(uids []graph.UID) {
+	u.added += len(uids)
+	for _, x := range uids {
 		if bit := uint64(x - u.base); bit/64 < uint64(len(u.words)) {
 			u.words[bit/64] |= 1 << (bit % 64)
 		} else {

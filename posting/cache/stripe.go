@@ -7,6 +7,7 @@ import (
 	"slices"
 	"unsafe"
 
+	"dragg/graph"
 	"dragg/posting/mvcc"
 	"dragg/posting/record"
 )
@@ -54,7 +55,7 @@ type Stripe struct {
 }
 
 // listForm is the form of the bytes of a List.
-type listForm uint8
+type listForm uint // a whole word, because a List with a byte is slow to copy
 
 const (
 	formPacked  listForm = iota // see packed
@@ -71,9 +72,30 @@ func (s *Stripe) Bytes() int { return int(unsafe.Sizeof(*s)) + 4*cap(s.ends) + c
 
 // List returns the list of a row.
 func (s *Stripe) List(row int) List {
+	b, form := s.row(row)
+	return List{packed: b, form: form}
+}
+
+// Payload is a shortcut for List. ok reports that the list is empty, or has only the element 0 with this payload.
+func (s *Stripe) Payload(row int) (payload []byte, ok bool) {
+	b, form := s.row(row)
+	return b, b == nil || form == formPayload
+}
+
+// IDs is a shortcut for List. ok reports that the list has these elements, and no payloads.
+func (s *Stripe) IDs(row int) (ids []graph.UID, ok bool) {
+	b, form := s.row(row)
+	if form != formIDs {
+		return nil, b == nil
+	}
+	return uidsAt(b, len(b)/8), true
+}
+
+// row returns the bytes of a list, or nil if it is empty.
+func (s *Stripe) row(row int) ([]byte, listForm) {
 	word, bit := uint(row)/64, uint64(1)<<(uint(row)%64)
 	if s.rows[word]&bit == 0 {
-		return List{}
+		return nil, formPacked
 	}
 	i, from := int(s.before[word])+bits.OnesCount64(s.rows[word]&(bit-1)), 0
 	if i > 0 {
@@ -83,7 +105,7 @@ func (s *Stripe) List(row int) List {
 	if form != formPayload {
 		from = align(from)
 	}
-	return List{packed: s.data[from:to:to], form: form}
+	return s.data[from:to:to], form
 }
 
 // StripeBuilder builds one Stripe after the other. The zero StripeBuilder is ready to use.
