@@ -8,7 +8,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha/txn"
-	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/query/task"
@@ -16,6 +15,13 @@ import (
 
 // statesInterval is the interval at which a site checks whether the others are ready for the next step of a common operation.
 const statesInterval = 500 * time.Millisecond
+
+// Every site ends a drop and a removal by itself, and may not know the newest topology yet. So it only adds one of these steps to the
+// version. With the time as its version, it would undo what an operator or a failover has changed at another site a moment before.
+const (
+	dropEnded    = 1
+	removalEnded = 2
+)
 
 // dropPredicates drops the predicates in Topology.Dropping at this site, once every site refuses writes to them. When all sites have
 // dropped them, it removes them from the topology.
@@ -52,7 +58,7 @@ func (x *Exchange) dropOnce(ctx context.Context, own *pb.OwnSite) error {
 	}
 	next := proto.CloneOf(own)
 	next.Topology.Dropping = nil
-	next.Topology.Version = topology.NextVersion(own.Topology)
+	next.Topology.Version = own.Topology.Version + dropEnded
 	x.cfg.Logger.Info("all sites have dropped the predicates", "predicates", own.Topology.Dropping)
 	return x.cfg.Alterer.ChangeSite(ctx, next)
 }

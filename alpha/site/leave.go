@@ -52,6 +52,6 @@ func (x *Exchange) removeComplete(ctx context.Context, own *pb.OwnSite, last Vec
 	if proto.Equal(next, own) {
 		return nil
 	}
-	next.Topology.Version = topology.NextVersion(own.Topology)
+	next.Topology.Version = own.Topology.Version + removalEnded
 	return x.cfg.Alterer.ChangeSite(ctx, next)
 }
