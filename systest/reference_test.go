@@ -171,6 +171,18 @@ func TestFilmTour(t *testing.T) {
 	checkExamples(t, d, page, list)
 }
 
+// Every example in the guide to graph algorithms returns the documented response.
+func TestAlgorithmsGuide(t *testing.T) {
+	t.Parallel()
+	d := start(t, "--example", "film")
+	await.Until(t, "the example to be loaded", func() bool { return strings.Contains(d.Log(), "is up. Data is in") })
+	list := readExamples(readPage(t, "docs/algorithms.md"))
+	if len(list) < 10 {
+		t.Fatalf("only %d examples found", len(list))
+	}
+	checkExamples(t, d, "docs/algorithms.md", list)
+}
+
 // checkExamples runs the examples of a page in order, and compares their output with the page.
 func checkExamples(t *testing.T, d *Dragg, page string, list []example) {
 	t.Helper()

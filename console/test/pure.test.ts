@@ -133,6 +133,20 @@ test("suggestions fit their place", () => {
   assert.deepEqual(labels("query q($who: string) { q(func: eq(name, $"), ["$who"]);
 });
 
+test("algorithms have their edges and options, and predicates can have their names", () => {
+  assert.deepEqual(labels("{ q(func: page"), ["pagerank"]);
+  assert.deepEqual(labels("{ q(func: has(name)) @filter(page"), []);
+  assert.deepEqual(labels("{ q(func: pagerank("), ["films"]);
+  assert.deepEqual(labels("{ q(func: betweenness(films, "), ["nodes", "directed", "samples", "films"]);
+  assert.deepEqual(labels("{ q(func: louvain(films, nodes: type("), ["Film"]);
+  const text = "{ q(func: pagerank(films, flms, weight: w, nodes: has(name))) @groupby(score()) { count(uid) } }";
+  assert.deepEqual(
+    check(text, schema).map((m) => m.message),
+    ["The schema has no predicate flms. Did you mean films?"],
+  );
+  assert.match(check("{ q(func: has(name)) { triangles (first: 1) } }", schema)[0]!.message, /no predicate triangles/);
+});
+
 test("check finds unknown predicates and missing indexes", () => {
   assert.deepEqual(
     check("{ q(func: eq(nme, 1)) { films { name@en } } }", schema).map((m) => m.message),

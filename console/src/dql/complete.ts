@@ -1,7 +1,7 @@
 // Suggests words that can follow the cursor.
 import type { Suggestion } from "../widgets/editor.ts";
 import type { Predicate, Schema } from "../server/schema.ts";
-import { type Help, directives, fields, functions, missingIndex, options } from "./help.ts";
+import { type Help, algorithms, directives, fields, functions, missingIndex, options, optionsOf } from "./help.ts";
 import { type Frame, type Reading, bareName, functionsWithPredicate, read } from "./read.ts";
 
 const maxSuggestions = 50;
@@ -50,7 +50,7 @@ function wordsAt({ tokens, frames }: Reading, text: string, schema: Schema, type
         { label: "var(func: …)", apply: "var(func: ", info: "A block that does not appear in the result." },
       ];
     case "options":
-      if (frame.key === "func") return helpFor(functions, "(").filter((s) => s.label !== "uid_in");
+      if (frame.key === "func") return helpFor({ ...functions, ...algorithms }, "(").filter((s) => s.label !== "uid_in");
       if (frame.key.startsWith("order")) return schema.predicates.filter((p) => p.type !== "uid").map(wordFor);
       if (frame.key) return [];
       return [
@@ -74,6 +74,7 @@ function argumentsOf(frame: Frame, isRoot: boolean, text: string, schema: Schema
   if (frame.owner === "type" || frame.owner === "expand") {
     return [...(frame.owner === "expand" ? [{ label: "_all_" }] : []), ...schema.types.map((t) => ({ label: t.name, detail: "type" }))];
   }
+  if (Object.hasOwn(algorithms, frame.owner)) return algorithmArguments(frame, schema);
   if (frame.argument > 0) return [];
   if (!functionsWithPredicate.has(frame.owner))
     return [...new Set([...text.matchAll(/([\w]+)\s+as\b/g)].map((m) => m[1]!))].map((label) => ({ label, detail: "variable" }));
@@ -81,6 +82,13 @@ function argumentsOf(frame: Frame, isRoot: boolean, text: string, schema: Schema
   return frame.owner === "has" || frame.owner === "count"
     ? fieldWords({ ...schema, predicates: fitting })
     : fitting.filter((p) => p.type !== "uid").map(wordFor);
+}
+
+function algorithmArguments(frame: Frame, schema: Schema): Suggestion[] {
+  if (frame.key === "nodes") return helpFor(functions, "(").filter((s) => !/^(uid_in|search|nearest|fuse)$/.test(s.label));
+  if (frame.key) return [];
+  const edges = schema.predicates.filter((p) => p.type === "uid").map(wordFor);
+  return frame.argument === 0 ? edges : [...helpFor(optionsOf(frame.owner), ": "), ...edges];
 }
 
 const quote = (name: string) => (/^~?[\w.-]+$/.test(name) ? name : `<${name}>`);
@@ -116,7 +124,10 @@ export function explain(text: string, at: number, schema: Schema): { from: numbe
   const found =
     token.role === "predicate"
       ? undefined
-      : (directives[word] ?? (token.role === "function" ? functions[word] : undefined) ?? fields[word] ?? options[word]);
+      : (directives[word] ??
+        (token.role === "function" ? (functions[word] ?? algorithms[word]) : undefined) ??
+        fields[word] ??
+        options[word]);
   const predicate = schema.predicates.find((p) => p.predicate === bareName(token.text));
   if (found) return { from: token.from, to: token.to, text: `${found.form}\n${found.text}` };
   return predicate && token.role === "predicate"

@@ -7,6 +7,35 @@ export interface Help {
 
 const help = (form: string, text: string): Help => ({ form, text });
 
+/** algorithms compute a score() for each node of a graph. They are only possible at the root. */
+export const algorithms: Record<string, Help> = {
+  pagerank: help("pagerank(p, iterations: 20, damping: 0.85)", "The nodes of the edges p, the most important first."),
+  components: help("components(p)", "The nodes of the edges p, each with the smallest uid that is connected to it."),
+  strong_components: help("strong_components(p)", "Like components, for nodes that reach each other in the direction of p."),
+  label_propagation: help("label_propagation(p, iterations: 10)", "Communities, by the most frequent label of the neighbors."),
+  louvain: help("louvain(p, resolution: 1)", "Communities with many edges p inside, and few between them."),
+  triangles: help("triangles(p)", "The nodes of the edges p, each with its number of triangles."),
+  clustering: help("clustering(p)", "The nodes of the edges p, each with the fraction of its pairs of neighbors that have an edge."),
+  distances: help("distances(p, from: 0x1)", "The nodes that the edges p reach from a start, the nearest first."),
+  betweenness: help("betweenness(p, samples: 100)", "The nodes of the edges p, each with the number of shortest paths through it."),
+};
+
+const algorithmOptions: [name: string, help: Help, algorithms: string[]][] = [
+  ["nodes", help("nodes: type(T)", "Only these nodes belong to the graph, also without edges."), Object.keys(algorithms)],
+  ["weight", help("weight: f", "The facet with the weights of the edges."), ["pagerank", "label_propagation", "louvain", "distances"]],
+  ["directed", help("directed: false", "Whether the direction of edges matters."), ["pagerank", "clustering", "distances", "betweenness"]],
+  ["iterations", help("iterations: 20", "The maximum number of iterations."), ["pagerank", "label_propagation", "louvain"]],
+  ["damping", help("damping: 0.85", "The part of its rank that a node passes on."), ["pagerank"]],
+  ["resolution", help("resolution: 1", "A higher value finds smaller communities."), ["louvain"]],
+  ["from", help("from: uid(v)", "The start."), ["distances"]],
+  ["depth", help("depth: 3", "The maximum number of edges from the start."), ["distances"]],
+  ["samples", help("samples: 100", "Estimates the result from the paths of so many nodes."), ["betweenness"]],
+];
+
+/** optionsOf returns the options of an algorithm. */
+export const optionsOf = (algorithm: string): Record<string, Help> =>
+  Object.fromEntries(algorithmOptions.filter((o) => o[2].includes(algorithm)).map((o) => [o[0], o[1]]));
+
 /** functions find or filter nodes. */
 export const functions: Record<string, Help> = {
   eq: help("eq(p, a, b)", "Nodes whose p equals one of the values."),
@@ -60,6 +89,7 @@ export const fields: Record<string, Help> = {
   count: help("count(p)", "The number of values or edges."),
   expand: help("expand(_all_)", "Every field of the node's types."),
   val: help("val(x)", "The value of a variable for the node."),
+  score: help("score()", "The score that the search or algorithm of the block has computed."),
   math: help("math(a + b)", "A value that is computed from variables."),
 };
 

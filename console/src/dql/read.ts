@@ -1,4 +1,5 @@
 // Reads DQL far enough to know what each word means. It accepts unfinished text, because the user is still typing.
+import { algorithms } from "./help.ts";
 
 /** Place is the part of a text that determines which words may follow. */
 export type Place =
@@ -192,9 +193,10 @@ function roleOf(token: Token, frame: Frame, text: string): Role {
     case "arguments":
       if (frame.owner === "type") return "type";
       if (next === "(") return "function";
+      if (Object.hasOwn(algorithms, frame.owner)) return next === ":" ? "keyword" : frame.key ? "" : "predicate";
       return frame.argument === 0 && functionsWithPredicate.has(frame.owner) && word !== "uid" ? "predicate" : "";
     case "group":
-      return "predicate";
+      return next === "(" ? "function" : "predicate";
     case "body":
       if (next === ":" || next === "as") return "alias";
       if (word === "as") return "keyword";
