@@ -20,6 +20,9 @@ const (
 	Betweenness      = "betweenness"
 )
 
+// ScoreVar is the name of the variable in a comparison or an order by score(). No other variable can have a name that begins with it.
+const ScoreVar = Score + "()"
+
 // Algorithm holds the arguments of a graph algorithm, with the defaults of those that the text omits. The graph nodes of the option from
 // are in Func.Args.
 type Algorithm struct {
@@ -255,4 +258,21 @@ func (f *Func) appendAlgorithm(dst []byte) []byte {
 		dst = nodes.appendText(append(dst, ", nodes: "...))
 	}
 	return append(f.appendOptions(dst, start), ')')
+}
+
+// acceptScore consumes score() if it is next.
+func (p *parser) acceptScore() bool {
+	if !p.peekAt(1).is("(") || !p.peekAt(2).is(")") || !p.acceptWord(Score) {
+		return false
+	}
+	p.i += 2
+	return true
+}
+
+// appendVal appends val(name), or score() if the name begins with ScoreVar.
+func appendVal(dst []byte, name string) []byte {
+	if strings.HasPrefix(name, ScoreVar) {
+		return append(dst, ScoreVar...)
+	}
+	return appendCall(dst, "val", name)
 }

@@ -263,14 +263,17 @@ func (p *parser) orderKey(order *orderKeys, desc bool) error {
 		return p.failAt(t, "Expecting argument name. Got: %s", t.quoted())
 	}
 	o := Order{Pos: t.pos, Desc: desc}
-	if t.kind == tName && strings.EqualFold(t.text, "val") && p.peekAt(1).is("(") {
+	switch {
+	case p.acceptScore():
+		o.Var = ScoreVar
+	case t.kind == tName && strings.EqualFold(t.text, "val") && p.peekAt(1).is("("):
 		p.i++
 		v, err := p.bracketVar()
 		if err != nil {
 			return err
 		}
 		o.Var = v
-	} else {
+	default:
 		attr, err := p.attr()
 		if err != nil {
 			return err

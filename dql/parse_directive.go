@@ -139,12 +139,11 @@ func (p *parser) parseGroupBy(t *token) ([]GroupKey, error) {
 
 // parseGroupKey parses a predicate, val(x) or score().
 func (p *parser) parseGroupKey(k *GroupKey) (err error) {
-	switch isCall := p.peekAt(1).is("("); {
-	case isCall && p.acceptWord("val"):
+	switch {
+	case p.peekAt(1).is("(") && p.acceptWord("val"):
 		k.Var, err = p.bracketVar()
-	case isCall && p.acceptWord(Score):
-		p.i++
-		k.IsScore, err = true, p.expect(")")
+	case p.acceptScore():
+		k.IsScore = true
 	default:
 		k.Attr, err = p.attr()
 	}

@@ -134,8 +134,12 @@ func (p *parser) parseTypeArg(f *Func, t *token) error {
 	return p.expect(")")
 }
 
-// parseSubject parses the first argument: a predicate, count(predicate), val(x) or len(v).
+// parseSubject parses the first argument: a predicate, count(predicate), val(x), score() or len(v).
 func (p *parser) parseSubject(f *Func) error {
+	if isComparison(f.Name) && p.acceptScore() {
+		f.Subject, f.Var = OnVal, ScoreVar
+		return nil
+	}
 	t := p.peek()
 	if t.kind != tName || !p.peekAt(1).is("(") {
 		attr, err := p.attr()

@@ -132,7 +132,7 @@ func appendPaging(dst []byte, start int, page Page, order []Order) []byte {
 			dst = append(dst, "orderasc: "...)
 		}
 		if o.Var != "" {
-			dst = appendCall(dst, "val", o.Var)
+			dst = appendVal(dst, o.Var)
 			continue
 		}
 		dst = o.Attr.appendText(dst)
@@ -233,7 +233,7 @@ func (f *Func) appendText(dst []byte) []byte {
 	case OnCount:
 		dst = append(f.Attr.appendText(append(dst, "count("...)), ')')
 	case OnVal:
-		dst = appendCall(dst, "val", f.Var)
+		dst = appendVal(dst, f.Var)
 	case OnLen:
 		dst = appendCall(dst, "len", f.Var)
 	}

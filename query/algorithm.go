@@ -155,6 +155,7 @@ func (c scoreConverter) communities(labels []analytics.Node, err error) (s score
 // scoresFound filters, orders and paginates the result of an algorithm, and fetches the fields of the block.
 func (r *execution) scoresFound(l *level, s scores) error {
 	l.block.rankValues = s.values
+	r.result.set(l.block.Fn.Graph.ScoreVar, s.values)
 	finish := func(uids []graph.UID) error {
 		l.rows, l.fetched = oneRow(uids, true), true
 		if err := l.orderByScores(r, s); err != nil {
@@ -194,7 +195,9 @@ func (l *level) orderByScores(r *execution, s scores) error {
 // explainLimit adds the next step to the error of a limit if an algorithm was in progress, because its cost follows from the size of the
 // graph, and not from the text of the query.
 func (r *execution) explainLimit(err error) error {
-	i := slices.IndexFunc(r.blocks, func(b blockExecution) bool { return b.started && !b.done && b.Fn != nil && b.Fn.Graph != nil })
+	i := slices.IndexFunc(r.blocks, func(b blockExecution) bool {
+		return b.started && b.rankValues == nil && b.Fn != nil && b.Fn.Graph != nil
+	})
 	if i < 0 || fault.ClassOf(err) != fault.Exhausted {
 		return err
 	}

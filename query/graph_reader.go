@@ -53,6 +53,7 @@ func (m *graphMemory) Release(bytes int) {
 // The number of graph nodes in a chunk follows the size of the previous result.
 const (
 	firstChunkNodes = 1024
+	maxChunkNodes   = 1 << 16  // limits the result after a range of graph nodes with few edges
 	chunksGrow      = 4        // maximum ratio of a chunk to the previous one
 	maxChunkBytes   = 16 << 20 // aim for the size of a result
 	chunksInMemory  = 16       // minimum ratio of the memory of the query to this aim
@@ -195,7 +196,7 @@ func (g *graphReader) readEdges(s plan.EdgeSource, uids []graph.UID, continuatio
 		g.memory.Release(bytes)
 		if n == g.chunkNodes {
 			aim := min(maxChunkBytes, g.run.opts.MemoryBytes/chunksInMemory)
-			g.chunkNodes = max(1, min(chunksGrow*n, aim/(bytes/n)))
+			g.chunkNodes = max(1, min(chunksGrow*n, maxChunkNodes, aim/(bytes/n)))
 		}
 		return g.readEdges(s, uids[n:], continuation)
 	})

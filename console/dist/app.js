@@ -47,11 +47,11 @@ tions"):o("arguments");if(/^(set|delete)$/.test(s)&&(n.place==="blocks"||n.place
 n.place);if(n.place!=="top")return o(s==="query"&&n.owner==="upsert"||s==="mutation"?"blocks":"body");let a=t.findLast(i=>i.place==="top"&&(i.role==="keyword"||
 i.text==="}"))?.text.toLowerCase();return o(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function Qo(e,t,n){let r=/^\s*(\bas\b|[:({@]|)/.exec(n.slice(e.
 to,e.to+40))?.[1],s=e.text.toLowerCase();switch(t.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(s)?"keyword":"block";case"blocks":return/^(as|var|shortest|set|delete|query|mutation)$/.
-test(s)?"keyword":"block";case"options":return r===":"?"keyword":t.key==="func"?"function":/^order(asc|desc)$/.test(t.key)&&r!=="("?"predicate":"";case"filter":
-return/^(and|or|not)$/.test(s)?"keyword":"function";case"arguments":return t.owner==="type"?"type":r==="("?"function":Object.hasOwn(Le,t.owner)?r===":"?"keyword":
-t.key?"":"predicate":t.argument===0&&ct.has(t.owner)&&s!=="uid"?"predicate":"";case"group":return r==="("?"function":"predicate";case"body":return r===":"||r===
-"as"?"alias":s==="as"?"keyword":r==="("&&(ct.has(s)||cr.has(s))?"function":s==="uid"?"keyword":"predicate";default:return""}}var Tt=e=>e.replace(/^[<~]+|>$/g,"");
-function Nt(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].
+test(s)?"keyword":"block";case"options":return r===":"?"keyword":t.key==="func"||s==="score"&&r==="("?"function":/^order(asc|desc)$/.test(t.key)&&r!=="("?"predi\
+cate":"";case"filter":return/^(and|or|not)$/.test(s)?"keyword":"function";case"arguments":return t.owner==="type"?"type":r==="("?"function":Object.hasOwn(Le,t.owner)?
+r===":"?"keyword":t.key?"":"predicate":t.argument===0&&ct.has(t.owner)&&s!=="uid"?"predicate":"";case"group":return r==="("?"function":"predicate";case"body":return r===
+":"||r==="as"?"alias":s==="as"?"keyword":r==="("&&(ct.has(s)||cr.has(s))?"function":s==="uid"?"keyword":"predicate";default:return""}}var Tt=e=>e.replace(/^[<~]+|>$/g,
+"");function Nt(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].
 map(([,n,r,s,o])=>({name:n,type:r,required:s==="!",initial:o?.startsWith('"')?JSON.parse(o):o??""}))}var dt=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.
 test(e.replace(/#[^\n]*/g,""));function we(e){let t=/^\s*#\s*(\S[^\n]*)/.exec(e)?.[1];return t?t.trim():dt(e)?"Change":/\bquery\s+(\w+)/.exec(e)?.[1]??ge(e).tokens.
 find(r=>r.place==="blocks"&&r.role==="block")?.text??"Untitled"}var Vo=50;function Ct(e){let t=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${t}]`:t,...e.tokenizer??[],e.count?"count":""].filter(

@@ -20,6 +20,8 @@ type Graph struct {
 	IsUndirected bool
 	// IsExplored reports that only the edges that the start of distances reaches are read, with a round for each step.
 	IsExplored bool
+	// ScoreVar is the variable from which the filter and order of the block read score(). Its name differs between blocks.
+	ScoreVar string
 }
 
 // EdgeSource is a predicate of a Graph.
@@ -36,7 +38,8 @@ type EdgeSource struct {
 // planAlgorithm plans a graph algorithm. A predicate that the user may not read counts as one without edges.
 func (b *Builder) planAlgorithm(fn *Function, f *dql.Func) (err error) {
 	a := f.Algorithm
-	g := &Graph{IsUndirected: f.Name == dql.Louvain}
+	b.algorithms++
+	g := &Graph{IsUndirected: f.Name == dql.Louvain, ScoreVar: fmt.Sprintf("%s of algorithm %d", dql.ScoreVar, b.algorithms)}
 	if f.Name == dql.PageRank || f.Name == dql.Distances || f.Name == dql.Betweenness {
 		g.IsUndirected = !a.IsDirected
 	}
@@ -102,6 +105,31 @@ func (g *Graph) operation() string {
 		return " in memory, after reading the edges of the selected graph nodes"
 	}
 	return " in memory, after reading all edges"
+}
+
+// errScoreVar reports that a filter or an order uses score() although the scores are not known before it.
+var errScoreVar = errors.New("a filter or an order can only use score() at the root of a block with a graph algorithm, such as " +
+	"pagerank(...). Elsewhere, write s as score(), and use val(s) in another block")
+
+// resolveVar returns the variable that a filter or an order reads for a name in the document.
+func (b *Builder) resolveVar(name string) (string, error) {
+	switch {
+	case name != dql.ScoreVar:
+		return name, nil
+	case b.scoreVar == "":
+		return "", errScoreVar
+	}
+	return b.scoreVar, nil
+}
+
+// bindScore makes a comparison of score() read the scores of its block.
+func (b *Builder) bindScore(fn *Function) error {
+	name, err := b.resolveVar(fn.Src.Var)
+	if name != fn.Src.Var {
+		bound := *fn.Src // the document must not change
+		bound.Var, fn.Src = name, &bound
+	}
+	return err
 }
 
 // errGroupScore reports that @groupby(score()) is not at the root of a block with scores.

@@ -166,7 +166,8 @@ func (b *Builder) planOrder(src []dql.Order, p dql.Page) ([]OrderKey, error) {
 	var keys []OrderKey
 	for _, o := range src {
 		if o.Var != "" {
-			return []OrderKey{{VarName: o.Var, Desc: o.Desc}}, nil
+			name, err := b.resolveVar(o.Var)
+			return []OrderKey{{VarName: name, Desc: o.Desc}}, err
 		}
 		if p.First < 0 {
 			return nil, fmt.Errorf("we do not yet support negative or infinite count with sorting: %s %d. "+

@@ -145,7 +145,7 @@ func (b *Builder) function(f *dql.Func) (*Function, error) {
 		return fn, nil
 	case f.Subject == dql.OnVal:
 		fn.Kind = EvaluatesValues
-		return fn, nil
+		return fn, b.bindScore(fn)
 	case f.Subject == dql.OnLen:
 		fn.Kind = EvaluatesLength
 		return fn, nil

@@ -210,6 +210,10 @@ type Builder struct {
 	unknown []string
 	// forbiddenVars contains the variables with values that the user may not read.
 	forbiddenVars []string
+	// scoreVar is Graph.ScoreVar while the filter and order of a block with an algorithm are planned, otherwise "".
+	scoreVar string
+	// algorithms is the number of planned algorithms.
+	algorithms int
 }
 
 func (b *Builder) block(src *dql.Block) (*Block, error) {
@@ -223,10 +227,14 @@ func (b *Builder) block(src *dql.Block) (*Block, error) {
 			return nil, err
 		}
 		blk.Hidden = blk.Fn.forbidden
+		if g := blk.Fn.Graph; g != nil {
+			b.scoreVar = g.ScoreVar
+		}
 	}
 	if err := b.planLevel(root, src.Filter, src.Order, src.Page, src.GroupBy); err != nil {
 		return nil, err
 	}
+	b.scoreVar = ""
 	if len(root.GroupBy) == 1 && root.GroupBy[0].IsScore {
 		root.GroupBy[0].isCommunity = src.Func != nil && src.Func.FindsCommunities()
 	}

@@ -23,6 +23,7 @@ func (p *Plan) schedule() error {
 		b.visitVars(func(name string, selectsNodes bool) {
 			at, ok := definedIn[name]
 			switch {
+			case strings.HasPrefix(name, dql.ScoreVar): // the block has computed it before its filter
 			case !ok:
 				err = fmt.Errorf("some variables are used but not defined: %s", name)
 			case at != i:

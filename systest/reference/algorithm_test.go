@@ -108,6 +108,11 @@ func TestAlgorithmsInLayouts(t *testing.T) {
 	expectScores(t, "before the commit", s.scores(s.sender, algorithmCalls()), want)
 	s.change(true, &api.Mutation{SetNquads: []byte(`<1> <rank> "0" .`)})
 	expectScores(t, "in several groups", s.scores(s.sender, algorithmCalls()), want)
+	_, err := s.d.Executor().Execute(t.Context(), s.sender, &api.Request{Query: `{ q(func: pagerank(link, other)) { uid } }`},
+		txn.Options{Limits: txn.QueryLimits{Edges: 100}})
+	if !strings.Contains(fmt.Sprint(err), "raise --limit-query-edges") {
+		t.Errorf("above the limit of edges: %v", err)
+	}
 
 	split := &pb.MoveStep{Predicate: "link", Kind: pb.MoveKind_MOVE_BEGIN, To: 3, SplitAt: 500}
 	await.Until(t, "the predicate is split", func() bool {
@@ -146,6 +151,27 @@ func TestAlgorithmsUnderRules(t *testing.T) {
 	expectScores(t, "under rules", got, s.scores(s.sender, algorithmCalls()))
 	if again := s.scores(reader, algorithmCalls()); !slices.Equal(got, again) {
 		t.Error("the metrics depend on hidden graph nodes")
+	}
+}
+
+// The variables of a rule can use an algorithm, with the groups of the user in its option nodes.
+func TestAlgorithmInRule(t *testing.T) {
+	s := startNetwork(t, embedded.ForTestWith(t, withAccess(t)))
+	if err := s.d.Executor().Alter(t.Context(), s.sender, &api.Operation{Schema: "team: string @index(exact) ."}); err != nil {
+		t.Fatal(err)
+	}
+	s.change(true, setQuads([]string{
+		`<1> <link> <2> .`, `<2> <link> <3> .`, `<1> <team> "readers" .`, `<2> <team> "others" .`, `<3> <team> "strangers" .`,
+		`<2> <dgraph.type> "Member" .`, `<3> <dgraph.type> "Member" .`,
+	}))
+	reader := s.addReader()
+	if err := s.d.ChangeAccess(t.Context(), &pb.AccessChange{SetNodeRule: &pb.NodeRule{
+		Group: "readers", Type: "Member", Filter: "uid(v)", Variables: "v as var(func: distances(link, from: 1, nodes: eq(team, $groups)))",
+	}}); err != nil {
+		t.Fatal(err)
+	}
+	if got := s.responseTo(reader, &api.Request{Query: `{ q(func: type(Member)) { uid } }`}).json; got != `{"q":[{"uid":"0x2"}]}` {
+		t.Errorf("got %s, want only 0x2", got)
 	}
 }
 

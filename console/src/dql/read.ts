@@ -186,7 +186,7 @@ function roleOf(token: Token, frame: Frame, text: string): Role {
       return /^(as|var|shortest|set|delete|query|mutation)$/.test(word) ? "keyword" : "block";
     case "options":
       if (next === ":") return "keyword";
-      if (frame.key === "func") return "function";
+      if (frame.key === "func" || (word === "score" && next === "(")) return "function";
       return /^order(asc|desc)$/.test(frame.key) && next !== "(" ? "predicate" : "";
     case "filter":
       return /^(and|or|not)$/.test(word) ? "keyword" : "function";
