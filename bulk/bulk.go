@@ -3,6 +3,9 @@
 // A Zero and an Alpha run in this process without open ports, so that predicates, types and uids are created as usual. The loader of
 // package live reads the files. Instead of transactions, a posting.BulkLoader receives the edges. At the end the nodes stop, and the
 // sorted lists are written directly into the tables of the storage engine.
+//
+// With several groups, the other Alphas start after the files were read, when the sizes of the predicates are known. Ordinary moves bring
+// the empty tablets to their groups.
 package bulk
 
 import (
@@ -10,21 +13,12 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"sync"
 	"time"
 
-	"github.com/dgraph-io/dgo/v250/protos/api"
-
 	"dragg/alpha"
-	"dragg/alpha/access"
-	"dragg/alpha/txn"
 	"dragg/graph"
-	"dragg/internal/fault"
 	"dragg/load/live"
-	"dragg/mutation"
-	"dragg/mutation/nquad"
 	"dragg/posting"
-	"dragg/query/task"
 	"dragg/schema"
 	"dragg/storage/badgerkv"
 	"dragg/storage/keyring"
@@ -36,241 +30,97 @@ type Config struct {
 	Live  live.Config
 	Zero  zero.Config
 	Alpha alpha.Config
+	// MoreGroups has an Alpha for each further group. All Alphas then need different addresses.
+	MoreGroups []alpha.Config
 	// TempDir is the directory for temporary files. They take about as much space as the data without compression.
 	TempDir string
 	// Workers is the number of goroutines that write lists.
 	Workers int
 }
 
-// Run loads files into the new directories of a Zero and an Alpha.
+func (c Config) alphas() []alpha.Config { return append([]alpha.Config{c.Alpha}, c.MoreGroups...) }
+
+// Run loads files into the new directories of a Zero and of an Alpha for each group.
 func Run(ctx context.Context, cfg Config) (err error) {
 	start := time.Now()
 	cfg.Live.TempDir = cfg.TempDir
 	loader := posting.NewBulkLoader(cfg.TempDir, cfg.Alpha.MemoryBytes/3)
 	defer func() { err = errors.Join(err, loader.Close()) }()
-	ts, sum, err := read(ctx, cfg, loader)
+	in, err := read(ctx, cfg, loader)
 	if err != nil || cfg.Live.DryRun {
 		return err
 	}
 	print := func(format string, args ...any) { _, _ = fmt.Fprintf(cfg.Live.Progress, format+"\n", args...) }
-	print("sorting and writing the lists")
-	if err := write(ctx, cfg, loader, ts, print); err != nil {
-		return err
+	for i, a := range cfg.alphas() {
+		if len(cfg.MoreGroups) > 0 {
+			print("sorting and writing the lists of group %d", i+1)
+		} else {
+			print("sorting and writing the lists")
+		}
+		err := write(ctx, a, loader, posting.BulkWrite{
+			Ts: in.ts, Workers: cfg.Workers, Copies: in.groups[i],
+			Progress: func(p *schema.Predicate, edges int64) { print("wrote %s, %d edges or values", p.Name, edges) },
+		})
+		if err != nil {
+			return err
+		}
 	}
 	elapsed := time.Since(start)
 	print("the database is complete: %d N-Quads in %s (%.0f/s)",
-		sum.Quads, elapsed.Round(time.Millisecond), float64(sum.Quads)/elapsed.Seconds())
+		in.quads, elapsed.Round(time.Millisecond), float64(in.quads)/elapsed.Seconds())
 	return nil
 }
 
-// read runs the nodes while it reads the files. It returns the first of posting.MaxBulkVersions timestamps for the lists.
-func read(ctx context.Context, cfg Config, loader *posting.BulkLoader) (ts graph.Timestamp, sum live.Summary, err error) {
-	z, err := zero.Open(ctx, cfg.Zero)
-	if err != nil {
-		return 0, sum, err
-	}
-	zeroCtx, stopZero := context.WithCancel(context.WithoutCancel(ctx))
-	ended := make(chan error, 2)
-	go func() { ended <- z.Run(zeroCtx) }()
-	defer func() {
-		stopZero()
-		err = errors.Join(err, <-ended)
-	}()
-	n, err := alpha.Open(ctx, cfg.Alpha, z)
-	if err != nil {
-		return 0, sum, err
-	}
-	alphaCtx, stopAlpha := context.WithCancel(context.WithoutCancel(ctx))
-	alphaEnded := make(chan error, 1)
-	go func() { alphaEnded <- n.Run(alphaCtx) }()
-	defer func() {
-		stopAlpha()
-		err = errors.Join(err, <-alphaEnded)
-	}()
-	for !n.Ready() {
-		select {
-		case err := <-alphaEnded:
-			alphaEnded <- nil
-			return 0, sum, err
-		case <-ctx.Done():
-			return 0, sum, ctx.Err()
-		case <-time.After(10 * time.Millisecond):
-		}
-	}
-	c := &client{node: n, zero: z, loader: loader}
-	if sum, err = live.Run(ctx, cfg.Live, c); err != nil {
-		return 0, sum, err
-	}
-	ts, err = c.timestamps(ctx)
-	return ts, sum, err
+// input is what the lists are written with, after the files were read.
+type input struct {
+	quads  int64
+	ts     graph.Timestamp // the first of posting.MaxBulkVersions timestamps
+	groups []copies
 }
 
-// write writes the lists into the tables of the stopped Alpha.
-func write(
-	ctx context.Context, cfg Config, loader *posting.BulkLoader, ts graph.Timestamp, print func(format string, args ...any),
-) (err error) {
-	keys, err := keyring.Open(cfg.Alpha.Dir, cfg.Alpha.EncryptionKey)
+// read runs the nodes while it reads the files.
+func read(ctx context.Context, cfg Config, loader *posting.BulkLoader) (in input, err error) {
+	n, err := startNodes(ctx, cfg)
+	defer func() { err = errors.Join(err, n.stop()) }()
+	if err != nil {
+		return in, err
+	}
+	c := &client{node: n.alphas[0], zero: n.zero, loader: loader}
+	sum, err := live.Run(ctx, cfg.Live, c)
+	if in.quads = sum.Quads; err != nil || cfg.Live.DryRun {
+		return in, err
+	}
+	for _, a := range cfg.MoreGroups {
+		a.MemoryBytes = min(a.MemoryBytes, emptyAlphaBytes)
+		if err := n.addGroup(ctx, a); err != nil {
+			return in, err
+		}
+	}
+	if in.groups, err = n.place(ctx, divide(loader.Sizes(), len(n.alphas))); err != nil {
+		return in, err
+	}
+	in.ts, err = c.timestamps(ctx, n.alphas)
+	return in, err
+}
+
+// emptyAlphaBytes is the memory limit of an Alpha that only receives empty tablets.
+const emptyAlphaBytes = 128 << 20
+
+// write writes lists into the tables of a stopped Alpha.
+func write(ctx context.Context, a alpha.Config, loader *posting.BulkLoader, w posting.BulkWrite) (err error) {
+	keys, err := keyring.Open(a.Dir, a.EncryptionKey)
 	if err != nil {
 		return err
 	}
-	engine, err := badgerkv.Open(filepath.Join(cfg.Alpha.Dir, alpha.StoreDir), badgerkv.Config{
-		MemoryBytes: cfg.Alpha.MemoryBytes / 4, Keys: keys, Logger: cfg.Alpha.Logger,
+	engine, err := badgerkv.Open(filepath.Join(a.Dir, alpha.StoreDir), badgerkv.Config{
+		MemoryBytes: a.MemoryBytes / 4, Keys: keys, Logger: a.Logger,
 	})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, engine.Close()) }()
 	return engine.Ingest(ctx, func(in *badgerkv.Ingestion) error {
-		return loader.Write(ctx, ts, cfg.Workers, func() posting.Stream { return in.Stream() }, func(p *schema.Predicate, edges int64) {
-			print("wrote %s, %d edges or values", p.Name, edges)
-		})
+		w.Open = func() posting.Stream { return in.Stream() }
+		return loader.WriteCopies(ctx, w)
 	})
-}
-
-// client implements live.Client and live.QuadWriter.
-type client struct {
-	node     *alpha.Node
-	zero     *zero.Server
-	loader   *posting.BulkLoader
-	createMu sync.Mutex // held while predicates are created
-}
-
-var (
-	_ live.Client     = (*client)(nil)
-	_ live.QuadWriter = (*client)(nil)
-)
-
-// Query implements live.Client.
-func (c *client) Query(ctx context.Context, r *api.Request) (*api.Response, error) {
-	return c.node.Executor().Execute(ctx, access.System(0), r, txn.Options{})
-}
-
-// Alter implements live.Client.
-func (c *client) Alter(ctx context.Context, op *api.Operation) error {
-	return c.node.Executor().Alter(ctx, access.System(0), op)
-}
-
-// UploadGraphQL implements live.GraphQLUploader.
-func (c *client) UploadGraphQL(ctx context.Context, text string) error {
-	return c.node.Server().Loader().UploadGraphQL(ctx, text)
-}
-
-// LeaseUIDs implements live.Client.
-func (c *client) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {
-	first, err := c.zero.LeaseUIDs(ctx, n)
-	return uint64(first), err
-}
-
-// ReserveUIDs implements live.UIDReserver.
-func (c *client) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
-	return c.node.Executor().ReserveUIDs(ctx, 0, used)
-}
-
-// WriteQuads implements live.QuadWriter.
-func (c *client) WriteQuads(ctx context.Context, quads []nquad.Quad) error {
-	quads, err := c.commitCRDTs(ctx, quads)
-	if err != nil || len(quads) == 0 {
-		return err
-	}
-	for {
-		b := mutation.Builder{Schema: c.node.Schema(), Resolver: resolver{}, MaxEdges: len(quads)}
-		built, err := b.Build(ctx, []mutation.Step{{Set: quads}})
-		if err != nil {
-			return fault.Wrap(fault.Invalid, err)
-		}
-		if len(built.NewPredicates) == 0 {
-			return c.add(built.Steps[0])
-		}
-		if err := c.define(ctx, built.NewPredicates); err != nil {
-			return err
-		}
-	}
-}
-
-// commitCRDTs commits the N-Quads of predicates with a CRDT, and returns the others. They need a transaction, because the state that
-// sites exchange depends on the earlier writes.
-func (c *client) commitCRDTs(ctx context.Context, quads []nquad.Quad) (others []nquad.Quad, err error) {
-	now := c.node.Schema()
-	if !now.HasCRDTs() {
-		return quads, nil
-	}
-	var text []byte
-	for i := range quads {
-		if p, ok := now.Predicate(graph.Pred(quads[i].Predicate)); ok && p.CRDT != schema.LastWriterWins {
-			text = quads[i].Append(text)
-		} else {
-			others = append(others, quads[i])
-		}
-	}
-	if len(text) > 0 {
-		_, err = c.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: text}}, CommitNow: true})
-	}
-	return others, err
-}
-
-// define creates predicates that the schema lacks.
-func (c *client) define(ctx context.Context, all []*schema.Predicate) error {
-	c.createMu.Lock()
-	defer c.createMu.Unlock()
-	var text []byte
-	for _, p := range all {
-		if _, ok := c.node.Schema().Predicate(p.Name); !ok {
-			text = p.AppendText(text)
-		}
-	}
-	if len(text) == 0 {
-		return nil
-	}
-	return c.Alter(ctx, &api.Operation{Schema: string(text)})
-}
-
-func (c *client) add(edges []graph.Edge) error {
-	byPredicate := map[graph.Predicate][]*graph.Edge{}
-	for i := range edges {
-		byPredicate[edges[i].Predicate] = append(byPredicate[edges[i].Predicate], &edges[i])
-	}
-	for name, some := range byPredicate {
-		p, inc, err := c.node.TabletCopy(name)
-		if err != nil {
-			return err
-		}
-		if err := c.loader.Add(p, inc, some); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// timestamps returns the first of posting.MaxBulkVersions timestamps that no transaction uses, and that every later reader sees.
-func (c *client) timestamps(ctx context.Context) (graph.Timestamp, error) {
-	first, _, err := c.zero.Timestamps(ctx, posting.MaxBulkVersions)
-	if err != nil {
-		return 0, err
-	}
-	uid, err := c.zero.LeaseUIDs(ctx, 1)
-	if err != nil {
-		return 0, err
-	}
-	// Commits advance the timestamp up to which readers see everything. The second commit undoes the first one.
-	value := fmt.Appendf(nil, "<%s> <%s> \"bulk\" .", uid, schema.TypePredicate)
-	for _, m := range []*api.Mutation{{SetNquads: value}, {DelNquads: value}} {
-		if _, err := c.Query(ctx, &api.Request{Mutations: []*api.Mutation{m}, CommitNow: true}); err != nil {
-			return 0, err
-		}
-	}
-	_, err = c.Query(ctx, &api.Request{Query: "schema { type }", ReadOnly: true}) // waits until the node has applied both commits
-	return first, err
-}
-
-// resolver implements mutation.Resolver. All nodes are uids that the load has leased, and there is no data to read.
-type resolver struct{}
-
-func (resolver) NewUIDs(context.Context, int) (graph.UID, error) {
-	return 0, errors.New("a node has no uid")
-}
-
-func (resolver) CheckUID(context.Context, graph.UID) error { return nil }
-
-func (resolver) Read(_ context.Context, batch []task.Task) ([]task.Result, error) {
-	return make([]task.Result, len(batch)), nil
 }

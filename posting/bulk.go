@@ -141,21 +141,58 @@ const MaxBulkVersions = 50_000
 func (l *BulkLoader) Write(
 	ctx context.Context, ts graph.Timestamp, workers int, open func() Stream, progress func(p *schema.Predicate, edges int64),
 ) error {
-	all := make([]*bulkTablet, 0, len(l.tablets))
+	copies := map[graph.Predicate]graph.Incarnation{}
+	for inc, t := range l.tablets {
+		copies[t.predicate.Name] = inc
+	}
+	return l.WriteCopies(ctx, BulkWrite{Ts: ts, Workers: workers, Copies: copies, Open: open, Progress: progress})
+}
+
+// Sizes returns a measure of the size that each predicate will have, with its indexes.
+func (l *BulkLoader) Sizes() map[graph.Predicate]int64 {
+	sizes := map[graph.Predicate]int64{}
 	for _, t := range l.tablets {
-		all = append(all, t)
+		halves := 2 + len(t.predicate.Index) // an index takes about half as much as its data
+		if t.predicate.Reverse {
+			halves += 2
+		}
+		sizes[t.predicate.Name] = t.size * int64(halves) / 2
+	}
+	return sizes
+}
+
+// BulkWrite has the arguments of BulkLoader.Write, and the tablets to write.
+type BulkWrite struct {
+	Ts      graph.Timestamp
+	Workers int
+	// Copies has the tablet copy to write for each predicate. After a move, it differs from the one that was passed to Add.
+	Copies   map[graph.Predicate]graph.Incarnation
+	Open     func() Stream
+	Progress func(p *schema.Predicate, edges int64)
+}
+
+// WriteCopies is like Write for some of the tablets.
+func (l *BulkLoader) WriteCopies(ctx context.Context, to BulkWrite) error {
+	var all []*bulkTablet
+	for _, t := range l.tablets {
+		if _, ok := to.Copies[t.predicate.Name]; ok {
+			all = append(all, t)
+		}
 	}
 	// The largest tablets are first, so that all workers end at about the same time.
 	slices.SortFunc(all, func(a, b *bulkTablet) int { return cmp.Compare(b.size, a.size) })
 	eg, ctx := errgroup.WithContext(ctx)
-	eg.SetLimit(workers)
+	eg.SetLimit(to.Workers)
 	for _, t := range all {
 		eg.Go(func() error {
-			w := &bulkWriter{ctx: ctx, t: t, ts: ts, out: open(), tempDir: l.tempDir, maxBytes: int(l.maxBytes) / (2 * workers)}
+			w := &bulkWriter{
+				ctx: ctx, t: t, ts: to.Ts, inc: to.Copies[t.predicate.Name], out: to.Open(), tempDir: l.tempDir,
+				maxBytes: int(l.maxBytes) / (2 * to.Workers),
+			}
 			if err := errors.Join(w.run(), w.out.Close()); err != nil {
 				return fmt.Errorf("predicate %s: %w", t.predicate.Name, err)
 			}
-			progress(t.predicate, t.edges)
+			to.Progress(t.predicate, t.edges)
 			return nil
 		})
 	}
@@ -164,14 +201,15 @@ func (l *BulkLoader) Write(
 
 // bulkWriter writes the lists of one tablet.
 type bulkWriter struct {
-	ctx      context.Context //nolint:containedctx // the context of run
-	t        *bulkTablet
-	ts       graph.Timestamp
-	out      Stream
-	tempDir  string
-	maxBytes int // bytes in memory for each sorter of derived entries
-	lists    int
-	value    []byte // buffer of write
+	ctx        context.Context //nolint:containedctx // the context of run
+	t          *bulkTablet
+	ts         graph.Timestamp
+	inc        graph.Incarnation // of the written keys; the sorted ones have t.inc
+	out        Stream
+	tempDir    string
+	maxBytes   int // bytes in memory for each sorter of derived entries
+	lists      int
+	key, value []byte // buffers of write
 }
 
 // run writes the data and all derived keys in ascending order. The count keys for reverse edges are derived from the reverse lists.
@@ -268,6 +306,9 @@ func (w *bulkWriter) writeLists(sorted iter.Seq2[indexEntry, error], singleEdge 
 const bulkPieceBytes = 512 << 10
 
 func (w *bulkWriter) write(key []byte, c *record.Content) error {
+	w.key = append(w.key[:0], key...)
+	key = w.key
+	keys.SetIncarnation(key, w.inc)
 	if w.value = record.Append(w.value[:0], true, c, uidset.Set{}); len(w.value) <= bulkPieceBytes {
 		return w.out.Write(storage.Op{Key: key, Value: w.value, Ts: w.ts, Complete: true})
 	}

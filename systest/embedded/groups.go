@@ -1,15 +1,12 @@
 package embedded
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"net"
 	"slices"
 	"testing"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/test/bufconn"
 
 	"dragg/alpha"
 	"dragg/graph"
@@ -29,15 +26,15 @@ type Groups struct {
 // rebalancer is off.
 func GroupsForTest(tb testing.TB, cfg alpha.Config, n int, intercept grpc.UnaryClientInterceptor) *Groups {
 	tb.Helper()
-	listeners := map[string]*bufconn.Listener{}
-	configs := make([]alpha.Config, n)
+	configs, addresses := make([]alpha.Config, n), make([]string, n)
+	for i := range addresses {
+		addresses[i] = fmt.Sprintf("alpha%d.test:7080", i+1)
+	}
+	network := rpc.NewMemoryNetwork(addresses...)
 	for i := range configs {
 		c := cfg
-		c.Group, c.Address = uint32(i+1), fmt.Sprintf("alpha%d.test:7080", i+1)
-		listeners[c.Address] = bufconn.Listen(1 << 20)
-		pool := rpc.Config{Dial: func(ctx context.Context, address string) (net.Conn, error) {
-			return listeners[address].DialContext(ctx)
-		}}
+		c.Group, c.Address = uint32(i+1), addresses[i]
+		pool := rpc.Config{Dial: network.Dial}
 		if i == 0 && intercept != nil {
 			pool.Options = append(pool.Options, grpc.WithChainUnaryInterceptor(intercept))
 		}
@@ -48,7 +45,7 @@ func GroupsForTest(tb testing.TB, cfg alpha.Config, n int, intercept grpc.UnaryC
 	serve := func(node *alpha.Node, address string) {
 		s := grpc.NewServer(grpc.MaxRecvMsgSize(64 << 20))
 		node.RegisterPeer(s)
-		go func() { _ = s.Serve(listeners[address]) }() // ends with Stop
+		go func() { _ = s.Serve(network.Listener(address)) }() // ends with Stop
 		tb.Cleanup(s.Stop)
 	}
 	g := &Groups{Database: ForTestWith(tb, configs[0])}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strconv"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -21,6 +22,7 @@ import (
 // Bulk returns the command that loads data into a new database.
 func Bulk() *cobra.Command {
 	f, a, cfg, loads := &serve.Flags{}, &serve.AlphaFlags{}, live.Config{}, loadFlags{}
+	var groups int
 	defaults := pflag.NewFlagSet("", pflag.ContinueOnError)
 	f.Add(defaults, "data")
 	a.Add(defaults)
@@ -28,12 +30,15 @@ func Bulk() *cobra.Command {
 		Use: "bulk", Short: "Load files into a new database, before it is started", Args: cobra.NoArgs,
 		Long: "Load files into an empty data directory, many times faster than dragg live. Then start the database with dragg up. For a\n" +
 			"cluster, start dragg zero with the directory zero in it, and dragg alpha with the directory alpha; further nodes receive the\n" +
-			"data when they join.",
+			"data when they join. With --groups, the directories are zero1, and alpha1, alpha2 and so on for the groups.",
 		Example: "  dragg bulk --data ./data --schema film.schema --files film.rdf.gz\n" +
 			"  dragg up --data ./data",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if err := errors.Join(f.Check(), a.Check(&f.Security)); err != nil {
 				return err
+			}
+			if groups < 1 || groups > maxBulkGroups {
+				return fmt.Errorf("--groups %d: use 1 to %d", groups, maxBulkGroups)
 			}
 			if entries, err := os.ReadDir(f.Data); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
@@ -53,8 +58,9 @@ func Bulk() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			zeroDir, alphaDir, temp := filepath.Join(f.Data, "zero"), filepath.Join(f.Data, "alpha"), filepath.Join(f.Data, "bulk")
-			lock, err := serve.LockDir("--data", alphaDir)
+			cfg.Logger = lg
+			load := bulkConfig(f, a, cfg, groups, serve.LimitMemory(cmd.Context(), f.Memory))
+			lock, err := serve.LockDir("--data", load.Alpha.Dir)
 			if err != nil {
 				return err
 			}
@@ -64,30 +70,52 @@ func Bulk() *cobra.Command {
 				return err
 			}
 			defer func() { err = errors.Join(err, stop()) }()
-			if err := os.MkdirAll(temp, 0o700); err != nil {
+			if err := os.MkdirAll(load.TempDir, 0o700); err != nil {
 				return err
 			}
-			memory := serve.LimitMemory(cmd.Context(), f.Memory)
-			cfg.Logger = lg
-			err = bulk.Run(cmd.Context(), bulk.Config{
-				Live: cfg, Zero: f.Zero(zero.DefaultConfig(), zeroDir, lg), Alpha: a.Config(f, alphaDir, memory, lg),
-				TempDir: temp, Workers: runtime.GOMAXPROCS(0),
-			})
+			err = bulk.Run(cmd.Context(), load)
 			if cfg.DryRun {
 				return err
 			}
 			if err != nil {
 				return errors.Join(err, fmt.Errorf("the load is incomplete: delete %s before you repeat it", f.Data))
 			}
-			return os.RemoveAll(temp)
+			if groups > 1 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "to run all groups on this machine: dragg up --data %s --groups %d\n", f.Data, groups)
+			}
+			return os.RemoveAll(load.TempDir)
 		},
 	}
 	flags := cmd.Flags()
 	loads.add(flags, &cfg, "directory for the ids of nodes, for later loads that refer to them")
 	flags.StringVarP(&f.Data, "data", "d", "data", "new data directory")
+	flags.IntVar(&groups, "groups", 1, "number of groups, among which the predicates are divided by size")
 	flags.Var(&f.Memory, "memory-limit", "memory limit of the process, such as 2GiB; 0 for 70 % of the container's or machine's memory")
 	flags.StringVar(&f.Profile, "cpu-profile", "", "file for a CPU profile, for pprof")
 	cli.AddKeyFile(flags, &f.KeyFile)
 	f.Log.Add(flags)
+	flags.Lookup("log-level").DefValue, f.Log.Level = "warn", "warn" // the load prints its own progress
 	return cli.Configurable(cmd)
+}
+
+const maxBulkGroups = 100
+
+// bulkConfig returns the settings of a load. The nodes have the directories and addresses that dragg up gives them.
+func bulkConfig(f *serve.Flags, a *serve.AlphaFlags, files live.Config, groups int, memory int64) bulk.Config {
+	dir := func(kind string, i int) string {
+		if groups > 1 {
+			kind += strconv.Itoa(i + 1)
+		}
+		return filepath.Join(f.Data, kind)
+	}
+	c := bulk.Config{
+		Live: files, Zero: f.Zero(zero.DefaultConfig(), dir("zero", 0), files.Logger), Alpha: a.Config(f, dir("alpha", 0), memory, files.Logger),
+		TempDir: filepath.Join(f.Data, "bulk"), Workers: runtime.GOMAXPROCS(0),
+	}
+	for i := 1; i < groups; i++ {
+		more := a.Config(f, dir("alpha", i), memory, files.Logger)
+		more.Address = f.LocalAddress(cli.AlphaNodePort + i)
+		c.MoreGroups = append(c.MoreGroups, more)
+	}
+	return c
 }

@@ -1,0 +1,87 @@
+package bulk
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"dragg/graph"
+	"dragg/internal/fault"
+	"dragg/internal/sleep"
+	"dragg/protos/pb"
+)
+
+// divide returns the predicates of each of n groups, so that the groups have about the same size. The first one has the reserved
+// predicates.
+func divide(sizes map[graph.Predicate]int64, n int) [][]graph.Predicate {
+	isReserved := func(p graph.Predicate) bool { return strings.HasPrefix(p.Name, graph.Reserved) }
+	groups, totals := make([][]graph.Predicate, n), make([]int64, n)
+	largestFirst := slices.SortedFunc(maps.Keys(sizes), func(a, b graph.Predicate) int {
+		return cmp.Or(cmp.Compare(sizes[b], sizes[a]), cmp.Compare(a.String(), b.String()))
+	})
+	for _, p := range largestFirst {
+		if isReserved(p) {
+			groups[0], totals[0] = append(groups[0], p), totals[0]+sizes[p]
+		}
+	}
+	for _, p := range slices.DeleteFunc(largestFirst, isReserved) {
+		smallest := slices.Index(totals, slices.Min(totals))
+		groups[smallest], totals[smallest] = append(groups[smallest], p), totals[smallest]+sizes[p]
+	}
+	return groups
+}
+
+// copies are the tablet copies of one group.
+type copies map[graph.Predicate]graph.Incarnation
+
+// place moves the tablets, which are still empty, to their groups.
+func (n *nodes) place(ctx context.Context, groups [][]graph.Predicate) ([]copies, error) {
+	all := make([]copies, len(groups))
+	for i := range all {
+		all[i] = copies{}
+	}
+	for {
+		st, err := n.zero.State(ctx)
+		if err != nil {
+			return nil, err
+		}
+		tablets := map[graph.Predicate]*pb.Tablet{}
+		for _, t := range st.Tablets {
+			tablets[graph.Predicate{Namespace: graph.Namespace(t.Namespace), Name: t.Predicate}] = t
+		}
+		isDone := true
+		for i, predicates := range groups {
+			for _, p := range predicates {
+				if _, inc, err := n.alphas[i].TabletCopy(p); err == nil {
+					all[i][p] = inc
+					continue
+				}
+				isDone = false
+				if err := n.beginMove(ctx, tablets[p], uint32(i+1)); err != nil {
+					return nil, fmt.Errorf("moving predicate %s to group %d: %w", p, i+1, err)
+				}
+			}
+		}
+		if isDone {
+			return all, nil
+		}
+		if err := sleep.For(ctx, 10*pollInterval); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// beginMove begins to move a tablet to a group, unless it is there or on its way, or must wait, as for the build of an empty index.
+func (n *nodes) beginMove(ctx context.Context, t *pb.Tablet, to uint32) error {
+	if t.GetGroup() == to || t.GetMove() != nil {
+		return nil
+	}
+	_, err := n.zero.Move(ctx, &pb.MoveStep{Namespace: t.GetNamespace(), Predicate: t.GetPredicate(), Kind: pb.MoveKind_MOVE_BEGIN, To: to})
+	if fault.ClassOf(err) == fault.Conflict {
+		return nil
+	}
+	return err
+}
