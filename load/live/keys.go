@@ -100,7 +100,7 @@ func (l *loader) addKeys(ctx context.Context, p *part, def *schema.Predicate, ke
 	for _, k := range keys {
 		if text := k.Value.Text(); text != k.Node.Name { // names are unique
 			if other, ok := first[identity{text, k.Type}]; ok {
-				l.xids.set(p.appendID(nil, k.Node), l.xids.uids[string(p.appendID(nil, other))])
+				l.xids.set(p.appendID(nil, k.Node), l.xids.ids.get(p.appendID(nil, other)))
 				merged++
 				continue
 			}

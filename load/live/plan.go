@@ -42,7 +42,7 @@ func (p *Plan) Print(w io.Writer, all bool) error {
 	list := func(prefix string, lines []string) {
 		for i, line := range lines {
 			if i == maxPrinted && !all {
-				fmt.Fprintf(&b, "%s%d more, which --dry-run shows\n", prefix, len(lines)-i)
+				fmt.Fprintf(&b, "and %d more, which --dry-run shows\n", len(lines)-i)
 				break
 			}
 			b.WriteString(prefix + line + "\n")

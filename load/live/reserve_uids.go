@@ -52,7 +52,7 @@ func IsReservable(u graph.UID) bool { return u-u.Site().FirstUID() <= maxReserve
 // assigned a uid that the data uses for another graph node. The same applies to the uids of known external ids, which a new database
 // has not leased. A running database must have leased them, or they belong to another one.
 func (l *loader) reserveUIDs(ctx context.Context, used graph.UIDBounds) error {
-	if len(used) == 0 && len(l.xids.uids) == 0 {
+	if len(used) == 0 && l.xids.ids.len == 0 {
 		return nil
 	}
 	leased, err := l.lease(ctx, 1)
@@ -61,7 +61,7 @@ func (l *loader) reserveUIDs(ctx context.Context, used graph.UIDBounds) error {
 	}
 	own := graph.UID(leased).Site()
 	if _, isNewDatabase := l.client.(QuadWriter); isNewDatabase {
-		for _, u := range l.xids.uids {
+		for u := range l.xids.ids.uids() {
 			used.Add(graph.UID(u))
 		}
 	} else if known := l.xids.highestUID(own); leased <= known {

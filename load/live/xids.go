@@ -26,7 +26,7 @@ import (
 // An incomplete last block is removed. Another file stores the progress of incomplete loads.
 type xids struct {
 	lease    func(ctx context.Context, n uint64) (uint64, error)
-	uids     map[string]uint64
+	ids      idTable
 	next     uint64
 	leaseEnd uint64        // end of the leased uids, exclusive
 	made     *atomic.Int64 // counts the allocated uids
@@ -53,7 +53,7 @@ const maxBlockBytes = 128 << 20
 const leaseBlock = 10_000
 
 func openXIDs(dir string, lease func(ctx context.Context, n uint64) (uint64, error)) (*xids, error) {
-	x := &xids{lease: lease, uids: map[string]uint64{}, dir: dir, made: new(atomic.Int64), progress: map[string]position{}}
+	x := &xids{lease: lease, dir: dir, made: new(atomic.Int64), progress: map[string]position{}}
 	if dir == "" {
 		return x, nil
 	}
@@ -130,20 +130,20 @@ func (x *xids) readBlock(b []byte) {
 		if k <= 0 || n > uint64(len(b)-k) {
 			return
 		}
-		id := string(b[k : k+int(n)])
+		id := b[k : k+int(n)]
 		b = b[k+int(n):]
 		uid, k := binary.Uvarint(b)
 		if k <= 0 {
 			return
 		}
-		x.uids[id] = uid
+		x.ids.set(id, uid)
 		b = b[k:]
 	}
 }
 
 // highestUID returns the highest uid that a site has leased, or 0.
 func (x *xids) highestUID(site graph.SiteID) (highest uint64) {
-	for _, u := range x.uids {
+	for u := range x.ids.uids() {
 		if graph.UID(u).Site() == site {
 			highest = max(highest, u)
 		}
@@ -153,7 +153,7 @@ func (x *xids) highestUID(site graph.SiteID) (highest uint64) {
 
 // uid returns the uid of an external id. It allocates a uid for a new id.
 func (x *xids) uid(ctx context.Context, id []byte) (uint64, error) {
-	if u, ok := x.uids[string(id)]; ok {
+	if u := x.ids.get(id); u != 0 {
 		return u, nil
 	}
 	if x.next == x.leaseEnd {
@@ -172,7 +172,7 @@ func (x *xids) uid(ctx context.Context, id []byte) (uint64, error) {
 
 // set sets the uid of an external id.
 func (x *xids) set(id []byte, u uint64) {
-	x.uids[string(id)] = u
+	x.ids.set(id, u)
 	if x.log != nil {
 		x.block = binary.AppendUvarint(x.block, uint64(len(id)))
 		x.block = append(x.block, id...)

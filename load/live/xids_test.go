@@ -66,8 +66,8 @@ func TestTornTail(t *testing.T) {
 					known += 3
 				}
 			}
-			if len(y.uids) != known {
-				t.Fatalf("cut at %d, tail %q: %d ids are known, %d were flushed", cut, tail, len(y.uids), known)
+			if y.ids.len != known {
+				t.Fatalf("cut at %d, tail %q: %d ids are known, %d were flushed", cut, tail, y.ids.len, known)
 			}
 			if _, err := y.uid(t.Context(), []byte("new")); err != nil {
 				t.Fatal(err)
@@ -76,8 +76,8 @@ func TestTornTail(t *testing.T) {
 				t.Fatal(err)
 			}
 			z, err := openXIDs(dir, lease)
-			if err != nil || len(z.uids) != known+1 || z.uids["new"] != y.uids["new"] {
-				t.Fatalf("cut at %d: after appending %d ids, %v", cut, len(z.uids), err)
+			if err != nil || z.ids.len != known+1 || z.ids.get([]byte("new")) != y.ids.get([]byte("new")) {
+				t.Fatalf("cut at %d: after appending %d ids, %v", cut, z.ids.len, err)
 			}
 			if err := z.close(); err != nil {
 				t.Fatal(err)
