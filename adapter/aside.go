@@ -368,10 +368,8 @@ func (b *Bridge) saveAside(ctx context.Context) error {
 			}
 			saved = append(saved, r)
 		}
-		if len(m.del) > 0 {
-			b.addDoubts(m) // they include the rows that are no longer set aside
-		}
 		if len(m.set)+len(m.del) > 0 {
+			b.addDoubts(m) // they include the rows of the refusals that have ended or were replaced
 			if err := b.commit(ctx, m, 0); err != nil {
 				return err
 			}

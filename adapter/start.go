@@ -260,6 +260,7 @@ func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks 
 			rows = slices.DeleteFunc(rows, func(r *outRow) bool { return r.problem != nil })
 			for _, r := range rows {
 				b.doubts.add(r.id(), r.oldID())
+				b.doubtSent(r)
 			}
 			b.answers.add(b.mapping, openTransaction{marks[0], rows}, time.Time{})
 			waiting = nil
