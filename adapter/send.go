@@ -140,6 +140,9 @@ func (b *Bridge) resolve(ctx context.Context, rows []*outRow) (out []*outRow, ag
 		if r.problem == nil && b.inGraph.touches(&r.Row) {
 			r.isContested = true
 			b.doubts.add(r.id(), r.oldID())
+			if r.Op == Delete && r.change.To == 0 { // the row may remain, with a new node
+				b.doubts.bury(b.mapping.Tables[r.Table], r.id(), r.change.Node)
+			}
 			rest, repeat, err := b.inGraph.unknown(b.mapping, &r.Row, func(column string, own Write) (bool, error) {
 				c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: own, Graph: Write{r.Values[column], r.time}}
 				database, err := b.databaseWins(ctx, c)

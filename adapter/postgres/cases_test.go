@@ -9,6 +9,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/jackc/pgx/v5"
+	"google.golang.org/grpc"
 
 	"dragg/adapter"
 	"dragg/adapter/adaptertest"
@@ -22,14 +23,39 @@ import (
 type shop struct {
 	*adaptertest.Pair
 	*testing.T
-	db *servers.Postgres
+	db     *servers.Postgres
+	stream *sync.RWMutex // while it is locked, the adapter receives no changes of the graph
+}
+
+// heldGraph is a connection whose streams wait for a lock.
+type heldGraph struct {
+	grpc.ClientConnInterface
+	lock *sync.RWMutex
+}
+
+func (g heldGraph) NewStream(ctx context.Context, d *grpc.StreamDesc, method string, o ...grpc.CallOption) (grpc.ClientStream, error) {
+	stream, err := g.ClientConnInterface.NewStream(ctx, d, method, o...)
+	return heldStream{stream, g.lock}, err
+}
+
+type heldStream struct {
+	grpc.ClientStream
+	lock *sync.RWMutex
+}
+
+func (s heldStream) RecvMsg(m any) error {
+	err := s.ClientStream.RecvMsg(m)
+	s.lock.RLock()
+	defer s.lock.RUnlock()
+	return err
 }
 
 // newShop creates tables in a database, and proposes their mapping.
 func newShop(t *testing.T, db *servers.Postgres, name, statements string) *shop {
 	t.Helper()
 	db.Exec(statements)
-	return &shop{adaptertest.NewPair(t, embedded.ForTest(t).Connect(t), name, opener(db)), t, db}
+	graph := heldGraph{embedded.ForTest(t).Connect(t), &sync.RWMutex{}}
+	return &shop{adaptertest.NewPair(t, graph, name, opener(db)), t, db, graph.lock}
 }
 
 // awaitRow waits until an SQL query returns a text.
@@ -100,6 +126,7 @@ func TestCases(t *testing.T) {
 			{name: "inheritance", tables: inheritanceTables, run: testInheritance},
 			{name: "moves", tables: moveTables, run: testMoves},
 			{name: "taken", tables: takenTables, run: testTakenKey},
+			{name: "revived", tables: revivedTables, run: testRevived},
 			{name: "arrays", tables: arrayTables, run: testArrays},
 			{name: "unstorable", tables: unstorableTables, run: testUnstorable},
 			{name: "migration", tables: migrationTables, run: testMigration},
@@ -417,6 +444,22 @@ func testTakenKey(s *shop) {
 	s.AwaitSetAside("a 1 database", "a 2 database")
 	s.Mutate("", "_:m <dgraph.type> \"a\" .\n_:m <a.id> \"1\" .\n_:n <dgraph.type> \"a\" .\n_:n <a.id> \"2\" .", "")
 	s.AwaitSetAside()
+}
+
+const revivedTables = `CREATE TABLE a (id int PRIMARY KEY); CREATE TABLE b (id int PRIMARY KEY, a int REFERENCES a INITIALLY DEFERRED);
+	INSERT INTO a VALUES (1); INSERT INTO b VALUES (1, 1)`
+
+// If the database inserts a row again while the graph deletes its node, the row stays, and edges lead to its new node.
+func testRevived(s *shop) {
+	s.Start()
+	func() {
+		s.stream.Lock()
+		defer s.stream.Unlock()
+		s.Mutate("n as var(func: has(a.id))", "", "uid(n) * * .")
+		s.db.Exec("DELETE FROM a; INSERT INTO a VALUES (1)")
+		s.Await(`{ q(func: has(a.id)) { a.id } }`, `{"q":[{"a.id":1}]}`)
+	}()
+	s.Await(`{ q(func: has(a.id)) { count(~b.a) } }`, `{"q":[{"count(~b.a)":1}]}`)
 }
 
 const partitionTables = `CREATE TABLE p (id int PRIMARY KEY, a int, b int) PARTITION BY RANGE (id);
