@@ -172,9 +172,15 @@ type Func struct {
 	Args []Arg
 	// Options contains the named arguments with a literal, such as those of similar_to, in the order of the text.
 	Options []Option
+	// Where is the condition for the targets of LeadsTo; nil for none.
+	Where *Filter
 	// Algorithm is set for a graph algorithm, such as pagerank.
 	Algorithm *Algorithm
 }
+
+// LeadsTo is the name of a function for filters: a graph node has an edge Func.Attr to a graph node that satisfies Func.Where. Only syntax
+// trees can contain it; the parser does not know it.
+const LeadsTo = "leads_to"
 
 // ArgKind is the kind of an Arg.
 type ArgKind uint8

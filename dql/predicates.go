@@ -60,5 +60,6 @@ func (v predicateVisitor) function(f *Func) {
 		v.function(f.Algorithm.Nodes)
 	default:
 		v(f.Attr.Name)
+		v.filter(f.Where)
 	}
 }

@@ -245,6 +245,9 @@ func (f *Func) appendText(dst []byte) []byte {
 		}
 		dst = a.appendText(dst)
 	}
+	if f.Where != nil {
+		dst = f.Where.appendText(appendSep(dst, start), true)
+	}
 	return append(f.appendOptions(dst, start), ')')
 }
 

@@ -358,6 +358,7 @@ func (b *builder) flush(ctx context.Context) error {
 		b.s.stripes.markChanged(ops[i].Key)
 		b.s.cache.Evict(ops[i].Key) // a cached list that has newer changes would lack the version that was just written
 	}
+	b.s.gaps.recordWrites(ops)
 	b.batch = storage.Batch{}
 	b.report(0.5 + float64(b.written)/float64(max(b.added, 1))/2)
 	return nil

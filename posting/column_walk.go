@@ -46,7 +46,7 @@ func (w *columnWalk) run() error {
 // visitSparse visits graph nodes with an iterator, until it reaches a stripe that is in memory or has many of them. more is false at the
 // end of the column.
 func (w *columnWalk) visitSparse() (more bool, err error) {
-	it := w.v.Scan(append(w.column.appendKey(nil, w.after), 0), w.column.end())
+	it := w.v.ScanPresent(append(w.column.appendKey(nil, w.after), 0), w.column.end())
 	defer func() { err = errors.Join(err, it.Close()) }()
 	for inStripe := 0; it.Next(); inStripe++ {
 		uid := keys.UID(it.Key())

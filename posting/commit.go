@@ -188,6 +188,7 @@ func (c *Committer) Flush(ctx context.Context, extra ...storage.Op) error {
 			return c.err
 		}
 	}
+	c.s.gaps.recordWrites(ownOps)
 	c.batch, c.lastTs = storage.Batch{}, 0
 	clear(c.countedLists)
 	return nil

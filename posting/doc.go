@@ -8,6 +8,9 @@
 // A reader merges the changes with the last complete version. Rollups in the background replace them by a new complete version,
 // and split large lists into parts.
 //
+// The keys of former values stay until the horizon passes them. Readers record long runs of them as gaps in memory, which later readers
+// skip; see gaps.go.
+//
 // Main types:
 //
 //   - [Store] holds the lists of a replica in an engine and a cache.

@@ -265,6 +265,7 @@ func (s *Store) Replace(ctx context.Context, note []byte, fill func(storage.Stag
 	}
 	s.cache.Clear()
 	s.keySets.dropAll()
+	s.gaps.dropAll()
 	s.vectors.dropAll()
 	s.stripes.dropAll()
 	clear(s.mu.retired)

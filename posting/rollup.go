@@ -19,12 +19,25 @@ import (
 // rollupBatch is the number of keys that RunRollups rolls up in one write.
 const rollupBatch = 32
 
-// RunRollups rolls up the lists for which commits and readers found many unmerged changes. It returns nil when ctx ends.
-// Otherwise it returns the error that stopped it, from the engine or record.ErrCorrupt. If the disk is full, it waits.
+// RunRollups rolls up the lists for which commits and readers found many unmerged changes, and deletes empty lists.
+// It returns nil when ctx ends. Otherwise it returns the error that stopped it, from the engine or record.ErrCorrupt.
+// If the disk is full, it waits.
 func (s *Store) RunRollups(ctx context.Context) error {
 	limiter := rate.NewLimiter(rate.Limit(s.cfg.RollupsPerSecond), max(s.cfg.RollupsPerSecond/10, rollupBatch))
+	var due []gap
+	var sweptTs graph.Timestamp
 	for {
 		keyList := s.queue.take(rollupBatch)
+		if ts := graph.Timestamp(s.discardTs.Load()); len(due) == 0 && ts > sweptTs {
+			due, sweptTs = s.gaps.takeDue(ts), ts
+		}
+		if len(keyList) < rollupBatch && len(due) > 0 {
+			var err error
+			if due, err = s.sweep(due); err != nil {
+				s.cfg.Logger.Warn("could not look for empty lists to delete", "err", err)
+			}
+			s.queue.notify()
+		}
 		if len(keyList) == 0 {
 			select {
 			case <-ctx.Done():
@@ -161,6 +174,10 @@ func (s *Store) rollupKey(out *rollupWrites, key []byte, maxTs graph.Timestamp) 
 		return mvcc.DeltaChain{}, err
 	}
 	c := st.Content(ts)
+	if c.Len() == 0 && ts <= graph.Timestamp(s.discardTs.Load()) {
+		out.lists.DeleteRolledUp(key, ts)
+		return ch, nil
+	}
 	writeComplete(&out.newParts, &out.lists, key, record.Split(&c, 0, s.cfg.SplitBytes), ts)
 	return ch, nil
 }

@@ -30,6 +30,11 @@ func (q *rollupQueue) add(key string) {
 	q.mu.queued[key] = true
 	q.mu.keys = append(q.mu.keys, key)
 	q.mu.Unlock()
+	q.notify()
+}
+
+// notify wakes the goroutine that waits for keys.
+func (q *rollupQueue) notify() {
 	select {
 	case q.wake <- struct{}{}:
 	default:

@@ -26,7 +26,8 @@ type Iterator struct {
 	r        storage.Reader
 	it       storage.Iterator
 	end      []byte
-	ownIndex int // index of the next key in v.ownChanges
+	gaps     *gapCursor // nil unless the iterator skips gaps
+	ownIndex int        // index of the next key in v.ownChanges
 
 	hasDiskKey bool   // the engine's iterator is at a key that was not visited yet
 	key        []byte // current key
@@ -97,6 +98,7 @@ func (it *Iterator) SeekGE(key []byte) {
 	if it.err != nil {
 		return
 	}
+	it.gaps = nil
 	it.ownIndex = max(it.ownIndex, it.v.ownChanges.seek(key))
 	if it.hasDiskKey && bytes.Compare(it.it.Key(), key) < 0 {
 		it.it.SeekGE(key)
@@ -130,7 +132,7 @@ func (it *Iterator) Next() bool {
 			it.ownIndex++
 			it.list, it.err = it.v.List(it.key)
 			it.loaded = true
-			it.advance()
+			it.advance(false)
 			if it.err == nil && !it.list.IsEmpty() {
 				return true
 			}
@@ -168,7 +170,13 @@ func (it *Iterator) diskKey() []byte {
 	return it.it.Key()
 }
 
-func (it *Iterator) advance() { it.hasDiskKey = it.it.Next() }
+// advance moves the engine's iterator past the current key. isEmpty reports that its stored list is empty.
+func (it *Iterator) advance(isEmpty bool) {
+	if it.gaps != nil && it.gaps.visit(it.key, isEmpty) {
+		it.it.SeekGE(bytes.Clone(it.gaps.at))
+	}
+	it.hasDiskKey = it.it.Next()
+}
 
 // loadDiskKey makes the engine's current key the current key of the iterator, unless its list is empty. It keeps the versions
 // encoded: the query function has() needs only keys, and the newest version mostly suffices to determine whether the list is
@@ -186,8 +194,8 @@ func (it *Iterator) loadDiskKey(key []byte) bool {
 	if it.err != nil {
 		return false
 	}
-	it.advance()
 	if len(it.raw) == 0 {
+		it.advance(true)
 		return false
 	}
 	it.newestTs = max(it.newestTs, it.raw[0].ts)
@@ -197,9 +205,10 @@ func (it *Iterator) loadDiskKey(key []byte) bool {
 		l, err := it.List()
 		empty = err != nil || l.IsEmpty()
 	}
-	if empty && len(it.raw) == 1 && it.raw[0].ts <= graph.Timestamp(it.v.s.discardTs.Load()) {
+	if empty && it.raw[0].ts <= graph.Timestamp(it.v.s.discardTs.Load()) {
 		it.v.s.queue.add(string(it.key)) // the rollup deletes the empty list, which no reader needs
 	}
+	it.advance(empty)
 	return !empty
 }
 
@@ -239,5 +248,8 @@ func (it *Iterator) Key() []byte { return it.key }
 func (it *Iterator) Close() error {
 	err := it.it.Close()
 	it.r.Close()
+	if it.gaps != nil && it.err == nil && err == nil {
+		err = it.gaps.close(!it.hasDiskKey)
+	}
 	return errors.Join(it.err, err)
 }

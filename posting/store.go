@@ -61,6 +61,7 @@ type Store struct {
 	queue  *rollupQueue
 
 	keySets *keySets
+	gaps    *gaps
 	vectors *vectorIndexes
 	stripes *stripeCache
 
@@ -77,7 +78,7 @@ type Store struct {
 
 // NewStore returns a store that uses engine. The caller must close the engine after the last use of the store.
 func NewStore(engine storage.Engine, cfg Config) *Store {
-	s := &Store{engine: engine, cfg: cfg.withDefaults(), keySets: newKeySets()}
+	s := &Store{engine: engine, cfg: cfg.withDefaults(), keySets: newKeySets(), gaps: newGaps()}
 	s.cache = cache.New(s.cfg.CacheBytes, cacheSource{s})
 	s.vectors = newVectorIndexes(s.cfg.VectorBytes)
 	s.stripes = newStripeCache(max(s.cfg.CacheBytes/2, 0))
@@ -92,6 +93,7 @@ func NewStore(engine storage.Engine, cfg Config) *Store {
 func (s *Store) SetDiscardTs(ts graph.Timestamp) {
 	s.discardTs.Store(uint64(ts))
 	s.engine.SetDiscardTs(ts)
+	s.queue.notify() // gaps may be due
 }
 
 // RetireCopy removes the lists of a tablet copy from the cache and stops rollups of its keys, so that the caller may delete
@@ -108,6 +110,7 @@ func (s *Store) RetireCopy(inc graph.Incarnation) {
 func (s *Store) EvictCopy(inc graph.Incarnation) {
 	s.cache.EvictCopy(inc)
 	s.keySets.dropIncarnation(inc)
+	s.gaps.drop(inc)
 	s.vectors.drop(inc)
 	s.stripes.drop(inc)
 }

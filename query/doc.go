@@ -20,6 +20,8 @@
 // for the next round. The number of rounds thus depends on the depth of the query and not on the number of fields or graph
 // nodes. Filters and orders need additional rounds. A block can run when the blocks that define its variables are done.
 //
+// A level with a page does not read its whole lists: a selection tests growing pieces of them until the page is full; see selection.go.
+//
 // With Options.Distributed, values can wait for a later round, so that a group is called less often; see next_level.go.
 //
 // The type execution starts the blocks and fetches their fields, scheduler runs the rounds, and limiter applies the limits. To filter,

@@ -27,8 +27,11 @@ type evaluation struct {
 }
 
 // filterUIDs calls continuation with the candidates that satisfy the filter. Both lists are in ascending order. All functions of
-// the filter are evaluated in one round.
+// the filter are evaluated in one round, unless they follow edges.
 func (l *level) filterUIDs(r *execution, f *plan.Filter, cands []graph.UID, continuation func(passed []graph.UID) error) error {
+	if f.FollowsEdges() {
+		return l.filterByEdges(r, f, cands, continuation)
+	}
 	var tasks []task.Task
 	e, err := r.prepare(f, cands, &tasks)
 	if err != nil {
@@ -86,10 +89,7 @@ func (r *execution) prepareFunc(e *evaluation, tasks *[]task.Task) (err error) {
 	}
 	uids := fn.UIDs
 	if fn.Name == "uid_in" {
-		for _, v := range fn.Vars {
-			uids = merge(uids, r.variable(v).UIDs)
-		}
-		if len(uids) == 0 {
+		if uids = r.targetsOf(fn); len(uids) == 0 {
 			return nil
 		}
 	}
@@ -99,6 +99,15 @@ func (r *execution) prepareFunc(e *evaluation, tasks *[]task.Task) (err error) {
 		Func: fn.TaskFunc(texts, uids),
 	})
 	return nil
+}
+
+// targetsOf returns the graph nodes in the arguments of uid_in.
+func (r *execution) targetsOf(fn *plan.Function) []graph.UID {
+	uids := fn.UIDs
+	for _, v := range fn.Vars {
+		uids = merge(uids, r.variable(v).UIDs)
+	}
+	return uids
 }
 
 // eval combines the results of the functions. The returned uids are in ascending order and a subset of the candidates.

@@ -1,8 +1,6 @@
 package query
 
 import (
-	"slices"
-
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -99,7 +97,11 @@ func (r *execution) startBlock(b *blockExecution) error {
 	if paged {
 		t.Page, t.Next = l.Page, r.nextLevel(l.Node, b.Block)
 	}
-	t.TopN = l.topNFor(&r.limiter, b.Fn)
+	if t.TopN = l.topNFor(&r.limiter, b.Fn); !paged && t.TopN.N == 0 {
+		if g := r.goalOf(l); r.selectsRoot(l, g) {
+			return r.selectRoot(l, g, t)
+		}
+	}
 	return r.rounds.enqueue(l, []task.Task{t}, func(l *level, res []task.Result) error {
 		return r.rootFound(l, res[0].Set.Slice(), true, paged)
 	})
@@ -154,7 +156,10 @@ func (r *execution) cutAndDescend(l *level, paged bool, continuation func(*execu
 		l.rows.page(0, 0, l.Page.After) // first and offset are applied after @cascade (docs/dql-facts.md, fact 53)
 	}
 	l.rows.compact()
-	return continuation(r, l)
+	if l.Cascade == nil {
+		return continuation(r, l)
+	}
+	return l.pruneEarly(r, func() error { return continuation(r, l) })
 }
 
 // applyPage paginates a level (docs/dql-facts.md, facts 41 and 43). The caller must call rows.compact afterwards.
@@ -179,18 +184,10 @@ func (l *level) filter(r *execution, continuation func() error) error {
 	if l.Filter == nil {
 		return continuation()
 	}
-	keep := func(passed []graph.UID) error {
+	return l.filterForPage(r, func(passed []graph.UID) error {
 		l.rows.keepUIDs(passed)
 		return continuation()
-	}
-	if !l.filtersInPieces() {
-		return l.filterStages(r, l.Filter, l.rows.uids, keep)
-	}
-	from := 0
-	if l.Page.After > 0 {
-		from, _ = slices.BinarySearch(l.rows.uids, l.Page.After+1)
-	}
-	return l.filterPieces(r, max(firstPiece, pieceMargin*(l.Page.Offset+l.Page.First)), nil, l.rows.uids[from:], keep)
+	})
 }
 
 // descend fetches the fields below a root or an edge.
@@ -293,6 +290,9 @@ func (r *execution) fetchEdges(c *level, src []graph.UID, push bool, continuatio
 	t := edgesTask(c.Node, c.block.Block, paged)
 	if t.Frontier = src; paged {
 		t.Next = r.nextLevel(c.Node, c.block.Block)
+	} else if first := firstEdges(c.Node); push && first.First > 0 {
+		t.Page = first
+		return r.selectEdges(c, t, continuation)
 	}
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.takeEdges(&res[0])

@@ -71,3 +71,13 @@ func (lim *limiter) countEdges(n int) error {
 	lim.edges += n
 	return nil
 }
+
+// discard releases the memory and the edges of results that were only read to select graph nodes.
+func (lim *limiter) discard(results ...task.Result) {
+	for i := range results {
+		bytes := results[i].Bytes()
+		lim.opts.Budget.release(bytes)
+		lim.result.dataBytes -= bytes
+		lim.edges -= len(results[i].Targets)
+	}
+}

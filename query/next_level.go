@@ -57,7 +57,9 @@ func (f *fieldsBelow) Tasks() iter.Seq[task.Task] {
 				t = countsTask(n)
 			case n.Edges:
 				t = edgesTask(n, f.block, pagesInTablet(n))
-				t.Next = levelBelow(n, f.block)
+				if t.Next = levelBelow(n, f.block); !pagesInTablet(n) {
+					t.Page = firstEdges(n)
+				}
 			default:
 				t = valuesTask(n)
 			}

@@ -23,6 +23,8 @@ type execution struct {
 	expansions map[expansion]*plan.Node
 	// neighbors contains the results of similar_to in filters.
 	neighbors map[*plan.Function]*neighborSet
+	// targets contains the results of searches for the targets of dql.LeadsTo.
+	targets map[*plan.Function]targetSet
 }
 
 // blockExecution is the execution of one block.

@@ -22,7 +22,7 @@ import (
 //
 // A graph node is hidden if one of its types has rules, and none of them lets the user see it. Nodes evaluates the rules once for
 // each graph node, and for all new graph nodes of a batch together. Counts and pages must not include hidden edges. So Nodes
-// reads complete edge lists, and counts and paginates the visible edges itself. Calls of Run must not overlap.
+// counts and paginates the visible edges itself, and reads longer pages if necessary. Calls of Run must not overlap.
 type Nodes struct {
 	cfg   NodesConfig
 	rules *nodeRules
@@ -78,6 +78,11 @@ const absent graph.UID = 0
 // first treats these graph nodes as visible, and evaluates their rules together with the rules for the results. If one of these
 // graph nodes is hidden, Run repeats the batch.
 func (n *Nodes) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Task) ([]task.Result, error) {
+	return n.run(ctx, readTs, batch, edgeMargin)
+}
+
+// run implements Run. For a page of edges, it reads margin times as many as the page needs.
+func (n *Nodes) run(ctx context.Context, readTs graph.Timestamp, batch []task.Task, margin int) ([]task.Result, error) {
 	var arguments [][]graph.UID
 	for i := range batch {
 		arguments = append(arguments, batch[i].Frontier, batch[i].Func.UIDs)
@@ -90,10 +95,12 @@ func (n *Nodes) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 		switch {
 		case batch[i].IsRanking():
 			results[i], err = n.rank(ctx, readTs, &batch[i])
+		case batch[i].Root && n.canSearchTop(&batch[i]):
+			results[i].Set, err = n.searchTop(ctx, readTs, &batch[i])
 		case batch[i].Root:
 			results[i].Set, err = n.search(ctx, readTs, &batch[i])
 		default:
-			tasks = append(tasks, n.prepare(&batch[i]))
+			tasks = append(tasks, n.prepare(&batch[i], margin))
 		}
 		if err != nil {
 			return nil, err
@@ -114,11 +121,14 @@ func (n *Nodes) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 		return nil, err
 	}
 	if !isCertain && (err != nil || n.areHidden(arguments)) {
-		return n.Run(ctx, readTs, batch)
+		return n.run(ctx, readTs, batch, margin)
 	}
 	for i, next := 0, 0; i < len(batch); i++ {
 		if batch[i].Root || batch[i].IsRanking() {
 			continue
+		}
+		if n.lacksEdges(&batch[i], &tasks[next], &found[next]) {
+			return n.run(ctx, readTs, batch, margin*searchGrowth)
 		}
 		if results[i], err = n.convertResult(&batch[i], tasks[next].Frontier, found[next]); err != nil {
 			return nil, err
@@ -172,7 +182,7 @@ func (n *Nodes) replaceLimits() task.Limits {
 }
 
 // prepare returns the task to send to the underlying runner in place of t.
-func (n *Nodes) prepare(t *task.Task) task.Task {
+func (n *Nodes) prepare(t *task.Task, margin int) task.Task {
 	conditionTask := *t
 	conditionTask.Summary = 0 // it would include hidden graph nodes
 	conditionTask.Limits, conditionTask.Func.UIDs = n.replaceLimits(), n.visible(t.Func.UIDs)
@@ -180,9 +190,39 @@ func (n *Nodes) prepare(t *task.Task) task.Task {
 		conditionTask.Frontier = slices.Compact(append([]graph.UID{absent}, visible...)) // a query can name uid 0, too
 	}
 	if n.dependsOnEdges(t) {
-		conditionTask.Kind, conditionTask.Func, conditionTask.Page, conditionTask.Distinct = task.Edges, task.Func{}, dql.Page{}, false
+		if t.Kind != task.Edges {
+			conditionTask.Func = task.Func{}
+		}
+		conditionTask.Kind, conditionTask.Page, conditionTask.Distinct = task.Edges, dql.Page{}, false
+		if wanted := wantedEdges(t); wanted > 0 && wanted < maxPage/margin {
+			conditionTask.Page = dql.Page{After: t.Page.After, First: wanted * margin}
+		}
 	}
 	return conditionTask
+}
+
+// wantedEdges returns the number of visible edges of each graph node that a task on edges needs, or 0 for all.
+func wantedEdges(t *task.Task) int {
+	switch {
+	case t.Kind == task.Edges && t.Page.First > 0:
+		return min(t.Page.First, maxPage) + min(max(t.Page.Offset, 0), maxPage)
+	case t.Func.Name == task.Has && !t.Func.Count:
+		return 1
+	}
+	return 0
+}
+
+// lacksEdges reports whether a row of found, the result of the prepared task, ends before it has the visible edges that t needs.
+func (n *Nodes) lacksEdges(t, prepared *task.Task, found *task.Result) bool {
+	if prepared.Kind != task.Edges || prepared.Page.First == 0 {
+		return false
+	}
+	for i := 1; i < len(found.Offsets); i++ {
+		if row := found.Targets[found.Offsets[i-1]:found.Offsets[i]]; len(row) == prepared.Page.First && len(n.visible(row)) < wantedEdges(t) {
+			return true
+		}
+	}
+	return false
 }
 
 // convertResult converts found, the result of the task from prepare, to the result of t. frontier is the frontier of the prepared
@@ -298,6 +338,7 @@ func (n *Nodes) visibleRows(found task.Result, page dql.Page) task.Result {
 }
 
 const (
+	edgeMargin   = 2       // ratio of the edges that are read first to those that a page needs
 	searchGrowth = 8       // if a page has too few visible graph nodes, the next one is larger by this factor
 	maxPage      = 1 << 32 // limits the size and the offset of a requested page, so that their sum does not overflow
 )

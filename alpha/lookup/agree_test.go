@@ -9,6 +9,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/seed"
 	"dragg/posting"
@@ -112,7 +113,7 @@ func (a *compiledFunc) tested(nodes []graph.UID) []graph.UID {
 }
 
 func (a *compiledFunc) root() (uidset.Set, error) {
-	return a.r.root(context.Background(), a.p, a.tags, a.c)
+	return a.r.root(context.Background(), a.p, a.tags, a.c, dql.Page{})
 }
 
 func (a *compiledFunc) point() (uidset.Set, bool) {

@@ -196,7 +196,7 @@ func (b *builder) compileInequality() (condition, error) {
 		return condition{}, fmt.Errorf("%s(%s): values of type %s have no order", b.fn.Name, b.p.Name, b.p.Type)
 	}
 	c := condition{test: anyValue(func(v types.Value) (bool, error) { return inRange(b.fn.Name, v, bounds) })}
-	c.maxTested = frontierOfRange
+	c.maxTested, c.isRange = frontierOfRange, true
 	if k == nil {
 		return c, nil
 	}
@@ -208,7 +208,7 @@ func (b *builder) compileInequality() (condition, error) {
 		if empty {
 			return candidates{}, true, nil
 		}
-		if b.root && b.topN.N > 0 && !b.p.Lang && !b.p.List {
+		if b.topN.N > 0 && !b.p.Lang && !b.p.List {
 			f, err := b.topInSpan(ctx, k, s)
 			return f, true, err
 		}

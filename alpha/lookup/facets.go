@@ -10,6 +10,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
+	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema/tok"
 )
@@ -70,10 +71,15 @@ func (s facetSelection) pick(facets []graph.Facet) []graph.Facet {
 	return picked
 }
 
-// appendEdges appends the edges of l that pass the filter and are on the page to res, as one row.
-func (s facetSelection) appendEdges(ctx context.Context, tick *ticks, res *task.Result, l posting.List, pg dql.Page) error {
-	start := len(res.Targets)
-	for uid := range l.UIDs().All() {
+// appendEdges appends the edges of l that lead to one of the targets, pass the filter and are on the page to res, as one row.
+func (s facetSelection) appendEdges(
+	ctx context.Context, tick *ticks, res *task.Result, l posting.List, targets uidset.Set, pg dql.Page,
+) error {
+	start, need := len(res.Targets), pageEnd(pg)
+	for uid := range targets.After(pg.After) {
+		if len(res.Targets)-start == need {
+			break
+		}
 		if err := tick.check(ctx); err != nil {
 			return err
 		}
@@ -96,7 +102,7 @@ func (s facetSelection) appendEdges(ctx context.Context, tick *ticks, res *task.
 	if pg == (dql.Page{}) {
 		return nil
 	}
-	end := applyPage(pg, start, len(res.Targets), countUpTo(res.Targets[start:], pg.After), func(to, from int) {
+	end := applyPage(pg, start, len(res.Targets), 0, func(to, from int) {
 		res.Targets[to] = res.Targets[from]
 		if s.returnsFacets() {
 			res.Facets[to] = res.Facets[from]

@@ -2,6 +2,7 @@ package lookup
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -116,10 +117,10 @@ func (f *frontier) loadBatch(i int) error {
 	return err
 }
 
-// eachRow calls visit for every graph node that has the predicate, in ascending order.
-func (r *runner) eachRow(ctx context.Context, p Tablet, visit func(graph.UID, posting.List) error) error {
+// eachRow calls visit for every graph node above after that has the predicate, in ascending order.
+func (r *runner) eachRow(ctx context.Context, p Tablet, after graph.UID, visit func(graph.UID, posting.List) error) error {
 	var visitErr error
-	err := r.view.EachRow(posting.Column{Incarnation: p.Incarnation}, 0, func(uid graph.UID, l posting.List) error {
+	err := r.view.EachRow(posting.Column{Incarnation: p.Incarnation}, after, func(uid graph.UID, l posting.List) error {
 		if visitErr = r.tick.check(ctx); visitErr == nil {
 			visitErr = visit(uid, l)
 		}
@@ -131,14 +132,18 @@ func (r *runner) eachRow(ctx context.Context, p Tablet, visit func(graph.UID, po
 	return fmt.Errorf("scan %s: %w", p.Name, err)
 }
 
-// allNodes returns the graph nodes above t.Page.After that have a value or an edge.
+// allNodes returns the graph nodes above t.Page.After that have a value or an edge, up to the end of the page.
 func (r *runner) allNodes(ctx context.Context, t *task.Task, p Tablet) (uidset.Set, error) {
 	var all uidset.Builder
+	left := pageEnd(t.Page)
 	err := r.view.EachNode(columnOf(t, p), t.Page.After, func(uid graph.UID) error {
 		all.Add(uid)
+		if left--; left == 0 {
+			return errEnough
+		}
 		return r.tick.check(ctx)
 	})
-	if err != nil {
+	if err != nil && !errors.Is(err, errEnough) {
 		return uidset.Set{}, fmt.Errorf("scan %s: %w", p.Name, err)
 	}
 	return all.Set(), nil

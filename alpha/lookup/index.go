@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"dragg/posting"
 	"dragg/posting/keys"
@@ -201,7 +200,7 @@ func (b *builder) within(
 ) (f candidates, ok bool, err error) {
 	var sure, maybe uidset.Builder
 	prefix, from, to := b.keyBounds(k, lang, s)
-	err = b.r.lists(ctx, from, to, func(key []byte, l posting.List) bool {
+	err = b.r.view.EachList(ctx, from, to, false, func(key []byte, l posting.List) bool {
 		if *budget--; *budget < 0 {
 			return false
 		}
@@ -220,63 +219,4 @@ func (b *builder) within(
 		return candidates{}, false, nil
 	}
 	return candidates{matches: sure.Set(), unverified: maybe.Set()}, true, nil
-}
-
-// lists calls visit for the index lists with keys in [from, to) until visit returns false. All keys must belong to the same tokenizer and
-// language, or to the counts of one predicate. If these keys are cached, they come from memory, otherwise from disk.
-func (r *runner) lists(ctx context.Context, from, to []byte, visit func(key []byte, l posting.List) bool) (err error) {
-	list, ok, err := r.view.Keys(ctx, from, to)
-	if err != nil {
-		return err
-	}
-	if ok {
-		for _, key := range list {
-			if err := r.tick.check(ctx); err != nil {
-				return err
-			}
-			r.key = append(r.key[:0], key...)
-			l, err := r.view.List(r.key)
-			if err != nil || !visit(r.key, l) {
-				return err
-			}
-		}
-		return nil
-	}
-	it := r.view.Scan(from, to)
-	defer func() { err = errors.Join(err, it.Close()) }()
-	for it.Next() {
-		if err := r.tick.check(ctx); err != nil {
-			return err
-		}
-		l, err := it.List()
-		if err != nil || !visit(it.Key(), l) {
-			return err
-		}
-	}
-	return nil
-}
-
-// listsDown is like lists, but in descending order.
-func (r *runner) listsDown(ctx context.Context, from, to []byte, visit func(key []byte, l posting.List) bool) error {
-	read := func(key []byte) (more bool, err error) {
-		if err := r.tick.check(ctx); err != nil {
-			return false, err
-		}
-		r.key = append(r.key[:0], key...)
-		l, err := r.view.List(r.key)
-		return err == nil && visit(r.key, l), err
-	}
-	list, ok, err := r.view.Keys(ctx, from, to)
-	if err != nil {
-		return err
-	}
-	if !ok {
-		return r.view.KeysDescending(from, to, read)
-	}
-	for _, key := range slices.Backward(list) {
-		if more, err := read([]byte(key)); err != nil || !more {
-			return err
-		}
-	}
-	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
@@ -23,6 +24,8 @@ type condition struct {
 	maxTested int
 	// scan reports that the search may miss matching graph nodes. At the root, all graph nodes are then tested.
 	scan bool
+	// isRange reports that the search reads a list for each value in a range, and respects its budget.
+	isRange bool
 	// limit is the maximum number of candidates of a search at the root that may have to be tested; 0 for no limit.
 	limit int
 }
@@ -67,7 +70,7 @@ func (r *runner) match(ctx context.Context, t *task.Task, p Tablet) (uidset.Set,
 	if !t.Root {
 		return r.filter(ctx, t.Frontier, p, tags, c)
 	}
-	set, err := r.root(ctx, p, tags, c)
+	set, err := r.root(ctx, p, tags, c, t.Page)
 	if err != nil {
 		return uidset.Set{}, err
 	}
@@ -79,7 +82,7 @@ func (r *runner) compile(t *task.Task, p Tablet, tags tagSet) (condition, error)
 	if p.IsUID() {
 		return condition{}, fmt.Errorf("attribute %s is not valid scalar type", p.Name)
 	}
-	b := builder{r: r, p: p, tags: tags, fn: t.Func, root: t.Root, topN: t.TopN}
+	b := builder{r: r, p: p, tags: tags, fn: t.Func, root: t.Root && !t.Optional, topN: t.TopN}
 	switch t.Func.Name {
 	case task.Eq:
 		return b.compileEq()
@@ -110,39 +113,6 @@ type builder struct {
 	topN task.TopN
 }
 
-// root returns all graph nodes that match c.
-func (r *runner) root(ctx context.Context, p Tablet, tags tagSet, c condition) (uidset.Set, error) {
-	if c.search == nil || c.scan {
-		return r.testAll(ctx, p, tags, c.test)
-	}
-	f, _, err := c.search(ctx, unlimited)
-	if err != nil {
-		return uidset.Set{}, err
-	}
-	return r.verify(ctx, f, p, tags, c)
-}
-
-// verify returns the matches of a search, and the unverified candidates that pass the test.
-func (r *runner) verify(
-	ctx context.Context, f candidates, p Tablet, tags tagSet, c condition,
-) (uidset.Set, error) {
-	maybe := f.unverified
-	if !f.matches.IsEmpty() && !maybe.IsEmpty() {
-		maybe = uidset.AndNot(maybe, f.matches)
-	}
-	if maybe.IsEmpty() {
-		return f.matches, nil
-	}
-	if c.limit > 0 && maybe.Len() > c.limit {
-		return uidset.Set{}, fmt.Errorf("%w: more than %d nodes to check for %s", errTooWide, c.limit, p.Name)
-	}
-	matches, err := r.test(ctx, maybe.Slice(), p, tags, c.test)
-	if err != nil || f.matches.IsEmpty() {
-		return uidset.FromSorted(matches), err
-	}
-	return uidset.Or(f.matches, uidset.FromSorted(matches)), nil
-}
-
 // filter returns the graph nodes of the frontier src that match c.
 func (r *runner) filter(
 	ctx context.Context, src []graph.UID, p Tablet, tags tagSet, c condition,
@@ -156,7 +126,7 @@ func (r *runner) filter(
 			frontier := uidset.FromSorted(src)
 			f.matches, f.unverified = uidset.And(frontier, f.matches), uidset.And(frontier, f.unverified)
 			c.limit = 0 // the frontier already limits the number of candidates
-			return r.verify(ctx, f, p, tags, c)
+			return r.verify(ctx, f, p, tags, c, dql.Page{})
 		}
 	}
 	matches, err := r.test(ctx, src, p, tags, c.test)
@@ -217,24 +187,6 @@ func (r *runner) selected(l posting.List, p Tablet, tags tagSet) (vals []record.
 		}
 	}
 	return vals, nil
-}
-
-// testAll tests every graph node that has the predicate.
-func (r *runner) testAll(
-	ctx context.Context, p Tablet, tags tagSet, test func([]record.Posting) (bool, error),
-) (uidset.Set, error) {
-	var matches []graph.UID
-	err := r.eachRow(ctx, p, func(uid graph.UID, l posting.List) error {
-		ok, err := r.testRow(l, p, tags, test)
-		if err != nil {
-			return fmt.Errorf("%s of %s: %w", p.Name, uid, err)
-		}
-		if ok {
-			matches = append(matches, uid)
-		}
-		return nil
-	})
-	return uidset.FromSorted(matches), err
 }
 
 // anyValue returns a test that passes if matches returns true for at least one of the values.

@@ -47,7 +47,7 @@ func (r *runner) compareAll(ctx context.Context, t *task.Task, p Tablet, s *vect
 	if !t.Root {
 		return r.compareListed(ctx, t, p, s, t.Frontier)
 	}
-	return r.eachRow(ctx, p, func(uid graph.UID, l posting.List) error { return r.compareList(t, p, s, uid, l) })
+	return r.eachRow(ctx, p, 0, func(uid graph.UID, l posting.List) error { return r.compareList(t, p, s, uid, l) })
 }
 
 // Limits of compareCandidates.

@@ -19,6 +19,9 @@ import (
 	"dragg/schema/tok"
 )
 
+// maxScannedPage is the end of the longest page for which has(pred) reads only keys. Stripes are faster for longer ones.
+const maxScannedPage = 512
+
 // matchHas executes has(pred): graph nodes with an edge or a value. For an @lang predicate without a tag, only the untagged
 // value counts (docs/dql-facts.md, correction of fact 84).
 func (r *runner) matchHas(ctx context.Context, t *task.Task, p Tablet) (uidset.Set, error) {
@@ -45,7 +48,7 @@ func (r *runner) matchHas(ctx context.Context, t *task.Task, p Tablet) (uidset.S
 		}
 	}
 	readsLists := p.Lang && !t.Reverse && !tags.anyTag
-	if t.Root && t.Page.First <= 0 && !readsLists && p.Type != types.Vector {
+	if t.Root && pageEnd(t.Page) > maxScannedPage && !readsLists && p.Type != types.Vector {
 		all, err := r.allNodes(ctx, t, p)
 		return page(all, t.Page), err
 	}
@@ -88,11 +91,8 @@ func (r *runner) scanHas(
 	if t.Reverse {
 		prefix, from = keys.ReversePrefix(p.Incarnation), keys.Reverse(p.Incarnation, t.Page.After)
 	}
-	limit := math.MaxInt
-	if t.Page.First > 0 && t.Page.First < math.MaxInt-max(t.Page.Offset, 0) {
-		limit = t.Page.First + max(t.Page.Offset, 0)
-	}
-	it := r.view.Scan(from, keys.PrefixEnd(prefix))
+	limit := pageEnd(t.Page)
+	it := r.view.ScanPresent(from, keys.PrefixEnd(prefix))
 	defer func() {
 		if e := it.Close(); err == nil && e != nil {
 			err = fmt.Errorf("scan %s: %w", p.Name, e)
@@ -288,7 +288,7 @@ func (r *runner) rootCount(
 	}
 	if !isReady && p.Exists {
 		var in []graph.UID
-		err := r.eachRow(ctx, p, func(uid graph.UID, l posting.List) error {
+		err := r.eachRow(ctx, p, 0, func(uid graph.UID, l posting.List) error {
 			if ranges.Has(int64(l.Len())) {
 				in = append(in, uid)
 			}
@@ -374,7 +374,7 @@ func (r *runner) countKeys(
 	if c.hi < math.MaxUint32 {
 		to = keys.Count(p.Incarnation, t.Reverse, uint32(c.hi+1))
 	}
-	err = r.lists(ctx, keys.Count(p.Incarnation, t.Reverse, uint32(c.lo)), to, func(_ []byte, l posting.List) bool {
+	err = r.view.EachList(ctx, keys.Count(p.Incarnation, t.Reverse, uint32(c.lo)), to, false, func(_ []byte, l posting.List) bool {
 		all.AddSet(l.UIDs())
 		return true
 	})

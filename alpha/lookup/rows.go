@@ -11,6 +11,7 @@ import (
 	"dragg/internal/fault"
 	"dragg/posting"
 	"dragg/posting/record"
+	"dragg/posting/uidset"
 	"dragg/query/task"
 )
 
@@ -28,6 +29,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		return task.Result{}, err
 	}
 	bytes := 0 // size of the facets
+	wanted := uidset.FromSorted(t.Func.UIDs)
 	rows := r.rowsOf(t, p)
 	for i := 0; i < len(t.Frontier); i = len(res.Offsets) - 1 {
 		if err := r.tick.check(ctx); err != nil {
@@ -38,16 +40,20 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		if err != nil {
 			return task.Result{}, err
 		}
+		targets := l.UIDs()
+		if t.Func.Name == task.UIDIn {
+			targets = uidset.And(targets, wanted)
+		}
 		if sel.isEmpty() {
-			res.Targets = appendPage(res.Targets, l.UIDs(), t.Page)
-		} else if err := sel.appendEdges(ctx, &r.tick, &res, l, t.Page); err != nil {
+			res.Targets = appendPage(res.Targets, targets, t.Page)
+		} else if err := sel.appendEdges(ctx, &r.tick, &res, l, targets, t.Page); err != nil {
 			return task.Result{}, fmt.Errorf("facets of %s of %s: %w", p.Name, t.Frontier[i], err)
 		}
 		for _, f := range res.Facets[shown:] {
 			bytes += task.FacetBytes(f)
 		}
 		res.Offsets = append(res.Offsets, uint32(len(res.Targets)))
-		if rows.dense != nil && sel.isEmpty() && t.Page == (dql.Page{}) {
+		if rows.dense != nil && sel.isEmpty() && t.Page == (dql.Page{}) && t.Func.Name == "" {
 			r.tick.countMany()
 			rows.dense.EachUIDs(i+1, func(targets []graph.UID) {
 				res.Targets = append(res.Targets, targets...)

@@ -246,7 +246,7 @@ func (s *textSearch) readPrefix(ctx context.Context, k tok.Tokenizer, prefix str
 	header := len(keys.IndexLangPrefix(s.p.Incarnation, k.ID(), s.lang))
 	from := keys.Index(s.p.Incarnation, k.ID(), s.lang, prefix)
 	n := 0
-	err = s.r.lists(ctx, from, keys.PrefixEnd(from), func(key []byte, l posting.List) bool {
+	err = s.r.view.EachList(ctx, from, keys.PrefixEnd(from), false, func(key []byte, l posting.List) bool {
 		levels[tok.LevelOf(string(key[header:]))].AddSet(l.UIDs())
 		n++
 		return n < maxPrefixTokens

@@ -86,11 +86,7 @@ func (r *runner) topCandidates(ctx context.Context, t *task.Task, p Tablet) (fir
 func (b *builder) listsInOrder(
 	ctx context.Context, k tok.Tokenizer, from, to []byte, visit func(key []byte, l posting.List) (continues bool),
 ) error {
-	walk := b.r.lists
-	if b.topN.Desc {
-		walk = b.r.listsDown
-	}
-	if err := walk(ctx, from, to, visit); err != nil {
+	if err := b.r.view.EachList(ctx, from, to, b.topN.Desc, visit); err != nil {
 		return fmt.Errorf("scan index %s of %s: %w", k.Name(), b.p.Name, err)
 	}
 	return nil

@@ -157,7 +157,7 @@ func (c *Compiler) conditions(t *model.Type, f map[string]any) ([]*dql.Filter, e
 		if name == nil {
 			continue
 		}
-		if err := add(c.hasVisible(t.Field(name.(string)), and(all...))); err != nil {
+		if err := add(c.hasVisible(t.Field(name.(string)))); err != nil {
 			return nil, err
 		}
 	}
@@ -212,9 +212,9 @@ func list(v any) []any {
 func has(f *model.Field) *dql.Filter { return compare("has", f) }
 
 // hasVisible returns the condition that the response shows a value for a field: an edge must lead to a node that still exists, and that
-// the sender may see. The result is only valid together with the conditions in others.
+// the sender may see.
 // f is nil for the generated field vector_distance. Only results of a vector search have it, so no node fulfils the condition.
-func (c *Compiler) hasVisible(f *model.Field, others *dql.Filter) (*dql.Filter, error) {
+func (c *Compiler) hasVisible(f *model.Field) (*dql.Filter, error) {
 	if f == nil {
 		return uidFilter(), nil
 	}
@@ -225,10 +225,7 @@ func (c *Compiler) hasVisible(f *model.Field, others *dql.Filter) (*dql.Filter, 
 	if err != nil {
 		return nil, err
 	}
-	if root, _ := splitRoot(others); root != nil {
-		return c.hasEdgeFrom(*root, f, allowed), nil
-	}
-	return c.hasEdgeTo(f, allowed), nil
+	return hasEdgeTo(f, allowed), nil
 }
 
 // idFilter selects nodes by their ids. It ignores texts that are no ids.

@@ -83,10 +83,8 @@ func (c *Compiler) object(l *level, t *model.Type, sets []ast.SelectionSet, dept
 		}
 		v := Variant{Type: concrete, Fields: make([]Field, 0, len(selected))}
 		for _, s := range selected {
-			blocks := len(c.document.Blocks)
 			f, err := c.field(l, concrete, s, depth)
 			if e, ok := err.(fieldError); ok { //nolint:errorlint // the compiler does not wrap it
-				c.document.Blocks = c.document.Blocks[:blocks]
 				f, err = Field{Kind: Failed, Key: s.Key, Source: s.Field(), Column: -1, Err: e.error}, nil
 			}
 			if err != nil {

@@ -48,5 +48,6 @@ func addFunction(used map[string]bool, f *dql.Func) {
 		used[schema.TypePredicate] = true
 	case f.Attr.Name != "":
 		used[f.Attr.Name] = true
+		addFilter(used, f.Where)
 	}
 }

@@ -30,8 +30,7 @@ type Compiler struct {
 
 // Guard specifies what a caller may do with the nodes of a type.
 type Guard interface {
-	// Filter returns the condition for the nodes of a type. It adds the blocks that define its variables to the document of c. A nil
-	// filter permits everything.
+	// Filter returns the condition for the nodes of a type. A nil filter permits everything.
 	Filter(c *Compiler, action Action, t *model.Type) (*dql.Filter, error)
 }
 
@@ -135,11 +134,11 @@ func (c *Compiler) stored(r *Root, s request.Selected, block string) error {
 		}
 	case "query":
 		r.Kind = Nodes
-		filter, _ := args["filter"].(map[string]any)
-		if err := c.selectNodes(b, Query, t, filter); err != nil {
+		if err := c.page(&b.Page, &b.Order, t, args); err != nil {
 			return err
 		}
-		if err := c.page(&b.Page, &b.Order, t, args); err != nil {
+		filter, _ := args["filter"].(map[string]any)
+		if err := c.selectNodes(b, Query, t, filter); err != nil {
 			return err
 		}
 	case "similar":
@@ -246,6 +245,8 @@ func (c *Compiler) selectTyped(b *dql.Block, t *model.Type, where *dql.Filter) {
 	switch {
 	case root != nil:
 		b.Func, b.Filter = root, and(typeFilter(t), rest)
+	case t.IsInterface() && b.Page.First > 0:
+		b.Func, b.Filter = hasStoredType(t).Func, and(hasStoredType(t.Objects...), where)
 	case t.IsInterface():
 		// A node can have only the name of the interface: its type was removed, or has become the interface.
 		// For all nodes of an interface, the intersection with a variable takes half the time of a second condition on dgraph.type.

@@ -33,7 +33,6 @@ func HasType(t *model.Type) *dql.Filter { return typeFilter(t) }
 // field at every level. The rules of other types do not apply. A nil filter is true.
 func (c *Compiler) Rule(op *request.Operation, t *model.Type) (*dql.Filter, error) {
 	r := &Compiler{Operation: op, Model: c.Model}
-	r.document, r.vars = &dql.Document{}, c.vars
 	root := op.SelectionSet[0].(*ast.Field)
 	filter, _ := op.Arguments(root)["filter"].(map[string]any)
 	where, err := r.filter(t, filter)
@@ -41,8 +40,6 @@ func (c *Compiler) Rule(op *request.Operation, t *model.Type) (*dql.Filter, erro
 		return nil, err
 	}
 	complete, err := r.complete(t, []ast.SelectionSet{root.SelectionSet}, 1)
-	c.vars = r.vars
-	c.document.Blocks = append(c.document.Blocks, r.document.Blocks...)
 	return and(where, complete), err
 }
 
@@ -97,31 +94,12 @@ func (c *Compiler) leadsTo(f *model.Field, s request.Selected, depth int) (*dql.
 	if err != nil {
 		return nil, err
 	}
-	return c.hasEdgeTo(f, and(where, complete)), nil
+	return hasEdgeTo(f, and(where, complete)), nil
 }
 
-// hasEdgeTo returns the condition that a node has an edge f to a node that matches where. It adds a block that finds these nodes.
-func (c *Compiler) hasEdgeTo(f *model.Field, where *dql.Filter) *dql.Filter {
-	b := c.newVariable()
-	c.selectTyped(b, f.Target, where)
-	c.document.Blocks = append(c.document.Blocks, b)
-	return edgeInto(f, b.Var)
-}
-
-// hasEdgeFrom is like hasEdgeTo, but holds only for the nodes that root finds. It reads only their edges.
-func (c *Compiler) hasEdgeFrom(root dql.Func, f *model.Field, where *dql.Filter) *dql.Filter {
-	b := c.newVariable()
-	targets := &dql.Field{Kind: dql.PredicateField, Attr: attr(f), Var: b.Var, Filter: and(typeFilter(f.Target), where)}
-	b.Func, b.Var, b.Fields = &root, "", []*dql.Field{targets}
-	c.document.Blocks = append(c.document.Blocks, b)
-	return edgeInto(f, targets.Var)
-}
-
-// edgeInto returns the condition that a node has an edge f to a node of a variable.
-func edgeInto(f *model.Field, variable string) *dql.Filter {
-	return function(&dql.Func{
-		Name: "uid_in", Subject: dql.OnPredicate, Attr: attr(f), Args: []dql.Arg{{Kind: dql.UIDVarArg, Text: variable}},
-	})
+// hasEdgeTo returns the condition that a node has an edge f to a node that matches where.
+func hasEdgeTo(f *model.Field, where *dql.Filter) *dql.Filter {
+	return function(&dql.Func{Name: dql.LeadsTo, Subject: dql.OnPredicate, Attr: attr(f), Where: and(typeFilter(f.Target), where)})
 }
 
 // newVariable returns a block that assigns nodes to a variable.

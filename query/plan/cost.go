@@ -34,7 +34,7 @@ func (f *Filter) isCheap() bool {
 		return !slices.ContainsFunc(f.Children, func(c *Filter) bool { return !c.isCheap() })
 	}
 	if f.Fn.Kind != EvaluatedByTablet {
-		return true
+		return f.Fn.Kind != FollowsEdges
 	}
 	switch f.Fn.Name {
 	case "eq":

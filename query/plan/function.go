@@ -23,6 +23,7 @@ const (
 	MatchesNone                               // matches no graph node, because the predicate is unknown
 	FusesRankings                             // fuse(...), evaluated without a tablet
 	RunsAlgorithm                             // a graph algorithm, evaluated in memory on the edges of Function.Graph
+	FollowsEdges                              // dql.LeadsTo, evaluated by tasks on the edges and on their targets
 )
 
 // Function is a planned function call.
@@ -42,6 +43,7 @@ type Function struct {
 
 	UIDs []graph.UID // uids in the arguments of uid and uid_in, in ascending order
 	Vars []string    // variables in the arguments of uid, uid_in and fuse
+	Edge *Node       // edges of dql.LeadsTo, with the filter of their targets
 
 	// Graph is set for a graph algorithm. UIDs and Vars then contain its option from.
 	Graph *Graph
@@ -171,6 +173,8 @@ func (b *Builder) tabletFunction(fn *Function, f *dql.Func) error {
 	}
 	switch f.Name {
 	case "has":
+	case dql.LeadsTo:
+		return b.planLeadsTo(fn, def)
 	case dql.SimilarTo, dql.Nearest:
 		return checkVectorIndex(f, def)
 	case dql.Search:
@@ -231,6 +235,9 @@ func (fn *Function) visitVars(visit func(name string)) {
 	}
 	if fn.Graph != nil {
 		fn.Graph.Nodes.visitVars(visit)
+	}
+	if fn.Edge != nil {
+		fn.Edge.Filter.visitVars(visit)
 	}
 	if fn.Src.Var != "" {
 		visit(fn.Src.Var)

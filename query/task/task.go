@@ -50,7 +50,9 @@ type Task struct {
 	// means the untagged value, or else any value. If Langs is empty, only untagged values are returned. {"*"} selects all
 	// languages and sets Result.Langs.
 	Langs []string
-	Func  Func
+	// Func is the condition of a Match or Search. In an Edges task without a page, UIDIn permits the runner to omit the edges to other
+	// graph nodes than Func.UIDs.
+	Func Func
 	// Search is the condition of a Nearest task, otherwise nil.
 	Search *VectorSearch
 	// Facets selects the facets to return, and filters edges or values by their facets. It may be nil.
@@ -62,7 +64,7 @@ type Task struct {
 	// empty. A runner may ignore it.
 	TopN TopN
 	// Optional permits the runner to return no result, with nil Offsets, if the reverse edges are incomplete. Otherwise this is
-	// an error.
+	// an error. A Match with Root tests all values instead of failing if its index is incomplete.
 	Optional bool
 	// Distinct permits the runner to return the result of Edges without rows. Offsets is then nil, Targets contains the distinct
 	// targets in ascending order, and Counts contains the number of edges.

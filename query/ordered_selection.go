@@ -1,0 +1,109 @@
+package query
+
+import (
+	"slices"
+
+	"dragg/graph"
+	"dragg/posting/uidset"
+	"dragg/query/task"
+)
+
+// orderedSelection is a selection that takes its pieces from the index of the first sort key.
+type orderedSelection struct {
+	*selection
+	// search finds the graph nodes that have a value for this key, or those whose value is in a range that the level requires.
+	search task.Task
+	// isList reports that search is the function of the list. hasAll reports that it finds all graph nodes that can pass.
+	isList, hasAll bool
+	tested         []graph.UID
+}
+
+// startInOrder starts a selection whose goal is ordered.
+func (s *selection) startInOrder() error {
+	key := s.level.Order[0]
+	o := &orderedSelection{selection: s, search: task.Task{Kind: task.Match, Root: true, Predicate: key.Pred, Func: task.Func{Name: task.Has}}}
+	if len(s.list.tasks) > 0 && s.list.tasks[0].Root && key.IsBoundedBy(s.level.block.Fn) {
+		o.search, o.isList, o.hasAll = s.list.tasks[0], true, true
+	}
+	if fn := key.BoundIn(s.level.Filter); fn != nil && o.search.Func.Name == task.Has {
+		if t, ok := s.run.searchTask(fn); ok {
+			o.search, o.hasAll = t, true // it remains within a list of has(...)
+		}
+	}
+	s.size = max(firstPiece, pieceMargin*s.need)
+	return o.next()
+}
+
+// next tests the first graph nodes in the order of the level, as many as the size of a piece.
+func (o *orderedSelection) next() error {
+	t := o.search
+	t.TopN = task.TopN{N: o.size, Desc: o.level.Order[0].Desc, ByUID: len(o.level.Order) == 1}
+	return o.run.rounds.enqueue(o.level, []task.Task{t}, func(_ *level, res []task.Result) error {
+		found := res[0].Set.Slice()
+		isLast := len(found) < o.size
+		if isLast && o.hasAll {
+			return o.test(above(found, o.after), o.isList, false, o.done)
+		}
+		return o.keepFirst(found, func(first []graph.UID) error {
+			fresh := uidset.Difference(nil, above(first, o.after), o.tested)
+			o.tested = first
+			return o.test(fresh, o.isList, o.cascades, func(passed []graph.UID) error {
+				if o.passed = merge(o.passed, passed); len(o.passed) >= o.need {
+					return o.done(o.passed)
+				}
+				if isLast { // the page continues with graph nodes without a value
+					return o.level.readBest(o.run, []nodeSource{o.list}, o.after, 0, func(all piece, _ int) error {
+						return o.test(all.uids, true, false, o.done)
+					})
+				}
+				o.size *= piecesGrow
+				return o.tryWhole()
+			})
+		})
+	})
+}
+
+// keepFirst removes the graph nodes that a runner has returned beyond its TopN, because others may be missing before them.
+func (o *orderedSelection) keepFirst(found []graph.UID, continuation func([]graph.UID) error) error {
+	if len(found) <= o.size {
+		return continuation(found)
+	}
+	t := task.Task{Kind: task.Values, Predicate: o.level.Order[0].Pred, Frontier: found}
+	return o.run.rounds.enqueue(o.level, []task.Task{t}, func(l *level, res []task.Result) error {
+		key := newSortKey(l.Order[0], &res[0], o.run.isCanceled)
+		sorted, n := topRows(len(found), []sortKey{key}, 0, o.run.isCanceled), o.size
+		for len(l.Order) > 1 && n < len(sorted) && key.compare(int(sorted[n-1].row), int(sorted[n].row)) == 0 {
+			n++
+		}
+		first := make([]graph.UID, n)
+		for i := range first {
+			first[i] = found[sorted[i].row]
+		}
+		slices.Sort(first)
+		return finishOrder(&o.run.limiter, func() error { return continuation(first) })
+	})
+}
+
+// wholeRatio is the ratio of the size of a source that is tested as a whole to that of the next piece in the order of an index. Graph nodes
+// in the order of their uids are cheaper to read.
+const wholeRatio = 4
+
+// tryWhole tests all graph nodes of the list or of a condition if they are few. Otherwise it continues in the order of the index.
+func (o *orderedSelection) tryWhole() error {
+	sources, hasList := o.run.conditionSources(o.level.Filter), !o.isList && o.list.hasCheapPieces()
+	if hasList && !o.triedConditions {
+		return o.tryConditions(sources, wholeRatio*o.size, func(p piece) error { return o.test(p.uids, false, false, o.done) }, o.tryWhole)
+	}
+	if hasList {
+		sources = slices.Insert(sources, 0, o.list)
+	}
+	return o.level.readBest(o.run, sources, o.after, wholeRatio*o.size, func(p piece, index int) error {
+		switch {
+		case p.isLast():
+			return o.test(p.uids, hasList && index == 0, false, o.done)
+		case !hasList && !o.isList:
+			return o.loadList(o.tryWhole)
+		}
+		return o.next()
+	})
+}
