@@ -273,6 +273,7 @@ func (n *Node) Run(ctx context.Context) error {
 		eg.Go(func() error { return n.raftSender.Run(runCtx) })
 	}
 	eg.Go(func() error { return n.shard.Maintain(runCtx, n.peers.IsLeader, n.alterer.ReportBuilt) })
+	eg.Go(func() error { return n.alterer.RefineIndexes(runCtx, n.peers.IsLeader) })
 	eg.Go(func() error { return n.becomeReady(runCtx) })
 	eg.Go(func() error { return n.discoverZeros(runCtx) })
 	eg.Go(func() error { return n.txns.WatchStaleness(runCtx) })

@@ -27,7 +27,7 @@ func (c *checker) tablet(ctx context.Context, t shard.TabletCopy) error {
 		return err
 	}
 	c.sum.Derived += l.entries
-	for _, what := range t.Predicate.Building {
+	for _, what := range tok.NamesOfBuilds(t.Predicate.Building) {
 		c.sum.Skipped = append(c.sum.Skipped, fmt.Sprintf("%s of predicate %s, which is being built", what, t.Predicate.Name))
 	}
 	suspects, all := l.unbalanced(c.cfg.MaxEntries)
@@ -71,7 +71,7 @@ func newPass(c *checker, t shard.TabletCopy, out sink) *pass {
 	p := &pass{c: c, t: t, out: out, index: map[byte]tok.Tokenizer{}}
 	def := t.Predicate
 	for _, x := range def.Index {
-		if def.IndexReady(x.Name()) {
+		if def.IsBuilt(x) {
 			p.index[x.ID()] = x
 		}
 	}

@@ -66,8 +66,8 @@ func (b BuildOptions) withDefaults() BuildOptions {
 // from Building, and the next build starts at the timestamp of this change.
 func NextBuild(p *schema.Predicate) (b BuildOptions, completed []string) {
 	for _, t := range p.Index {
-		if !p.IndexReady(t.Name()) {
-			b.Tokenizers, completed = append(b.Tokenizers, t), append(completed, t.Name())
+		if !p.IsBuilt(t) {
+			b.Tokenizers, completed = append(b.Tokenizers, t), append(completed, tok.BuildName(t))
 		}
 	}
 	if !p.IndexReady(schema.BuildingReverse) {

@@ -45,7 +45,7 @@ func (r *execution) indexedCondition(f *plan.Filter) *plan.Function {
 	case dql.FilterFunc:
 		if fn := f.Fn; fn.Kind == plan.EvaluatedByTablet && fn.Name == "eq" && !fn.Count {
 			def, _ := r.plan.Schema.Predicate(fn.Pred)
-			if def != nil && slices.ContainsFunc(def.Index, func(k tok.Tokenizer) bool { return !k.Lossy() && def.IndexReady(k.Name()) }) {
+			if def != nil && slices.ContainsFunc(def.Index, func(k tok.Tokenizer) bool { return !k.Lossy() && def.IsBuilt(k) }) {
 				return fn
 			}
 		}

@@ -112,7 +112,7 @@ func missingIndexes(index []tok.Tokenizer, p *Predicate, ready bool) []tok.Token
 	for _, t := range index {
 		has := false
 		for _, u := range p.Index {
-			has = has || sameTokenizer(t, u) && (!ready || p.IndexReady(u.Name()))
+			has = has || sameTokenizer(t, u) && (!ready || p.IsBuilt(u))
 		}
 		if !has {
 			left = append(left, t)

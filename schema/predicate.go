@@ -14,12 +14,13 @@ type Predicate struct {
 	Type types.ID
 	// List reports whether a graph node may have several values or edges, as in [string] and [uid].
 	List bool
-	// Index holds the tokenizers in the order of the schema text; empty if there is no index.
+	// Index holds the tokenizers in the order of the schema text; empty if there is no index. While a precise index replaces a
+	// coarse one, it holds both, which have the same name; see tok.Coarse.
 	Index []tok.Tokenizer
 	// Vector is the vector index of a float32vector predicate; nil if there is none.
 	Vector *VectorIndex
-	// Building lists the tokenizers of Index, "reverse" or "count" whose index build is incomplete. Writes maintain these keys,
-	// but queries must not use them.
+	// Building lists the tokenizers of Index (see tok.BuildName), "reverse" or "count" whose index build is incomplete. Writes maintain
+	// these keys, but queries must not use them.
 	Building   []string
 	Reverse    bool
 	Count      bool
@@ -55,13 +56,29 @@ func (p *Predicate) Indexed() bool { return len(p.Index) > 0 }
 
 // Tokenizer returns the tokenizer called name of p's index. ok is false if queries must not use it.
 func (p *Predicate) Tokenizer(name string) (tok.Tokenizer, bool) {
+	var building tok.Tokenizer
 	for _, t := range p.Index {
-		if t.Name() == name {
-			return t, p.IndexReady(name)
+		if t.Name() != name {
+			continue
 		}
+		if p.IsBuilt(t) {
+			return t, true
+		}
+		building = t
 	}
-	return nil, false
+	return building, false
 }
+
+// IsBuilt reports whether the keys of a tokenizer of p's index are complete, so that queries can use them.
+func (p *Predicate) IsBuilt(t tok.Tokenizer) bool {
+	return len(p.Building) == 0 || p.IndexReady(tok.BuildName(t))
+}
+
+// HasPreciseIndex reports whether p has an index that older programs do not know; see tok.IsPrecise.
+func (p *Predicate) HasPreciseIndex() bool { return slices.ContainsFunc(p.Index, tok.IsPrecise) }
+
+// HasCoarseIndex reports whether p has an index that keeps only the integer part of numbers.
+func (p *Predicate) HasCoarseIndex() bool { return slices.ContainsFunc(p.Index, tok.IsCoarse) }
 
 // IndexReady reports whether the keys of a tokenizer, "reverse" or "count" are complete, so that queries can use them.
 func (p *Predicate) IndexReady(name string) bool { return !slices.Contains(p.Building, name) }
@@ -73,6 +90,7 @@ func (p *Predicate) TokenizerNames() []string {
 	for _, t := range p.Index {
 		names = append(names, t.Name())
 	}
+	names = slices.Compact(names)
 	if p.Vector != nil {
 		names = append(names, p.Vector.String())
 	}

@@ -39,6 +39,9 @@ func (p *Predicate) AppendText(dst []byte) []byte {
 func (p *Predicate) appendIndex(dst []byte) []byte {
 	dst = append(dst, " @index("...)
 	for i, t := range p.Index {
+		if i > 0 && t.Name() == p.Index[i-1].Name() {
+			continue
+		}
 		if i > 0 {
 			dst = append(dst, ", "...)
 		}

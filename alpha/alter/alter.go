@@ -176,6 +176,10 @@ func (a *Alterer) CreatePredicates(ctx context.Context, defs []*schema.Predicate
 	if err := a.shard.CheckFreeSpace(0); err != nil {
 		return err
 	}
+	defs, err := a.chooseTokenizers(ctx, defs)
+	if err != nil {
+		return err
+	}
 	r := &pb.AlterRequest{}
 	for _, def := range defs {
 		r.Predicates = append(r.Predicates, definitionChange(def, 0))

@@ -11,6 +11,7 @@ import (
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/schema"
+	"dragg/schema/tok"
 )
 
 // alterPlan is the schema change that an update requires.
@@ -96,6 +97,10 @@ type inspector interface {
 func (a *Alterer) planAlter(ctx context.Context, update schema.Update, data inspector) (*alterPlan, error) {
 	defs := withMergePredicates(a.shard.State().Schema(), update.Predicates)
 	tablets := a.tablets(defs) // read before the schema, so that their epochs show a change in between
+	defs, err := a.chooseTokenizers(ctx, defs)
+	if err != nil {
+		return nil, err
+	}
 	current := a.shard.State().Schema()
 	if !a.hasAllParts(defs, tablets) {
 		return nil, ErrStale
@@ -203,7 +208,7 @@ func (a *Alterer) missingIndexes(old *schema.Predicate, r schema.Rebuild) []stri
 	}
 	var names []string
 	for _, t := range r.AddIndex {
-		names = append(names, t.Name())
+		names = append(names, tok.BuildName(t))
 	}
 	if r.AddReverse {
 		names = append(names, schema.BuildingReverse)

@@ -11,6 +11,7 @@ import (
 	"dragg/graph/types"
 	"dragg/protos/pb"
 	"dragg/schema"
+	"dragg/schema/tok"
 )
 
 // Preview describes the effect of a schema change that has not been made.
@@ -76,6 +77,9 @@ func (a *Alterer) Preview(ctx context.Context, ns graph.Namespace, text string) 
 		return nil, fmt.Errorf("allocating a timestamp: %w", err)
 	}
 	current, data := a.shard.State().Schema(), surveyor{a.peers.NewInspector(start.MaxCommitTs, 0), map[graph.Predicate]*pb.Survey{}}
+	if update.Predicates, err = a.chooseTokenizers(ctx, update.Predicates); err != nil {
+		return nil, err
+	}
 	all := a.withParts(update)
 	if _, err := a.planAlter(ctx, all, data); err != nil {
 		return nil, err
@@ -86,7 +90,8 @@ func (a *Alterer) Preview(ctx context.Context, ns graph.Namespace, text string) 
 		if old != nil && old.SameDefinition(def) {
 			continue
 		}
-		p := PredicatePreview{Predicate: def.Name.Name, New: string(def.AppendText(nil)), Builds: a.missingIndexes(old, schema.Diff(old, def))}
+		p := PredicatePreview{Predicate: def.Name.Name, New: string(def.AppendText(nil))}
+		p.Builds = tok.NamesOfBuilds(a.missingIndexes(old, schema.Diff(old, def)))
 		if old != nil {
 			p.Old = string(old.AppendText(nil))
 		}

@@ -26,6 +26,9 @@ func (a *Alterer) RestoreDefinition(ctx context.Context, c *pb.SchemaChange) err
 		return fmt.Errorf("definition of %s%s: %w", c.Predicate, c.Type, err)
 	}
 	update.SetNamespace(graph.Namespace(c.Namespace))
+	if update.Predicates, err = a.chooseTokenizers(ctx, update.Predicates); err != nil {
+		return err
+	}
 	r := &pb.AlterRequest{}
 	for _, t := range update.Types {
 		r.Types = append(r.Types, &pb.TypeChange{Namespace: c.Namespace, Name: t.Name, Definition: t.AppendBinary(nil)})

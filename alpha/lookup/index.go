@@ -38,7 +38,7 @@ func (b *builder) tokenizer(name string) (tok.Tokenizer, error) {
 // index returns the first complete index that accept selects, or nil.
 func (p Tablet) index(accept func(tok.Tokenizer) bool) tok.Tokenizer {
 	for _, k := range p.Index {
-		if accept(k) && p.IndexReady(k.Name()) {
+		if accept(k) && p.IsBuilt(k) {
 			return k
 		}
 	}

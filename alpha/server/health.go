@@ -15,6 +15,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/rpc"
 	"dragg/protos/pb"
+	"dragg/schema/tok"
 )
 
 // health is the state of one node in the response of /health. Existing tools expect these names.
@@ -59,7 +60,7 @@ func (h *health) addBuilds(building []graph.Predicate, own []shard.IndexBuild, i
 	}
 	for _, b := range own {
 		if isVisible(b.Predicate.Namespace) {
-			h.Builds = append(h.Builds, buildHealth{b.Predicate.String(), b.Indexes, math.Round(b.Done*1000) / 1000})
+			h.Builds = append(h.Builds, buildHealth{b.Predicate.String(), tok.NamesOfBuilds(b.Indexes), math.Round(b.Done*1000) / 1000})
 		}
 	}
 }

@@ -280,7 +280,7 @@ func (b *applyBatch) recordPredicate(t *tablet) {
 		switch {
 		case old.incarnation() != t.incarnation() && cutoverOf(t.source.Tablet, old) == 0:
 			b.recordSchemaChange(&pb.SchemaChange{Ts: t.source.Ts, Namespace: uint64(t.def.Name.Namespace), Predicate: t.def.Name.Name})
-		case old.def.SameDefinition(t.def):
+		case old.def.SameDefinition(t.def), t.def.HasPreciseIndex() && string(old.def.AppendText(nil)) == string(t.def.AppendText(nil)):
 			return
 		}
 	}

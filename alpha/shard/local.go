@@ -10,6 +10,7 @@ import (
 	"dragg/posting/keys"
 	"dragg/protos/pb"
 	"dragg/schema"
+	"dragg/schema/tok"
 )
 
 // pendingBuild is an index build that this replica has not completed. Every replica builds its indexes from its own data. Zero
@@ -67,7 +68,18 @@ func (t *tablet) inheritEarlier(old *tablet) {
 
 // derivedNames returns the names of the indexes of def, and those of reverse edges and counts.
 func derivedNames(def *schema.Predicate) []string {
-	return append(def.TokenizerNames(), schema.BuildingReverse, schema.BuildingCount)
+	return append(indexNames(def), schema.BuildingReverse, schema.BuildingCount)
+}
+
+// indexNames returns the names of the indexes of def, as in schema.Predicate.Building.
+func indexNames(def *schema.Predicate) (names []string) {
+	for _, k := range def.Index {
+		names = append(names, tok.BuildName(k))
+	}
+	if def.Vector != nil {
+		names = append(names, def.Vector.String())
+	}
+	return names
 }
 
 // defAt returns the definition for readers at ts. Its field Building names the derived keys that they cannot use.
@@ -91,7 +103,7 @@ func (t *tablet) earlierFloors() (out []posting.PrefixFloor) {
 		}
 	}
 	for _, k := range t.def.Index {
-		add(k.Name(), keys.IndexPrefix(t.incarnation(), k.ID()))
+		add(tok.BuildName(k), keys.IndexPrefix(t.incarnation(), k.ID()))
 	}
 	add(schema.BuildingReverse, keys.ReversePrefix(t.incarnation()))
 	add(schema.BuildingCount, keys.CountPrefix(t.incarnation(), false))
@@ -108,7 +120,7 @@ func (t *tablet) derives(name string) bool {
 	case schema.BuildingCount:
 		return t.def.Count
 	}
-	return slices.Contains(t.def.TokenizerNames(), name)
+	return slices.Contains(indexNames(t.def), name)
 }
 
 // refreshLocal recomputes localDef from def and pendingBuilds.

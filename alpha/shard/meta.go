@@ -31,7 +31,7 @@ const (
 	accessMetaVersion   = 5 // access control without rules for graph nodes
 	nodeRuleMetaVersion = 6 // rules for graph nodes, but no sites
 	siteMetaVersion     = 7 // sites, but no split predicates
-	splitMetaVersion    = 8 // split predicates, but no joined parts
+	splitMetaVersion    = 8 // split predicates, but no joined parts or precise indexes
 )
 
 // The record is stored in chunks, because many pending transactions would make one value too large:

@@ -78,6 +78,9 @@ func (s *Writer) ProposeEvents(ctx context.Context, b *pb.StreamBatch) error {
 		if fsm.IsJoined(event.TabletSet.GetTablet()) {
 			e.Format = max(e.Format, fsm.JoinFormat)
 		}
+		if fsm.HasPreciseIndex(event.TabletSet.GetTablet().GetSchema()) {
+			e.Format = max(e.Format, fsm.PreciseIndexFormat)
+		}
 	}
 	_, err := s.propose(ctx, e)
 	return err

@@ -32,7 +32,7 @@ func (n *Node) Requires(c *Node) bool {
 
 // hasIndex reports whether a predicate has a complete index that accept selects.
 func hasIndex(def *schema.Predicate, accept func(tok.Tokenizer) bool) bool {
-	return def != nil && slices.ContainsFunc(def.Index, func(k tok.Tokenizer) bool { return accept(k) && def.IndexReady(k.Name()) })
+	return def != nil && slices.ContainsFunc(def.Index, func(k tok.Tokenizer) bool { return accept(k) && def.IsBuilt(k) })
 }
 
 // singleValued returns the definition of a predicate with one value for each graph node, or nil.
@@ -102,7 +102,9 @@ func (fn *Function) HasSelectiveIndex(s schema.Snapshot) bool {
 }
 
 // isFine reports whether few graph nodes usually share a token of a lossy index.
-func isFine(k tok.Tokenizer) bool { return k.Name() == tok.Hour || k.Name() == tok.Day }
+func isFine(k tok.Tokenizer) bool {
+	return k.Name() == tok.Hour || k.Name() == tok.Day || tok.IsPrecise(k)
+}
 
 // HasReverseEdges reports whether the edges of the function's predicate can be followed in both directions.
 func (fn *Function) HasReverseEdges(s schema.Snapshot) bool {

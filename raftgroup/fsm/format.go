@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // LogFormat is the newest format of log entries that this program can apply. A kind of entry that older programs cannot apply,
@@ -48,6 +49,19 @@ const UIDRangeFormat = 8
 // JoinFormat is the format of entries about pins and about joined parts of predicates, and of cutovers of splits that Zero refuses if they
 // are late. Zero writes them only if every node supports them.
 const JoinFormat = 8
+
+// PreciseIndexFormat is the format of entries that define a predicate with a precise index of floats. Such entries are written only if
+// every node supports them.
+const PreciseIndexFormat = 8
+
+// HasPreciseIndex reports whether the stored definition of a predicate needs PreciseIndexFormat.
+func HasPreciseIndex(definition []byte) bool {
+	if len(definition) == 0 {
+		return false
+	}
+	def, err := schema.DecodePredicate(definition)
+	return err == nil && def.HasPreciseIndex()
+}
 
 // IsJoined reports whether a tablet has former parts, or is being joined with another part.
 func IsJoined(t *pb.Tablet) bool { return len(t.GetFormerParts()) > 0 || t.GetMove().GetJoinAt() != 0 }

@@ -19,11 +19,12 @@ func TestGoldenBytes(t *testing.T) {
 	}{
 		{Int, types.Int, "-3", "7ffffffffffffffd"},
 		{Int, types.Int, "300", "800000000000012c"},
-		{Float, types.Float, "-0.5", "8000000000000000"},
-		{Float, types.Float, "1e300", "ffffffffffffffff"},
-		{BigFloat, types.BigFloat, "10.5", "0100000004000000000000000a"},
-		{BigFloat, types.BigFloat, "-1", "00fffffffefffffffffffffffe"},
-		{BigFloat, types.BigFloat, "0.5", "01000000000000000000000000"},
+		{Float, types.Float, "-0.5", "401fffffffffffff"},
+		{Float, types.Float, "-0", "8000000000000000"},
+		{Float, types.Float, "0.1", "bfb999999999999a"},
+		{BigFloat, types.BigFloat, "10.5", "0280000004a800000000000000"},
+		{BigFloat, types.BigFloat, "-1", "007ffffffe7fffffffffffffff"},
+		{BigFloat, types.BigFloat, "0", "01000000000000000000000000"},
 		{Bool, types.Bool, "true", "01"},
 		{Hour, types.DateTime, "2020-05-02T01:30:00+03:00", "87e4050116"},
 		{Year, types.DateTime, "1903-07-01", "876f"},
@@ -57,5 +58,25 @@ func TestGoldenBytes(t *testing.T) {
 				t.Errorf("%s of %s = %s, want %s", tt.name, tt.text, got, tt.want)
 			}
 		})
+	}
+}
+
+// The indexes of older programs keep their tokens.
+func TestCoarseBytes(t *testing.T) {
+	for _, tt := range []struct{ name, text, want string }{
+		{Float, "-0.5", "8000000000000000"},
+		{Float, "1e300", "ffffffffffffffff"},
+		{BigFloat, "10.5", "0100000004000000000000000a"},
+		{BigFloat, "-1", "00fffffffefffffffffffffffe"},
+		{BigFloat, "0.5", "01000000000000000000000000"},
+	} {
+		k, _ := Lookup(tt.name)
+		v, err := types.Parse(tt.text, k.Type())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := Coarse(k).AppendTokens(nil, v, ""); err != nil || hex.EncodeToString([]byte(got[0])) != tt.want {
+			t.Errorf("%s of %s = %x, %v, want %s", tt.name, tt.text, got, err, tt.want)
+		}
 	}
 }

@@ -19,8 +19,7 @@ func orderedInt(i int64) string {
 	return string(b[:])
 }
 
-// floatTokens appends the integer part (docs/dql-facts.md, fact 87). Numbers beyond the int64 range have the token of the
-// nearest int64.
+// floatTokens appends the integer part. Numbers beyond the int64 range have the token of the nearest int64.
 func floatTokens(dst []string, v types.Value, _ string) []string {
 	f := v.Float()
 	switch {

@@ -77,12 +77,14 @@ func infallible(tokens func([]string, types.Value, string) []string) func([]stri
 	return func(dst []string, v types.Value, lang string) ([]string, error) { return tokens(dst, v, lang), nil }
 }
 
-// builtins returns all tokenizers. The IDs are on disk.
+// builtins returns all tokenizers. The IDs are on disk. Lookup returns the first one with a name.
 func builtins() []*builtin {
 	return []*builtin{
 		{Int, 1, types.Int, true, false, infallible(intTokens)},
-		{Float, 2, types.Float, true, true, infallible(floatTokens)},
-		{BigFloat, 3, types.BigFloat, true, true, infallible(bigFloatTokens)},
+		{Float, preciseFloatID, types.Float, true, false, infallible(preciseFloatTokens)},
+		{BigFloat, preciseBigFloatID, types.BigFloat, true, true, infallible(preciseBigFloatTokens)},
+		{Float, coarseFloatID, types.Float, true, true, infallible(floatTokens)},
+		{BigFloat, coarseBigFloatID, types.BigFloat, true, true, infallible(bigFloatTokens)},
 		{Bool, 4, types.Bool, false, false, infallible(boolTokens)},
 		{Year, 5, types.DateTime, true, true, infallible(timeTokens(1))},
 		{Month, 6, types.DateTime, true, true, infallible(timeTokens(2))},

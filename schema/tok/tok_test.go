@@ -33,7 +33,7 @@ func TestLookup(t *testing.T) {
 	for _, k := range builtins() {
 		byName, ok := Lookup(k.Name())
 		byID, ok2 := ByID(k.ID())
-		if !ok || !ok2 || byName.ID() != k.ID() || byID.Name() != k.Name() || ids[k.ID()] {
+		if !ok || !ok2 || byName.ID() != Precise(k).ID() || byID.Name() != k.Name() || ids[k.ID()] {
 			t.Errorf("%s (%d): by name %v, by id %v", k.Name(), k.ID(), byName, byID)
 		}
 		ids[k.ID()] = true
@@ -128,7 +128,7 @@ func TestTextTokens(t *testing.T) {
 	}
 }
 
-// Values share a token if their integer parts or times in UTC are equal (docs/dql-facts.md, fact 87).
+// Values share a token if they are equal floats, or their times in UTC are equal (docs/dql-facts.md, fact 87).
 func TestBuckets(t *testing.T) {
 	same := func(name string, a, b types.Value, want bool) {
 		t.Helper()
@@ -136,9 +136,9 @@ func TestBuckets(t *testing.T) {
 			t.Errorf("%s: %s and %s share a bucket: %v, want %v", name, a.Text(), b.Text(), got, want)
 		}
 	}
-	same(Float, types.OfFloat(1.25), types.OfFloat(1.75), true)
-	same(Float, types.OfFloat(1.25), types.OfFloat(2), false)
-	same(Float, types.OfFloat(math.Inf(1)), types.OfFloat(1e300), true)
+	same(Float, types.OfFloat(1.25), types.OfFloat(math.Nextafter(1.25, 2)), false)
+	same(Float, types.OfFloat(0), types.OfFloat(math.Copysign(0, -1)), true)
+	same(Float, types.OfFloat(math.Inf(1)), types.OfFloat(1e300), false)
 	at := func(s string) types.Value {
 		v, err := types.Parse(s, types.DateTime)
 		if err != nil {
