@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
-	"google.golang.org/protobuf/proto"
 
 	"dragg/graph"
 	"dragg/internal/fault"
@@ -138,10 +137,9 @@ type writer struct {
 	lastFull uint64        // end of the last full backup
 	id       string        // random part of the names of its files, because another process may continue the same backup
 
-	pending []File           // files since the last resume point, which the manifest does not contain yet
-	parts   []*pb.BackupPart // parts of the next file
-	bytes   int              // size of these parts
-	total   int              // size of all parts
+	pending []File  // files since the last resume point, which the manifest does not contain yet
+	parts   content // parts of the next file
+	total   int     // size of all parts
 	changes int
 	shown   time.Time
 }
@@ -167,7 +165,7 @@ var errUnchanged = errors.New("there are no new transactions")
 
 // receive writes the parts of the backup to files.
 func (w *writer) receive(ctx context.Context) error {
-	w.pending, w.parts, w.bytes = nil, nil, 0
+	w.pending, w.parts = nil, w.parts[:0]
 	r := &pb.BackupRequest{Follower: w.m.Follower, After: uint64(w.m.After), Fast: w.cfg.Fast}
 	if len(w.m.Files) > 0 {
 		r.Upto, r.Resume = uint64(w.m.Upto), w.m.Resume
@@ -189,12 +187,17 @@ func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 		}
 		w.m.Cluster, w.m.Upto = b.Cluster, graph.Timestamp(b.Upto)
 	}
-	size := proto.Size(part)
+	parts, err := w.parts.with(part)
+	if err != nil {
+		return err
+	}
+	size := len(parts) - len(w.parts)
 	if err := w.throttle(ctx, size); err != nil {
 		return err
 	}
-	w.add(part, size)
-	if w.bytes >= cmp.Or(w.cfg.FileBytes, 64<<20) || len(w.pending) > 0 && len(part.Resume) > 0 {
+	w.parts = parts
+	w.count(part, size)
+	if len(w.parts) >= cmp.Or(w.cfg.FileBytes, 64<<20) || len(w.pending) > 0 && len(part.Resume) > 0 {
 		return w.flush(ctx, part.Resume, progressName)
 	}
 	return nil
@@ -213,8 +216,9 @@ func (w *writer) throttle(ctx context.Context, n int) error {
 	return nil
 }
 
-func (w *writer) add(part *pb.BackupPart, size int) {
-	w.parts, w.bytes, w.total = append(w.parts, part), w.bytes+size, w.total+size
+// count adds a part to the progress.
+func (w *writer) count(part *pb.BackupPart, size int) {
+	w.total += size
 	for _, t := range part.Transactions {
 		w.changes += len(t.Changes)
 	}
@@ -232,16 +236,13 @@ func (w *writer) flush(ctx context.Context, resume []byte, manifest string) erro
 	dir := w.m.directory()
 	if len(w.parts) > 0 {
 		name := fmt.Sprintf("%s/%06d-%s.changes", dir, len(w.m.Files)+len(w.pending)+1, w.id)
-		data, err := w.codec.encode(name, &pb.BackupFile{Parts: w.parts})
-		if err != nil {
-			return err
-		}
+		data := w.codec.encode(name, w.parts)
 		if err := w.cfg.Store.Put(ctx, name, data); err != nil {
 			return err
 		}
 		w.pending = append(w.pending, File{name, len(data), checksum(data)})
 	}
-	w.parts, w.bytes = nil, 0
+	w.parts = w.parts[:0]
 	if len(resume) > 0 || manifest == manifestName {
 		w.m.Files, w.pending, w.m.Resume = append(w.m.Files, w.pending...), nil, resume
 	}

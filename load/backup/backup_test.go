@@ -62,7 +62,8 @@ func TestLongList(t *testing.T) {
 		t.Fatal(err)
 	}
 	var uids []uint64
-	err = checkFiles(t.Context(), store, c, []*Manifest{m}, func(f *pb.BackupFile) {
+	for i := range m.Files {
+		f := decoded(t, func() (content, error) { return read(t.Context(), store, c, &m.Files[i]) })
 		if len(f.Parts) != 1 {
 			t.Errorf("a file has %d parts", len(f.Parts))
 		}
@@ -71,7 +72,7 @@ func TestLongList(t *testing.T) {
 				uids = append(uids, tx.Changes[0].Uid)
 			}
 		}
-	})
+	}
 	if want := []uint64{1, 2, 3, 4, 5}; err != nil || !slices.Equal(uids, want) {
 		t.Errorf("the backup has the nodes %d, error %v", uids, err)
 	}

@@ -10,9 +10,7 @@ import (
 	"slices"
 
 	"github.com/klauspost/compress/zstd"
-	"google.golang.org/protobuf/proto"
 
-	"dragg/protos/pb"
 	"dragg/storage/keyring"
 )
 
@@ -82,17 +80,13 @@ func openKeys(ctx context.Context, s Store, keyFile string, create bool) (*keyri
 }
 
 // encode returns the content of the file called name.
-func (c *codec) encode(name string, f *pb.BackupFile) ([]byte, error) {
-	plain, err := proto.Marshal(f)
-	if err != nil {
-		return nil, err
-	}
+func (c *codec) encode(name string, plain content) []byte {
 	head := binary.BigEndian.AppendUint16([]byte(fileMagic), fileVersion)
-	return c.keys.Seal(head, c.compress.EncodeAll(plain, nil), []byte(name)), nil
+	return c.keys.Seal(head, c.compress.EncodeAll(plain, nil), []byte(name))
 }
 
 // decode is the inverse of encode.
-func (c *codec) decode(name string, b []byte) (*pb.BackupFile, error) {
+func (c *codec) decode(name string, b []byte) (content, error) {
 	if len(b) < headerBytes || !bytes.HasPrefix(b, []byte(fileMagic)) {
 		return nil, errors.New("this is not a backup file")
 	}
@@ -103,10 +97,5 @@ func (c *codec) decode(name string, b []byte) (*pb.BackupFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	plain, err := c.expand.DecodeAll(compressed, nil)
-	if err != nil {
-		return nil, err
-	}
-	f := &pb.BackupFile{}
-	return f, proto.Unmarshal(plain, f)
+	return c.expand.DecodeAll(compressed, nil)
 }

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -42,22 +43,8 @@ func Check(ctx context.Context, s Store, keyFile string) ([]*Manifest, error) {
 	return all, err
 }
 
-// checkFiles reads all files of backups and passes them to inspect.
-func checkFiles(ctx context.Context, s Store, c *codec, all []*Manifest, inspect func(*pb.BackupFile)) error {
-	for _, m := range all {
-		for i := range m.Files {
-			f, err := read(ctx, s, c, &m.Files[i])
-			if err != nil {
-				return err
-			}
-			inspect(f)
-		}
-	}
-	return nil
-}
-
 // read returns the content of a backup file. It returns an error if the size or the checksum differs from the manifest.
-func read(ctx context.Context, s Store, c *codec, f *File) (*pb.BackupFile, error) {
+func read(ctx context.Context, s Store, c *codec, f *File) (content, error) {
 	b, err := s.Get(ctx, f.Name)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", f.Name, err)
@@ -143,10 +130,13 @@ func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timesta
 			if err != nil {
 				return 0, err
 			}
-			if err := r.writeAll(ctx, f.Parts, m.IsFull()); err != nil {
+			if err := r.writeAll(ctx, f, m); err != nil {
 				return 0, err
 			}
 			cfg.Logger.Info("restore in progress", "file", m.Files[i].Name, "values", r.changes)
+		}
+		if err := r.buildIndexes(ctx); err != nil {
+			return 0, err
 		}
 	}
 	if cfg.Only != nil {
@@ -163,31 +153,34 @@ type restorer struct {
 	cfg     Config
 	survey  *survey
 	changes int
+	// deferred contains the definitions whose indexes are built after the data of the full backup.
+	deferred []*pb.SchemaChange
 }
 
 // writeAll writes the parts of a file in their order. In a full backup, each value occurs only once, so the parts after the first one are
 // written concurrently.
-func (r *restorer) writeAll(ctx context.Context, parts []*pb.BackupPart, isFull bool) error {
+func (r *restorer) writeAll(ctx context.Context, parts content, m *Manifest) error {
 	eg, ctx := errgroup.WithContext(ctx)
 	eg.SetLimit(restoreWriters)
-	for _, part := range parts {
+	err := parts.each(func(part *pb.BackupPart) error {
 		r.sift(part)
 		for _, t := range part.Transactions {
 			r.changes += len(t.Changes)
 		}
 		part.Access = nil // it must be written last
 		if part.Begin == nil && len(part.Transactions) == 0 {
-			continue
+			return nil
 		}
-		if part.Begin != nil || !isFull {
-			if err := r.write(ctx, part); err != nil {
-				return errors.Join(err, eg.Wait())
-			}
-			continue
+		if part.Begin != nil && m.IsFull() && len(m.Files) > 1 && r.cfg.Only == nil { // other sites would copy definitions without indexes
+			r.deferIndexes(part)
+		}
+		if part.Begin != nil || !m.IsFull() {
+			return r.write(ctx, part)
 		}
 		eg.Go(func() error { return r.write(ctx, part) })
-	}
-	return eg.Wait()
+		return ctx.Err()
+	})
+	return cmp.Or(eg.Wait(), err)
 }
 
 // sift removes from a part what must not be restored. The states of sites describe the old cluster.

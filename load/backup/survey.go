@@ -1,7 +1,6 @@
 package backup
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -40,17 +39,14 @@ type lifetime struct {
 func surveyOf(ctx context.Context, store Store, c *codec, all []*Manifest, at graph.Timestamp) (*survey, error) {
 	s := &survey{at: at, defined: map[definedName]lifetime{}}
 	for _, m := range all {
-		var invalid error
-		err := checkFiles(ctx, store, c, []*Manifest{m}, func(f *pb.BackupFile) {
-			for _, part := range f.Parts {
-				invalid = cmp.Or(invalid, s.add(part))
+		for i := range m.Files {
+			parts, err := read(ctx, store, c, &m.Files[i])
+			if err != nil {
+				return nil, err
 			}
-		})
-		if err != nil {
-			return nil, err
-		}
-		if invalid != nil {
-			return nil, fmt.Errorf("%s: the backup cannot be restored: %w", m.dir, invalid)
+			if err := parts.each(s.add); err != nil {
+				return nil, fmt.Errorf("%s: the backup cannot be restored: %w", m.dir, err)
+			}
 		}
 	}
 	return s, nil
