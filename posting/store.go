@@ -14,8 +14,8 @@ import (
 
 // Config configures a Store. The zero Config is valid.
 type Config struct {
-	// CacheBytes is the maximum memory of cached lists; default 64 MiB. If it is negative, lists are not cached. The stripes of scans take up to half
-	// as much again.
+	// CacheBytes is the maximum memory of cached lists; default 64 MiB. If it is negative, lists are not cached.
+	// The stripes of scans take up to half as much again.
 	CacheBytes int64
 	// VectorBytes is the maximum memory of the vector indexes; default half of CacheBytes.
 	VectorBytes int64

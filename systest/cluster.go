@@ -45,6 +45,9 @@ func (n *Node) Run() error {
 	return nil
 }
 
+// AddFlags adds flags for the next Run. They replace earlier flags with the same names.
+func (n *Node) AddFlags(flags ...string) { n.args = append(n.args, flags...) }
+
 // Pause suspends the process until Resume.
 func (n *Node) Pause() error { return n.cmd.Process.Signal(syscall.SIGSTOP) }
 

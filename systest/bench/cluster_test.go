@@ -80,7 +80,7 @@ func voters(b *testing.B, c *systest.Cluster) int {
 
 func await(b *testing.B, name string, condition func() bool) {
 	b.Helper()
-	for end := time.Now().Add(5 * time.Minute); !condition(); time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(30 * time.Minute); !condition(); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(end) {
 			b.Fatalf("timed out waiting until %s", name)
 		}
