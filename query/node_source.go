@@ -11,8 +11,8 @@ import (
 	"dragg/query/task"
 )
 
-// nodeSource is a set of graph nodes that can be read in pieces: the union of uids and of the results of tasks. Each task is a Match with Root,
-// or reads Edges.
+// nodeSource is a set of graph nodes that can be read in pieces: the union of uids and of the results of tasks. Each task is a Match with
+// Root, or reads Edges.
 type nodeSource struct {
 	uids  []graph.UID
 	tasks []task.Task
@@ -39,11 +39,6 @@ func (p piece) isBetterThan(q piece) bool {
 // isRange reports whether a function is an inequality.
 func isRange(name task.FuncName) bool {
 	return name == task.Le || name == task.Lt || name == task.Ge || name == task.Gt || name == task.Between
-}
-
-// hasCheapPieces reports whether the cost of a piece depends only on its size. Other functions repeat their search for each piece.
-func (s *nodeSource) hasCheapPieces() bool {
-	return len(s.tasks) == 0 || s.tasks[0].Kind == task.Edges || s.tasks[0].Func.Name == task.Has || s.tasks[0].Func.Name == task.Eq
 }
 
 // appendTasks appends the tasks for the n graph nodes after the given one, or for all of them if n is 0.
@@ -199,9 +194,9 @@ func (r *execution) functionSource(f *plan.Filter) (s nodeSource, ok bool) {
 // any error.
 func (r *execution) searchTask(fn *plan.Function) (t task.Task, ok bool) {
 	texts, ok, err := r.functionTexts(fn)
-	return task.Task{
-		Kind: task.Match, Root: true, Optional: true, Predicate: fn.Pred, Reverse: fn.Reverse, Langs: fn.Langs, Func: fn.TaskFunc(texts, nil),
-	}, ok && err == nil && len(texts) <= maxSourceArgs
+	t = task.Task{Kind: task.Match, Root: true, Predicate: fn.Pred, Reverse: fn.Reverse, Langs: fn.Langs, Func: fn.TaskFunc(texts, nil)}
+	t.Optional = !fn.Reverse // incomplete reverse edges must not look like an empty set
+	return t, ok && err == nil && len(texts) <= maxSourceArgs
 }
 
 // sourceOfEdgesTo returns the graph nodes with an edge of fn's predicate to one of the targets.
@@ -212,5 +207,6 @@ func (r *execution) sourceOfEdgesTo(fn *plan.Function, targets []graph.UID) (nod
 	if _, ok := r.plan.Schema.Attr(fn.Pred.Name, !fn.Reverse); !ok || len(targets) > maxSourceArgs || !fn.HasReverseEdges(r.plan.Schema) {
 		return nodeSource{}, false
 	}
-	return nodeSource{tasks: []task.Task{{Kind: task.Edges, Predicate: fn.Pred, Reverse: !fn.Reverse, Frontier: targets, Optional: true}}}, true
+	t := task.Task{Kind: task.Edges, Predicate: fn.Pred, Reverse: !fn.Reverse, Frontier: targets, Optional: true}
+	return nodeSource{tasks: []task.Task{t}}, true
 }

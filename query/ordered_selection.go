@@ -16,6 +16,9 @@ type orderedSelection struct {
 	// isList reports that search is the function of the list. hasAll reports that it finds all graph nodes that can pass.
 	isList, hasAll bool
 	tested         []graph.UID
+	// key has the values of the graph nodes in keyed. A token of a lossy index may have enough of them for several pieces.
+	key   sortKey
+	keyed []graph.UID
 }
 
 // startInOrder starts a selection whose goal is ordered.
@@ -68,20 +71,26 @@ func (o *orderedSelection) keepFirst(found []graph.UID, continuation func([]grap
 	if len(found) <= o.size {
 		return continuation(found)
 	}
-	t := task.Task{Kind: task.Values, Predicate: o.level.Order[0].Pred, Frontier: found}
-	return o.run.rounds.enqueue(o.level, []task.Task{t}, func(l *level, res []task.Result) error {
-		key := newSortKey(l.Order[0], &res[0], o.run.isCanceled)
-		sorted, n := topRows(len(found), []sortKey{key}, 0, o.run.isCanceled), o.size
-		for len(l.Order) > 1 && n < len(sorted) && key.compare(int(sorted[n-1].row), int(sorted[n].row)) == 0 {
-			n++
+	if !slices.Equal(found, o.keyed) {
+		t := task.Task{Kind: task.Values, Predicate: o.level.Order[0].Pred, Frontier: found}
+		return o.run.rounds.enqueue(o.level, []task.Task{t}, func(l *level, res []task.Result) error {
+			o.key, o.keyed = newSortKey(l.Order[0], &res[0], o.run.isCanceled), found
+			return o.keepFirst(found, continuation)
+		})
+	}
+	sorted := topRows(len(found), []sortKey{o.key}, o.size, o.run.isCanceled)[:o.size]
+	first := make([]graph.UID, len(sorted))
+	for i, x := range sorted {
+		first[i] = found[x.row]
+	}
+	if last := int(sorted[o.size-1].row); len(o.level.Order) > 1 { // the further keys decide among equal values
+		for i := last + 1; i < len(found); i++ {
+			if o.key.compare(i, last) == 0 {
+				first = append(first, found[i])
+			}
 		}
-		first := make([]graph.UID, n)
-		for i := range first {
-			first[i] = found[sorted[i].row]
-		}
-		slices.Sort(first)
-		return finishOrder(&o.run.limiter, func() error { return continuation(first) })
-	})
+	}
+	return finishOrder(&o.run.limiter, func() error { return continuation(sortedSet(first)) })
 }
 
 // wholeRatio is the ratio of the size of a source that is tested as a whole to that of the next piece in the order of an index. Graph nodes
@@ -90,7 +99,7 @@ const wholeRatio = 4
 
 // tryWhole tests all graph nodes of the list or of a condition if they are few. Otherwise it continues in the order of the index.
 func (o *orderedSelection) tryWhole() error {
-	sources, hasList := o.run.conditionSources(o.level.Filter), !o.isList && o.list.hasCheapPieces()
+	sources, hasList := o.run.conditionSources(o.level.Filter), !o.isList && o.readsListInPieces(wholeRatio*o.size)
 	if hasList && !o.triedConditions {
 		return o.tryConditions(sources, wholeRatio*o.size, func(p piece) error { return o.test(p.uids, false, false, o.done) }, o.tryWhole)
 	}

@@ -165,7 +165,7 @@ func (s *selection) next() error {
 	if s.need == needsAll && len(sources) == 0 {
 		return s.level.readBest(s.run, []nodeSource{s.list}, s.after, 0, func(rest piece, _ int) error { return s.take(rest, true) })
 	}
-	hasList := s.list.hasCheapPieces()
+	hasList := s.readsListInPieces(s.size)
 	if s.need == needsAll && hasList && !s.triedConditions {
 		return s.tryConditions(sources, s.size, func(p piece) error { return s.take(p, false) }, s.next)
 	}
@@ -183,6 +183,25 @@ func (s *selection) next() error {
 		s.usedCondition = s.usedCondition || !isFromList
 		return s.take(p, isFromList)
 	})
+}
+
+// maxSearchedPiece is the size of the largest piece for which it pays to repeat the search of a range or of words.
+const maxSearchedPiece = 1 << 14
+
+// readsListInPieces reports whether to read a further piece of n graph nodes from the list, instead of all the rest. Most functions repeat
+// their search for each piece.
+func (s *selection) readsListInPieces(n int) bool {
+	if len(s.list.tasks) == 0 || s.list.tasks[0].Kind == task.Edges {
+		return true
+	}
+	switch name := s.list.tasks[0].Func.Name; name {
+	case task.Has, task.Eq:
+		return true
+	case task.AnyOfTerms, task.AllOfTerms, task.AnyOfText, task.AllOfText:
+		return s.need != needsAll && n <= maxSearchedPiece
+	default:
+		return s.need != needsAll && n <= maxSearchedPiece && isRange(name)
+	}
 }
 
 // tryConditions passes the graph nodes of a condition to found, if they are fewer than n. This saves a large piece of the list.

@@ -129,7 +129,8 @@ func (s *Shard) collect() *capture {
 	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsSplit(t.Tablet) }) {
 		c.meta.Version = splitMetaVersion
 	}
-	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsJoined(t.Tablet) || fsm.HasPreciseIndex(t.Tablet.Schema) }) {
+	needsNewest := func(t *pb.TabletSet) bool { return fsm.IsJoined(t.Tablet) || fsm.HasPreciseIndex(t.Tablet.Schema) }
+	if slices.ContainsFunc(c.meta.Tablets, needsNewest) {
 		c.meta.Version = metaVersion
 	}
 	for _, t := range s.log.types {

@@ -56,6 +56,7 @@ func pageQueries() []string {
 		`{ x(func: type(Person), PAGE) @filter(eq(kind, 1)) { login } }`,
 		`{ x(func: has(login), PAGE, after: 0x400) @filter(not eq(kind, 1)) { login } }`,
 		`{ x(func: ge(rank, 10), PAGE) @filter(eq(kind, 1)) { login } }`,
+		`{ x(func: ge(city, 1), PAGE) @filter(eq(kind, 1) and not has(tier) and not lt(rank, 85000)) { login } }`,
 		`{ x(func: has(login), PAGE) @filter(eq(city, 5)) { login } }`,
 		`{ x(func: type(Person), PAGE) @filter(eq(login, "u2000") or eq(login, "u2100") or uid(0x900)) { login } }`,
 		`{ x(func: type(Person), PAGE) @filter(has(vip)) { login } }`,
@@ -133,7 +134,9 @@ func startPeople(t *testing.T, d *embedded.Database) *server {
 func TestCostFollowsPage(t *testing.T) {
 	g := embedded.GroupsForTest(t, alpha.Config{}, 2, nil)
 	s := startPeople(t, g.Database)
-	g.Place(t, func(predicate string) uint32 { return map[string]uint32{"kind": 2, "tier": 2, "rank": 1, "login": 1, "member": 1}[predicate] })
+	g.Place(t, func(predicate string) uint32 {
+		return map[string]uint32{"kind": 2, "tier": 2, "rank": 1, "login": 1, "member": 1}[predicate]
+	})
 	for _, name := range []string{"rank", "login"} {
 		await.Until(t, "the predicate is split", func() bool {
 			_, _ = g.Zero().Move(t.Context(), &pb.MoveStep{Predicate: name, Kind: pb.MoveKind_MOVE_BEGIN, To: 2, SplitAt: 1100}) // refused later
