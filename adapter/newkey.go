@@ -15,7 +15,7 @@ import (
 
 // completeKeys finds the keys of the nodes that had none at the time of the changes. With mayWrite, it stores keys for the rows that
 // clients have created without one.
-func (x *translation) completeKeys(ctx context.Context, mayWrite bool) error {
+func (x *translation) completeKeys(ctx context.Context, at graph.Timestamp, mayWrite bool) error {
 	now, err := x.readLaterKeys(ctx)
 	if err != nil || len(now) == 0 {
 		return err
@@ -50,6 +50,9 @@ func (x *translation) completeKeys(ctx context.Context, mayWrite bool) error {
 			return err
 		}
 	}
+	if err := x.withholdTakenKeys(ctx, at, now); err != nil {
+		return err
+	}
 	for id, s := range x.states {
 		if n := now[id]; n != nil && !s.hasKey {
 			s.nodeRef = n.nodeRef
@@ -62,6 +65,24 @@ func (x *translation) completeKeys(ctx context.Context, mayWrite bool) error {
 		spread(s, x.mapping.Tables[id.Table])
 	}
 	return nil
+}
+
+// withholdTakenKeys removes the later keys that other nodes had at the time of the changes. The database has not yet received the deletion
+// or the new key of such a node, which would then hit the new row.
+func (x *translation) withholdTakenKeys(ctx context.Context, at graph.Timestamp, now map[nodeID]*nodeState) error {
+	var ids []rowID
+	for id, n := range now {
+		if n.hasKey && !x.isChosen[id] {
+			ids = append(ids, rowID{id.Table, n.key})
+		}
+	}
+	others, err := x.reader(at).uids(ctx, ids)
+	for id, n := range now {
+		if other := others[rowID{id.Table, n.key}]; n.hasKey && other != "" {
+			n.hasKey, x.keyless[id] = false, fmt.Errorf("node %s still has the key %s", other, n.key)
+		}
+	}
+	return err
 }
 
 // readLaterKeys returns the newest keys and types of the nodes that had no key.
@@ -110,6 +131,7 @@ func (x *translation) newKey(ctx context.Context, c *graphChange, failed map[str
 			key, err = x.cfg.Database.NewKey(ctx, c.Table)
 		}
 		if err == nil {
+			x.isChosen[c.nodeID] = true
 			return keyText(key), nil
 		}
 		if _, unavailable := x.cfg.Database.Apply(ctx, nil); unavailable != nil {

@@ -167,23 +167,26 @@ type outRow struct {
 // translation converts the changes of some transactions to rows, as of the last transaction.
 type translation struct {
 	*Bridge
-	changes []*graphChange
-	byID    map[nodeID]*graphChange
-	states  map[nodeID]*nodeState
-	keyless map[nodeID]error // the nodes that cannot get a key
+	changes  []*graphChange
+	byID     map[nodeID]*graphChange
+	states   map[nodeID]*nodeState
+	keyless  map[nodeID]error // the nodes that cannot get a key
+	isChosen map[nodeID]bool  // the nodes whose keys the database has just chosen
 }
 
 // rowsOf returns the rows for some changes as of a timestamp, in an order that foreign keys permit. With mayWrite, it gives keys to new
 // rows.
 func (b *Bridge) rowsOf(ctx context.Context, changes []*graphChange, at graph.Timestamp, mayWrite bool) ([]*outRow, error) {
-	x := &translation{Bridge: b, changes: slices.Clone(changes), byID: map[nodeID]*graphChange{}, keyless: map[nodeID]error{}}
+	x := &translation{
+		Bridge: b, changes: slices.Clone(changes), byID: map[nodeID]*graphChange{}, keyless: map[nodeID]error{}, isChosen: map[nodeID]bool{},
+	}
 	for _, c := range changes {
 		x.byID[c.nodeID] = c
 	}
 	if err := x.readNodes(ctx, at); err != nil {
 		return nil, err
 	}
-	if err := x.completeKeys(ctx, mayWrite); err != nil {
+	if err := x.completeKeys(ctx, at, mayWrite); err != nil {
 		return nil, err
 	}
 	var rows []*outRow

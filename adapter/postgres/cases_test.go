@@ -127,6 +127,7 @@ func TestCases(t *testing.T) {
 			{name: "moves", tables: moveTables, run: testMoves},
 			{name: "taken", tables: takenTables, run: testTakenKey},
 			{name: "revived", tables: revivedTables, run: testRevived},
+			{name: "late", tables: lateTables, run: testLateKey},
 			{name: "arrays", tables: arrayTables, run: testArrays},
 			{name: "unstorable", tables: unstorableTables, run: testUnstorable},
 			{name: "migration", tables: migrationTables, run: testMigration},
@@ -460,6 +461,24 @@ func testRevived(s *shop) {
 		s.Await(`{ q(func: has(a.id)) { a.id } }`, `{"q":[{"a.id":1}]}`)
 	}()
 	s.Await(`{ q(func: has(a.id)) { count(~b.a) } }`, `{"q":[{"count(~b.a)":1}]}`)
+}
+
+const lateTables = `CREATE TABLE t (a int, b int, v text, PRIMARY KEY (a, b)); INSERT INTO t VALUES (1, 1, 'old')`
+
+// A new node may get its key from the adapter after an earlier node with this key was deleted. That deletion must not hit its row.
+func testLateKey(s *shop) {
+	s.Start()
+	func() {
+		s.stream.Lock()
+		defer s.stream.Unlock()
+		s.Mutate("", "_:n <dgraph.type> \"t\" .\n_:n <t.a> \"1\" .\n_:n <t.b> \"1\" .\n_:n <t.v> \"new\" .", "")
+		s.db.Exec("INSERT INTO t VALUES (2, 2, 'other')") // so that the adapter sends the two transactions separately
+		s.Await(`{ q(func: has(t.key)) { count(uid) } }`, `{"q":[{"count":2}]}`)
+		s.Mutate(`n as var(func: eq(t.key, "1,1"))`, "", "uid(n) * * .")
+		s.Mutate(`n as var(func: eq(t.key, "2,2"))`, `uid(n) <t.v> "last" .`, "")
+	}()
+	s.awaitRow("SELECT string_agg(v, ' ' ORDER BY a) FROM t", "new last")
+	s.AwaitSetAside()
 }
 
 const partitionTables = `CREATE TABLE p (id int PRIMARY KEY, a int, b int) PARTITION BY RANGE (id);
