@@ -26,11 +26,12 @@ type grouping struct {
 	columns []*task.Result
 }
 
-// groupBucket is one group: the values of its keys, and its graph nodes as indexes into the frontier.
+// groupBucket is one group.
 type groupBucket struct {
-	keys  []types.Value
-	size  int
-	nodes []uint32 // nil if only the size is needed
+	keys []types.Value
+	size int
+	// aggregates has one element per field of the body; nil if no field has a column.
+	aggregates []arith.Aggregate
 }
 
 // fetchGroups fetches the keys and the aggregated values of a level, and builds the groups (docs/dql-facts.md, facts 68 to 71).
@@ -86,8 +87,10 @@ func (r *execution) fetchGroups(l *level) error {
 
 // Approximate sizes in memory, in bytes.
 const (
-	bucketBytes = 128 // a group with its entry in the map
-	memberBytes = 8   // a graph node in a group
+	bucketBytes    = 128 // a group with its entry in the map
+	aggregateBytes = 48
+	// memberBytes is reserved for a graph node in a group. It needs no memory, but this limits the combinations of the values of several keys.
+	memberBytes = 8
 )
 
 // keyColumn contains the values of one key of @groupby for each graph node: all targets of an edge, but only the first value of a list.
@@ -135,17 +138,16 @@ func (g *grouping) finish(r *execution) error {
 // variables defines the variables of the body. For this purpose, it groups the graph nodes of all rows together.
 func (g *grouping) variables(r *execution) error {
 	l := g.level
-	all := make([]uint32, len(l.rows.uids))
-	for i := range all {
-		all[i] = uint32(i)
-	}
+	var buckets []*groupBucket
 	for i, c := range l.Node.Children {
 		if c.VarName == "" {
 			continue
 		}
-		buckets, err := g.fillBuckets(r, all)
-		if err != nil {
-			return err
+		if buckets == nil {
+			var err error
+			if buckets, err = g.fillBuckets(r, ascending(len(l.rows.uids))); err != nil {
+				return err
+			}
 		}
 		if err := l.block.define(c.VarName, nil, g.variable(i, buckets), nil); err != nil {
 			return err
@@ -157,12 +159,12 @@ func (g *grouping) variables(r *execution) error {
 // fillBuckets distributes graph nodes over groups. It sorts the groups by size and then by their keys. A graph node with several
 // values per key is in one group per combination, so the memory is checked while the groups are built.
 func (g *grouping) fillBuckets(r *execution, nodes []uint32) ([]*groupBucket, error) {
-	d := groupBuilder{r: r, keys: g.keys, byUID: map[graph.UID]*groupBucket{}, byKey: map[string]*groupBucket{}}
+	d := groupBuilder{grouping: g, r: r, byKeys: map[string]*groupBucket{}}
 	scratch := make([]types.Value, 0, len(g.keys))
 	for _, n := range nodes {
 		var err error
-		if len(g.keys) == 1 && g.keys[0].edges {
-			err = d.placeByEdges(n)
+		if len(g.keys) == 1 {
+			err = d.addByOnlyKey(n)
 		} else {
 			err = d.addNode(n, scratch)
 		}
@@ -197,14 +199,14 @@ func sortBuckets(r *execution, list []*groupBucket) {
 
 // groupBuilder builds groups.
 type groupBuilder struct {
-	r     *execution
-	keys  []keyColumn
-	byUID map[graph.UID]*groupBucket // used if the only key is an edge
-	byKey map[string]*groupBucket
-	list  []*groupBucket
-	text  []byte // buffer for the encoded keys of a group
-	steps int
-	bytes int // memory that is not reserved yet
+	*grouping
+	r      *execution
+	byKey  task.ValueIndex         // index in list, if there is one key
+	byKeys map[string]*groupBucket // if there are several
+	list   []*groupBucket
+	text   []byte // buffer for the encoded keys of a group
+	steps  int
+	bytes  int // memory that is not reserved yet
 }
 
 // placesPerCheck is the number of added graph nodes between two reservations of memory.
@@ -226,25 +228,24 @@ func (d *groupBuilder) addNode(node uint32, keys []types.Value) error {
 		d.text = types.AppendBinary(append(d.text, byte(v.Type()), 0, 0, 0, 0), v)
 		binary.BigEndian.PutUint32(d.text[at+1:], uint32(len(d.text)-at))
 	}
-	b := d.byKey[string(d.text)]
+	b := d.byKeys[string(d.text)]
 	if b == nil {
 		b = d.newGroup(slices.Clone(keys))
-		d.byKey[string(d.text)] = b
+		d.byKeys[string(d.text)] = b
 		d.bytes += len(d.text)
 	}
 	return d.add(b, node)
 }
 
-// placeByEdges is like addNode, but for a single key that is an edge.
-func (d *groupBuilder) placeByEdges(node uint32) error {
+// addByOnlyKey is like addNode, but for a single key.
+func (d *groupBuilder) addByOnlyKey(node uint32) error {
 	for from, to := d.keys[0].rangeOf(node); from < to; from++ {
-		u := d.keys[0].res.Targets[from]
-		b := d.byUID[u]
-		if b == nil {
-			b = d.newGroup([]types.Value{types.OfUID(uint64(u))})
-			d.byUID[u] = b
+		key := d.keys[0].at(from)
+		i, isNew := d.byKey.Number(key)
+		if isNew {
+			d.newGroup([]types.Value{key})
 		}
-		if err := d.add(b, node); err != nil {
+		if err := d.add(d.list[i], node); err != nil {
 			return err
 		}
 	}
@@ -254,14 +255,32 @@ func (d *groupBuilder) placeByEdges(node uint32) error {
 // newGroup creates a group.
 func (d *groupBuilder) newGroup(keys []types.Value) *groupBucket {
 	b := &groupBucket{keys: keys}
+	for i, column := range d.columns {
+		if column == nil {
+			continue
+		}
+		if b.aggregates == nil {
+			b.aggregates = make([]arith.Aggregate, len(d.columns))
+		}
+		b.aggregates[i].Op = d.level.Node.Children[i].Field.Agg
+	}
 	d.list = append(d.list, b)
-	d.bytes += bucketBytes + task.ValueBytes*len(keys)
+	d.bytes += bucketBytes + task.ValueBytes*len(keys) + aggregateBytes*len(b.aggregates)
 	return b
 }
 
-// add adds a graph node to a group.
+// add adds a graph node to a group, and its values to the aggregates. So the columns are read in order, which is much faster than reading
+// them group by group.
 func (d *groupBuilder) add(b *groupBucket, node uint32) error {
-	b.nodes, b.size = append(b.nodes, node), b.size+1
+	b.size++
+	for i, column := range d.columns {
+		if column == nil {
+			continue
+		}
+		for _, v := range column.Values[column.Offsets[node]:column.Offsets[node+1]] {
+			b.aggregates[i].Add(v)
+		}
+	}
 	d.bytes += memberBytes
 	return d.reservePeriodically()
 }
@@ -310,17 +329,10 @@ func (g *grouping) fieldValue(i int, b *groupBucket) (types.Value, bool) {
 	if c.Kind == dql.CountUIDField {
 		return types.OfInt(int64(b.size)), true
 	}
-	res := g.columns[i]
-	if res == nil {
+	if g.columns[i] == nil {
 		return types.Value{}, false
 	}
-	agg := arith.Aggregate{Op: c.Field.Agg}
-	for _, n := range b.nodes {
-		for _, v := range res.Values[res.Offsets[n]:res.Offsets[n+1]] {
-			agg.Add(v)
-		}
-	}
-	return agg.Value()
+	return b.aggregates[i].Value()
 }
 
 // variable returns the variable that field i of the body defines. The groups must have a uid as their

@@ -54,9 +54,8 @@ func (r *Result) IsSummaryOf(t *Task) bool {
 type Summarizer struct {
 	task   *Task
 	totals [len(totals)]arith.Aggregate
-	result Result         // for Size and Groups, and the numbers of lists
-	groups map[string]int // index in result.Values
-	key    []byte         // buffer for a key of groups
+	result Result     // for Size and Groups, and the numbers of lists
+	groups ValueIndex // index in result.Values
 }
 
 // NewSummarizer returns a summarizer for t.Summary, which must not be zero.
@@ -106,17 +105,12 @@ func (s *Summarizer) groupRows(r *Result) {
 	}
 }
 
-// addToGroup adds n rows to the group of v. All values of a predicate have the same type.
+// addToGroup adds n rows to the group of v.
 func (s *Summarizer) addToGroup(v types.Value, n int64) {
-	s.key = types.AppendBinary(s.key[:0], v)
-	if i, ok := s.groups[string(s.key)]; ok {
+	if i, isNew := s.groups.Number(v); !isNew {
 		s.result.Counts[i] += n
 		return
 	}
-	if s.groups == nil {
-		s.groups = map[string]int{}
-	}
-	s.groups[string(s.key)] = len(s.result.Values)
 	s.result.Values, s.result.Counts = append(s.result.Values, v), append(s.result.Counts, n)
 }
 
