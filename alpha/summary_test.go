@@ -20,8 +20,9 @@ func TestSummaries(t *testing.T) {
 	n.leaseUIDs(t, nodes)
 	n.split(t, "parts", 17_000)
 	n.split(t, "parts_to", 3000)
-	var quads strings.Builder
+	var quads, uids strings.Builder
 	for u := 1; u <= nodes; u++ {
+		fmt.Fprintf(&uids, ",%d", u)
 		if u%6 != 0 { // 12,000 nodes have the value 1, as many 2, and 6,000 have 0
 			fmt.Fprintf(&quads, "<%d> <whole> \"%d\" .\n<%[1]d> <parts> \"%[2]d\" .\n", u, u%3)
 		}
@@ -40,6 +41,8 @@ func TestSummaries(t *testing.T) {
 		`{ q(func: has(P)) @groupby(k: P) { count(uid) } }`:                                          `[{"@groupby":[{"k":0,"count":6000},{"k":1,"count":12000},{"k":2,"count":12000}]}]`,
 		`{ var(func: has(P_to)) @groupby(P_to) { c as count(uid) } q(func: uid(c)) { uid val(c) } }`: `[{"uid":"0x1","val(c)":1000},{"uid":"0x2","val(c)":3000}]`,
 	}
+	// With two processors, this has a third piece, which reuses the memory of the first.
+	cases[strings.Replace(totals, "has(P)", "uid("+uids.String()[1:]+")", 1)] = cases[totals]
 	var limits txn.QueryLimits
 	limits.MemoryBytes = 1700 << 10 // enough for the uids, but not for the values too
 	for _, p := range []string{"whole", "parts"} {
@@ -47,7 +50,7 @@ func TestSummaries(t *testing.T) {
 			request := &api.Request{Query: strings.ReplaceAll(query, "P", p)}
 			r, err := n.txns.Execute(t.Context(), access.System(0), request, txn.Options{Limits: limits})
 			if got := string(r.GetJson()); err != nil || got != `{"q":`+want+`}` {
-				t.Errorf("%s: %s, %v, want %s", request.Query, got, err, want)
+				t.Errorf("%.200s: %s, %v, want %s", request.Query, got, err, want)
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package posting
 
 import (
+	"context"
 	"errors"
 
 	"dragg/graph"
@@ -19,13 +20,26 @@ func (v *View) EachNode(c Column, after graph.UID, visit func(graph.UID) error) 
 	return (&columnWalk{stripeCursor: stripeCursor{v: v, column: c}, after: after, visitNode: visit}).run()
 }
 
-// columnWalk is a call of EachRow or EachNode.
+// CountNodes returns the number of graph nodes whose list is not empty. It returns soon after ctx ends.
+func (v *View) CountNodes(ctx context.Context, c Column) (n int, err error) {
+	count := func(nodes int) error {
+		n += nodes
+		return ctx.Err()
+	}
+	w := &columnWalk{stripeCursor: stripeCursor{v: v, column: c}, count: count, visitNode: func(graph.UID) error { return count(1) }}
+	err = w.run()
+	return n, err
+}
+
+// columnWalk is a call of EachRow, EachNode or CountNodes.
 type columnWalk struct {
 	stripeCursor
 	after graph.UID // the graph nodes up to this one are done
 	// One of these functions is nil.
 	visit     func(graph.UID, List) error
 	visitNode func(graph.UID) error
+	// count, if set, replaces the calls of visitNode for several graph nodes.
+	count func(nodes int) error
 }
 
 func (w *columnWalk) run() error {
@@ -106,6 +120,12 @@ func (w *columnWalk) missingFrom(first graph.UID) []graph.UID {
 }
 
 func (w *columnWalk) visitRows(first graph.UID, rows *cache.RowSet) error {
+	if w.count != nil && w.after < first {
+		if err := w.count(rows.Len() - w.elsewhere.Len()); err != nil {
+			return err
+		}
+		rows = &w.elsewhere
+	}
 	for row := range rows.All() {
 		uid := first + graph.UID(row)
 		var err error

@@ -99,6 +99,9 @@ func checkRows(t *testing.T, v *posting.View, c posting.Column, isValues bool, n
 	if err != nil || !slices.Equal(gotNodes, wantNodes) {
 		t.Fatalf("%+v after %s at %d: %d nodes, want %d; %v", c, after, v.ReadTs(), len(gotNodes), len(wantNodes), err)
 	}
+	if n, err := v.CountNodes(t.Context(), c); err != nil || after == 0 && n != len(wantNodes) {
+		t.Fatalf("%+v at %d: a count of %d nodes, want %d; %v", c, v.ReadTs(), n, len(wantNodes), err)
+	}
 }
 
 // checkShortcuts compares what the shortcuts of rows return for graph node i, if anything, with its list.

@@ -19,6 +19,8 @@ type Scratch struct {
 	values  slab.Slab[types.Value]
 	view    posting.View
 	runner  runner
+	// spare is a large result that is no longer needed. The next one takes its memory.
+	spare task.Result
 }
 
 // Limits of the buffers that Reset keeps.
@@ -32,6 +34,7 @@ func (m *Scratch) Reset() {
 	m.results.Reset()
 	m.offsets.Reset()
 	m.values.Reset()
+	m.spare = task.Result{}
 	r := runner{key: m.runner.key, batchKeys: m.runner.batchKeys, vals: m.runner.vals}
 	if cap(r.key)+cap(r.batchKeys) > keptBytes {
 		r.key, r.batchKeys = nil, nil
@@ -57,14 +60,25 @@ func (m *Scratch) newRunner(view *posting.View) *runner {
 
 func (m *Scratch) takeOffsets(n int) []uint32 {
 	if n > maxScratchNodes+1 {
-		return make([]uint32, n)
+		return takeSpare(&m.spare.Offsets, n)
 	}
 	return m.offsets.Alloc(n)
 }
 
 func (m *Scratch) takeValues(n int) []types.Value {
 	if n > maxScratchNodes {
-		return make([]types.Value, n)
+		return takeSpare(&m.spare.Values, n)
 	}
 	return m.values.Alloc(n)
+}
+
+// takeSpare returns n elements of which the first is zero. It uses the memory of spare if that suffices.
+func takeSpare[T any](spare *[]T, n int) []T {
+	if cap(*spare) < n {
+		return make([]T, n)
+	}
+	taken := (*spare)[:n]
+	*spare = nil
+	clear(taken[:1])
+	return taken
 }

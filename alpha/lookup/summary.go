@@ -2,9 +2,12 @@ package lookup
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
+	"dragg/dql"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/cores"
 	"dragg/query/task"
 )
@@ -15,15 +18,23 @@ const summaryNodes = 1 << 14
 
 // summarize executes a task with a Summary. The rows of a large frontier are never in memory all at once.
 func (r *runner) summarize(ctx context.Context, t *task.Task, p Tablet) (task.Result, error) {
+	if countsColumn(t, p) {
+		n, err := r.view.CountNodes(ctx, columnOf(t, p))
+		if err != nil {
+			return task.Result{}, fmt.Errorf("scan %s: %w", p.Name, err)
+		}
+		return task.Result{Counts: []int64{int64(n)}}, nil
+	}
 	if len(t.Frontier) <= summaryNodes {
 		return r.summarizeNodes(ctx, t, p, t.Frontier)
 	}
 	all, bytes, edges := task.NewSummarizer(t), 0, 0
-	for nodes := range slices.Chunk(t.Frontier, summaryNodes*cores.Count()) {
+	scratches := make([]Scratch, cores.Count())
+	for nodes := range slices.Chunk(t.Frontier, summaryNodes*len(scratches)) {
 		pieces := slices.Collect(slices.Chunk(nodes, summaryNodes))
 		results := make([]task.Result, len(pieces))
 		err := cores.Each(len(pieces), func(i int) (err error) {
-			own := runner{view: r.view.Clone(), scratch: new(Scratch), returnedEdges: r.returnedEdges + edges, returnedBytes: r.returnedBytes}
+			own := runner{view: r.view.Clone(), scratch: &scratches[i], returnedEdges: r.returnedEdges + edges, returnedBytes: r.returnedBytes}
 			defer own.view.Close()
 			results[i], err = own.summarizeNodes(ctx, t, p, pieces[i])
 			results[i].Lists, results[i].CacheHits = own.view.Lists(), own.view.CacheHits()
@@ -47,6 +58,12 @@ func (r *runner) summarize(ctx context.Context, t *task.Task, p Tablet) (task.Re
 	return all.Result(), nil
 }
 
+// countsColumn reports whether t counts all graph nodes that have a list of the predicate.
+func countsColumn(t *task.Task, p Tablet) bool {
+	isPlainHas := t.Root && t.Func.Name == task.Has && !t.Func.Count && t.Page == (dql.Page{}) && t.TopN.N == 0 && len(t.Langs) == 0
+	return t.Summary == task.Size && isPlainHas && !t.Reverse && p.Exists && !p.Lang && p.Type != types.Vector
+}
+
 // summarizeNodes returns the summary of a task for a part of its frontier.
 func (r *runner) summarizeNodes(ctx context.Context, t *task.Task, p Tablet, nodes []graph.UID) (task.Result, error) {
 	complete, s := *t, task.NewSummarizer(t)
@@ -56,5 +73,8 @@ func (r *runner) summarizeNodes(ctx context.Context, t *task.Task, p Tablet, nod
 		return task.Result{}, err
 	}
 	s.Add(&rows)
+	if len(nodes) == summaryNodes { // more pieces may follow
+		r.scratch.spare = rows
+	}
 	return s.Result(), nil
 }

@@ -30,13 +30,33 @@ func (a *Aggregate) Add(v types.Value) {
 
 // AddAll adds values, like Add for each of them.
 func (a *Aggregate) AddAll(values []types.Value) {
-	add := a.addSum
 	if a.Op == "min" || a.Op == "max" {
-		add = a.addExtreme
+		for _, v := range values {
+			a.addExtreme(v)
+		}
+		return
 	}
-	for _, v := range values {
-		add(v)
+	for len(values) > 0 {
+		a.addSum(values[0])
+		values = values[1+a.addInts(values[1:]):]
 	}
+}
+
+// addInts is a shortcut for addSum. It adds values as long as they and the sum are ints, and returns their number.
+func (a *Aggregate) addInts(values []types.Value) (n int) {
+	if a.value.Type() != types.Int {
+		return 0
+	}
+	sum := a.value.Int()
+	for ; n < len(values) && values[n].Type() == types.Int; n++ {
+		y := values[n].Int()
+		if (sum+y > sum) != (y > 0) {
+			break
+		}
+		sum += y
+	}
+	a.value, a.n = types.OfInt(sum), a.n+int64(n)
+	return n
 }
 
 // Partial returns the sum or extreme of the values so far, and their number.

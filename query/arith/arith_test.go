@@ -145,6 +145,7 @@ func TestAggregate(t *testing.T) { // docs/dql-facts.md, fact 62
 		{"sum of ints", "sum", []types.Value{i(1), i(2)}, "3"},
 		{"sum of mixed types", "sum", []types.Value{i(1), s("x"), f(2.5)}, "3.5"},
 		{"sum above the int range", "sum", []types.Value{i(math.MaxInt64), i(math.MaxInt64)}, "1.8446744073709552E+19"},
+		{"sum below the int range", "sum", []types.Value{i(-1), i(0), i(math.MinInt64), i(1)}, "-9.223372036854776E+18"},
 		{"avg", "avg", []types.Value{i(1), i(2), s("x")}, "1.5"},
 		{"avg of nothing", "avg", nil, ""},
 		{"sum of strings", "sum", []types.Value{s("x")}, ""},
@@ -164,6 +165,11 @@ func TestAggregate(t *testing.T) { // docs/dql-facts.md, fact 62
 			}
 			if got != c.want {
 				t.Errorf("%s: got %q, want %q", c.op, got, c.want)
+			}
+			all := Aggregate{Op: c.op}
+			all.AddAll(c.in)
+			if v, _ := all.Value(); all.n != a.n || all.n > 0 && v.Text() != c.want {
+				t.Errorf("AddAll: got %q of %d values, want %q of %d", v.Text(), all.n, c.want, a.n)
 			}
 		})
 	}
