@@ -40,6 +40,12 @@ func load(m *model.Model, errs gqlerror.List) (*API, gqlerror.List) {
 		return nil, ErrorsOf(err)
 	}
 	a := &API{Model: m, Schema: s, parser: &request.Parser{Schema: s, Limits: request.DefaultLimits()}}
+	if hasExternalIDs(m) {
+		if s, err = (generate.Options{TextIDs: true}).Schema(m); err != nil {
+			return nil, ErrorsOf(err)
+		}
+		a.parser.Fallback = &request.Parser{Schema: s, Limits: a.parser.Limits}
+	}
 	for _, c := range m.Customs() {
 		if c.HTTP == nil {
 			continue
@@ -48,16 +54,33 @@ func load(m *model.Model, errs gqlerror.List) (*API, gqlerror.List) {
 			return nil, gqlerror.List{gqlerror.ErrorPosf(c.Definition.Position, "%s.%s: %v", c.Parent.Name, c.Name, err)}
 		}
 	}
-	if isLimited(m) {
-		all, err := generate.RuleSchema(m)
-		if err != nil {
-			return nil, ErrorsOf(err)
-		}
-		if a.rules, errs = authorize.New(m, all); len(errs) > 0 {
-			return nil, errs
-		}
+	if !isLimited(m) {
+		return a, nil
+	}
+	if a.rules, errs = rulesOf(m, generate.Options{AllQueries: true}); len(errs) > 0 && hasExternalIDs(m) {
+		a.rules, _ = rulesOf(m, generate.Options{AllQueries: true, TextIDs: true})
+	}
+	if a.rules == nil {
+		return nil, errs
 	}
 	return a, nil
+}
+
+// rulesOf returns the rules of a model, or nil and their errors.
+func rulesOf(m *model.Model, variant generate.Options) (*authorize.Rules, gqlerror.List) {
+	s, err := variant.Schema(m)
+	if err != nil {
+		return nil, ErrorsOf(err)
+	}
+	rules, errs := authorize.New(m, s)
+	if len(errs) > 0 {
+		return nil, errs
+	}
+	return rules, nil
+}
+
+func hasExternalIDs(m *model.Model) bool {
+	return slices.ContainsFunc(m.Types, func(t *model.Type) bool { return t.Key != nil && t.Key.IsExternalID() })
 }
 
 // isLimited reports whether the result of an operation may depend on the token of its sender.

@@ -87,3 +87,11 @@ func TestGraphQLResponseLimit(t *testing.T) {
 		}
 	}
 }
+
+// Scripts wait for the counter of /probe/graphql after an upload, without sending a request to /graphql.
+func TestGraphQLProbe(t *testing.T) {
+	c := graphQLClient(t, `type Boat { name: String }`)
+	if got := runGraphQL(t, c, "http GET /probe/graphql", ""); !strings.Contains(got, `"schemaUpdateCounter":1`) {
+		t.Error(got)
+	}
+}

@@ -2,6 +2,7 @@ package graphql
 
 import (
 	"log/slog"
+	"maps"
 	"slices"
 	"sync"
 
@@ -86,6 +87,13 @@ func isBuilding(s schema.Snapshot, ns graph.Namespace, m *model.Model) bool {
 		}
 	}
 	return false
+}
+
+// namespaces returns the namespaces whose schemas are loaded.
+func (a *apis) namespaces() []graph.Namespace {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return slices.Collect(maps.Keys(a.loaded))
 }
 
 // count returns the number of schemas that were loaded.

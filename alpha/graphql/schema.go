@@ -21,7 +21,9 @@ func (s *Service) Upload(ctx context.Context, identity access.Identity, text str
 }
 
 func (s *Service) upload(ctx context.Context, identity access.Identity, text string) error {
-	return s.txns.AlterGraphQL(ctx, identity, func(ns graph.Namespace, current schema.Snapshot) (schema.Update, error) {
+	var db database
+	var inverses []newInverse
+	err := s.txns.AlterGraphQL(ctx, identity, func(ns graph.Namespace, current schema.Snapshot) (schema.Update, error) {
 		api, errs := gql.Load(text)
 		for len(errs) == 0 {
 			complete := api.Model.WithCommonPredicates(ns, current)
@@ -33,19 +35,30 @@ func (s *Service) upload(ctx context.Context, identity access.Identity, text str
 		if len(errs) > 0 {
 			return schema.Update{}, fault.New(fault.Invalid, "the schema is invalid: %w", errs)
 		}
-		old := idFields(s.apis.of(current, ns))
+		db = database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns}
+		before := s.apis.of(current, ns)
+		old := idFields(before)
 		for _, f := range idFields(api) {
 			if slices.ContainsFunc(old, f.isSame) || !current.Has(graph.Predicate{Namespace: ns, Name: f.Predicate}) {
 				continue
 			}
-			if err := f.check(ctx, database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns}); err != nil {
+			if err := f.check(ctx, db); err != nil {
 				return schema.Update{}, err
 			}
+		}
+		inverses = newInverses(before, api, ns, current)
+		if err := checkInverses(ctx, db, inverses); err != nil {
+			return schema.Update{}, err
 		}
 		update, err := api.Model.Update(ns, current)
 		update.GraphQL = schema.GraphQLDefinition(ns, api.Model.Text)
 		return update, err
 	})
+	if err != nil {
+		return err
+	}
+	s.apis.of(s.definitions(), db.namespace) // from now on, requests write both sides of the new inverses
+	return fillInverses(context.WithoutCancel(ctx), db, inverses)
 }
 
 // Settings returns the settings of the schema in namespace 0; nil if there is none.
@@ -59,8 +72,14 @@ func (s *Service) Settings() *model.Settings {
 // API returns the API of the namespace of a snapshot; nil if it has no schema.
 func (s *Service) API(at txn.Snapshot) *gql.API { return s.apis.of(at.Schema, at.Namespace) }
 
-// SchemaChanges returns the number of GraphQL schemas that this node has loaded.
-func (s *Service) SchemaChanges() int { return s.apis.count() }
+// SchemaChanges returns the number of GraphQL schemas that this node has loaded. It first loads new ones of namespace 0, and of the
+// namespaces that are in use on this node.
+func (s *Service) SchemaChanges() int {
+	for _, ns := range append(s.apis.namespaces(), 0) {
+		s.apis.of(s.definitions(), ns)
+	}
+	return s.apis.count()
+}
 
 // Open returns a session for the sender of a request to /graphql.
 func (s *Service) Open(ctx context.Context, identity access.Identity, header func(string) string) (*gql.Session, error) {

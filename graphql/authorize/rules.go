@@ -95,6 +95,7 @@ func isQuery(rule string) bool { return strings.HasPrefix(strings.TrimSpace(rule
 type claimTest struct {
 	claim, operator string
 	values          []string
+	objects         []string // in the form of objectText
 	pattern         *regexp.Regexp
 	// flaw is the reason why the test cannot work; nil if there is none. Such a test permits nobody, even if it is negated.
 	flaw error
@@ -106,6 +107,9 @@ func parseTest(text string) (*claimTest, error) {
 	m := claimPattern.FindStringSubmatchIndex(text)
 	if m == nil {
 		return nil, fmt.Errorf("%q is neither a query nor a test of a claim, such as { $ROLE: { eq: \"ADMIN\" } }", text)
+	}
+	if t := parseObjectTest(text); t != nil {
+		return t, nil
 	}
 	// The test has the syntax of a GraphQL object, except for the dollar sign.
 	doc, err := parser.ParseQuery(&ast.Source{Input: "{ test(of: {" + text[m[2]:] + ") }"})
@@ -167,6 +171,9 @@ func (t *claimTest) setPattern(v *ast.Value) (err error) {
 func (t *claimTest) holds(v any) bool {
 	if list, ok := v.([]any); ok {
 		return slices.ContainsFunc(list, t.holds)
+	}
+	if _, ok := v.(map[string]any); ok && t.pattern == nil {
+		return slices.Contains(t.objects, objectText(v))
 	}
 	text := claimText(v)
 	if t.pattern != nil {

@@ -62,7 +62,11 @@ func ReadToken(a *model.Authorization, text string, keys jwt.Keyfunc) *Claims {
 	if err != nil {
 		return &Claims{err: fmt.Errorf("unable to parse jwt token:%w", err)}
 	}
-	if audience, err := all.GetAudience(); len(a.Audience) > 0 && (err != nil || !containsAny(audience, a.Audience)) {
+	switch audience, err := all.GetAudience(); {
+	case len(a.Audience) == 0:
+	case err == nil && len(audience) == 0:
+		return &Claims{err: fmt.Errorf("the token in %s names no audience: add the claim aud, or remove Audience from the schema", a.Header)}
+	case err != nil || !containsAny(audience, a.Audience):
 		return &Claims{err: fmt.Errorf("the token in %s is for another audience", a.Header)}
 	}
 	c := &Claims{values: all}

@@ -3,6 +3,7 @@ package change
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 
@@ -28,7 +29,12 @@ func (c *Change) resolveInput(n *node) error {
 		return alreadyExists(x, s, n.t)
 	}
 	n.stored = s
-	if err := c.register(n); err != nil {
+	return c.resolve(n)
+}
+
+// resolve registers a new or changed node, and determines which nodes below it exist.
+func (c *Change) resolve(n *node) error {
+	if err := c.register(n); err != nil || n.same != nil {
 		return err
 	}
 	return c.resolveBelow(n)
@@ -68,8 +74,8 @@ func (c *Change) existing(n *node) (*stored, error) {
 	return found, nil
 }
 
-// register records the identifiers that a new or changed node gets. Only one object may describe a new node; the others contain only
-// its identifiers, and linkReferences finds their node.
+// register records the identifiers that a new or changed node gets. Objects that describe the same new node must be equal. Others
+// contain only its identifiers, and linkReferences finds their node.
 func (c *Change) register(n *node) error {
 	n.isNew = n.stored == nil
 	if !n.describes() {
@@ -77,12 +83,22 @@ func (c *Change) register(n *node) error {
 		return nil
 	}
 	for _, x := range n.xids {
-		if other := c.xids[x]; other != nil && !other.isSame(n) {
+		switch other := c.xids[x]; {
+		case other == nil || other.isSame(n):
+			c.xids[x] = n
+		case n.repeats(other):
+			n.same, other.isRoot = other, other.isRoot || n.isRoot
+			return nil
+		default:
 			return fmt.Errorf("the input describes the %s with the id %s twice: describe it once, and refer to it elsewhere", n.t.Name, x.text)
 		}
-		c.xids[x] = n
 	}
 	return nil
+}
+
+// repeats reports whether n describes a new node like another object. At the top of an input, each object must be a node of its own.
+func (n *node) repeats(other *node) bool {
+	return n.isNew && other.isNew && n.t == other.t && (!n.isRoot || !other.isRoot) && reflect.DeepEqual(n.in, other.in)
 }
 
 // isSame reports whether two registered objects describe the same node.
@@ -148,10 +164,7 @@ func (c *Change) resolveBelow(n *node) error {
 			if child.t.IsInterface() {
 				return fmt.Errorf("%s.%s refers to a %s that does not exist", n.t.Name, f.Name, child.t.Name)
 			}
-			if err := c.register(child); err != nil {
-				return err
-			}
-			if err := c.resolveBelow(child); err != nil {
+			if err := c.resolve(child); err != nil {
 				return err
 			}
 		}

@@ -90,7 +90,7 @@ type node struct {
 	isRoot    bool
 	isNew     bool
 	isWritten bool
-	same      *node // the object with the other fields of the node, if this one has only its identifiers
+	same      *node // the object with the other fields of the node, if this one repeats it or has only its identifiers
 	stored    *stored
 	name      string // of the blank node
 }

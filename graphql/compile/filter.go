@@ -271,6 +271,9 @@ func (c *Compiler) fieldFilter(f *model.Field, v any) (*dql.Filter, error) {
 	if f.Type == "Boolean" {
 		return compare("eq", f, TextOf(v)), nil
 	}
+	if ids, ok := v.([]any); ok { // external IDs
+		return functionFilter(f, "in", ids)
+	}
 	functions, _ := v.(map[string]any)
 	if len(functions) > 1 {
 		return nil, gqlerror.Errorf("the filter of %s.%s has %d functions: join several filters by \"and\"", f.Owner.Name, f.Name, len(functions))

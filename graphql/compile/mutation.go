@@ -86,7 +86,7 @@ func (c *Compiler) payloadNodes(r *Root, t *model.Type, block string, uids []gra
 		return err
 	}
 	b.Fields = l.fields
-	if b.Cascade, err = c.cascade(r.Field, t, r.Nodes, l); err != nil {
+	if b.Cascade, err = c.cascade(r.Field, r.Nodes, l.fields, &b.Filter); err != nil {
 		return err
 	}
 	c.document.Blocks = append(c.document.Blocks, b)

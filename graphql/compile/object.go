@@ -163,7 +163,7 @@ func (c *Compiler) edge(l *level, f *Field, s request.Selected, depth int) error
 	if f.Nodes, err = c.object(below, f.Stored.Target, s.Sets(), depth+1); err != nil {
 		return err
 	}
-	if d.Cascade, err = c.cascade(s.Field(), f.Stored.Target, f.Nodes, below); err != nil {
+	if d.Cascade, err = c.cascade(s.Field(), f.Nodes, below.fields, &d.Filter); err != nil {
 		return err
 	}
 	if len(below.fields) == 0 { // only the ID is requested

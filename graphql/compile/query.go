@@ -169,7 +169,7 @@ func (c *Compiler) stored(r *Root, s request.Selected, block string) error {
 		nodes.Secret = l.add(&dql.Field{Kind: dql.CheckPwdField, Attr: dql.Attr{Name: t.Secret.Predicate}, Password: password})
 	}
 	r.Nodes, b.Fields = nodes, l.fields
-	b.Cascade, err = c.cascade(f, t, nodes, l)
+	b.Cascade, err = c.cascade(f, nodes, l.fields, &b.Filter)
 	c.document.Blocks = append(c.document.Blocks, b)
 	return err
 }
@@ -291,65 +291,4 @@ func (c *Compiler) page(p *dql.Page, order *[]dql.Order, t *model.Type, args map
 		return failField("first must not be negative with an order: reverse the order instead")
 	}
 	return nil
-}
-
-// cascade compiles @cascade. Its names are those of the requested fields, so that a node need not have values in columns that the
-// response does not show.
-func (c *Compiler) cascade(f *ast.Field, t *model.Type, o *Object, l *level) (*dql.Cascade, error) {
-	args, ok := c.Operation.Directive(f, "cascade")
-	if !ok {
-		return nil, nil
-	}
-	names := []string{noPredicate}
-	given, _ := args["fields"].([]any)
-	wanted := map[string]bool{}
-	for _, x := range given {
-		name, _ := x.(string)
-		if t.Field(name) == nil && name != "__typename" {
-			return nil, requestError(f.Position, "@cascade: %s has no field %q", t.Name, name)
-		}
-		wanted[name] = true
-	}
-	for _, v := range o.Variants {
-		for _, field := range v.Fields {
-			if field.Stored == nil || field.Kind == Aggregate || field.Kind == ID || len(given) > 0 && !wanted[field.Stored.Name] {
-				continue
-			}
-			names = append(names, l.fields[field.Column].Attr.Key())
-		}
-	}
-	for _, v := range o.Variants {
-		for _, field := range v.Fields {
-			switch below := l.fields; {
-			case field.Kind != Edge:
-			case len(given) == 0: // without names, the directive applies to all levels below
-				cascadeBelow(below[field.Column], field.Nodes)
-			case below[field.Column].Cascade == nil:
-				below[field.Column].Cascade = &dql.Cascade{Names: []string{noPredicate}}
-			}
-		}
-	}
-	return &dql.Cascade{Names: names}, nil
-}
-
-// noPredicate is a name that no predicate has. It makes the names of a cascade non-empty, because an empty list requires all fields.
-const noPredicate = "\x00"
-
-func cascadeBelow(f *dql.Field, o *Object) {
-	if f.Cascade != nil {
-		return
-	}
-	names := []string{noPredicate}
-	for _, v := range o.Variants {
-		for _, field := range v.Fields {
-			if field.Stored == nil || field.Kind == Aggregate || field.Kind == ID {
-				continue
-			}
-			names = append(names, f.Fields[field.Column].Attr.Key())
-			if field.Kind == Edge {
-				cascadeBelow(f.Fields[field.Column], field.Nodes)
-			}
-		}
-	}
-	f.Cascade = &dql.Cascade{Names: names}
 }

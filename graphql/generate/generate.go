@@ -19,17 +19,27 @@ var inputsText string
 
 // Schema returns the API of a model. It returns an error if a type of the model has the name of a generated one, or if no operation
 // is left.
-func Schema(m *model.Model) (*ast.Schema, error) { return schemaOf(m, false) }
+func Schema(m *model.Model) (*ast.Schema, error) { return Options{}.Schema(m) }
 
 // RuleSchema returns an API with a query for each type, whatever @generate says. The rules of @auth use it.
-func RuleSchema(m *model.Model) (*ast.Schema, error) { return schemaOf(m, true) }
+func RuleSchema(m *model.Model) (*ast.Schema, error) { return Options{AllQueries: true}.Schema(m) }
 
-func schemaOf(m *model.Model, allQueries bool) (*ast.Schema, error) {
+// Options selects a variant of an API.
+type Options struct {
+	// AllQueries adds a query for each type, whatever @generate specifies.
+	AllQueries bool
+	// TextIDs gives external IDs the filter of a text, as in version 0.1, instead of a list.
+	TextIDs bool
+}
+
+// Schema is like the function Schema, for a variant.
+func (o Options) Schema(m *model.Model) (*ast.Schema, error) {
 	doc, err := builtins()
 	if err != nil {
 		return nil, err
 	}
-	g := &generator{m: m, doc: doc, names: map[string]bool{}, allQueries: allQueries}
+	g := &generator{m: m, doc: doc, names: map[string]bool{}, options: o}
+	doc.Directives = append(doc.Directives, m.Directives...)
 	for _, def := range doc.Definitions {
 		g.names[def.Name] = true
 	}
@@ -97,7 +107,7 @@ type generator struct {
 	m                             *model.Model
 	doc                           *ast.SchemaDocument
 	names                         map[string]bool
-	allQueries                    bool
+	options                       Options
 	query, mutation, subscription *ast.Definition
 	err                           error
 }
@@ -222,11 +232,15 @@ func (g *generator) addUnion(t *model.Type) {
 	for _, o := range t.Objects {
 		members.EnumValues = append(members.EnumValues, &ast.EnumValueDefinition{Name: o.Name})
 		filter.Fields = append(filter.Fields, field(LowerFirst(o.Name)+"Filter", named(o.Name+"Filter")))
-		ref.Fields = append(ref.Fields, field(LowerFirst(o.Name)+"Ref", named(o.Name+"Ref")))
+		if o.HasRef() {
+			ref.Fields = append(ref.Fields, field(LowerFirst(o.Name)+"Ref", named(o.Name+"Ref")))
+		}
 	}
 	g.add(members)
 	g.add(filter)
-	g.add(ref)
+	if t.HasRef() {
+		g.add(ref)
+	}
 }
 
 func (g *generator) addAggregate(t *model.Type) {
@@ -256,7 +270,7 @@ func (g *generator) addQueries(t *model.Type) {
 	add(t.Generate.Get && t.HasID(), get)
 	query := field("query"+t.Name, listOf(named(t.Name)))
 	query.Arguments = listArguments(t)
-	add(t.Generate.Query || g.allQueries, query)
+	add(t.Generate.Query || g.options.AllQueries, query)
 	aggregate := field("aggregate"+t.Name, named(t.Name+"AggregateResult"))
 	aggregate.Arguments = ast.ArgumentDefinitionList{arg("filter", named(t.Name+"Filter"))}
 	add(t.Generate.Aggregate, aggregate)

@@ -20,7 +20,10 @@ func (g *generator) addFilter(t *model.Type) {
 		if !f.IsPreference() {
 			has.EnumValues = append(has.EnumValues, &ast.EnumValueDefinition{Name: f.Name})
 		}
-		if len(f.Search) > 0 {
+		switch {
+		case f.IsExternalID() && !g.options.TextIDs && f.Definition.Directives.ForName("search") == nil:
+			filter.Fields = append(filter.Fields, field(f.Name, listOf(required("ID"))))
+		case len(f.Search) > 0:
 			filter.Fields = append(filter.Fields, field(f.Name, named(g.filterOf(f))))
 		}
 	}

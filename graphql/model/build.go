@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,6 +47,7 @@ func (b *builder) build(defs ast.DefinitionList) {
 			t.usePredicates()
 		}
 	}
+	b.markInputs()
 	b.checkReverse()
 	b.checkShared()
 	b.addEntities()
@@ -101,9 +103,17 @@ func (b *builder) connect(t *Type) {
 	}
 	t.StoredName = t.Name
 	if name := argument(def.Directives.ForName("dgraph"), "type"); name != nil {
-		t.StoredName = name.Raw
-		if err := cmp.Or(checkUnreserved(name.Raw), schema.CheckName(name.Raw)); err != nil {
+		t.StoredName = withoutBrackets(name.Raw)
+		if err := cmp.Or(checkUnreserved(t.StoredName), schema.CheckName(t.StoredName)); err != nil {
 			b.refuse(name.Position, "type %s has an invalid @dgraph(type:): %v", t.Name, err)
+		}
+	}
+	if pred := argument(def.Directives.ForName("dgraph"), "pred"); pred != nil {
+		b.refuse(pred.Position, "type %s has @dgraph(pred:), which is for fields: use @dgraph(type:)", t.Name)
+	}
+	for _, name := range []string{"secret", "key"} {
+		if list := def.Directives.ForNames(name); len(list) > 1 {
+			b.refuse(list[1].Position, "type %s has @%s twice: keep one", t.Name, name)
 		}
 	}
 	switch def.Kind {
@@ -167,7 +177,7 @@ func (b *builder) addFields(t *Type) {
 		t.ID = f
 	}
 	b.addSecret(t)
-	if len(t.Fields) == 0 && t.Secret == nil {
+	if len(t.Fields) == 0 && t.Secret == nil && !t.IsInterface() {
 		b.fail(t.Definition.Position, "type %s needs a field that is stored", t.Name)
 	}
 }
@@ -231,8 +241,8 @@ func (b *builder) addSecret(t *Type) {
 		Definition: &ast.FieldDefinition{Name: name, Type: ast.NonNullNamedType("String", d.Position), Position: d.Position},
 	}
 	if pred := argument(d, "pred"); pred != nil {
-		t.Secret.Predicate, t.Secret.Named = pred.Raw, true
-		if err := cmp.Or(checkUnreserved(pred.Raw), schema.CheckPredicateName(pred.Raw)); err != nil {
+		t.Secret.Predicate, t.Secret.Named = withoutBrackets(pred.Raw), true
+		if err := cmp.Or(checkUnreserved(t.Secret.Predicate), schema.CheckPredicateName(t.Secret.Predicate)); err != nil {
 			b.refuse(pred.Position, "type %s has an invalid @secret(pred:): %v", t.Name, err)
 		}
 	}
@@ -260,6 +270,10 @@ func (b *builder) custom(parent *ast.Definition, f *ast.FieldDefinition) *Custom
 	case remote == nil:
 		if parent.Name != "Query" {
 			b.fail(d.Position, "%s.%s: @custom(dql:) is only for fields of Query", parent.Name, f.Name)
+		}
+		if strings.TrimSpace(c.DQL) == "" {
+			c.Refusal = fmt.Errorf("%s.%s: @custom(dql:) is empty: write a query", parent.Name, f.Name)
+			b.refuse(d.Position, "%v", c.Refusal)
 		}
 	default:
 		c.HTTP = &HTTP{
@@ -295,11 +309,37 @@ func (b *builder) checkReverse() {
 			if !f.List {
 				b.fail(f.Definition.Position, "%s.%s must be a list, because it contains reverse edges", t.Name, f.Name)
 			}
-			forward := f.Target != nil && slices.ContainsFunc(f.Target.Fields, func(o *Field) bool {
-				return o.Predicate == f.Predicate && !o.Reverse && o.Target != nil
-			})
-			if !forward {
+			isForward := func(o *Field) bool { return o.Predicate == f.Predicate && !o.Reverse && o.Target != nil }
+			switch {
+			case f.Target == nil || !slices.ContainsFunc(f.Target.Fields, isForward):
 				b.fail(f.Definition.Position, "%s.%s: type %s has no field with the predicate %s", t.Name, f.Name, f.Type, f.Predicate)
+			case !slices.ContainsFunc(f.Target.Fields, func(o *Field) bool { return isForward(o) && o.Target.overlaps(t) }):
+				b.refuse(f.Definition.Position, "%s.%s: the edges %s of %s do not lead to %s: move the field to the type at their end",
+					t.Name, f.Name, f.Predicate, f.Type, t.Name)
+			}
+		}
+	}
+}
+
+// overlaps reports whether a node can have both types.
+func (t *Type) overlaps(other *Type) bool {
+	return t == other || slices.ContainsFunc(t.Objects, func(o *Type) bool { return slices.Contains(other.Objects, o) })
+}
+
+// markInputs sets Type.lacksRef. A type can lose its last writable field because the type at the end of this field lacks a reference.
+func (b *builder) markInputs() {
+	for isChanged := true; isChanged; {
+		isChanged = false
+		for _, t := range b.Types {
+			hasRef := t.HasID() || t.Secret != nil || slices.ContainsFunc(t.Fields, (*Field).IsWritable)
+			switch {
+			case t.IsUnion():
+				hasRef = slices.ContainsFunc(t.Objects, (*Type).HasRef)
+			case t.IsInterface():
+				hasRef = t.HasID()
+			}
+			if !hasRef && !t.lacksRef {
+				t.lacksRef, isChanged = true, true
 			}
 		}
 	}
@@ -329,12 +369,20 @@ func (b *builder) checkShared() {
 // baseOf returns the type without lists and exclamation marks.
 func baseOf(t *ast.Type) string { return t.Name() }
 
-// splitPredicate splits the argument of @dgraph(pred:), such as ~knows or name@de:en.
+// splitPredicate splits the argument of @dgraph(pred:), such as ~knows, name@de:en or <höhe>.
 func splitPredicate(text string) (name string, reverse bool, langs []string) {
-	name, reverse = strings.CutPrefix(text, "~")
+	name, reverse = strings.CutPrefix(withoutBrackets(text), "~")
 	name, tags, ok := strings.Cut(name, "@")
 	if ok {
 		langs = strings.Split(tags, ":")
 	}
-	return name, reverse, langs
+	return withoutBrackets(name), reverse, langs
+}
+
+// withoutBrackets removes the angle brackets in which the query language permits a name.
+func withoutBrackets(name string) string {
+	if strings.HasPrefix(name, "<") && strings.HasSuffix(name, ">") {
+		return name[1 : len(name)-1]
+	}
+	return name
 }

@@ -34,6 +34,9 @@ func (b *builder) field(t *Type, def *ast.FieldDefinition) *Field {
 			b.refuse(def.Position, "%s.%s has an invalid @dgraph(pred:): %v", t.Name, def.Name, err)
 		}
 	}
+	if !f.Named && argument(def.Directives.ForName("dgraph"), "type") != nil {
+		b.refuse(def.Position, "%s.%s has @dgraph(type:), which is for types: use @dgraph(pred:)", t.Name, def.Name)
+	}
 	if isExternalKey(t.Definition, def) {
 		f.XID = true
 		if f.Type == "ID" { // the other service may use any text
@@ -247,6 +250,9 @@ func (b *builder) setDefaults(f *Field, fail failure) {
 			fail("has the default %q, which is no %s", v.Raw, f.Type)
 		} else if n, _ := strconv.ParseInt(v.Raw, 10, 64); f.Type == "Int" && n != int64(int32(n)) {
 			b.refuse(f.Definition.Position, "%s.%s has the default %s, but Int has 32 bits: use Int64", f.Owner.Name, f.Name, v.Raw)
+		}
+		if v.Raw == Now && f.Type == "String" {
+			b.refuse(f.Definition.Position, "%s.%s has the default %s, which is a time: use the type DateTime", f.Owner.Name, f.Name, Now)
 		}
 		return &v.Raw
 	}

@@ -20,6 +20,8 @@ type Model struct {
 	Others []*ast.Definition
 	// Queries and Mutations contain the custom fields at the root.
 	Queries, Mutations []*Custom
+	// Directives contains the directives for requests that the schema defines. They have no effect.
+	Directives ast.DirectiveDefinitionList
 	// Entities is the union of the types with @key; nil if there are none.
 	Entities *Type
 	// Settings contains the settings in the comments of the text.
@@ -76,6 +78,8 @@ type Type struct {
 	Generate Generate
 	// Rules contains the rules of @auth; nil if there are none.
 	Rules *Rules
+
+	lacksRef bool
 }
 
 // MarkRemovedTypes sets Type.HasRemovedTypes. Data and types remain in the database when a new schema lacks them.
@@ -162,6 +166,9 @@ func (t *Type) HasDistance() bool {
 // HasID reports whether nodes of the type can be identified.
 func (t *Type) HasID() bool { return t.ID != nil || len(t.XIDs()) > 0 }
 
+// HasRef reports whether an input can name or describe a node of the type.
+func (t *Type) HasRef() bool { return !t.lacksRef }
+
 // Includes reports whether each node of type other also has type t.
 func (t *Type) Includes(other *Type) bool {
 	for _, o := range other.Objects {
@@ -221,8 +228,11 @@ func (f *Field) IsPreference() bool { return len(f.Langs) > 1 }
 
 // IsWritable reports whether inputs contain the field.
 func (f *Field) IsWritable() bool {
-	return !f.Reverse && !f.IsPreference() && (f.Target == nil || f.Target.IsUnion() || f.Target.HasID() || !f.Target.IsInterface())
+	return !f.Reverse && !f.IsPreference() && (f.Target == nil || f.Target.HasRef())
 }
+
+// IsExternalID reports whether the field has the type ID, but contains texts that another service of a federation assigns.
+func (f *Field) IsExternalID() bool { return f.XID && f.Definition.Type.Name() == "ID" }
 
 // IsOrderable reports whether nodes can be sorted by the field.
 func (f *Field) IsOrderable() bool {

@@ -55,6 +55,7 @@ func parse(text string, isStored bool) (*Model, gqlerror.List) {
 	if err := validate(doc); err != nil {
 		return nil, listOf(err)
 	}
+	b.removeOwnDirectives(doc)
 	b.build(doc.Definitions)
 	b.checkIgnoredRules(doc.Definitions)
 	if len(b.errs) > 0 {
@@ -95,9 +96,6 @@ func (b *builder) refuse(pos *ast.Position, format string, args ...any) {
 func (b *builder) readDocument(doc *ast.SchemaDocument) {
 	for _, s := range slices.Concat(doc.Schema, doc.SchemaExtension) {
 		b.fail(s.Position, "a schema definition is not allowed: the operations are generated")
-	}
-	for _, d := range doc.Directives {
-		b.fail(d.Position, "directive @%s cannot be defined: use the existing directives", d.Name)
 	}
 	for _, d := range doc.DirectiveExtensions {
 		b.fail(d.Position, "directive @%s cannot be extended", d.Name)
@@ -181,6 +179,12 @@ func validate(doc *ast.SchemaDocument) error {
 	acceptAnyText(builtins)
 	all := validator.PreludeDocument()
 	all.Merge(builtins)
+	for _, d := range doc.Directives {
+		if all.Directives.ForName(d.Name) != nil {
+			return gqlerror.ErrorPosf(d.Position, "directive @%s exists already: remove this definition", d.Name)
+		}
+		all.Directives = append(all.Directives, d)
+	}
 	for _, def := range doc.Definitions {
 		clone := *def // the validation appends to the fields of Query
 		clone.Fields = slices.Clone(def.Fields)
@@ -188,6 +192,37 @@ func validate(doc *ast.SchemaDocument) error {
 	}
 	_, err = validator.ValidateSchemaDocument(all)
 	return err
+}
+
+// removeOwnDirectives removes the uses of the directives that the schema defines for other tools, such as generators of code.
+func (b *builder) removeOwnDirectives(doc *ast.SchemaDocument) {
+	remove := func(list *ast.DirectiveList) {
+		*list = slices.DeleteFunc(*list, func(d *ast.Directive) bool { return doc.Directives.ForName(d.Name) != nil })
+	}
+	for _, def := range doc.Definitions {
+		remove(&def.Directives)
+		for _, v := range def.EnumValues {
+			remove(&v.Directives)
+		}
+		for _, f := range def.Fields {
+			remove(&f.Directives)
+			for _, a := range f.Arguments {
+				remove(&a.Directives)
+			}
+		}
+	}
+	inRequests := []ast.DirectiveLocation{
+		ast.LocationQuery, ast.LocationMutation, ast.LocationSubscription, ast.LocationField, ast.LocationFragmentDefinition,
+		ast.LocationFragmentSpread, ast.LocationInlineFragment, ast.LocationVariableDefinition,
+	}
+	for _, d := range doc.Directives {
+		for _, a := range d.Arguments {
+			remove(&a.Directives)
+		}
+		if slices.ContainsFunc(d.Locations, func(l ast.DirectiveLocation) bool { return slices.Contains(inRequests, l) }) {
+			b.Directives = append(b.Directives, d)
+		}
+	}
 }
 
 // acceptAnyText replaces the type String by anyText in the arguments of directives.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/vektah/gqlparser/v2/ast"
+	"github.com/vektah/gqlparser/v2/parser"
 )
 
 var errNoValue = errors.New("the type has no such value")
@@ -148,10 +149,30 @@ func (b *builder) checkHTTP(c *Custom, mode string) {
 	if !atRoot && !slices.ContainsFunc(c.Parent.Fields, isID) {
 		b.refuse(c.Definition.Position, "%s.%s: a type with @custom(http:) needs a field of type ID or with @id", c.Parent.Name, c.Name)
 	}
+	if err := checkOperation(c.HTTP.GraphQL); err != nil {
+		b.refuse(c.Definition.Position, "%s.%s: the graphql of @custom is invalid: %v", c.Parent.Name, c.Name, err)
+	}
 	if c.HTTP.Batch && c.HTTP.GraphQL != "" && (c.HTTP.Body == "" || !placeholderPattern.MatchString(c.HTTP.GraphQL)) {
 		b.fail(c.Definition.Position, "%s.%s: with the mode BATCH, graphql needs a variable for the list of nodes, and body their values",
 			c.Parent.Name, c.Name)
 	}
+}
+
+// checkOperation returns an error unless the operation for a GraphQL endpoint is empty, or a query or mutation with one field.
+func checkOperation(text string) error {
+	if text == "" {
+		return nil
+	}
+	doc, err := parser.ParseQueryWithTokenLimit(&ast.Source{Input: text}, maxTokens)
+	if err != nil {
+		return errors.New(listOf(err)[0].Message) // its position is not one of the schema
+	}
+	if ops := doc.Operations; len(ops) == 1 && ops[0].Operation != ast.Subscription && len(ops[0].SelectionSet) == 1 {
+		if _, ok := ops[0].SelectionSet[0].(*ast.Field); ok {
+			return nil
+		}
+	}
+	return errors.New("write one query or mutation with one field")
 }
 
 // Uses returns the names after $ in the URL, the body and the GraphQL operation. In the mode BATCH, the variable of the operation is

@@ -27,7 +27,8 @@ func SplitHeader(text string) (header, value string) {
 }
 
 // Update returns the predicates and types in which the data is stored. If @dgraph names a predicate that exists in current with the
-// same type, the predicate keeps its directives, because other programs may need them.
+// same type, the predicate keeps its directives, because other programs may need them. Other predicates keep the directives that the
+// GraphQL schema in current has not caused.
 func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Update, err error) {
 	preds := map[string]*schema.Predicate{}
 	define := func(f *Field) error {
@@ -47,7 +48,11 @@ func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Up
 		return extend(def, f)
 	}
 	defer func() {
+		caused := causedBy(ns, current)
 		for _, def := range u.Predicates {
+			if old, ok := current.Predicate(def.Name); ok && old.Type == def.Type && old.List == def.List {
+				keepAdded(def, old, caused)
+			}
 			sortIndex(def, current)
 		}
 	}()
@@ -70,6 +75,40 @@ func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Up
 		u.Types = append(u.Types, typ)
 	}
 	return u, nil
+}
+
+// causedBy returns the predicates that the GraphQL schema in current would define in an empty database.
+func causedBy(ns graph.Namespace, current schema.Snapshot) (caused schema.Snapshot) {
+	if m, errs := ParseStored(current.GraphQL(ns).GraphQLText()); len(errs) == 0 {
+		if u, err := m.Update(ns, caused); err == nil {
+			return caused.With(u)
+		}
+	}
+	return caused
+}
+
+// keepAdded gives def the indexes and directives of old that the query language has added to those in caused.
+func keepAdded(def, old *schema.Predicate, caused schema.Snapshot) {
+	before, ok := caused.Predicate(def.Name)
+	if !ok {
+		before = &schema.Predicate{}
+	}
+	def.Count, def.CRDT, def.Unique = old.Count, old.CRDT, old.Unique
+	def.Lang = def.Lang || old.Lang && !before.Lang
+	def.Reverse = def.Reverse || old.Reverse && !before.Reverse
+	def.Upsert = def.Upsert || old.Upsert && (!before.Upsert || old.Unique)
+	def.NoConflict = old.NoConflict && !def.Upsert
+	if def.Vector == nil && before.Vector == nil {
+		def.Vector = old.Vector
+	}
+	needsIndex := def.Unique || def.Upsert && len(def.Index) == 0
+	for _, t := range old.Index {
+		isSame := func(o tok.Tokenizer) bool { return o.Name() == t.Name() }
+		isReplaced := slices.ContainsFunc(def.Index, func(o tok.Tokenizer) bool { return isSame(o) || o.Sortable() && t.Sortable() })
+		if !isReplaced && (needsIndex || !slices.ContainsFunc(before.Index, isSame)) {
+			def.Index = append(def.Index, t)
+		}
+	}
 }
 
 // WithCommonPredicates returns the text of the schema, in which @dgraph specifies one predicate for each field that the types of an

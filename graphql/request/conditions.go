@@ -131,6 +131,11 @@ func (c filterCheck) filter(t *ast.Type, v any, path string, isNegated bool) fil
 	for _, def := range c.schema.Types[t.Name()].Fields {
 		for _, x := range elements(fields[def.Name]) {
 			part := c.field(def, x, path+"."+def.Name, isNegated != (def.Name == "not"))
+			if text, ok := x.(string); ok && isNegated && c.isUID(t, def) {
+				if _, err := strconv.ParseUint(text, 0, 64); err != nil {
+					part.lost = fmt.Errorf("%q in %s.%s is not an ID", text, path, def.Name)
+				}
+			}
 			if def.Name == "not" && !part.hasCondition && part.lost == nil {
 				part.lost = errEmptyNot
 			}
@@ -149,6 +154,12 @@ func (c filterCheck) filter(t *ast.Type, v any, path string, isNegated bool) fil
 		whole.lost = fmt.Errorf("%s has no condition", path)
 	}
 	return whole
+}
+
+// isUID reports whether a field of the filter type t contains uids. An ID that "has" can name is stored, and may be any text.
+func (c filterCheck) isUID(t *ast.Type, def *ast.FieldDefinition) bool {
+	has := c.schema.Types[t.Name()].Fields.ForName("has")
+	return def.Type.Name() == "ID" && (has == nil || c.schema.Types[has.Type.Name()].EnumValues.ForName(def.Name) == nil)
 }
 
 // joinAlternatives joins the parts of "or". If others remain, an alternative that is lost as a whole only narrows the filter.
@@ -182,10 +193,6 @@ func (c filterCheck) field(def *ast.FieldDefinition, v any, path string, isNegat
 		return filterPart{lost: findGap(v)}
 	case map[string]any:
 		return checkFunction(v, path)
-	case string:
-		if _, err := strconv.ParseUint(v, 0, 64); err != nil && isNegated && def.Type.Name() == "ID" {
-			return filterPart{true, fmt.Errorf("%q in %s is not an ID", v, path)}
-		}
 	}
 	return filterPart{hasCondition: true}
 }

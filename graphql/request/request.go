@@ -51,6 +51,8 @@ type Operation struct {
 type Parser struct {
 	Schema *ast.Schema
 	Limits Limits
+	// Fallback parses the requests that are invalid for Schema, but were valid in an earlier version; nil if there are none.
+	Fallback *Parser
 
 	mu        sync.Mutex
 	documents map[string]*ast.QueryDocument // valid documents by text; guarded by mu
@@ -69,6 +71,16 @@ func (p *Parser) Parse(r Request) (*Operation, gqlerror.List) {
 	if errs := p.persisted.complete(&r); len(errs) > 0 {
 		return nil, errs
 	}
+	op, errs := p.parse(r)
+	if len(errs) > 0 && p.Fallback != nil {
+		if op, others := p.Fallback.parse(r); len(others) == 0 {
+			return op, nil
+		}
+	}
+	return op, errs
+}
+
+func (p *Parser) parse(r Request) (*Operation, gqlerror.List) {
 	doc, errs := p.document(r.Query)
 	if len(errs) > 0 {
 		if len(errs) > p.Limits.Errors {

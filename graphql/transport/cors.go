@@ -20,6 +20,7 @@ func allowOrigin(w http.ResponseWriter, r *http.Request, s *model.Settings) {
 		h.Set("Access-Control-Allow-Origin", "*")
 	case slices.Contains(s.Origins, origin):
 		h.Set("Access-Control-Allow-Origin", origin)
+		h.Set("Access-Control-Allow-Credentials", "true")
 		h.Add("Vary", "Origin")
 	default:
 		h.Add("Vary", "Origin")

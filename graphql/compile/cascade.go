@@ -1,0 +1,103 @@
+package compile
+
+import (
+	"slices"
+
+	"github.com/vektah/gqlparser/v2/ast"
+
+	"dragg/dql"
+)
+
+// noPredicate is a name that no predicate has. It makes the names of a cascade non-empty, because an empty list requires all fields.
+const noPredicate = "\x00"
+
+// cascade compiles @cascade of a field whose nodes have the given columns. It may narrow filter, the condition for these nodes.
+func (c *Compiler) cascade(f *ast.Field, o *Object, columns []*dql.Field, filter **dql.Filter) (*dql.Cascade, error) {
+	args, ok := c.Operation.Directive(f, "cascade")
+	if !ok {
+		return nil, nil
+	}
+	var wanted []string
+	for _, x := range list(args["fields"]) {
+		name, _ := x.(string)
+		if o.Type.Field(name) == nil && name != "__typename" {
+			return nil, requestError(f.Position, "@cascade: %s has no field %q", o.Type.Name, name)
+		}
+		wanted = append(wanted, name)
+	}
+	return require(o, columns, wanted, filter), nil
+}
+
+// require returns the cascade for the requested fields among wanted, so that a node need not have values in columns that the response does
+// not show. Without wanted, it applies to all requested fields, at all levels. A cascade is the same for all nodes, so fields that only
+// some types request become part of filter.
+func require(o *Object, columns []*dql.Field, wanted []string, filter **dql.Filter) *dql.Cascade {
+	required := make([][]int, len(o.Variants)) // the columns of each variant
+	for i, v := range o.Variants {
+		for _, f := range v.Fields {
+			if f.Kind != Value && f.Kind != Shape && f.Kind != Edge {
+				continue
+			}
+			switch d := columns[f.Column]; {
+			case f.Kind != Edge || d.Cascade != nil:
+			case wanted == nil:
+				d.Cascade = require(f.Nodes, d.Fields, nil, &d.Filter)
+			default:
+				d.Cascade = &dql.Cascade{Names: []string{noPredicate}}
+			}
+			if wanted == nil || slices.Contains(wanted, f.Stored.Name) {
+				required[i] = append(required[i], f.Column)
+			}
+		}
+	}
+	isPartial := partialKeys(columns, required)
+	cascade := &dql.Cascade{Names: []string{noPredicate}}
+	var members []*dql.Filter
+	for i, v := range o.Variants {
+		member := hasStoredType(v.Type)
+		for _, column := range required[i] {
+			if key := columns[column].Attr.Key(); isPartial[key] {
+				member = and(member, shows(columns[column]))
+			} else {
+				cascade.Names = append(cascade.Names, key)
+			}
+		}
+		members = append(members, member)
+	}
+	if len(isPartial) > 0 {
+		*filter = and(*filter, Or(members...))
+	}
+	return cascade
+}
+
+// partialKeys returns the keys of the columns that some variants require, and others do not.
+func partialKeys(columns []*dql.Field, required [][]int) map[string]bool {
+	keys := map[string]bool{}
+	for _, column := range slices.Concat(required...) {
+		if slices.ContainsFunc(required, func(own []int) bool { return !slices.Contains(own, column) }) {
+			keys[columns[column].Attr.Key()] = true
+		}
+	}
+	return keys
+}
+
+// shows returns the condition that a column contains a value for a node, or an edge to a node that its filter and cascade keep.
+func shows(d *dql.Field) *dql.Filter {
+	switch {
+	case d.Braces:
+		where := d.Filter
+		for _, below := range d.Fields {
+			if d.Cascade != nil && slices.Contains(d.Cascade.Names, below.Attr.Key()) {
+				where = and(where, shows(below))
+			}
+		}
+		return function(&dql.Func{Name: dql.LeadsTo, Subject: dql.OnPredicate, Attr: d.Attr, Where: where})
+	case len(d.Attr.Langs) > 1:
+		var languages []*dql.Filter
+		for _, lang := range d.Attr.Langs {
+			languages = append(languages, shows(&dql.Field{Attr: dql.Attr{Name: d.Attr.Name, Langs: []string{lang}}}))
+		}
+		return Or(languages...)
+	}
+	return function(&dql.Func{Name: "has", Subject: dql.OnPredicate, Attr: d.Attr})
+}
