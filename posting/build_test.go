@@ -78,7 +78,9 @@ func testBuildIndex(t *testing.T, opts posting.BuildOptions, cfg posting.Config)
 	building := make([]*schema.Predicate, len(full))
 	for i, p := range full {
 		q := *p
-		q.Building = q.TokenizerNames()
+		for _, k := range p.Index {
+			q.Building = append(q.Building, tok.BuildName(k))
+		}
 		if p.Reverse {
 			q.Building = append(q.Building, schema.BuildingReverse)
 		}

@@ -81,8 +81,38 @@ func stateOf(r storage.Reader, key []byte, versions []mvcc.Version) (*mvcc.State
 			from = max(from, newest) // a part can be newer than its directory; older readers must not use this state
 		}
 	}
-	st, ch := mvcc.FromVersions(base, from, versions)
+	st, ch := mvcc.FromVersions(withContinuations(base, from, versions))
 	return st, ch, nil
+}
+
+// minContinuation is the number of elements from which on withContinuations takes a version.
+const minContinuation = 4096
+
+// withContinuations adds the oldest versions to base, which is valid at from, as long as they only append many elements. A bulk load writes
+// large lists in this way. As changes, each element would take 40 bytes instead of two, and would have to be sorted.
+func withContinuations(
+	base record.Content, from graph.Timestamp, versions []mvcc.Version,
+) (record.Content, graph.Timestamp, []mvcc.Version) {
+	n := len(versions)
+	if n == 0 || versions[n-1].Added.Len() < minContinuation {
+		return base, from, versions
+	}
+	var all record.Builder
+	for last := base.Set(); n > 0; n-- {
+		next := &versions[n-1]
+		if next.Added.Len() < minContinuation || !next.Deleted.IsEmpty() || next.Added.IDs.Min() <= last.Max() {
+			break
+		}
+		if n == len(versions) {
+			all.AddAll(&base)
+		}
+		all.AddAll(&next.Added)
+		last, from = next.Added.IDs, max(from, next.Ts)
+	}
+	if n == len(versions) {
+		return base, from, versions
+	}
+	return all.Content(), from, versions[:n]
 }
 
 // readParts returns the content of a split list. It follows the links from part to part, as in a B-link tree (Lehman and Yao

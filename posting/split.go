@@ -48,10 +48,7 @@ func (s *Store) rollupParts(
 	out *rollupWrites, r storage.Reader, key []byte, versions []mvcc.Version,
 ) (mvcc.DeltaChain, error) {
 	ts := versions[0].Ts
-	st, ch, err := stateOf(nil, key, versions[:len(versions)-1])
-	if err != nil {
-		return mvcc.DeltaChain{}, err
-	}
+	st, ch := mvcc.FromVersions(record.Content{}, 0, versions[:len(versions)-1])
 	changes := st.Changes(ts)
 	entries := versions[len(versions)-1].Parts
 	var writes rollupWrites

@@ -208,3 +208,29 @@ func TestCacheHits(t *testing.T) {
 		}
 	}
 }
+
+// A list that was written in large ascending pieces is cached as one set, and each snapshot still has only its own pieces.
+func TestContinuedList(t *testing.T) {
+	const piece = 5000
+	w := newTestStore(t, "friend: [uid] .")
+	for i, head := range []string{"star 1", "set 1 5001", "set 1 10001", "del 1 7"} {
+		lines := []string{head}
+		for u := range piece {
+			lines = append(lines, fmt.Sprintf("set 1 %d", 1+i*piece+u))
+		}
+		w.mutate("friend", strings.Join(lines, ";"))
+	}
+	_, inc := w.pred("friend")
+	for _, ts := range []graph.Timestamp{3, 1, 4, 2, 3} {
+		if ts == 3 {
+			w.store.EvictCopy(inc)
+		}
+		l, err := w.store.View(ts, nil).List(keys.Data(inc, 1))
+		if want := int(ts)*piece - int(ts/4); err != nil || l.Len() != want || l.UIDs().Len() != want || l.Contains(7) == (ts == 4) {
+			t.Errorf("at %d: %d elements, want %d; %v", ts, l.Len(), want, err)
+		}
+	}
+	if _, bytes, _, _ := w.store.CacheStats(); bytes > 2*piece*40 {
+		t.Errorf("the list takes %d bytes, as if its first pieces were changes", bytes)
+	}
+}
