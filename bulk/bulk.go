@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"dragg/alpha"
+	"dragg/embedded/nodes"
 	"dragg/graph"
 	"dragg/load/live"
 	"dragg/posting"
@@ -80,26 +81,31 @@ type input struct {
 
 // read runs the nodes while it reads the files.
 func read(ctx context.Context, cfg Config, loader *posting.BulkLoader) (in input, err error) {
-	n, err := startNodes(ctx, cfg)
-	defer func() { err = errors.Join(err, n.stop()) }()
+	var addresses []string
+	for _, a := range cfg.MoreGroups {
+		addresses = append(addresses, a.Address)
+	}
+	cfg.Zero.RebalanceInterval = -1 // a tablet must stay where its lists will be written
+	n, err := nodes.Start(ctx, cfg.Zero, cfg.Alpha, addresses...)
+	defer func() { err = errors.Join(err, n.Stop()) }()
 	if err != nil {
 		return in, err
 	}
-	c := &client{node: n.alphas[0], zero: n.zero, loader: loader}
+	c := &client{node: n.Alphas[0], zero: n.Zero, loader: loader}
 	sum, err := live.Run(ctx, cfg.Live, c)
 	if in.quads = sum.Quads; err != nil || cfg.Live.DryRun {
 		return in, err
 	}
 	for _, a := range cfg.MoreGroups {
 		a.MemoryBytes = min(a.MemoryBytes, emptyAlphaBytes)
-		if err := n.addGroup(ctx, a); err != nil {
+		if err := n.AddGroup(ctx, a); err != nil {
 			return in, err
 		}
 	}
-	if in.groups, err = n.place(ctx, divide(loader.Sizes(), len(n.alphas))); err != nil {
+	if in.groups, err = place(ctx, n, divide(loader.Sizes(), len(n.Alphas))); err != nil {
 		return in, err
 	}
-	in.ts, err = c.timestamps(ctx, n.alphas)
+	in.ts, err = c.timestamps(ctx, n.Alphas)
 	return in, err
 }
 

@@ -7,11 +7,14 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"dragg/embedded/nodes"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
+	"dragg/zero"
 )
 
 // divide returns the predicates of each of n groups, so that the groups have about the same size. The first one has the reserved
@@ -37,14 +40,17 @@ func divide(sizes map[graph.Predicate]int64, n int) [][]graph.Predicate {
 // copies are the tablet copies of one group.
 type copies map[graph.Predicate]graph.Incarnation
 
+// moveInterval is the interval at which place checks its moves.
+const moveInterval = 100 * time.Millisecond
+
 // place moves the tablets, which are still empty, to their groups.
-func (n *nodes) place(ctx context.Context, groups [][]graph.Predicate) ([]copies, error) {
+func place(ctx context.Context, n *nodes.Nodes, groups [][]graph.Predicate) ([]copies, error) {
 	all := make([]copies, len(groups))
 	for i := range all {
 		all[i] = copies{}
 	}
 	for {
-		st, err := n.zero.State(ctx)
+		st, err := n.Zero.State(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -55,12 +61,12 @@ func (n *nodes) place(ctx context.Context, groups [][]graph.Predicate) ([]copies
 		isDone := true
 		for i, predicates := range groups {
 			for _, p := range predicates {
-				if _, inc, err := n.alphas[i].TabletCopy(p); err == nil {
+				if _, inc, err := n.Alphas[i].TabletCopy(p); err == nil {
 					all[i][p] = inc
 					continue
 				}
 				isDone = false
-				if err := n.beginMove(ctx, tablets[p], uint32(i+1)); err != nil {
+				if err := beginMove(ctx, n.Zero, tablets[p], uint32(i+1)); err != nil {
 					return nil, fmt.Errorf("moving predicate %s to group %d: %w", p, i+1, err)
 				}
 			}
@@ -68,18 +74,18 @@ func (n *nodes) place(ctx context.Context, groups [][]graph.Predicate) ([]copies
 		if isDone {
 			return all, nil
 		}
-		if err := sleep.For(ctx, 10*pollInterval); err != nil {
+		if err := sleep.For(ctx, moveInterval); err != nil {
 			return nil, err
 		}
 	}
 }
 
 // beginMove begins to move a tablet to a group, unless it is there or on its way, or must wait, as for the build of an empty index.
-func (n *nodes) beginMove(ctx context.Context, t *pb.Tablet, to uint32) error {
+func beginMove(ctx context.Context, z *zero.Server, t *pb.Tablet, to uint32) error {
 	if t.GetGroup() == to || t.GetMove() != nil {
 		return nil
 	}
-	_, err := n.zero.Move(ctx, &pb.MoveStep{Namespace: t.GetNamespace(), Predicate: t.GetPredicate(), Kind: pb.MoveKind_MOVE_BEGIN, To: to})
+	_, err := z.Move(ctx, &pb.MoveStep{Namespace: t.GetNamespace(), Predicate: t.GetPredicate(), Kind: pb.MoveKind_MOVE_BEGIN, To: to})
 	if fault.ClassOf(err) == fault.Conflict {
 		return nil
 	}

@@ -23,7 +23,7 @@ var layers = []layer{
 	{"storage and replication", []string{"storage", "posting", "raftgroup"}},
 	{"languages and services", []string{"query", "mutation", "graphql", "cluster", "load", "adapter"}},
 	{"nodes", []string{"alpha", "zero"}},
-	{"programs", []string{"cmd", "console", "bulk", "recovery", "fsck", "debug", "deploy", "systest", "tools"}},
+	{"programs", []string{"cmd", "console", "embedded", "bulk", "recovery", "fsck", "debug", "deploy", "systest", "tools"}},
 }
 
 // directoryOf returns the top-level directory of a package.
