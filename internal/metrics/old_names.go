@@ -34,18 +34,21 @@ var oldLabelValues = map[labelValue]string{
 	{"dragg_zero_moves_ended_total", "outcome", "timed_out"}:       "silent",
 }
 
-// gatherWithOldNames returns all metrics, and a copy of each renamed family and series under its earlier name.
+// gatherWithOldNames returns all metrics, and a copy of each renamed family and series under its earlier name. It adds those of
+// Dgraph.
 func (r *Registry) gatherWithOldNames() ([]*dto.MetricFamily, error) {
 	families, err := r.all.Gather()
 	var copies []*dto.MetricFamily
+	var ofDgraph dgraphMetrics
 	for _, f := range families {
+		ofDgraph.derive(f)
 		f.Metric = append(f.Metric, oldSeries(f)...)
 		if name, ok := oldFamilies[f.GetName()]; ok {
 			help := "Deprecated: use " + f.GetName() + "."
 			copies = append(copies, &dto.MetricFamily{Name: &name, Help: &help, Type: f.Type, Metric: f.Metric})
 		}
 	}
-	families = append(families, copies...)
+	families = slices.Concat(families, copies, ofDgraph)
 	slices.SortFunc(families, func(a, b *dto.MetricFamily) int { return strings.Compare(a.GetName(), b.GetName()) })
 	return families, err
 }
