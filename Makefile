@@ -6,7 +6,7 @@ DATA ?= ./data
 OLD ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help build run bench compare proto proto-check dist docs commands openapi manifests console console-lib console-check clean
+.PHONY: help build install run bench compare proto proto-check dist docs commands openapi manifests console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk
 
@@ -16,6 +16,9 @@ help: ## what can be made
 build: ## build bin/dragg, bin/zero and bin/alpha
 	@mkdir -p bin
 	$(GO) build -o bin/ ./cmd/dragg ./cmd/zero ./cmd/alpha
+
+install: ## install dragg, zero and alpha in Go's directory for programs, or in GOBIN=DIR
+	$(GO) install ./cmd/...
 
 run: build ## start a database in ./data with the film example, and stay up until Ctrl-C
 	@exec bin/dragg up --data $(DATA) --example film --log-level warn

@@ -71,6 +71,8 @@ func TestPackage(t *testing.T) {
 	t.Cleanup(func() { sh(t, "dpkg --purge dragg; rm -rf /var/lib/dragg /etc/dragg; userdel dragg") })
 
 	sh(t, `dpkg -i "$1"`, old)
+	sh(t, `zero --help | grep -q "Run a Zero" && alpha version && test -s /usr/share/bash-completion/completions/dragg`)
+	sh(t, `dpkg-deb -c "$1" | grep -q doc/dragg/docs/cluster.md && tar -tzf "$2"/*linux*.tar.gz | grep -q '/alpha$'`, current, dir)
 	offset, err := ports.Offsets(1)
 	if err != nil {
 		t.Fatal(err)

@@ -22,18 +22,24 @@ import (
 // entry is a file in an archive.
 type entry struct {
 	name, source string
-	mode         fs.FileMode
+	mode         fs.FileMode // with fs.ModeSymlink, source is the target of a link
 }
 
 // archive writes the archive for a system.
 func (r *release) archive(t target, program string) error {
 	top := fmt.Sprintf("dragg-%s-%s", r.version, t)
 	entries := []entry{{path.Join(top, "dragg"+filepath.Ext(program)), program, 0o755}}
-	for _, name := range []string{"LICENSE", "README.md", "CHANGELOG.md"} {
-		entries = append(entries, entry{path.Join(top, name), name, 0o644})
+	for _, name := range append([]string{"LICENSE", "README.md"}, r.manual...) {
+		entries = append(entries, entry{path.Join(top, filepath.ToSlash(name)), name, 0o644})
+	}
+	for _, shell := range shells {
+		entries = append(entries, entry{path.Join(top, "completion", "dragg."+shell), r.completion(shell), 0o644})
 	}
 	if t.system == "windows" {
 		return create(filepath.Join(r.out, top+".zip"), func(w io.Writer) error { return writeZip(w, entries, r.time) })
+	}
+	for _, name := range nodePrograms {
+		entries = append(entries, entry{path.Join(top, name), "dragg", fs.ModeSymlink})
 	}
 	return create(filepath.Join(r.out, top+".tar.gz"), func(w io.Writer) error { return writeTar(w, entries, r.time) })
 }
@@ -133,6 +139,13 @@ func writeTar(w io.Writer, entries []entry, modified time.Time) error {
 	packed := gzip.NewWriter(w)
 	out := tar.NewWriter(packed)
 	for _, e := range entries {
+		if e.mode == fs.ModeSymlink {
+			h := &tar.Header{Name: e.name, Typeflag: tar.TypeSymlink, Linkname: e.source, Mode: 0o777, ModTime: modified, Format: tar.FormatPAX}
+			if err := out.WriteHeader(h); err != nil {
+				return err
+			}
+			continue
+		}
 		info, err := os.Stat(e.source)
 		if err != nil {
 			return err

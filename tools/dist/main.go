@@ -34,6 +34,8 @@ func main() {
 type release struct {
 	out, program, version string
 	time                  time.Time // of the commit; all files have it
+	scratch               string    // temporary directory
+	manual                []string  // paths of its pages and pictures
 }
 
 // target is a system that the program runs on.
@@ -56,17 +58,16 @@ func (r *release) run(ctx context.Context) error {
 	}
 	host := target{runtime.GOOS, runtime.GOARCH}
 	programs := map[target]string{host: r.program}
+	if r.scratch, err = os.MkdirTemp("", "dragg-dist"); err != nil {
+		return err
+	}
+	defer os.RemoveAll(r.scratch) //nolint:errcheck // after an error, the system removes the temporary directory later
 	if r.program == "" {
-		dir, err := os.MkdirTemp("", "dragg-dist")
-		if err != nil {
-			return err
-		}
-		defer os.RemoveAll(dir) //nolint:errcheck // after an error, the system removes the temporary directory later
 		for _, t := range []target{
 			{"linux", "amd64"}, {"linux", "arm64"}, {"darwin", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"}, {"windows", "arm64"},
 		} {
 			fmt.Println("building for", t)
-			if programs[t], err = build(ctx, dir, t); err != nil {
+			if programs[t], err = build(ctx, r.scratch, t); err != nil {
 				return err
 			}
 		}
@@ -77,6 +78,9 @@ func (r *release) run(ctx context.Context) error {
 			return fmt.Errorf("running %s: %w", programs[host], err)
 		}
 		r.version, _, _ = strings.Cut(strings.TrimPrefix(strings.TrimSpace(string(out)), "dragg v"), "-")
+	}
+	if err := r.collectExtras(ctx, programs[host]); err != nil {
+		return err
 	}
 	for t, program := range programs {
 		if err := r.archive(t, program); err != nil {

@@ -44,6 +44,19 @@ func (r *release) packages(t target, program string) error {
 				},
 			},
 		})
+		for _, name := range nodePrograms {
+			info.Contents = append(info.Contents, &files.Content{Source: "dragg", Destination: "/usr/bin/" + name, Type: files.TypeSymlink})
+		}
+		add := func(source, destination string) {
+			readable := &files.ContentFileInfo{Mode: 0o644}
+			info.Contents = append(info.Contents, &files.Content{Source: source, Destination: destination, FileInfo: readable})
+		}
+		for _, page := range r.manual {
+			add(page, "/usr/share/doc/dragg/"+filepath.ToSlash(page))
+		}
+		add(r.completion("bash"), "/usr/share/bash-completion/completions/dragg")
+		add(r.completion("zsh"), "/usr/share/zsh/"+map[string]string{"deb": "vendor-completions", "rpm": "site-functions"}[format]+"/_dragg")
+		add(r.completion("fish"), "/usr/share/fish/vendor_completions.d/dragg.fish")
 		if err := nfpm.PrepareForPackager(info, format); err != nil {
 			return err
 		}
