@@ -58,7 +58,7 @@ services:
     volumes:
       - ./prometheus:/etc/prometheus:ro
       - prometheus:/prometheus
-    ports: ["9090:9090"]
+    ports: ["127.0.0.1:9090:9090"]
   grafana:
     image: grafana/grafana:latest
     environment:
@@ -66,7 +66,7 @@ services:
     volumes:
       - ./grafana/provisioning:/etc/grafana/provisioning:ro
       - ./grafana/dragg.json:/var/lib/grafana/dashboards/dragg.json:ro
-    ports: ["3000:3000"]
+    ports: ["127.0.0.1:3000:3000"]
 
 volumes:
   zero1: {}

@@ -13,14 +13,13 @@ import (
 	"testing"
 	"time"
 
-	"dragg/internal/certs"
-	"dragg/internal/ports"
-
 	"github.com/dgraph-io/dgo/v250"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
 	"dragg/internal/await"
+	"dragg/internal/certs"
+	"dragg/internal/ports"
 )
 
 // draggCommand runs a client command and returns its output.
@@ -72,8 +71,10 @@ func TestCertificates(t *testing.T) {
 	if out, err := draggCommand(ctx, t, bin, "query", "{ q(func: has(name)) { name } }", "--certs", dir, "-o", port); err != nil || !strings.Contains(out, "Ann") {
 		t.Errorf("%v %s", err, out)
 	}
-	if out, err := draggCommand(ctx, t, bin, "query", "{ q(func: has(name)) { name } }", "-o", port); err == nil {
-		t.Errorf("a client without a certificate got %s", out)
+	for _, args := range [][]string{{"query", "{ q(func: has(name)) { name } }"}, {"cluster", "status"}} {
+		if out, err := draggCommand(ctx, t, bin, append(args, "-o", port)...); err == nil || !strings.Contains(out, "uses TLS") {
+			t.Errorf("%s without a certificate got %s", args[0], out)
+		}
 	}
 	if out, err := draggCommand(ctx, t, bin, "cluster", "nodes", "--certs", dir, "-o", port); err == nil || !strings.Contains(out, "operator") {
 		t.Errorf("a user saw the nodes: %v %s", err, out)

@@ -3,6 +3,7 @@ package command
 import (
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,8 +13,10 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+	"google.golang.org/grpc"
 
 	"dragg/internal/await"
+	"dragg/systest/embedded"
 )
 
 // askAt is an environment variable. If it contains the address of an Alpha, the test binary runs a prompt.
@@ -177,6 +180,33 @@ func TestPromptOnATerminal(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join(state, "dragg", "history"))
 	if want := "{ one  two }\n{ bad() }\n{ slow }\n\\schema\n{ one  two }\n"; err != nil || string(text) != want {
 		t.Errorf("history %q: %v", text, err)
+	}
+}
+
+// The prompt changes the schema and data of a real database.
+func TestPromptChanges(t *testing.T) {
+	d := embedded.ForTest(t)
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := grpc.NewServer(d.Server().ServerOptions()...)
+	d.Server().Register(server)
+	go func() { _ = server.Serve(listener) }() // ends with Stop
+	defer server.Stop()
+	cmd := exec.Command(os.Args[0], "-test.run=^TestPromptProcess$")
+	cmd.Env = append(os.Environ(), askAt+"="+listener.Addr().String(), "XDG_STATE_HOME="+t.TempDir(), "TERM=xterm")
+	s := openScreen(t, cmd)
+	s.awaitText(t, "dragg> ")
+	for _, step := range [][2]string{
+		{`\alter name: string @index(exact) .`, "s)"},
+		{`{ set { _:a <name> "Ann" . } }`, `"commit_ts"`},
+		{`{ q(func: eq(name, "Ann")) { count(uid) } }`, `"count": 1`},
+		{`\explain { set { _:a <name> "Bob" . } }`, "no plan"},
+	} {
+		s.press(t, step[0]+"\r")
+		s.awaitText(t, step[1])
+		s.awaitText(t, "\r\ndragg> ")
 	}
 }
 

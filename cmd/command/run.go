@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
+	"slices"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -14,6 +16,7 @@ import (
 
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
+	"dragg/cmd/internal/dgraph"
 	"dragg/cmd/internal/operator"
 )
 
@@ -26,11 +29,43 @@ func Main(cmd *cobra.Command) int {
 	context.AfterFunc(ctx, stop)
 	cmd.SilenceUsage, cmd.SilenceErrors = true, true
 	cmd.Version = Version()
-	if err := execute(ctx, cmd); err != nil {
+	err := translate(cmd, os.Args[1:])
+	if err == nil {
+		err = execute(ctx, cmd)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, cmd.Name()+":", err)
 		return 1
 	}
 	return 0
+}
+
+// translate replaces the arguments of cmd if they contain flags of Dgraph, and prints those that it ignores.
+func translate(cmd *cobra.Command, args []string) error {
+	if !cmd.HasSubCommands() && slices.Equal(args, []string{"version"}) { // as for dragg
+		cmd.SetArgs([]string{"--version"})
+		return nil
+	}
+	t, err := dgraph.Translate(cmd, args, os.Environ())
+	if err != nil || slices.Equal(t.Args, args) {
+		return err
+	}
+	for _, note := range t.Notes {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note:", note)
+	}
+	cmd.SetArgs(append([]string{}, t.Args...)) // nil would select the original ones
+	return nil
+}
+
+// ForProgram returns the command that a program with the given path runs. Links named zero and alpha run only that node.
+func ForProgram(path string) *cobra.Command {
+	switch filepath.Base(path) {
+	case "zero":
+		return Zero()
+	case "alpha":
+		return Alpha()
+	}
+	return Root()
 }
 
 // execute runs a command. If a flag or the number of arguments is wrong, the error contains the usage of the command.

@@ -7,4 +7,4 @@ import (
 	"dragg/cmd/command"
 )
 
-func main() { os.Exit(command.Main(command.Root())) }
+func main() { os.Exit(command.Main(command.ForProgram(os.Args[0]))) }

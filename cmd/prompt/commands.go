@@ -2,6 +2,7 @@ package prompt
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,10 +10,12 @@ import (
 )
 
 const help = `A query is executed when its braces are closed, or after an empty line if it has no braces.
+A mutation, such as { set { _:a <name> "Ann" . } }, or an upsert is committed immediately.
 
   \explain [QUERY]       show the plan of a query, by default the last one
   \profile [QUERY]       execute a query, and show the cost of each step before the result
   \schema [PREDICATE...] show the schema, or that of some predicates
+  \alter DEFINITIONS     change the schema, as in \alter name: string @index(term) .
   \vars [NAME=VALUE]     show the query variables, or set one; NAME= unsets it
   \timing on|off         show the duration of each query
   \help                  show this help
@@ -26,6 +29,11 @@ func (p *Prompt) command(ctx context.Context, name, rest string) error {
 	switch name {
 	case `\schema`:
 		return p.execute(ctx, Request{Text: schemaQuery(strings.Fields(rest)), Mode: ModeSchema})
+	case `\alter`:
+		if rest == "" {
+			return p.printError(errors.New(`write \alter and definitions, such as \alter name: string @index(term) .`))
+		}
+		return p.change(ctx, Request{Text: rest, Mode: ModeAlter})
 	case `\vars`:
 		return p.setVar(rest)
 	case `\timing`:

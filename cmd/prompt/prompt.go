@@ -42,6 +42,8 @@ const (
 	ModeExplain             // the plan, without executing it
 	ModeProfile             // the result, and the cost of each step
 	ModeSchema              // the result of a schema query, as schema text
+	ModeMutate              // the result of a mutation or upsert, which is committed
+	ModeAlter               // nothing: the text is a change of the schema
 )
 
 // Request is one query with its variables and mode.
@@ -67,6 +69,8 @@ type Config struct {
 	Interrupts <-chan os.Signal
 	// Mode is the default mode of queries.
 	Mode Mode
+	// MayChange reports that the Executor supports ModeMutate and ModeAlter.
+	MayChange bool
 	// Vars holds the initial query variables, by name with the $.
 	Vars map[string]string
 }
@@ -161,11 +165,22 @@ func (p *Prompt) query(ctx context.Context, mode Mode, text string) error {
 		entry = `\` + map[Mode]string{ModeExplain: "explain", ModeProfile: "profile"}[mode] + " " + entry
 	}
 	p.cfg.Lines.Remember(entry)
+	if in.Mutation && mode != ModeResult {
+		return p.printError(errors.New("a mutation has no plan or profile"))
+	}
 	if in.Mutation {
-		return p.printError(errors.New("the prompt cannot change data; use dragg mutate"))
+		return p.change(ctx, Request{Text: text, Mode: ModeMutate})
 	}
 	p.last = text
 	return p.execute(ctx, Request{Text: text, Vars: p.varsOf(in), Mode: mode})
+}
+
+// change executes a request that changes data or the schema.
+func (p *Prompt) change(ctx context.Context, q Request) error {
+	if !p.cfg.MayChange {
+		return p.printError(errors.New("this prompt cannot change data; use dragg mutate or dragg schema"))
+	}
+	return p.execute(ctx, q)
 }
 
 // varsOf returns the values of the variables that a query declares. The server would refuse others.
@@ -200,6 +215,8 @@ func (p *Prompt) execute(ctx context.Context, q Request) error {
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
+	case stopped && q.Mode >= ModeMutate:
+		return p.printError(errors.New("cancelled; the change may have been made"))
 	case stopped:
 		return p.printError(errors.New("cancelled"))
 	case err != nil:

@@ -97,7 +97,7 @@ func TestPromptExecutesQueries(t *testing.T) {
 		"quit":       {[]string{`\quit`, "{ a() }"}, ""},
 		"no command": {[]string{`\drop`}, "! there is no command \\drop; \\help lists the commands\n"},
 		"no value":   {[]string{`\vars a`, `\timing often`}, "! write \\vars NAME=VALUE\n! write \\timing on or \\timing off\n"},
-		"mutation":   {[]string{"{ set {", `_:a <b> "}" .`, "} }"}, "! the prompt cannot change data; use dragg mutate\n"},
+		"mutation":   {[]string{"{ set {", `_:a <b> "}" .`, "} }"}, "! this prompt cannot change data; use dragg mutate or dragg schema\n"},
 		"help":       {[]string{`\help`}, help},
 		"long": {
 			slices.Concat([]string{"{"}, slices.Repeat([]string{strings.Repeat("#", 1<<15)}, 8), []string{"{ b() }"}),

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 	"time"
@@ -169,7 +170,8 @@ func WithClient(ctx context.Context, dst *Target, wait bool, fn func(c *Client) 
 		return err
 	}
 	auth := &login{userCredentials: dst.Creds}
-	conn, err := Dial(address, secure, grpc.WithUnaryInterceptor(auth.authenticate), grpc.WithStreamInterceptor(auth.authenticateStream))
+	conn, err := Dial(address, secure, grpc.WithUnaryInterceptor(auth.authenticate), grpc.WithStreamInterceptor(auth.authenticateStream),
+		grpc.WithPerRPCCredentials(secret(dst.token)))
 	if err != nil {
 		return fmt.Errorf("--alpha: %w", err)
 	}
@@ -177,6 +179,9 @@ func WithClient(ctx context.Context, dst *Target, wait bool, fn func(c *Client) 
 	if !IsReachable(ctx, conn, wait) {
 		if ctx.Err() != nil {
 			return errors.Join(ctx.Err(), c.close())
+		}
+		if advice := dst.adviceForTLS(ctx, address); advice != "" {
+			return errors.Join(errors.New(advice), c.close())
 		}
 		return errors.Join(fmt.Errorf("no Alpha responds at %s: check that dragg up or dragg alpha runs there, and give the address of "+
 			"its gRPC service (port 9080) with --alpha, or --port-offset as for the server", address), c.close())
@@ -219,25 +224,7 @@ func Mutate() *cobra.Command {
 				return err
 			}
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
-				if err := c.checkTypes(cmd.Context(), text); err != nil {
-					return err
-				}
-				resp, err := c.Dgraph.RunDQL(cmd.Context(), &api.RunDQLRequest{DqlQuery: text})
-				if err != nil {
-					return withAdvice(withExcerpt(fault.FromGRPC(err), text), func() string { return mutationAdvice(in.path(), text) })
-				}
-				if ignored := ignoredFields(text); len(ignored) > 0 {
-					note(cmd, "these fields are ignored, because they are outside of set and delete: %s", strings.Join(ignored, ", "))
-				}
-				out, err := json.Marshal(struct {
-					CommitTs uint64            `json:"commit_ts,omitempty"`
-					Uids     map[string]string `json:"uids,omitempty"`
-					Queries  json.RawMessage   `json:"queries,omitempty"`
-				}{resp.GetTxn().GetCommitTs(), resp.Uids, resp.Json})
-				if err != nil {
-					return err
-				}
-				return cli.PrintJSON(cmd.OutOrStdout(), out)
+				return c.mutate(cmd.Context(), in.path(), text, cmd.OutOrStdout(), func(text string) { note(cmd, "%s", text) })
 			})
 		},
 	}
@@ -245,6 +232,29 @@ func Mutate() *cobra.Command {
 	dst.AddOffset(cmd.Flags())
 	in.addFlags(cmd, "the document")
 	return cli.Configurable(cmd)
+}
+
+// mutate commits the document in the file at path, and prints the response.
+func (c *Client) mutate(ctx context.Context, path, text string, to io.Writer, warn func(text string)) error {
+	if err := c.checkTypes(ctx, text); err != nil {
+		return err
+	}
+	resp, err := c.Dgraph.RunDQL(ctx, &api.RunDQLRequest{DqlQuery: text})
+	if err != nil {
+		return withAdvice(withExcerpt(fault.FromGRPC(err), text), func() string { return mutationAdvice(path, text) })
+	}
+	if ignored := ignoredFields(text); len(ignored) > 0 {
+		warn("these fields are ignored, because they are outside of set and delete: " + strings.Join(ignored, ", "))
+	}
+	out, err := json.Marshal(struct {
+		CommitTs uint64            `json:"commit_ts,omitempty"`
+		Uids     map[string]string `json:"uids,omitempty"`
+		Queries  json.RawMessage   `json:"queries,omitempty"`
+	}{resp.GetTxn().GetCommitTs(), resp.Uids, resp.Json})
+	if err != nil {
+		return err
+	}
+	return cli.PrintJSON(to, out)
 }
 
 // Schema returns the command that prints or changes the schema.

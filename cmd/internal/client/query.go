@@ -55,7 +55,7 @@ func Query() *cobra.Command {
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
 				ask := &executor{client: c, rdf: rdf, debug: debug, asOf: asOf}
 				if len(args) == 0 && in.file == "" && isInteractive(cmd) {
-					return runPrompt(cmd, prompt.Config{Executor: ask, Mode: mode, Vars: given})
+					return runPrompt(cmd, prompt.Config{Executor: ask, Mode: mode, Vars: given, MayChange: asOf == ""})
 				}
 				text, err := in.read(cmd, args)
 				if err != nil {
@@ -104,7 +104,15 @@ var _ prompt.Executor = (*executor)(nil)
 // Execute implements prompt.Executor.
 func (a *executor) Execute(ctx context.Context, q prompt.Request) (string, error) {
 	var b strings.Builder
-	err := a.write(ctx, q, &b, &b)
+	var err error
+	switch q.Mode {
+	case prompt.ModeMutate:
+		err = a.client.mutate(ctx, "FILE", q.Text, &b, func(text string) { fmt.Fprintln(&b, "note:", text) })
+	case prompt.ModeAlter:
+		err = withExcerpt(a.client.Alter(ctx, &api.Operation{Schema: q.Text}), q.Text)
+	default:
+		err = a.write(ctx, q, &b, &b)
+	}
 	return b.String(), err
 }
 

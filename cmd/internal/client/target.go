@@ -3,10 +3,12 @@ package client
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"net"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -23,6 +25,7 @@ type Target struct {
 	Offset int
 	Certs  string
 	user   string
+	token  string // the secret of the Alpha's flag --security
 }
 
 // AddOffset adds the flags that all connections share: the port offset and the certificates.
@@ -36,6 +39,7 @@ func (t *Target) AddOffset(f *pflag.FlagSet) {
 func (t *Target) AddAlpha(f *pflag.FlagSet) {
 	f.StringVarP(&t.Alpha, "alpha", "a", "localhost", "host or host:port of an Alpha's gRPC service (port 9080); several with commas")
 	f.Var(&t.Creds, "creds", `login for access control: "user=NAME;password=PASSWORD;namespace=NUMBER"`)
+	f.StringVar(&t.token, "auth-token", "", "administrative token, if the Alpha has one (--security)")
 }
 
 // AddZero adds --zero with a default value. use is the end of its help text.
@@ -91,6 +95,40 @@ func (t *Target) ZeroURL(ctx context.Context, zero string) string {
 	}
 	return "http://" + zero
 }
+
+// adviceForTLS returns advice if the server at an address cannot be reached because it uses TLS and the client does not, otherwise "".
+func (t *Target) adviceForTLS(ctx context.Context, address string) string {
+	if t.Certs != "" {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	first, _, _ := strings.Cut(address, ",")
+	conn, err := (&tls.Dialer{}).DialContext(ctx, "tcp", first)
+	if err == nil {
+		_ = conn.Close() // nothing was sent
+	} else if _, hasCertificate := errors.AsType[*tls.CertificateVerificationError](err); !hasCertificate {
+		return ""
+	}
+	return NeedsCerts(first)
+}
+
+// NeedsCerts returns the message for a server with TLS, for a client without certificates.
+func NeedsCerts(server string) string {
+	return "the server at " + server + " uses TLS: pass the directory of its ca.crt with --certs, or set DRAGG_CERTS"
+}
+
+// secret sends the token of --auth-token with every call. It implements credentials.PerRPCCredentials.
+type secret string
+
+func (s secret) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
+	if s == "" {
+		return map[string]string{}, nil
+	}
+	return map[string]string{"auth-token": string(s)}, nil
+}
+
+func (secret) RequireTransportSecurity() bool { return false }
 
 func speaksGRPC(ctx context.Context, address string) bool {
 	conn, err := Dial(address, nil)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"google.golang.org/grpc/metadata"
 
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
@@ -20,7 +19,6 @@ type backupFlags struct {
 	cfg   backup.Config
 	at    client.Target
 	store string
-	token string
 	log   cli.LogFlags
 }
 
@@ -28,7 +26,6 @@ func (b *backupFlags) add(cmd *cobra.Command, flag, use string) {
 	f := cmd.Flags()
 	f.StringVar(&b.store, flag, "", use+": a directory, or s3://BUCKET/PATH")
 	f.StringVar(&b.cfg.KeyFile, "encryption-key", "", "file with the key that encrypts the backup, of 16, 24 or 32 bytes")
-	f.StringVar(&b.token, "auth-token", "", "administrative token, if the Alpha has one (--security)")
 	b.at.AddAlpha(f)
 	b.at.AddOffset(f)
 	b.log.Add(f)
@@ -48,11 +45,7 @@ func (b *backupFlags) run(cmd *cobra.Command, flag string, fn func(context.Conte
 	return client.WithClient(cmd.Context(), &b.at, false, func(c *client.Client) error {
 		cluster := backup.Client{Backups: pb.NewBackupClient(c.Conn), Changes: pb.NewChangeStreamClient(c.Conn)}
 		b.cfg.Source, b.cfg.Target = cluster, cluster
-		ctx := cmd.Context()
-		if b.token != "" {
-			ctx = metadata.AppendToOutgoingContext(ctx, "auth-token", b.token)
-		}
-		return fn(ctx, b.cfg)
+		return fn(cmd.Context(), b.cfg)
 	})
 }
 

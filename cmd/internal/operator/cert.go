@@ -24,6 +24,7 @@ func Cert() *cobra.Command {
 			"  dragg cert node db1.example.com 10.0.0.1\n" +
 			"  dragg cert user ann\n" +
 			"  dragg cert list",
+		RunE: cli.ShowHelp,
 	}
 	lifetime := func() (time.Duration, error) {
 		if days < 1 || days > 3650 {
@@ -99,6 +100,6 @@ func Cert() *cobra.Command {
 			err = errors.Join(err, e)
 		}
 		return errors.Join(err, w.Flush())
-	})
+	}).Aliases = []string{"ls"}
 	return cmd
 }

@@ -121,10 +121,17 @@ func refusesConnection(err error) bool {
 	return ok && failed.Op == "dial"
 }
 
-func (o *Operation) sendTo(ctx context.Context, method, url string, body []byte) (raw []byte, err error) {
+// responseHead is the part of an HTTP response before its body.
+type responseHead struct {
+	Status     string
+	StatusCode int
+}
+
+// exchange sends a request with the operator's token and certificate.
+func (o *Operation) exchange(ctx context.Context, method, url string, body []byte) (head responseHead, raw []byte, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
 	if err != nil {
-		return nil, fmt.Errorf("--zero: %w", err)
+		return head, nil, fmt.Errorf("--zero: %w", err)
 	}
 	req.Header.Set("Content-Type", "application/json")
 	if o.token != "" {
@@ -132,17 +139,31 @@ func (o *Operation) sendTo(ctx context.Context, method, url string, body []byte)
 	}
 	if t, ok := o.client.Transport.(*http.Transport); ok && t.TLSClientConfig == nil {
 		if t.TLSClientConfig, err = o.At.TLS(); err != nil {
-			return nil, err
+			return head, nil, err
 		}
 	}
 	resp, err := o.client.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("no Zero responds at %s: check that it runs, and give its address with --zero, or --port-offset as for "+
-			"the server: %w", url, err)
+		return head, nil, err
 	}
 	raw, err = io.ReadAll(resp.Body)
 	if err := errors.Join(err, resp.Body.Close()); err != nil {
-		return nil, fmt.Errorf("%s: %w", url, err)
+		return head, nil, fmt.Errorf("%s: %w", url, err)
+	}
+	if resp.TLS == nil && bytes.Contains(raw, []byte("HTTP request to an HTTPS server")) && resp.StatusCode == http.StatusBadRequest {
+		return head, nil, errors.New(client.NeedsCerts(req.URL.Host))
+	}
+	return responseHead{resp.Status, resp.StatusCode}, raw, nil
+}
+
+// sendTo sends a request to one Zero.
+func (o *Operation) sendTo(ctx context.Context, method, zeroURL string, body []byte) ([]byte, error) {
+	resp, raw, err := o.exchange(ctx, method, zeroURL, body)
+	if failed, ok := errors.AsType[*url.Error](err); ok && failed.Op != "parse" {
+		return nil, fmt.Errorf("no Zero responds at %s: check that it runs, and give its address with --zero, or --port-offset as for "+
+			"the server: %w", zeroURL, err)
+	} else if err != nil {
+		return nil, err
 	}
 	if resp.StatusCode == http.StatusOK || resp.StatusCode == http.StatusAccepted {
 		return raw, nil
@@ -150,7 +171,7 @@ func (o *Operation) sendTo(ctx context.Context, method, url string, body []byte)
 	var refused admin.Error
 	if err := json.Unmarshal(raw, &refused); err != nil || refused.Message == "" {
 		return nil, fmt.Errorf("unexpected response from %s, not from a Zero: status %s; give the address of a Zero with --zero",
-			url, resp.Status)
+			zeroURL, resp.Status)
 	}
 	return nil, apiError(refused)
 }

@@ -31,7 +31,8 @@ func Debug() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "debug", Short: "Print the stored data of one node: posting lists, Raft log and state",
 		Long: "debug is for engineers who work on Dragg or examine a damaged node. It reads from a running node on this machine, or\n" +
-			"with --data from the directory of a stopped one. The output contains data of the database, and passwords as hashes.",
+			"with --data from the directory of a stopped one. The output contains data of the database, and passwords as hashes.\n" +
+			"Only dragg debug bundle writes neither.",
 		Example: "  dragg debug list name 0x1                  # the values of a graph node, with all stored versions\n" +
 			"  dragg debug list name --token term:alice   # the graph nodes with this word\n" +
 			"  dragg debug log                            # the last entries of an Alpha's Raft log\n" +
@@ -39,7 +40,7 @@ func Debug() *cobra.Command {
 			"  dragg debug shard --data ./data            # the state of a stopped Alpha",
 		Args: cobra.NoArgs, RunE: cli.ShowHelp, FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
 	}
-	cmd.AddCommand(debugList(), debugLog(), debugZero(), debugShard())
+	cmd.AddCommand(debugList(), debugLog(), debugZero(), debugShard(), debugBundle())
 	return cmd
 }
 

@@ -51,7 +51,9 @@ func checkNodeDir(dir, kind string) error {
 	if _, err := os.Stat(filepath.Join(dir, "wal")); err == nil {
 		return nil // an earlier version has created such a node, which may have data of its own by now
 	}
+	const ofDgraph = "Dgraph, which Dragg cannot read: choose a new directory, and copy the data with dragg import dgraph, or load an export"
 	return CheckAbsent(dir, map[string]string{
+		"MANIFEST": ofDgraph, "wal.meta": ofDgraph,
 		kind:       fmt.Sprintf("dragg up: to run its nodes separately, start dragg %s with --data %s", kind, filepath.Join(dir, kind)),
 		kind + "1": fmt.Sprintf("a local cluster: start it with dragg up, or one node with --data %s", filepath.Join(dir, kind+"1")),
 	})
