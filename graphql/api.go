@@ -101,7 +101,9 @@ func ErrorsOf(err error) gqlerror.List {
 
 // forwardsHeaders reports whether custom fields send headers of the client to other servers.
 func (a *API) forwardsHeaders() bool {
-	return slices.ContainsFunc(a.Model.Customs(), func(c *model.Custom) bool { return c.HTTP != nil && len(c.HTTP.ForwardHeaders) > 0 })
+	return slices.ContainsFunc(a.Model.Customs(), func(c *model.Custom) bool {
+		return c.IsLambda || c.HTTP != nil && len(c.HTTP.ForwardHeaders) > 0
+	})
 }
 
 // SenderHeaders returns the names of the headers that identify the sender of a request. Its response can depend on them.

@@ -47,6 +47,10 @@ func (x *execution) fetchRoot(ctx context.Context, r *compile.Root) *remote.Call
 	if call.Err != nil {
 		return call
 	}
+	if r.Custom.IsLambda {
+		x.fetchLambda(ctx, r.Selected, []*remote.Call{call})
+		return call
+	}
 	if r.Custom.DQL != "" {
 		call.Result, call.Err = x.queryText(ctx, r)
 		return call
@@ -188,6 +192,10 @@ func (x *execution) fetchNodes(ctx context.Context, p *compile.Program) error {
 		x.customs.nodes[customNode{f.Source, parent.UID}] = call
 	}
 	for _, f := range order {
+		if f.Custom.IsLambda {
+			x.fetchLambda(ctx, f.Selected, calls[f.Source])
+			continue
+		}
 		x.session.Remote.Fetch(ctx, f.Custom, x.Model.Settings.Secrets, x.session.Header, calls[f.Source])
 	}
 	return nil

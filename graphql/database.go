@@ -39,3 +39,9 @@ type Txn interface {
 	// Discard aborts the transaction if it is not committed.
 	Discard(ctx context.Context)
 }
+
+// Committed is an optional interface of a Txn.
+type Committed interface {
+	// CommitTs returns the commit timestamp; 0 if the transaction has not committed writes.
+	CommitTs() graph.Timestamp
+}

@@ -89,7 +89,9 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 				return err
 			}
 		}
-		m := &mutate{execution: x, ctx: ctx, selected: s, t: t, args: x.operation.Arguments(s.Field()), mark: x.writer.Mark()}
+		m := &mutate{
+			execution: x, ctx: ctx, selected: s, action: operation, t: t, args: x.operation.Arguments(s.Field()), mark: x.writer.Mark(),
+		}
 		switch operation {
 		case "add":
 			err = m.add()
@@ -115,6 +117,7 @@ type mutate struct {
 	*execution
 	ctx      context.Context //nolint:containedctx // an attempt lives no longer than the call
 	selected request.Selected
+	action   string // add, update or delete
 	t        *model.Type
 	args     map[string]any
 	mark     reply.Mark
@@ -195,19 +198,43 @@ func (m *mutate) finish(step mutation.Step, c *change.Change, given map[string]a
 			return err
 		}
 	}
+	roots := c.Payload(uids)
 	if single {
+		m.notify(roots)
 		return m.payload(p, given)
 	}
 	if err := m.check(compile.Add, newNodes(c.New, uids)); err != nil {
 		return err
 	}
-	if p, err = m.compiler().Payload(m.selected, m.t, c.Payload(uids)); err != nil {
+	if p, err = m.compiler().Payload(m.selected, m.t, roots); err != nil {
 		return err
 	}
-	if err := m.payload(p, given); err != nil {
+	if !p.HasLambdaFields {
+		if err := m.payload(p, given); err != nil {
+			return err
+		}
+	}
+	if err := m.txn.Commit(m.ctx); err != nil {
 		return err
 	}
-	return m.txn.Commit(m.ctx)
+	m.notify(roots)
+	if p.HasLambdaFields {
+		return m.payloadAfterCommit(p, given)
+	}
+	return nil
+}
+
+// payloadAfterCommit writes a payload whose resolvers may send queries of their own, which must see the change.
+func (m *mutate) payloadAfterCommit(p *compile.Program, given map[string]any) error {
+	txn, err := m.session.Database.Begin(m.ctx)
+	if err == nil {
+		m.txn = txn
+		err = m.payload(p, given)
+	}
+	if err != nil { // without its class, so that the mutation is not repeated
+		return errors.New("the change is committed, but reading its payload failed: " + withoutPath(err).Error())
+	}
+	return nil
 }
 
 // isLimited reports whether a rule limits the new nodes.
@@ -302,6 +329,9 @@ func (m *mutate) delete() error {
 	step, err := r.Step()
 	if err == nil && len(step.Delete) > 0 {
 		_, err = m.txn.Write(m.ctx, step, true)
+	}
+	if err == nil {
+		m.notify(found)
 	}
 	return err
 }

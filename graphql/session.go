@@ -21,6 +21,9 @@ type Session struct {
 	Header func(name string) string
 	// Remote calls the endpoints of custom fields.
 	Remote *remote.Client
+	// Lambda calls the lambda server, to which Sender identifies the sender of the request.
+	Lambda *remote.Lambda
+	Sender remote.Sender
 	// Context is the context of the request.
 	Context context.Context //nolint:containedctx // a session lives no longer than its request or subscription
 	// Key identifies the sender. Senders with the same key see the same data.

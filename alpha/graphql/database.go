@@ -40,8 +40,9 @@ func (d database) Watch(_ context.Context, predicates []string) (changed <-chan 
 // transaction implements gql.Txn. It begins a transaction in the database only for its first write.
 type transaction struct {
 	database
-	start   txn.Snapshot
-	context *api.TxnContext // nil before the first write
+	start    txn.Snapshot
+	context  *api.TxnContext // nil before the first write
+	commitTs graph.Timestamp
 }
 
 // execute executes a program in the transaction. Before the first write, queries only share the snapshot.
@@ -57,7 +58,7 @@ func (t *transaction) execute(ctx context.Context, p *txn.Program, commit bool) 
 	if err == nil && len(p.Steps) > 0 {
 		t.context = resp.Txn
 		if commit {
-			t.context = nil
+			t.context, t.commitTs = nil, graph.Timestamp(resp.Txn.GetCommitTs())
 		}
 	}
 	return resp, err
@@ -112,10 +113,13 @@ func (t *transaction) Commit(ctx context.Context) error {
 	if t.context == nil {
 		return nil
 	}
-	_, err := t.txns.CommitOrAbort(ctx, t.identity, t.context)
-	t.context = nil
+	ended, err := t.txns.CommitOrAbort(ctx, t.identity, t.context)
+	t.context, t.commitTs = nil, graph.Timestamp(ended.GetCommitTs())
 	return err
 }
+
+// CommitTs implements gql.Committed.
+func (t *transaction) CommitTs() graph.Timestamp { return t.commitTs }
 
 // Discard implements gql.Txn.
 func (t *transaction) Discard(ctx context.Context) {

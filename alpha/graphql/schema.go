@@ -10,6 +10,7 @@ import (
 	"dragg/graph"
 	gql "dragg/graphql"
 	"dragg/graphql/model"
+	"dragg/graphql/remote"
 	"dragg/graphql/request"
 	"dragg/internal/fault"
 	"dragg/schema"
@@ -49,6 +50,9 @@ func (s *Service) upload(ctx context.Context, identity access.Identity, text str
 		inverses = newInverses(before, api, ns, current)
 		if err := checkInverses(ctx, db, inverses); err != nil {
 			return schema.Update{}, err
+		}
+		if s.lambda.URL == "" && api.Model.NeedsLambda() {
+			s.apis.lg.Warn("the GraphQL schema needs a lambda server; start each Alpha with --lambda-url", "namespace", ns)
 		}
 		update, err := api.Model.Update(ns, current)
 		update.GraphQL = schema.GraphQLDefinition(ns, api.Model.Text)
@@ -91,6 +95,7 @@ func (s *Service) Open(ctx context.Context, identity access.Identity, header fun
 	api := s.API(start)
 	return &gql.Session{
 		API: api, Database: db, Txn: &transaction{database: db, start: start}, Header: header, Remote: s.remote, Context: ctx,
+		Lambda: s.lambda, Sender: remote.Sender{AccessToken: identity.Token(), Namespace: start.Namespace},
 		Key: keyOf(start, identity), HideSchema: s.options.HideSchema, HideExtensions: s.options.HideExtensions,
 		IsCurrent: func() bool { return s.apis.of(s.definitions(), start.Namespace) == api }, Logger: s.apis.lg,
 	}, nil

@@ -26,6 +26,7 @@ type Service struct {
 	watchers    watchers
 	streams     gql.Streams
 	remote      *remote.Client
+	lambda      *remote.Lambda
 	options     Options
 	audit       Audit
 	admin       func() *adminapi.Service // for the deprecated methods
@@ -58,6 +59,8 @@ type Options struct {
 	// Hosts contains the hosts that custom fields may call. If it is empty, they may call all hosts while access control is
 	// disabled, and none while it is enabled, because the schemas of other namespaces must not reach internal services.
 	Hosts []string
+	// LambdaURL is the address of the lambda server for @lambda and @lambdaOnMutate; empty if there is none.
+	LambdaURL string
 	// HideSchema refuses introspection.
 	HideSchema bool
 	// HideExtensions omits the cost of an operation from its response.
@@ -75,6 +78,7 @@ func New(c Config) *Service {
 		watchers: watchers{source: c.Changes, ctx: c.Context, lg: c.Logger, live: map[graph.Namespace]*follower{}},
 		streams:  gql.Streams{Context: c.Context}, remote: remote.NewClient(c.permitsHost), options: c.Options, audit: c.Audit,
 	}
+	s.lambda = &remote.Lambda{URL: c.Options.LambdaURL, Client: s.remote, Context: c.Context, Logger: c.Logger}
 	s.admin = sync.OnceValue(func() *adminapi.Service {
 		return adminapi.New(adminapi.Config{Txns: c.Executor, Zero: c.Zero, Schemas: s, Nodes: c.Nodes, Allocate: c.Allocate})
 	})

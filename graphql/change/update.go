@@ -2,6 +2,7 @@ package change
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -34,7 +35,7 @@ func Update(t *model.Type, block *dql.Block, set, remove map[string]any, now tim
 	p.target = newLookup(block, read)
 	p.lookups = append(p.lookups, p.target)
 	var err error
-	if p.set, err = p.collect(t, set, nil); err != nil {
+	if p.set, err = p.collect(t, maps.Clone(set), nil); err != nil { // keepRemoved changes it
 		return nil, err
 	}
 	p.remove, err = p.collect(t, remove, nil)

@@ -54,7 +54,7 @@ func (c *Compiler) Payload(s request.Selected, t *model.Type, uids []graph.UID) 
 		}
 		p.Roots = append(p.Roots, r)
 	}
-	p.HasRemoteFields = c.hasRemoteFields
+	p.HasRemoteFields, p.HasLambdaFields = c.hasRemoteFields, c.hasLambdaFields
 	return p, nil
 }
 

@@ -111,7 +111,8 @@ func (c *Compiler) field(l *level, t *model.Type, s request.Selected, depth int)
 		}
 		f.Kind = RemoteField
 		c.hasRemoteFields = true
-		for _, used := range f.Custom.HTTP.Uses() {
+		c.hasLambdaFields = c.hasLambdaFields || f.Custom.IsLambda
+		for _, used := range usedBy(f.Custom, t) {
 			switch stored := t.Field(used); {
 			case stored == nil || stored.Target != nil:
 			case stored == t.ID:
@@ -145,6 +146,22 @@ func (c *Compiler) field(l *level, t *model.Type, s request.Selected, depth int)
 	}
 	f.Column = l.value(attr(f.Stored))
 	return f, nil
+}
+
+// usedBy returns the names of the fields of t that a custom field sends. The lambda server receives all scalars and enums.
+func usedBy(custom *model.Custom, t *model.Type) (names []string) {
+	if !custom.IsLambda {
+		return custom.HTTP.Uses()
+	}
+	if t.ID != nil {
+		names = append(names, t.ID.Name)
+	}
+	for _, f := range t.Fields {
+		if !f.IsGeo() {
+			names = append(names, f.Name)
+		}
+	}
+	return names
 }
 
 // edge compiles a field that leads to other nodes.

@@ -15,8 +15,8 @@ type Program struct {
 	// Document contains the blocks of the roots; it has no blocks if the query needs no data.
 	Document *dql.Document
 	Roots    []Root
-	// HasRemoteFields reports whether stored nodes have custom fields.
-	HasRemoteFields bool
+	// HasRemoteFields reports whether stored nodes have custom fields, and HasLambdaFields whether one of them has @lambda.
+	HasRemoteFields, HasLambdaFields bool
 }
 
 // RootKind specifies how the value of a root field follows from the result.

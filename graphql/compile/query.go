@@ -25,7 +25,7 @@ type Compiler struct {
 	visited  int
 	vars     int
 
-	hasRemoteFields bool
+	hasRemoteFields, hasLambdaFields bool
 }
 
 // Guard specifies what a caller may do with the nodes of a type.
@@ -65,7 +65,7 @@ func (c *Compiler) Query() (*Program, error) {
 		}
 		p.Roots = append(p.Roots, r)
 	}
-	p.HasRemoteFields = c.hasRemoteFields
+	p.HasRemoteFields, p.HasLambdaFields = c.hasRemoteFields, c.hasLambdaFields
 	return p, nil
 }
 

@@ -60,7 +60,7 @@ func (b *builder) addType(def *ast.Definition) {
 		for _, f := range def.Fields {
 			c := b.custom(def, f)
 			if c == nil {
-				b.fail(f.Position, "%s.%s needs @custom: all other operations are generated", def.Name, f.Name)
+				b.fail(f.Position, "%s.%s needs @custom or @lambda: all other operations are generated", def.Name, f.Name)
 				continue
 			}
 			if def.Name == "Query" {
@@ -98,8 +98,10 @@ func (b *builder) checkEnum(def *ast.Definition) {
 // connect sets everything of a type except its fields.
 func (b *builder) connect(t *Type) {
 	def := t.Definition
-	if def.Directives.ForName("lambdaOnMutate") != nil {
-		b.fail(def.Position, "type %s: @lambdaOnMutate needs a lambda server, which does not exist: remove it", t.Name)
+	for _, operation := range []string{"add", "update", "delete"} {
+		if on := argument(def.Directives.ForName("lambdaOnMutate"), operation); on != nil && !isFalse(on) {
+			t.Webhooks = append(t.Webhooks, operation)
+		}
 	}
 	t.StoredName = t.Name
 	if name := argument(def.Directives.ForName("dgraph"), "type"); name != nil {
@@ -248,23 +250,23 @@ func (b *builder) addSecret(t *Type) {
 	}
 }
 
-// custom reads @custom. It returns nil for a stored field.
+// custom reads @custom and @lambda. It returns nil for a stored field.
 func (b *builder) custom(parent *ast.Definition, f *ast.FieldDefinition) *Custom {
-	if f.Directives.ForName("lambda") != nil {
-		b.fail(f.Position, "%s.%s: @lambda needs a lambda server, which does not exist: remove it, or use @custom", parent.Name, f.Name)
-		return nil
-	}
 	d := f.Directives.ForName("custom")
-	if d == nil {
+	if !isCustom(f) {
 		return nil
 	}
 	c := &Custom{
 		Name: f.Name, Definition: f, Parent: parent, DQL: textOf(argument(d, "dql")),
-		Subscription: f.Directives.ForName("withSubscription") != nil,
+		Subscription: f.Directives.ForName("withSubscription") != nil, IsLambda: f.Directives.ForName("lambda") != nil,
 	}
 	b.customs[parent.Name+"."+f.Name] = c
 	remote := argument(d, "http")
 	switch {
+	case c.IsLambda:
+		if d != nil {
+			b.fail(d.Position, "%s.%s has @custom and @lambda: keep one", parent.Name, f.Name)
+		}
 	case (remote == nil) == (argument(d, "dql") == nil):
 		b.fail(d.Position, "%s.%s: @custom needs either http or dql", parent.Name, f.Name)
 	case remote == nil:
@@ -284,6 +286,10 @@ func (b *builder) custom(parent *ast.Definition, f *ast.FieldDefinition) *Custom
 		b.checkHTTP(c, textOf(member(remote, "mode")))
 	}
 	return c
+}
+
+func isCustom(f *ast.FieldDefinition) bool {
+	return f.Directives.ForName("custom") != nil || f.Directives.ForName("lambda") != nil
 }
 
 // checkQueryArguments checks the arguments of fields with @custom(dql:), which become variables of the query.

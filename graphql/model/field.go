@@ -120,7 +120,7 @@ func (b *builder) setStored(f *Field, fail failure) {
 		case f.Target != nil:
 			f.Stored = types.UID
 		default:
-			fail("has the type %s, which is not stored: add @custom", f.Type)
+			fail("has the type %s, which is not stored: add @custom or @lambda", f.Type)
 		}
 	}
 	if f.Definition.Directives.ForName("embedding") != nil {

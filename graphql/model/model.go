@@ -52,6 +52,12 @@ func (m *Model) Customs() []*Custom {
 	return list
 }
 
+// NeedsLambda reports whether the schema has @lambda or @lambdaOnMutate.
+func (m *Model) NeedsLambda() bool {
+	return slices.ContainsFunc(m.Customs(), func(c *Custom) bool { return c.IsLambda }) ||
+		slices.ContainsFunc(m.Types, func(t *Type) bool { return len(t.Webhooks) > 0 })
+}
+
 // Type is a type whose nodes are stored, an interface of such types, or a union of them.
 type Type struct {
 	Name       string
@@ -78,6 +84,8 @@ type Type struct {
 	Generate Generate
 	// Rules contains the rules of @auth; nil if there are none.
 	Rules *Rules
+	// Webhooks contains the mutations that @lambdaOnMutate reports: add, update and delete.
+	Webhooks []string
 
 	lacksRef bool
 }
@@ -254,15 +262,16 @@ func (f *Field) IsNumeric() bool {
 // IsGeo reports whether the field contains shapes.
 func (f *Field) IsGeo() bool { return f.Stored == types.Geo }
 
-// Custom is a field whose value comes from a query of the query language or from a remote endpoint.
+// Custom is a field whose value comes from a query of the query language, a remote endpoint or the lambda server.
 type Custom struct {
 	Name       string
 	Definition *ast.FieldDefinition
 	Parent     *ast.Definition
-	// DQL is the text of a query; empty for a remote endpoint.
+	// DQL is the text of a query; empty for other fields.
 	DQL string
-	// HTTP describes a remote endpoint; nil for a query.
+	// HTTP describes a remote endpoint; nil for other fields.
 	HTTP         *HTTP
+	IsLambda     bool
 	Subscription bool
 	// Refusal is the reason why nobody gets the value of the field; nil if there is none.
 	Refusal error

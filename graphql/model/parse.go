@@ -142,6 +142,8 @@ func (b *builder) inherit(doc *ast.SchemaDocument, def *ast.Definition) {
 				missing = append(missing, f)
 			case own.Type.String() != f.Type.String():
 				b.fail(own.Position, "%s.%s must have type %s, as in interface %s", def.Name, f.Name, f.Type, parent.Name)
+			case !isCustom(own):
+				own.Directives = append(own.Directives, f.Directives.ForNames("lambda")...)
 			}
 		}
 		def.Fields = append(missing, def.Fields...)

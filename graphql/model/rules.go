@@ -93,7 +93,7 @@ func canContain(defs ast.DefinitionList, name string, part *ast.Definition, seen
 	seen[name] = true
 	below := slices.Clone(def.Types)
 	for _, f := range def.Fields {
-		if f.Directives.ForName("custom") == nil {
+		if !isCustom(f) {
 			below = append(below, f.Type.Name())
 		}
 	}

@@ -74,15 +74,7 @@ func (c *Client) Fetch(ctx context.Context, custom *model.Custom, secrets map[st
 			content = query(operation, &Call{Selection: calls[0].Selection, Values: map[string]any{variable: list}})
 		}
 		result, err := c.send(ctx, custom, secrets, header, calls[0], content)
-		results, isList := result.([]any)
-		if err == nil && (!isList || len(results) != len(calls)) {
-			err = fmt.Errorf("the endpoint of %s must return a list with %d elements", custom.Name, len(calls))
-		}
-		for i, call := range calls {
-			if call.Err = err; err == nil {
-				call.Result = results[i]
-			}
-		}
+		distribute(custom.Name, calls, result, err)
 		return
 	}
 	if len(calls) > maxCalls {
@@ -100,6 +92,19 @@ func (c *Client) Fetch(ctx context.Context, custom *model.Custom, secrets map[st
 		})
 	}
 	_ = eg.Wait() // each call has its own error
+}
+
+// distribute gives each call its element of the result of a batch for the field called name, or the error of the batch.
+func distribute(name string, calls []*Call, result any, err error) {
+	results, isList := result.([]any)
+	if err == nil && (!isList || len(results) != len(calls)) {
+		err = fmt.Errorf("the endpoint of %s must return a list with %d elements", name, len(calls))
+	}
+	for i, call := range calls {
+		if call.Err = err; err == nil {
+			call.Result = results[i]
+		}
+	}
 }
 
 // send sends one request and returns the value in the response.
@@ -133,22 +138,31 @@ func (c *Client) send(
 		to, from := model.SplitHeader(name)
 		r.Header.Set(to, secrets[from])
 	}
+	status, answer, err := c.exchange(r, custom.Name)
+	if err != nil {
+		return nil, err
+	}
+	return result(custom, status, answer)
+}
+
+// exchange sends a request for the field called name, and returns the status and body of the response.
+func (c *Client) exchange(r *http.Request, name string) (status int, answer []byte, err error) {
 	r.Header.Set("User-Agent", UserAgent)
 	resp, err := c.HTTP.Do(r)
 	if err != nil {
 		if e, ok := errors.AsType[*url.Error](err); ok {
 			err = e.Err // the address may contain secrets
 		}
-		return nil, fmt.Errorf("calling the endpoint of %s failed: %w", custom.Name, err)
+		return 0, nil, fmt.Errorf("calling the endpoint of %s failed: %w", name, err)
 	}
-	answer, err := io.ReadAll(io.LimitReader(resp.Body, maxBytes+1))
+	answer, err = io.ReadAll(io.LimitReader(resp.Body, maxBytes+1))
 	if err := errors.Join(err, resp.Body.Close()); err != nil {
-		return nil, fmt.Errorf("reading the response for %s failed: %w", custom.Name, err)
+		return 0, nil, fmt.Errorf("reading the response for %s failed: %w", name, err)
 	}
 	if len(answer) > maxBytes {
-		return nil, fmt.Errorf("the response for %s is larger than the limit of %d bytes", custom.Name, maxBytes)
+		return 0, nil, fmt.Errorf("the response for %s is larger than the limit of %d bytes", name, maxBytes)
 	}
-	return result(custom, resp.StatusCode, answer)
+	return resp.StatusCode, answer, nil
 }
 
 // Get returns the content of an address.
@@ -179,7 +193,7 @@ func result(custom *model.Custom, status int, answer []byte) (any, error) {
 	d := json.NewDecoder(bytes.NewReader(answer))
 	d.UseNumber()
 	decodeErr := d.Decode(&value)
-	isGraphQL := custom.HTTP.GraphQL != ""
+	isGraphQL := custom.HTTP != nil && custom.HTTP.GraphQL != ""
 	if top, ok := value.(map[string]any); ok && (isGraphQL || status >= http.StatusBadRequest) {
 		if message := errorsIn(top["errors"]); message != "" {
 			return nil, errors.New(message)

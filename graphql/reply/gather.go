@@ -65,7 +65,7 @@ func (c *columns) used(f *compile.Field, uid graph.UID, row int) map[string]any 
 		}
 		data := c.numbered[u.Column]
 		from, to := rowOf(data, row)
-		if !u.List && from < to {
+		if from < to && (!u.List || data.Values[from].Type() == types.Vector) {
 			values[u.Name] = plainValue(data.Values[from])
 		} else if u.List {
 			list := []any{}
@@ -87,6 +87,8 @@ func plainValue(v types.Value) any {
 		return v.Float()
 	case types.Bool:
 		return v.Bool()
+	case types.Vector:
+		return v.Vector()
 	}
 	return v.Text()
 }

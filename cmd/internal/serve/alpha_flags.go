@@ -56,6 +56,8 @@ func (f *AlphaFlags) Add(flags *pflag.FlagSet) {
 		"file with the first password of the user groot; default a random password, written to groot-password in the data directory")
 	flags.StringSliceVar(&c.GraphQL.Hosts, "graphql-host", nil,
 		"host:port that custom GraphQL fields may call; default all hosts without access control, and none with it")
+	flags.Var((*httpURL)(&c.GraphQL.LambdaURL), "lambda-url",
+		"address of the lambda server for GraphQL fields with @lambda, such as http://lambda:8686/graphql-worker")
 	flags.BoolVar(&f.introspection, "graphql-introspection", true, "let GraphQL clients read the schema")
 	flags.BoolVar(&f.extensions, "graphql-extensions", true, "add the number of read uids to GraphQL responses")
 	flags.BoolVar(&f.console, "console", true, "serve the web console at / of the HTTP port")
