@@ -136,22 +136,11 @@ func (r *Rows) inStripe(i int) []graph.UID {
 // language, and for each graph node the length of values to ends. It stops at the first one for which the caller must use List: at the
 // end of a stripe, or because the list has anything but one value of type typ.
 func (r *Rows) AppendValues(i int, typ types.ID, values []types.Value, ends []uint32) ([]types.Value, []uint32) {
-	before := len(ends)
-	for _, uid := range r.inStripe(i) {
-		row := int(uid % cache.StripeRows)
-		payload, ok := r.current.lists.Payload(row)
-		if !ok || r.elsewhere.Has(row) || payload != nil && payload[0] != byte(typ) {
-			break
-		}
-		if payload != nil {
-			v, err := types.View(typ, payload[1:])
-			if err != nil {
-				break // List.Value reports it
-			}
-			values = append(values, v)
-		}
-		ends = append(ends, uint32(len(values)))
+	nodes, before := r.inStripe(i), len(ends)
+	if len(nodes) == 0 {
+		return values, ends
 	}
+	values, ends = r.current.lists.AppendValues(nodes, &r.elsewhere, typ, values, ends)
 	r.countReads(len(ends) - before)
 	return values, ends
 }

@@ -44,6 +44,8 @@ func randomRows(rnd *rand.Rand, name string, nodes []graph.UID, n int) string {
 			for i := 300 * (rnd.IntN(200) / 199); i > 0; i-- {
 				lines = append(lines, fmt.Sprintf("set %d %d", node, 100_000+i))
 			}
+		case name == "n":
+			object = fmt.Sprint(int64(rnd.Uint64()) >> rnd.IntN(64))
 		case name == "name":
 			object = strings.Repeat("x", 1+5000*(rnd.IntN(50)/49)) + object + []string{"", "", "@de"}[rnd.IntN(3)]
 		}
@@ -111,12 +113,14 @@ func checkShortcuts(t *testing.T, rows *posting.Rows, i int, l posting.List) {
 	if rows.EachUIDs(i, func(uids []graph.UID) { targets = append(targets, uids) }) > 0 && !slices.Equal(targets[0], l.UIDs().Slice()) {
 		t.Fatalf("row %d has the targets %v, want %v", i, targets[0], l.UIDs().Slice())
 	}
-	values, ends := rows.AppendValues(i, types.Int, nil, nil)
-	if len(ends) == 0 {
-		return
-	}
-	if want, _, _ := l.Value(""); int(ends[0]) != l.Len() || ends[0] == 1 && !types.Equal(values[0], want) {
-		t.Fatalf("row %d has %d values, want %s", i, ends[0], want.Text())
+	for _, typ := range []types.ID{types.Int, types.String} {
+		values, ends := rows.AppendValues(i, typ, nil, nil)
+		if len(ends) == 0 {
+			continue
+		}
+		if want, _, _ := l.Value(""); int(ends[0]) != l.Len() || ends[0] == 1 && !types.Equal(values[0], want) {
+			t.Fatalf("row %d has %d values, want %s", i, ends[0], want.Text())
+		}
 	}
 }
 

@@ -198,6 +198,9 @@ func (w *valueRows) addRow(l posting.List) error {
 func (w *valueRows) addPlain(dense *posting.Rows, i int) {
 	before := len(w.res.Values)
 	w.res.Values, w.res.Offsets = dense.AppendValues(i, w.p.Type, w.res.Values, w.res.Offsets)
+	if w.p.Type == types.Int || w.p.Type == types.Float { // they refer to no other memory
+		return
+	}
 	for j := before; j < len(w.res.Values); j++ {
 		w.bytes += w.res.Values[j].HeapBytes()
 	}

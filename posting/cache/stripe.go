@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting/mvcc"
 	"dragg/posting/record"
 )
@@ -76,10 +77,81 @@ func (s *Stripe) List(row int) List {
 	return List{packed: b, form: form}
 }
 
-// Payload is a shortcut for List. ok reports that the list is empty, or has only the element 0 with this payload.
-func (s *Stripe) Payload(row int) (payload []byte, ok bool) {
-	b, form := s.row(row)
-	return b, b == nil || form == formPayload
+// AppendValues is a shortcut for List. For each of nodes, which must belong to the stripe, it appends the value to values, if there is
+// one, and the length of values to ends. It stops at the first row that is in skip, or has anything but one value of type typ without a
+// language.
+func (s *Stripe) AppendValues(
+	nodes []graph.UID, skip *RowSet, typ types.ID, values []types.Value, ends []uint32,
+) ([]types.Value, []uint32) {
+	if first, ok := s.findRun(nodes, skip); ok && (typ == types.Int || typ == types.String) {
+		before := len(values)
+		values = slices.Grow(values, len(nodes))
+		n := s.decodeRun(first, typ, values[before:before+len(nodes)])
+		for i := range n {
+			ends = append(ends, uint32(before+i+1))
+		}
+		nodes, values = nodes[n:], values[:before+n]
+	}
+	for _, uid := range nodes {
+		row := int(uid % StripeRows)
+		b, form := s.row(row)
+		if skip.Has(row) || b != nil && (form != formPayload || b[0] != byte(typ)) {
+			break
+		}
+		if b != nil {
+			v, err := types.View(typ, b[1:])
+			if err != nil {
+				break // the list reports it
+			}
+			values = append(values, v)
+		}
+		ends = append(ends, uint32(len(values)))
+	}
+	return values, ends
+}
+
+// findRun reports whether the lists of nodes follow one another in the stripe, and none is in skip. This is the usual case in a scan of
+// a type whose nodes all have the predicate. first is the index of the first list in ends.
+func (s *Stripe) findRun(nodes []graph.UID, skip *RowSet) (first int, ok bool) {
+	if len(nodes) == 0 {
+		return 0, false
+	}
+	first = s.rank(int(nodes[0] % StripeRows))
+	if s.rank(int(nodes[len(nodes)-1]%StripeRows)) != first+len(nodes)-1 {
+		return 0, false
+	}
+	var usable RowSet
+	for i := range usable {
+		usable[i] = s.rows[i] &^ skip[i]
+	}
+	for _, uid := range nodes {
+		if !usable.Has(int(uid % StripeRows)) {
+			return 0, false
+		}
+	}
+	return first, true
+}
+
+// decodeRun fills values from the lists that begin at the index first of ends, as long as these are single values of type typ, which is
+// Int or String. It returns their number. Scans spend most of their time here, so it decodes like types.View, but without a call.
+func (s *Stripe) decodeRun(first int, typ types.ID, values []types.Value) int {
+	data, from := s.data, s.endBefore(first)
+	for i, end := range s.ends[first:][:len(values)] {
+		if listForm(end&(1<<formBits-1)) != formPayload || data[from] != byte(typ) {
+			return i
+		}
+		b := data[from+1 : end>>formBits]
+		if from = int(end >> formBits); typ == types.String {
+			values[i] = types.OfString(unsafe.String(unsafe.SliceData(b), len(b)))
+			continue
+		}
+		x, n := binary.Uvarint(b)
+		if n <= 0 || n != len(b) {
+			return i
+		}
+		values[i] = types.OfInt(int64(x>>1) ^ -int64(x&1))
+	}
+	return len(values)
 }
 
 // IDs is a shortcut for List. ok reports that the list has these elements, and no payloads.
@@ -93,19 +165,29 @@ func (s *Stripe) IDs(row int) (ids []graph.UID, ok bool) {
 
 // row returns the bytes of a list, or nil if it is empty.
 func (s *Stripe) row(row int) ([]byte, listForm) {
-	word, bit := uint(row)/64, uint64(1)<<(uint(row)%64)
-	if s.rows[word]&bit == 0 {
+	if !s.rows.Has(row) {
 		return nil, formPacked
 	}
-	i, from := int(s.before[word])+bits.OnesCount64(s.rows[word]&(bit-1)), 0
-	if i > 0 {
-		from = int(s.ends[i-1] >> formBits)
-	}
-	to, form := int(s.ends[i]>>formBits), listForm(s.ends[i]&(1<<formBits-1))
+	i := s.rank(row)
+	from, to, form := s.endBefore(i), int(s.ends[i]>>formBits), listForm(s.ends[i]&(1<<formBits-1))
 	if form != formPayload {
 		from = align(from)
 	}
 	return s.data[from:to:to], form
+}
+
+// rank returns the number of lists before a row, which is the index of its own list in ends.
+func (s *Stripe) rank(row int) int {
+	word := uint(row) / 64
+	return int(s.before[word]) + bits.OnesCount64(s.rows[word]&(1<<(uint(row)%64)-1))
+}
+
+// endBefore returns the end in data of the list before the one with the index i in ends.
+func (s *Stripe) endBefore(i int) int {
+	if i == 0 {
+		return 0
+	}
+	return int(s.ends[i-1] >> formBits)
 }
 
 // StripeBuilder builds one Stripe after the other. The zero StripeBuilder is ready to use.
