@@ -4,9 +4,11 @@ GO ?= go
 TOOL := $(GO) tool -modfile=tools/go.mod
 DATA ?= ./data
 OLD ?=
+PEOPLE ?= 500000
 
 .DEFAULT_GOAL := help
-.PHONY: help build install run bench compare proto proto-check dist docs commands openapi manifests console console-lib console-check clean
+.PHONY: help build install run bench beside compare proto proto-check dist docs commands openapi manifests
+.PHONY: console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk
 
@@ -25,6 +27,11 @@ run: build ## start a database in ./data with the film example, and stay up unti
 
 bench: build ## run the commands of docs/benchmarks.md
 	grep '^go test' docs/benchmarks.md | xargs -d '\n' -n 1 -t bash -c
+
+beside: build ## speed next to Neo4j, FalkorDB and Ladybug, PEOPLE=500000; KEEP=dir keeps the loaded databases
+	tools/install-servers --counterparts
+	$(GO) test -tags systest -timeout 2h -run '^$$' -bench Beside -benchtime 1x ./systest/beside \
+	  -args -people $(PEOPLE) -keep "$(abspath $(KEEP))"
 
 compare: build ## speed and memory relative to an older program, OLD=dragg
 	$(GO) test -tags systest -timeout 30m -run '^$$' -bench Compare -benchtime 1x ./systest/bench -args -old "$(abspath $(OLD))" -people 20000
