@@ -18,7 +18,8 @@ import (
 
 // API is the API of an uploaded schema. It is safe for concurrent use.
 type API struct {
-	Model  *model.Model
+	Model *model.Model
+	// Schema is the schema that introspection shows. Requests may also use the additions that it hides.
 	Schema *ast.Schema
 	parser *request.Parser
 	rules  *authorize.Rules // nil if the schema limits nobody
@@ -40,6 +41,11 @@ func load(m *model.Model, errs gqlerror.List) (*API, gqlerror.List) {
 		return nil, ErrorsOf(err)
 	}
 	a := &API{Model: m, Schema: s, parser: &request.Parser{Schema: s, Limits: request.DefaultLimits()}}
+	if !m.Settings.ShowsAdditions {
+		if a.Schema, err = (generate.Options{HideAdditions: true}).Schema(m); err != nil {
+			return nil, ErrorsOf(err)
+		}
+	}
 	if hasExternalIDs(m) {
 		if s, err = (generate.Options{TextIDs: true}).Schema(m); err != nil {
 			return nil, ErrorsOf(err)

@@ -121,7 +121,7 @@ func (x *execution) root(r *compile.Root, blocks []output.Block) bool {
 		if x.session.HideSchema {
 			return x.writer.Failed(r.Key, r.Field, errHidden)
 		}
-		return x.writer.Tree(r.Selected, Introspect(x.operation, r.Field))
+		return x.writer.Tree(r.Selected, introspect(x.Schema, x.operation, r.Field))
 	case compile.Service:
 		return x.writer.Tree(r.Selected, reply.Map{"sdl": generate.ServiceSDL(x.Model, x.Schema)})
 	case compile.Remote:
@@ -138,8 +138,10 @@ func (x *execution) root(r *compile.Root, blocks []output.Block) bool {
 }
 
 // Introspect returns the value of __schema or __type.
-func Introspect(op *request.Operation, f *ast.Field) any {
-	about := generate.Introspection{Schema: op.Schema}
+func Introspect(op *request.Operation, f *ast.Field) any { return introspect(op.Schema, op, f) }
+
+func introspect(shown *ast.Schema, op *request.Operation, f *ast.Field) any {
+	about := generate.Introspection{Schema: shown}
 	if f.Name == "__schema" {
 		return about.Describe()
 	}

@@ -139,10 +139,13 @@ func (m *mutate) find(c *change.Change, more *dql.Document) error {
 	})
 }
 
+func (m *mutate) options() change.Options {
+	return change.Options{Upsert: m.args["upsert"] == true, UpdateNested: m.args["updateNested"] == true, Now: time.Now()}
+}
+
 func (m *mutate) add() error {
-	upsert, _ := m.args["upsert"].(bool)
 	input, _ := m.args["input"].([]any)
-	c, err := change.Add(m.t, input, upsert, time.Now())
+	c, err := m.options().Add(m.t, input)
 	if err != nil {
 		return err
 	}
@@ -165,7 +168,7 @@ func (m *mutate) update() error {
 	}
 	set, _ := input["set"].(map[string]any)
 	remove, _ := input["remove"].(map[string]any)
-	p, err := change.Update(m.t, block, set, remove, time.Now())
+	p, err := m.options().Update(m.t, block, set, remove)
 	if err != nil {
 		return err
 	}
@@ -190,6 +193,12 @@ func (m *mutate) finish(step mutation.Step, c *change.Change, given map[string]a
 	}
 	if err := m.checkReached(c); err != nil {
 		return err
+	}
+	for _, t := range c.Ignored() {
+		warning := fmt.Sprintf("the fields of an existing nested %s were ignored: set them with the argument updateNested: true", t.Name)
+		if !slices.Contains(m.response.Warnings, warning) {
+			m.response.Warnings = append(m.response.Warnings, warning)
+		}
 	}
 	single := !p.HasNodes() && !m.isLimited(c.New)
 	var uids map[string]graph.UID

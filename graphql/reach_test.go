@@ -14,7 +14,7 @@ import (
 
 // The filter of a mutation is refused exactly if a missing part widens it.
 func TestLostConditions(t *testing.T) {
-	a, errs := Load(`type T { id: ID!  s: String @search(by: [exact])  b: Boolean @search  at: Point @search }`)
+	a, errs := Load(`type T { id: ID!  s: String @search(by: [exact])  b: Boolean @search  at: Point @search  next: T  some: U } union U = T`)
 	if errs != nil {
 		t.Fatal(errs)
 	}
@@ -52,6 +52,14 @@ func TestLostConditions(t *testing.T) {
 		{"NearFilter", `{b: true, at: {near: $v}}`, `{}`, false},
 		{"TFilter", `{b: true, not: $v}`, `{}`, false},
 		{"TFilter", `{b: true, and: [$v]}`, `{"v": null}`, false},
+		{"", `{next: {next: {b: true}}}`, `{}`, true},
+		{"", `{b: true, next: {}}`, `{}`, false},
+		{"", `{b: true, next: {b: true, next: {s: {}}}}`, `{}`, false},
+		{"", `{not: {next: {id: ["x"]}}}`, `{}`, false},
+		{"", `{some: {memberTypes: [T]}}`, `{}`, true},
+		{"", `{b: true, some: {tFilter: {}}}`, `{}`, false},
+		{"String", `{b: true, some: {tFilter: {s: {eq: $v}}}}`, `{}`, false},
+		{"TFilter", `{b: true, next: $v}`, `{}`, false},
 		{"TFilter!", `$v`, `{"v": {}}`, true},
 		{"TFilter!", `$v`, `{"v": {"b": true, "s": {}}}`, false},
 	} {

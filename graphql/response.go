@@ -14,9 +14,11 @@ type Response struct {
 	Errors gqlerror.List
 	// TouchedUIDs is the number of uids that the operation has read.
 	TouchedUIDs uint64
+	// Warnings describes the parts of the request that had no effect.
+	Warnings []string
 	// MaxAgeSeconds is the time for which caches may keep the response; 0 for none.
 	MaxAgeSeconds int64
-	// HideExtensions omits TouchedUIDs from the JSON object.
+	// HideExtensions omits TouchedUIDs and Warnings from the JSON object.
 	HideExtensions bool
 }
 
@@ -39,10 +41,18 @@ func (r *Response) AppendJSON(dst []byte) ([]byte, error) {
 	if len(r.Data) > 0 {
 		dst = append(append(dst, `"data":`...), r.Data...)
 	}
-	if len(r.Data) > 0 && !r.HideExtensions {
-		dst = append(strconv.AppendUint(append(dst, `,"extensions":{"touched_uids":`...), r.TouchedUIDs, 10), '}')
+	if len(r.Data) == 0 || r.HideExtensions {
+		return append(dst, '}'), nil
 	}
-	return append(dst, '}'), nil
+	dst = strconv.AppendUint(append(dst, `,"extensions":{"touched_uids":`...), r.TouchedUIDs, 10)
+	if len(r.Warnings) > 0 {
+		warnings, err := json.Marshal(r.Warnings)
+		if err != nil {
+			return nil, err
+		}
+		dst = append(append(dst, `,"warnings":`...), warnings...)
+	}
+	return append(dst, "}}"...), nil
 }
 
 // MarshalJSON implements json.Marshaler.

@@ -107,7 +107,7 @@ func (g *graphModel) change() string {
 			return "{ __typename }"
 		}
 		g.nodes[n.name] = n
-		return fmt.Sprintf("mutation { add%s(input: [{name: %q%s}]) { numUids } }", typeName, n.name, g.set(n))
+		return fmt.Sprintf("mutation { add%s(input: [{name: %q%s}], updateNested: true) { numUids } }", typeName, n.name, g.set(n))
 	}
 	if kind == 4 {
 		for _, f := range edgeFields[typeName] {
@@ -129,7 +129,8 @@ func (g *graphModel) change() string {
 		}
 		return fmt.Sprintf("mutation { update%s(input: {filter: {name: {eq: %q}}, remove: {%s: {name: %q}}}) { numUids } }", typeName, n.name, f.name, to.name)
 	}
-	return fmt.Sprintf("mutation { update%s(input: {filter: {name: {eq: %q}}, set: {%s}}) { numUids } }", typeName, n.name, strings.TrimPrefix(g.set(n), ", "))
+	return fmt.Sprintf("mutation { update%s(input: {filter: {name: {eq: %q}}, set: {%s}}, updateNested: true) { numUids } }",
+		typeName, n.name, strings.TrimPrefix(g.set(n), ", "))
 }
 
 // set changes random fields of a node and returns them as fields of an input.
@@ -148,14 +149,24 @@ func (g *graphModel) set(n *modelNode) string {
 	f := edgeFields[n.typeName][g.r.IntN(len(edgeFields[n.typeName]))]
 	if to := g.any(f.target); to != nil && to != n && g.r.IntN(3) > 0 {
 		g.link(n, f.name, to, f.inverse)
-		out += fmt.Sprintf(", %s: {name: %q}", f.name, to.name)
+		nested := ""
+		if size := g.r.IntN(10); size < 5 {
+			to.size, nested = &size, fmt.Sprintf(", size: %d", size)
+		}
+		out += fmt.Sprintf(", %s: {name: %q%s}", f.name, to.name, nested)
 	}
 	return out
 }
 
 // condition returns a random filter, and a function that reports whether a node matches it.
-func (g *graphModel) condition(depth int) (string, func(*modelNode) bool) {
-	switch kind := g.r.IntN(10); {
+func (g *graphModel) condition(typeName string, depth int) (string, func(*modelNode) bool) {
+	switch kind := g.r.IntN(13); {
+	case kind >= 10 && depth > 0:
+		f := edgeFields[typeName][g.r.IntN(len(edgeFields[typeName]))]
+		below, matches := g.condition(f.target, depth-1)
+		return fmt.Sprintf("%s: {%s}", f.name, below), func(n *modelNode) bool {
+			return slices.ContainsFunc(n.edges[f.name], func(name string) bool { return matches(g.nodes[name]) })
+		}
 	case kind < 3:
 		size := g.r.IntN(5)
 		return fmt.Sprintf("size: {ge: %d}", size), func(n *modelNode) bool { return n.size != nil && *n.size >= size }
@@ -168,8 +179,8 @@ func (g *graphModel) condition(depth int) (string, func(*modelNode) bool) {
 	case depth == 0:
 		return `note: {in: ["big", "a"]}`, func(n *modelNode) bool { return n.note != nil && (*n.note == "big" || *n.note == "a") }
 	}
-	a, matchesA := g.condition(depth - 1)
-	b, matchesB := g.condition(depth - 1)
+	a, matchesA := g.condition(typeName, depth-1)
+	b, matchesB := g.condition(typeName, depth-1)
 	switch g.r.IntN(3) {
 	case 0:
 		return fmt.Sprintf("not: {%s}", a), func(n *modelNode) bool { return !matchesA(n) }
@@ -180,8 +191,8 @@ func (g *graphModel) condition(depth int) (string, func(*modelNode) bool) {
 }
 
 // list returns random arguments of a list field, and the elements of nodes that they select, in the order of the response.
-func (g *graphModel) list(nodes []*modelNode) (string, []*modelNode) {
-	text, matches := g.condition(2)
+func (g *graphModel) list(typeName string, nodes []*modelNode) (string, []*modelNode) {
+	text, matches := g.condition(typeName, 3)
 	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n *modelNode) bool { return !matches(n) })
 	desc := g.r.IntN(2) == 0
 	slices.SortFunc(nodes, func(a, b *modelNode) int {
@@ -233,10 +244,10 @@ func (g *graphModel) selection(typeName string, depth int) (string, func(*modelN
 			continue
 		}
 		seed := g.r.Uint64()
-		args, _ := (&graphModel{g.nodes, rand.New(rand.NewPCG(seed, 0))}).list(nil)
+		args, _ := (&graphModel{g.nodes, rand.New(rand.NewPCG(seed, 0))}).list(f.target, nil)
 		text += fmt.Sprintf(" %s%s { %s } %sAggregate { count sizeSum }", f.name, args, below, f.name)
 		parts = append(parts, part{f.name, func(n *modelNode) any {
-			_, nodes := (&graphModel{g.nodes, rand.New(rand.NewPCG(seed, 0))}).list(targets(n)) // the same arguments for each node
+			_, nodes := (&graphModel{g.nodes, rand.New(rand.NewPCG(seed, 0))}).list(f.target, targets(n)) // the same arguments for each node
 			list := []any{}
 			for _, to := range nodes {
 				list = append(list, valueBelow(to))
@@ -315,7 +326,7 @@ func TestGraphQLRandom(t *testing.T) {
 				all = append(all, n)
 			}
 		}
-		args, nodes := g.list(all)
+		args, nodes := g.list(typeName, all)
 		fields, value := g.selection(typeName, 3)
 		want := []any{}
 		for _, n := range nodes {

@@ -19,7 +19,7 @@ func (c *Change) resolveInput(n *node) error {
 	if err != nil {
 		return err
 	}
-	if s != nil && !c.upsert {
+	if s != nil && !c.options.Upsert {
 		x := n.xids[0]
 		for _, x = range n.xids {
 			if len(c.find(x)) > 0 {
@@ -82,7 +82,7 @@ func (c *Change) register(n *node) error {
 		c.references = append(c.references, n)
 		return nil
 	}
-	for _, x := range n.xids {
+	for _, x := range n.allXIDs() {
 		switch other := c.xids[x]; {
 		case other == nil || other.isSame(n):
 			c.xids[x] = n
@@ -94,6 +94,20 @@ func (c *Change) register(n *node) error {
 		}
 	}
 	return nil
+}
+
+// allXIDs returns the identifiers of an object. If it names an existing node by an interface, they also apply within the node's own type.
+func (n *node) allXIDs() []xid {
+	all := slices.Clip(n.xids)
+	for _, t := range n.t.Objects {
+		if t == n.t || n.stored == nil || !n.stored.is(t) {
+			continue
+		}
+		for _, x := range n.xids {
+			all = append(all, xid{xidSet{x.field, t}, x.text})
+		}
+	}
+	return all
 }
 
 // repeats reports whether n describes a new node like another object. At the top of an input, each object must be a node of its own.
@@ -139,7 +153,7 @@ func errSeveralNodes(t *model.Type) error {
 
 // describes reports whether an object of an input is at the top, or contains more than the identifiers of a node.
 func (n *node) describes() bool {
-	if n.isRoot {
+	if n.isRoot || n.isUpdated {
 		return true
 	}
 	for name, v := range n.in {
@@ -150,7 +164,7 @@ func (n *node) describes() bool {
 	return false
 }
 
-// resolveBelow determines which nodes below n exist. Nodes below an existing one are ignored.
+// resolveBelow determines which nodes below n exist.
 func (c *Change) resolveBelow(n *node) error {
 	for _, f := range n.t.Fields {
 		for _, child := range n.edges[f] {
@@ -159,6 +173,9 @@ func (c *Change) resolveBelow(n *node) error {
 				return err
 			}
 			if child.stored = s; s != nil {
+				if err := c.resolveNested(child); err != nil {
+					return err
+				}
 				continue
 			}
 			if child.t.IsInterface() {
@@ -220,8 +237,10 @@ func (c *Change) writeNew(n *node) error {
 func (c *Change) writeField(n *node, subject nquad.Node, f *model.Field) error {
 	v, given := n.in[f.Name]
 	switch {
+	case n.hasFacetsOf(f, nil):
+		return c.writeWithFacets(subject, nil, n, f)
 	case v == nil && !given && f.DefaultAdd != nil:
-		value, err := defaultOf(f, *f.DefaultAdd, c.now)
+		value, err := defaultOf(f, *f.DefaultAdd, c.options.Now)
 		c.set(subject, f, value)
 		return err
 	case v == nil && f.Required && !n.hasInverse(f):
@@ -244,13 +263,17 @@ func (n *node) hasInverse(f *model.Field) bool { return n.from != nil && n.from.
 // linkAll adds edges from a node to the nodes of an input. s is the node if it exists.
 func (c *Change) linkAll(subject nquad.Node, s *stored, f *model.Field, list []*node) error {
 	for _, child := range list {
-		if err := c.link(subject, s, f, c.nodeOf(child), child.target()); err != nil {
-			return err
+		err := c.link(subject, s, f, child)
+		switch {
+		case err != nil:
+		case child.isNew:
+			err = c.writeNew(child)
+		case child.isUpdated && !child.isWritten:
+			child.isWritten = true
+			err = c.writeSet(child.stored, child, nil)
 		}
-		if child.isNew {
-			if err := c.writeNew(child); err != nil {
-				return err
-			}
+		if err != nil {
+			return err
 		}
 	}
 	return nil
@@ -265,10 +288,11 @@ func (n *node) target() *stored {
 }
 
 // link adds an edge and its inverse. If the field or its inverse can have only one edge, link also removes the old edge and its
-// inverse. from and to are nil for new nodes.
-func (c *Change) link(subject nquad.Node, from *stored, f *model.Field, object nquad.Node, to *stored) error {
-	inverse := f.Inverse
-	if err := cmp.Or(c.addPartner(subject, f, object), c.addPartner(object, inverse, subject)); err != nil {
+// inverse. from is nil for a new node.
+func (c *Change) link(subject nquad.Node, from *stored, f *model.Field, child *node) error {
+	object, to, inverse := c.nodeOf(child), child.target(), f.Inverse
+	facets, err := c.edgeFacets(edgeKey{subject, object, f.Predicate}, from, f, child)
+	if err := cmp.Or(err, c.addPartner(subject, f, object), c.addPartner(object, inverse, subject)); err != nil {
 		return err
 	}
 	if from != nil && isPartner(f) {
@@ -286,10 +310,10 @@ func (c *Change) link(subject nquad.Node, from *stored, f *model.Field, object n
 		}
 	}
 	c.clearList(from, f)
-	c.setEdge(subject, f, object)
+	c.setEdge(subject, f, object, facets)
 	if inverse != nil {
 		c.clearList(to, inverse)
-		c.setEdge(object, inverse, subject)
+		c.setEdge(object, inverse, subject, facets)
 	}
 	return nil
 }

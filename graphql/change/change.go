@@ -24,7 +24,7 @@ type Change struct {
 	New []NewNode
 
 	t       *model.Type
-	now     time.Time
+	options Options
 	step    mutation.Step
 	lookups []*lookup
 	byUID   *lookup
@@ -45,11 +45,24 @@ type Change struct {
 	replaced []edgeStart
 	// ends contains the existing nodes whose edges change.
 	ends []edgeEnd
+	// nested contains the objects below others that name an existing node, and contain other fields.
+	nested []*node
+	// facets contains the facets of the edges that the change sets.
+	facets map[edgeKey][]graph.Facet
 
-	inputs []*node // of an Add
-	upsert bool
+	inputs []*node      // of an Add
 	roots  []nquad.Node // nodes that the payload shows
 	target *lookup      // the nodes of an Update or Delete
+}
+
+// Options contains the arguments of a mutation that specify the meaning of its input.
+type Options struct {
+	// Upsert changes the nodes at the top of an Add if they exist.
+	Upsert bool
+	// UpdateNested sets the fields of existing nodes below the top. Otherwise, these nodes only get an edge.
+	UpdateNested bool
+	// Now is the value of the default $now.
+	Now time.Time
 }
 
 // NewNode is a new node.
@@ -86,31 +99,30 @@ type node struct {
 	edges map[*model.Field][]*node
 	// from is the field that leads to the node; nil at the top. The input needs no value for the inverse of this field.
 	from *model.Field
+	// facets contains the facets of the edge to the node, by the names of their fields. in lacks them.
+	facets map[string]any
 
 	isRoot    bool
 	isNew     bool
+	isUpdated bool // of an existing node below the top
 	isWritten bool
 	same      *node // the object with the other fields of the node, if this one repeats it or has only its identifiers
 	stored    *stored
 	name      string // of the blank node
 }
 
-func newChange(t *model.Type, now time.Time) *Change {
+func newChange(t *model.Type, o Options) *Change {
 	return &Change{
-		t: t, now: now, byXID: map[xidSet]*lookup{}, found: map[graph.UID]*stored{}, xids: map[xid]*node{}, texts: map[xidSet]map[string]bool{},
-		partners: map[edgeStart]nquad.Node{}, given: map[string]bool{},
+		t: t, options: o, byXID: map[xidSet]*lookup{}, found: map[graph.UID]*stored{}, xids: map[xid]*node{},
+		texts: map[xidSet]map[string]bool{}, partners: map[edgeStart]nquad.Node{}, given: map[string]bool{}, facets: map[edgeKey][]graph.Facet{},
 	}
 }
 
-// Add returns the change that adds the nodes of an input. With upsert, nodes that exist are changed.
-func Add(t *model.Type, input []any, upsert bool, now time.Time) (*Change, error) {
-	c := newChange(t, now)
-	c.upsert = upsert
-	for _, x := range input {
-		in, _ := x.(map[string]any)
-		for name := range in {
-			c.given[name] = upsert
-		}
+// Add returns the change that adds the nodes of an input.
+func (o Options) Add(t *model.Type, input []any) (*Change, error) {
+	c := newChange(t, o)
+	if o.Upsert || o.UpdateNested {
+		c.markGiven(input)
 	}
 	for _, x := range input {
 		in, _ := x.(map[string]any)
@@ -124,15 +136,35 @@ func Add(t *model.Type, input []any, upsert bool, now time.Time) (*Change, error
 	return c, nil
 }
 
+// markGiven adds the names in an input to given.
+func (c *Change) markGiven(input any) {
+	switch input := input.(type) {
+	case []any:
+		for _, x := range input {
+			c.markGiven(x)
+		}
+	case map[string]any:
+		for name, below := range input {
+			c.given[name] = true
+			if c.options.UpdateNested {
+				c.markGiven(below)
+			}
+		}
+	}
+}
+
 // collect returns the tree of an input, and records the identifiers to look up.
 func (c *Change) collect(t *model.Type, in map[string]any, from *model.Field) (*node, error) {
 	if t.IsUnion() {
 		return c.collectMember(t, in, from)
 	}
 	n := &node{t: t, in: in, from: from, edges: map[*model.Field][]*node{}}
+	n.separateFacets()
 	if t.ID != nil {
 		if n.uid, _ = in[t.ID.Name].(string); n.uid != "" {
-			return n, c.lookUpUID(t, n.uid)
+			if err := c.lookUpUID(t, n.uid); err != nil || !c.options.UpdateNested {
+				return n, err
+			}
 		}
 	}
 	for _, f := range t.XIDs() {
@@ -189,7 +221,9 @@ func (c *Change) lookUp(t *model.Type, f *model.Field, text string) xid {
 		set.scope = f.Owner
 	}
 	if c.byXID[set] == nil {
-		condition := func(o *model.Field) bool { return isPartner(o) || o == f || t == c.t && c.replaces(o) }
+		condition := func(o *model.Field) bool {
+			return isPartner(o) || o == f || (t == c.t || c.options.UpdateNested) && c.needsOld(o)
+		}
 		l := newLookup(&dql.Block{
 			Func:   &dql.Func{Name: "eq", Subject: dql.OnPredicate, Attr: attrOf(f)},
 			Filter: &dql.Filter{Op: dql.FilterFunc, Func: typeFunction(set.scope)},
@@ -221,7 +255,7 @@ func (c *Change) lookUpUID(t *model.Type, text string) error {
 		c.lookups = append(c.lookups, c.byUID)
 	}
 	c.byUID.block.Func.Args = append(c.byUID.block.Func.Args, dql.Arg{Kind: dql.UIDArg, UID: graph.UID(uid)})
-	for _, f := range fieldsWhere(t, isPartner) {
+	for _, f := range fieldsWhere(t, func(f *model.Field) bool { return isPartner(f) || c.options.UpdateNested && c.needsOld(f) }) {
 		if !slices.Contains(c.byUID.fields, f) {
 			l := newLookup(c.byUID.block, append(c.byUID.fields, f))
 			c.byUID.fields = l.fields
@@ -291,12 +325,19 @@ func (c *Change) Payload(uids map[string]graph.UID) []graph.UID {
 	return list
 }
 
-// Changed returns the existing nodes that an Add with upsert changes.
+// Changed returns the existing nodes that the input names and changes: those of an upsert, and nested ones.
 func (c *Change) Changed() map[*model.Type][]graph.UID {
 	nodes := map[*model.Type][]graph.UID{}
 	for _, n := range c.inputs {
 		if n.stored != nil {
 			nodes[n.t] = append(nodes[n.t], n.stored.uid)
+		}
+	}
+	for _, n := range c.nested {
+		for _, t := range n.t.Objects { // the rules of an interface are not all rules of its nodes
+			if n.isUpdated && n.isWritten && n.stored.is(t) {
+				nodes[t] = append(nodes[t], n.stored.uid)
+			}
 		}
 	}
 	for t, uids := range nodes { // several inputs can name the same node
@@ -307,12 +348,18 @@ func (c *Change) Changed() map[*model.Type][]graph.UID {
 }
 
 // set adds a statement that sets a value.
-func (c *Change) set(subject nquad.Node, f *model.Field, v types.Value) {
-	c.step.Set = append(c.step.Set, nquad.Quad{Subject: subject, Predicate: f.Predicate, Value: v, Lang: langOf(f)})
+func (c *Change) set(subject nquad.Node, f *model.Field, v types.Value, facets ...graph.Facet) {
+	c.step.Set = append(c.step.Set, nquad.Quad{Subject: subject, Predicate: f.Predicate, Value: v, Lang: langOf(f), Facets: facets})
 }
 
 func (c *Change) delete(subject nquad.Node, f *model.Field, v types.Value) {
 	c.step.Delete = append(c.step.Delete, nquad.Quad{Subject: subject, Predicate: f.Predicate, Value: v, Lang: langOf(f)})
+}
+
+// needsOld reports whether the change needs the old content of a field to set it on an existing node.
+func (c *Change) needsOld(f *model.Field) bool {
+	isGiven := func(facet *model.Facet) bool { return c.given[f.Name] || c.given[facet.Name] && facet.Of != nil }
+	return c.replaces(f) || slices.ContainsFunc(facetsOf(f), isGiven)
 }
 
 // replaces reports whether the change sets a single value or edge of existing nodes whose predicate may be a list. It is a list if
@@ -343,9 +390,12 @@ func langOf(f *model.Field) string {
 	return ""
 }
 
-func (c *Change) setEdge(subject nquad.Node, f *model.Field, object nquad.Node) {
+func (c *Change) setEdge(subject nquad.Node, f *model.Field, object nquad.Node, facets []graph.Facet) {
 	c.noteEnds(subject, f, object)
-	c.step.Set = append(c.step.Set, nquad.Quad{Subject: subject, Predicate: f.Predicate, Object: object})
+	if len(facetsOf(f)) > 0 {
+		c.facets[edgeKey{subject, object, f.Predicate}] = facets
+	}
+	c.step.Set = append(c.step.Set, nquad.Quad{Subject: subject, Predicate: f.Predicate, Object: object, Facets: facets})
 }
 
 func (c *Change) deleteEdge(subject nquad.Node, f *model.Field, object nquad.Node) {

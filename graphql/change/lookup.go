@@ -22,6 +22,8 @@ type stored struct {
 	values map[*model.Field][]types.Value
 	// lists contains the fields with a single value whose predicate is a list.
 	lists map[*model.Field]bool
+	// facets contains the facets of the edges and values that a lookup has read.
+	facets map[facetHolder][]graph.Facet
 }
 
 // is reports whether the node has the type t.
@@ -59,6 +61,9 @@ func newLookup(block *dql.Block, fields []*model.Field) *lookup {
 		d := &dql.Field{Kind: dql.PredicateField, Alias: strconv.Itoa(i + 1), Attr: attrOf(f)}
 		if f.Target != nil {
 			d.Braces, d.Fields = true, []*dql.Field{{Kind: dql.UIDField}}
+		}
+		if len(facetsOf(f)) > 0 {
+			d.Facets = &dql.Facets{All: true}
 		}
 		block.Fields = append(block.Fields, d)
 	}
@@ -101,6 +106,7 @@ func (l *lookup) read(b *output.Block, nodes map[graph.UID]*stored) {
 				continue
 			}
 			n.lists[f] = c.List && !f.List
+			n.readFacets(f, c, from, to)
 			if f.Target != nil {
 				n.edges[f] = slices.Clone(c.Targets[from:to])
 			} else {

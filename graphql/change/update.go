@@ -5,7 +5,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"time"
 
 	"dragg/dql"
 	"dragg/graph"
@@ -23,14 +22,17 @@ type Patch struct {
 }
 
 // Update returns the change of the nodes that block selects.
-func Update(t *model.Type, block *dql.Block, set, remove map[string]any, now time.Time) (*Patch, error) {
-	p := &Patch{Change: newChange(t, now)}
-	for name := range set {
-		p.given[name] = true
+func (o Options) Update(t *model.Type, block *dql.Block, set, remove map[string]any) (*Patch, error) {
+	p := &Patch{Change: newChange(t, o)}
+	p.markGiven(set)
+	for _, f := range t.Facets {
+		if _, ok := remove[f.Name]; ok {
+			return nil, fmt.Errorf("%s.%s is a facet, which remove cannot contain: set it to null", t.Name, f.Name)
+		}
 	}
 	read := fieldsWhere(t, func(f *model.Field) bool {
 		_, removed := remove[f.Name]
-		return isPartner(f) || p.replaces(f) || removed && (f.Required || f.Target != nil)
+		return isPartner(f) || p.needsOld(f) || removed && (f.Required || f.Target != nil)
 	})
 	p.target = newLookup(block, read)
 	p.lookups = append(p.lookups, p.target)
@@ -102,8 +104,12 @@ func (c *Change) writeSet(s *stored, n *node, removed map[string]any) error {
 		v := n.in[f.Name]
 		_, isRemoved := removed[f.Name]
 		switch {
+		case n.hasFacetsOf(f, s) && (v != nil || !isRemoved) || v != nil && f.Target == nil && len(facetsOf(f)) > 0:
+			if err := c.writeWithFacets(subject, s, n, f); err != nil {
+				return err
+			}
 		case v == nil && f.DefaultUpdate != nil && !isRemoved:
-			value, err := defaultOf(f, *f.DefaultUpdate, c.now)
+			value, err := defaultOf(f, *f.DefaultUpdate, c.options.Now)
 			if err != nil {
 				return err
 			}
@@ -223,7 +229,7 @@ type Removal struct{ *Change }
 
 // Delete returns the change that deletes the nodes that block selects.
 func Delete(t *model.Type, block *dql.Block) *Removal {
-	r := &Removal{newChange(t, time.Time{})}
+	r := &Removal{newChange(t, Options{})}
 	r.target = newLookup(block, fieldsWhere(t, func(f *model.Field) bool { return f.Inverse != nil || f.Reverse }))
 	r.lookups = append(r.lookups, r.target)
 	return r

@@ -147,10 +147,16 @@ func (c *Compiler) conditions(t *model.Type, f map[string]any) ([]*dql.Filter, e
 		all = append(all, idFilter(f[t.ID.Name]))
 	}
 	for _, field := range t.Fields {
-		if v := f[field.Name]; v != nil && len(field.Search) > 0 {
-			if err := add(c.fieldFilter(field, v)); err != nil {
-				return nil, err
-			}
+		var err error
+		switch v := f[field.Name]; {
+		case v == nil:
+		case len(field.Search) > 0:
+			err = add(c.fieldFilter(field, v))
+		case generate.HasNestedFilter(field):
+			err = add(c.nestedFilter(field, v))
+		}
+		if err != nil {
+			return nil, err
 		}
 	}
 	for _, name := range list(f["has"]) {
@@ -226,6 +232,26 @@ func (c *Compiler) hasVisible(f *model.Field) (*dql.Filter, error) {
 		return nil, err
 	}
 	return hasEdgeTo(f, allowed), nil
+}
+
+// nestedFilter returns the condition that an edge f leads to a node that matches a filter, and that the sender may see.
+func (c *Compiler) nestedFilter(f *model.Field, v any) (*dql.Filter, error) {
+	c.filterDepth, c.visited = c.filterDepth+1, c.visited+1
+	defer func() { c.filterDepth-- }()
+	if limits := c.Operation.Limits; c.filterDepth > limits.Depth || c.visited > limits.Nodes {
+		return nil, requestError(c.Operation.Position, "filters follow more than %d edges in a row, or the operation has more than %d fields",
+			limits.Depth, limits.Nodes)
+	}
+	filter, _ := v.(map[string]any)
+	where, err := c.filter(f.Target, filter)
+	if err != nil || where == nil {
+		return nil, err
+	}
+	allowed, err := c.allowed(Query, f.Target)
+	if err != nil {
+		return nil, err
+	}
+	return hasEdgeTo(f, and(where, allowed)), nil
 }
 
 // idFilter selects nodes by their ids. It ignores texts that are no ids.

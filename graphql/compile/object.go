@@ -22,6 +22,8 @@ func requestError(pos *ast.Position, format string, args ...any) error {
 type level struct {
 	fields []*dql.Field
 	edges  []edge
+	// facets contains the keys of the requested facets of the edges that lead to the nodes.
+	facets []string
 	// hasDistances reports whether the nodes were found by their vectors.
 	hasDistances bool
 }
@@ -123,6 +125,10 @@ func (c *Compiler) field(l *level, t *model.Type, s request.Selected, depth int)
 		}
 		return f, nil
 	}
+	if facet := t.Facet(name); facet != nil {
+		f.Kind, f.Stored, f.Column = Facet, facet.Field, l.facet(facet)
+		return f, nil
+	}
 	f.Stored = t.Field(name)
 	if f.Stored == nil && name == model.DistanceField {
 		f.Kind, f.Column = Distance, l.distance()
@@ -187,6 +193,7 @@ func (c *Compiler) edge(l *level, f *Field, s request.Selected, depth int) error
 		below.add(&dql.Field{Kind: dql.UIDField})
 	}
 	d.Fields = below.fields
+	selectFacets(d, below.facets...)
 	f.Column = l.add(d)
 	l.edges = append(l.edges, edge{s.Fields, f.Stored, f.Column, f.Nodes})
 	return nil
@@ -206,7 +213,10 @@ func (c *Compiler) edgeTo(f *model.Field, source *ast.Field) (*dql.Field, error)
 		return nil, err
 	}
 	d.Filter = and(typeFilter(f.Target), where, allowed) // deleted nodes have no type, but edges may still lead to them
-	return d, c.page(&d.Page, &d.Order, f.Target, args)
+	if err := c.page(&d.Page, &d.Order, f.Target, args); err != nil {
+		return nil, err
+	}
+	return d, c.facetArguments(d, f.Target, args)
 }
 
 // aggregateEdge compiles a field such as crewAggregate.

@@ -95,6 +95,7 @@ const (
 	RemoteField                 // a custom field; without a column
 	Distance                    // the distance of a node; without a column unless the node was found by its vector
 	Failed                      // null, because the arguments are wrong; without a column
+	Facet                       // a facet of the value in the column; without a column, one of the edge to the node
 )
 
 // Field is a field of an object in the response.

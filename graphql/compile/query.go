@@ -2,6 +2,7 @@ package compile
 
 import (
 	"fmt"
+	"iter"
 	"strconv"
 	"strings"
 
@@ -24,6 +25,8 @@ type Compiler struct {
 	document *dql.Document
 	visited  int
 	vars     int
+	// filterDepth is the number of edges that lead to the filter that is being compiled.
+	filterDepth int
 
 	hasRemoteFields, hasLambdaFields bool
 }
@@ -270,16 +273,8 @@ func (c *Compiler) allowed(action Action, t *model.Type) (*dql.Filter, error) {
 
 // page sets the order and page of a list.
 func (c *Compiler) page(p *dql.Page, order *[]dql.Order, t *model.Type, args map[string]any) error {
-	for o, _ := args["order"].(map[string]any); o != nil; o, _ = o["then"].(map[string]any) {
-		name, desc := o["asc"], false
-		if name == nil {
-			name, desc = o["desc"], true
-		}
-		if name == nil {
-			continue
-		}
-		f := t.Field(name.(string))
-		*order = append(*order, dql.Order{Attr: attr(f), Desc: desc})
+	for name, desc := range sortKeys(args["order"]) {
+		*order = append(*order, dql.Order{Attr: attr(t.Field(name)), Desc: desc})
 	}
 	if n, ok := args["first"].(int64); ok {
 		p.First = int(n)
@@ -291,4 +286,19 @@ func (c *Compiler) page(p *dql.Page, order *[]dql.Order, t *model.Type, args map
 		return failField("first must not be negative with an order: reverse the order instead")
 	}
 	return nil
+}
+
+// sortKeys returns the names of the fields in an order, and whether each one is descending.
+func sortKeys(order any) iter.Seq2[string, bool] {
+	return func(yield func(string, bool) bool) {
+		for o, _ := order.(map[string]any); o != nil; o, _ = o["then"].(map[string]any) {
+			name, desc := o["asc"], false
+			if name == nil {
+				name, desc = o["desc"], true
+			}
+			if name != nil && !yield(name.(string), desc) {
+				return
+			}
+		}
+	}
 }

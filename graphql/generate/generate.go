@@ -26,8 +26,10 @@ func RuleSchema(m *model.Model) (*ast.Schema, error) { return Options{AllQueries
 
 // Options selects a variant of an API.
 type Options struct {
-	// AllQueries adds a query for each type, whatever @generate specifies.
+	// AllQueries adds a query for each type, whatever @generate specifies. It omits facets, which rules cannot test.
 	AllQueries bool
+	// HideAdditions omits the inputs and arguments that Dgraph does not generate for the same schema.
+	HideAdditions bool
 	// TextIDs gives external IDs the filter of a text, as in version 0.1, instead of a list.
 	TextIDs bool
 }
@@ -88,7 +90,7 @@ func builtins() (*ast.SchemaDocument, error) {
 		return nil, err
 	}
 	own.Directives = slices.DeleteFunc(own.Directives, func(d *ast.DirectiveDefinition) bool {
-		return slices.Contains(federationDirectives[:], d.Name)
+		return slices.Contains(federationDirectives[:], d.Name) || d.Name == "facet"
 	})
 	for _, def := range own.Definitions {
 		def.Directives = slices.DeleteFunc(def.Directives, func(d *ast.Directive) bool { return d.Name == "specifiedBy" })
@@ -180,6 +182,7 @@ func (g *generator) addType(t *model.Type) {
 	g.add(&def)
 	g.addFilter(t)
 	g.addOrder(t)
+	g.addFacetInputs(t)
 	g.addInputs(t)
 	g.addAggregate(t)
 	g.addQueries(t)
@@ -190,6 +193,9 @@ func (g *generator) addType(t *model.Type) {
 func (g *generator) outputFields(t *model.Type, def *ast.FieldDefinition) ast.FieldList {
 	out := shown(def)
 	f := t.Field(def.Name)
+	if g.options.AllQueries && t.Facet(def.Name) != nil {
+		return nil
+	}
 	if f == nil || f.Target == nil {
 		return ast.FieldList{out}
 	}
@@ -203,6 +209,11 @@ func (g *generator) outputFields(t *model.Type, def *ast.FieldDefinition) ast.Fi
 	}
 	aggregate := field(def.Name+"Aggregate", named(f.Target.Name+"AggregateResult"))
 	aggregate.Arguments = ast.ArgumentDefinitionList{arg("filter", named(f.Target.Name+"Filter"))}
+	if g.hasFacetInputs(f.Target) {
+		facets := arg("facets", named(f.Target.Name+"FacetFilter"))
+		out.Arguments = append(out.Arguments, facets, arg("facetOrder", named(f.Target.Name+"FacetOrder")))
+		aggregate.Arguments = append(aggregate.Arguments, facets)
+	}
 	return ast.FieldList{out, aggregate}
 }
 
@@ -355,6 +366,9 @@ func (g *generator) addMutations(t *model.Type) {
 	operation := func(name string, args ...*ast.ArgumentDefinition) {
 		f := field(name+t.Name, named(strings.ToUpper(name[:1])+name[1:]+t.Name+"Payload"))
 		f.Arguments = args
+		if name != "delete" && !g.options.HideAdditions {
+			f.Arguments = append(f.Arguments, arg("updateNested", named("Boolean")))
+		}
 		g.mutation.Fields = append(g.mutation.Fields, f)
 	}
 	if t.Generate.Add && !t.IsInterface() && g.names["Add"+t.Name+"Input"] {

@@ -25,6 +25,8 @@ func (g *generator) addFilter(t *model.Type) {
 			filter.Fields = append(filter.Fields, field(f.Name, listOf(required("ID"))))
 		case len(f.Search) > 0:
 			filter.Fields = append(filter.Fields, field(f.Name, named(g.filterOf(f))))
+		case HasNestedFilter(f) && !g.options.HideAdditions:
+			filter.Fields = append(filter.Fields, field(f.Name, named(f.Target.Name+"Filter")))
 		}
 	}
 	if t.HasDistance() {
@@ -34,6 +36,34 @@ func (g *generator) addFilter(t *model.Type) {
 		g.add(has)
 		filter.Fields = append(filter.Fields, field("has", listOf(named(has.Name))))
 	}
+	g.addOperators(filter)
+}
+
+// HasNestedFilter reports whether filters can test the nodes at the end of a field.
+func HasNestedFilter(f *model.Field) bool {
+	return f.Target != nil && !slices.Contains([]string{"has", "and", "or", "not"}, f.Name)
+}
+
+// addFacetInputs adds the inputs TFacetFilter and TFacetOrder for a type T that shows facets of edges.
+func (g *generator) addFacetInputs(t *model.Type) {
+	if !g.hasFacetInputs(t) {
+		return
+	}
+	filter := &ast.Definition{Kind: ast.InputObject, Name: t.Name + "FacetFilter"}
+	var names []string
+	for _, f := range t.EdgeFacets() {
+		filter.Fields, names = append(filter.Fields, field(f.Name, named(g.filterOf(f.Field)))), append(names, f.Name)
+	}
+	g.addOperators(filter)
+	g.addOrderBy(t.Name+"Facet", names)
+}
+
+func (g *generator) hasFacetInputs(t *model.Type) bool {
+	return !g.options.AllQueries && len(t.EdgeFacets()) > 0
+}
+
+// addOperators adds a filter, with the fields "and", "or" and "not".
+func (g *generator) addOperators(filter *ast.Definition) {
 	for _, name := range []string{"and", "or"} {
 		filter.Fields = append(filter.Fields, field(name, listOf(named(filter.Name))))
 	}
@@ -89,17 +119,20 @@ func (g *generator) textFilter(f *model.Field, search string) string {
 
 // addOrder adds the inputs TOrder and TOrderable for a type T if its nodes can be sorted.
 func (g *generator) addOrder(t *model.Type) {
-	names := orderable(t)
-	if len(names) == 0 {
-		return
+	if names := orderable(t); len(names) > 0 {
+		g.addOrderBy(t.Name, names)
 	}
-	by := &ast.Definition{Kind: ast.Enum, Name: t.Name + "Orderable"}
+}
+
+// addOrderBy adds the inputs for an order by the given fields. Their names begin with prefix.
+func (g *generator) addOrderBy(prefix string, names []string) {
+	by := &ast.Definition{Kind: ast.Enum, Name: prefix + "Orderable"}
 	for _, name := range names {
 		by.EnumValues = append(by.EnumValues, &ast.EnumValueDefinition{Name: name})
 	}
 	g.add(by)
-	g.add(&ast.Definition{Kind: ast.InputObject, Name: t.Name + "Order", Fields: ast.FieldList{
-		field("asc", named(by.Name)), field("desc", named(by.Name)), field("then", named(t.Name+"Order")),
+	g.add(&ast.Definition{Kind: ast.InputObject, Name: prefix + "Order", Fields: ast.FieldList{
+		field("asc", named(by.Name)), field("desc", named(by.Name)), field("then", named(prefix+"Order")),
 	}})
 }
 
@@ -125,14 +158,23 @@ func (g *generator) addInputs(t *model.Type) {
 		patch.Fields = append(patch.Fields, field(f.Name, optional(in)))
 		ref.Fields = append(ref.Fields, field(f.Name, optional(in)))
 	}
-	if t.IsInterface() {
-		if !t.HasID() {
-			ref.Fields = nil
-		} else {
-			id := identifier(t)
-			ref.Fields = ast.FieldList{field(id.Name, required(id.Type))}
+	if t.IsInterface() && t.HasID() {
+		id := identifier(t)
+		others := slices.DeleteFunc(ref.Fields, func(f *ast.FieldDefinition) bool { return f.Name == id.Name || g.options.HideAdditions })
+		ref.Fields = append(ast.FieldList{field(id.Name, required(id.Type))}, others...)
+	}
+	for _, f := range t.Facets {
+		in := field(f.Name, named(f.Type))
+		ref.Fields = append(ref.Fields, in)
+		if f.Of != nil {
+			add.Fields, patch.Fields = append(add.Fields, in), append(patch.Fields, in)
 		}
+	}
+	if t.IsInterface() {
 		add.Fields = nil
+	}
+	if !t.HasRef() {
+		ref.Fields = nil
 	}
 	for _, def := range []*ast.Definition{add, patch, ref} {
 		if len(def.Fields) > 0 {

@@ -47,6 +47,7 @@ func (b *builder) build(defs ast.DefinitionList) {
 			t.usePredicates()
 		}
 	}
+	b.addFacets()
 	b.markInputs()
 	b.checkReverse()
 	b.checkShared()
@@ -156,6 +157,9 @@ func (b *builder) generate(t *Type) Generate {
 // addFields converts the fields of a type. Fields of an interface are shared by its types.
 func (b *builder) addFields(t *Type) {
 	for _, def := range t.Definition.Fields {
+		if def.Directives.ForName("facet") != nil {
+			continue // see addFacets
+		}
 		if c := b.custom(t.Definition, def); c != nil {
 			t.Customs = append(t.Customs, c)
 			continue

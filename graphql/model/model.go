@@ -78,6 +78,8 @@ type Type struct {
 	HasRemovedTypes bool
 	// Customs contains the custom fields.
 	Customs []*Custom
+	// Facets contains the fields with @facet, also those of the interfaces.
+	Facets []*Facet
 	// Key is the field by which other services of a federation name a node; nil without @key.
 	Key *Field
 	// Generate specifies the operations of the type.

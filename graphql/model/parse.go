@@ -142,8 +142,8 @@ func (b *builder) inherit(doc *ast.SchemaDocument, def *ast.Definition) {
 				missing = append(missing, f)
 			case own.Type.String() != f.Type.String():
 				b.fail(own.Position, "%s.%s must have type %s, as in interface %s", def.Name, f.Name, f.Type, parent.Name)
-			case !isCustom(own):
-				own.Directives = append(own.Directives, f.Directives.ForNames("lambda")...)
+			case !isCustom(own) && own.Directives.ForName("facet") == nil:
+				own.Directives = slices.Concat(own.Directives, f.Directives.ForNames("lambda"), f.Directives.ForNames("facet"))
 			}
 		}
 		def.Fields = append(missing, def.Fields...)
@@ -181,6 +181,9 @@ func validate(doc *ast.SchemaDocument) error {
 	acceptAnyText(builtins)
 	all := validator.PreludeDocument()
 	all.Merge(builtins)
+	if doc.Directives.ForName("facet") != nil { // Dgraph lacks it, so its schemas may define their own
+		all.Directives = slices.DeleteFunc(all.Directives, func(d *ast.DirectiveDefinition) bool { return d.Name == "facet" })
+	}
 	for _, d := range doc.Directives {
 		if all.Directives.ForName(d.Name) != nil {
 			return gqlerror.ErrorPosf(d.Position, "directive @%s exists already: remove this definition", d.Name)

@@ -16,6 +16,8 @@ type Settings struct {
 	Origins []string
 	// Secrets contains the values of headers for remote endpoints by name.
 	Secrets map[string]string
+	// ShowsAdditions reports whether introspection shows the inputs and arguments that Dgraph does not generate.
+	ShowsAdditions bool
 }
 
 // Authorization specifies where the tokens of users are, how they are signed, and which claims @auth uses.
@@ -34,13 +36,14 @@ var algorithms = [...]string{"HS256", "HS384", "HS512", "RS256", "RS384", "RS512
 
 const settingPrefix = "Dgraph."
 
-// readSettings reads the lines # Dgraph.NAME VALUE of a schema.
+// readSettings reads the lines # Dgraph.NAME VALUE of a schema, and the line # Dragg.ShowAdditions.
 func readSettings(text string) (s Settings, err error) {
 	for line := range strings.Lines(text) {
 		comment, ok := strings.CutPrefix(strings.TrimSpace(line), "#")
 		if !ok {
 			continue
 		}
+		s.ShowsAdditions = s.ShowsAdditions || strings.TrimSpace(comment) == "Dragg.ShowAdditions"
 		setting, ok := strings.CutPrefix(strings.TrimSpace(comment), settingPrefix)
 		if !ok {
 			continue

@@ -9,6 +9,7 @@ import (
 	"github.com/twpayne/go-geom"
 	"github.com/vektah/gqlparser/v2/ast"
 
+	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/graphql/compile"
 	"dragg/query/arith"
@@ -217,6 +218,12 @@ func (w *Writer) column(c *columns, f *column, variant, target, row int) bool {
 	case compile.Failed:
 		w.Fail(f.Source, f.Err)
 		return false
+	case compile.Facet:
+		if f.Column < 0 {
+			return w.facet(f, c.Field, target)
+		}
+		from, to := rowOf(f.data, row)
+		return from < to && w.facet(f, f.data, from)
 	case compile.Distance:
 		from, to := rowOf(f.data, row)
 		return from < to && w.json(f.data.Values[from])
@@ -246,6 +253,24 @@ func (w *Writer) column(c *columns, f *column, variant, target, row int) bool {
 		return false
 	}
 	return w.values(f, row)
+}
+
+// facet appends a facet of the edge or value i of a column.
+func (w *Writer) facet(f *column, data *output.Field, i int) bool {
+	if data.Facets == nil {
+		return false
+	}
+	at := slices.IndexFunc(data.Facets[i], func(facet graph.Facet) bool { return facet.Key == f.Stored.Predicate })
+	if at < 0 {
+		return false
+	}
+	v := data.Facets[i][at].Value // facets have no schema, so it may have any type
+	converted, err := types.Convert(v, f.Stored.Stored)
+	if err != nil || v.Type() == types.Float && converted.Type() == types.Int && float64(converted.Int()) != v.Float() {
+		w.Fail(f.Source, fmt.Errorf("%s cannot represent the stored facet %.100s", f.Stored.Type, v.Text()))
+		return false
+	}
+	return w.stored(f, converted)
 }
 
 // values appends a value or list of values.

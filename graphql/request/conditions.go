@@ -139,6 +139,9 @@ func (c filterCheck) filter(t *ast.Type, v any, path string, isNegated bool) fil
 			if def.Name == "not" && !part.hasCondition && part.lost == nil {
 				part.lost = errEmptyNot
 			}
+			if c.isNested(t, def) && !part.hasCondition && part.lost == nil {
+				part.lost = fmt.Errorf("%s.%s has no condition", path, def.Name)
+			}
 			if def.Name == "or" {
 				alternatives = append(alternatives, part)
 			} else {
@@ -154,6 +157,18 @@ func (c filterCheck) filter(t *ast.Type, v any, path string, isNegated bool) fil
 		whole.lost = fmt.Errorf("%s has no condition", path)
 	}
 	return whole
+}
+
+// isFilter reports whether t is the filter of a type, interface or union.
+func (c filterCheck) isFilter(t *ast.Type) bool {
+	fields := c.schema.Types[t.Name()].Fields
+	return fields.ForName("not") != nil || fields.ForName("memberTypes") != nil
+}
+
+// isNested reports whether a field of the filter type t tests the nodes at the end of an edge.
+func (c filterCheck) isNested(t *ast.Type, def *ast.FieldDefinition) bool {
+	return c.isFilter(def.Type) && c.schema.Types[t.Name()].Fields.ForName("not") != nil &&
+		!slices.Contains([]string{"and", "or", "not"}, def.Name)
 }
 
 // isUID reports whether a field of the filter type t contains uids. An ID that "has" can name is stored, and may be any text.
@@ -183,7 +198,7 @@ func elements(v any) []any {
 
 // field checks the value of a field of a filter, or one element of it.
 func (c filterCheck) field(def *ast.FieldDefinition, v any, path string, isNegated bool) filterPart {
-	if c.schema.Types[def.Type.Name()].Fields.ForName("not") != nil {
+	if c.isFilter(def.Type) {
 		return c.filter(def.Type, v, path, isNegated)
 	}
 	switch v := v.(type) {
