@@ -23,6 +23,8 @@ type expansion struct {
 	// subject and object are buffers for resolve.
 	subject, object [1]graph.UID
 	secrets         secrets
+	// facetVars contains the facets of the present statement that have the values of variables.
+	facetVars []facetVar
 }
 
 func (e *expansion) step(ctx context.Context, s Step) error {
@@ -47,7 +49,13 @@ func (e *expansion) step(ctx context.Context, s Step) error {
 // edgeBytes is the approximate memory of an edge without its value.
 const edgeBytes = 128
 
+// add adds an edge, unless the variable of one of its facets has no value.
 func (e *expansion) add(edge graph.Edge) error {
+	if len(e.facetVars) > 0 {
+		if ok, err := e.b.addFacets(&edge, e.facetVars); !ok {
+			return err
+		}
+	}
 	if n := len(e.edges); n == cap(e.edges) && e.b.Reserve != nil { // append allocates up to twice the memory
 		if err := e.b.Reserve(2 * n * edgeBytes); err != nil {
 			return err
@@ -93,7 +101,10 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	edge := graph.Edge{Predicate: def.Name, Op: graph.Set, Lang: q.Lang, Facets: q.Facets}
 	if deletes {
 		edge.Op, edge.Facets = graph.Delete, nil
+	} else if e.facetVars, err = e.b.bindFacets(q, subjects); err != nil {
+		return err
 	}
+	defer func() { e.facetVars = nil }()
 	switch {
 	case q.IsStar():
 		edge.Op = graph.DeleteAll
@@ -113,6 +124,9 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	objects, err := e.b.resolve(ctx, q.Object, deletes, &e.object)
 	if err != nil {
 		return err
+	}
+	if n := len(subjects) * len(objects); len(e.facetVars) > 0 && n > e.b.MaxEdges { // add does not count the edges that it skips
+		return fmt.Errorf("the mutation has more than %d N-Quads after the expansion of its variables", e.b.MaxEdges)
 	}
 	for _, o := range objects {
 		edge.Object = o
@@ -149,10 +163,11 @@ func (e *expansion) valueOf(variable string, subjects []graph.UID, edge graph.Ed
 			return err
 		}
 		edge.Subject = s
+		from := len(e.edges)
 		if err := e.add(edge); err != nil {
 			return err
 		}
-		if err := e.secrets.add(def, edge.Op, len(e.edges)-1, len(e.edges)); err != nil {
+		if err := e.secrets.add(def, edge.Op, from, len(e.edges)); err != nil {
 			return err
 		}
 	}

@@ -90,6 +90,9 @@ func (q parsedMutation) variables() []string {
 			if v := list[i].ValueOf; v != "" {
 				out = append(out, v)
 			}
+			for _, f := range list[i].FacetVars {
+				out = append(out, f.Var)
+			}
 		}
 	}
 	return out

@@ -24,16 +24,22 @@ func (s *scanner) facets(q *Quad) {
 			s.fail("could not parse facet: expected = after key %s. Received %c", key, s.rune())
 		}
 		s.blanks()
-		v := s.facetValue()
+		isRepeated := slices.ContainsFunc(q.Facets, func(f graph.Facet) bool { return f.Key == key }) ||
+			slices.ContainsFunc(q.FacetVars, func(f FacetVar) bool { return f.Key == key })
+		if strings.HasPrefix(s.text[s.pos:], "val(") && s.accept("val") {
+			q.FacetVars = append(q.FacetVars, FacetVar{key, s.variable()})
+		} else {
+			q.Facets = append(q.Facets, graph.Facet{Key: key, Value: s.facetValue()})
+		}
 		s.blanks()
 		if s.failed != nil {
 			return
 		}
-		if slices.ContainsFunc(q.Facets, func(f graph.Facet) bool { return f.Key == key }) {
+		if isRepeated {
 			s.fail("Repeated keys are not allowed in facets. But got %s", key)
 			return
 		}
-		if q.Facets = append(q.Facets, graph.Facet{Key: key, Value: v}); len(q.Facets) > maxFacets {
+		if len(q.Facets)+len(q.FacetVars) > maxFacets {
 			s.fail("could not parse facet: more than %d facets on one edge", maxFacets)
 			return
 		}

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"dragg/graph"
 	"dragg/graph/types"
 )
 
@@ -210,11 +209,9 @@ func (r *jsonReader) field(subject Node, o *jsonObject, key string) error {
 		}
 	}
 	if !isNode(v) { // the facets of an edge are in the nested object
-		facets, err := facetsOf(o, key)
-		if err != nil {
+		if err := r.readFacets(&q, o, key); err != nil {
 			return err
 		}
-		q.Facets = facets
 	}
 	return r.value(q, key, v)
 }
@@ -255,7 +252,7 @@ func isNode(v any) bool {
 
 // list converts the elements of an array, each with the facets at its index.
 func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
-	facets, err := listFacets(o, key, len(list))
+	facets, err := r.listFacets(o, key, len(list))
 	if err != nil {
 		return err
 	}
@@ -267,7 +264,7 @@ func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
 		if v == nil && r.deletes {
 			return fmt.Errorf("null is no element of the list %s: remove it, or write null instead of the array to delete all values", key)
 		}
-		q.Facets = facets[i]
+		q.Facets, q.FacetVars = facets[i].values, facets[i].vars
 		if err := r.value(q, key, v); err != nil {
 			return err
 		}
@@ -291,7 +288,7 @@ func (r *jsonReader) value(q Quad, key string, v any) error {
 	}
 	if r.deletes && q.Origin != FromArray && isEmpty(v) {
 		q.Object = Node{Kind: Star}
-		q.Facets = nil
+		q.Facets, q.FacetVars = nil, nil
 		r.quads = append(r.quads, q)
 		return nil
 	}
@@ -316,7 +313,7 @@ func (r *jsonReader) edge(q Quad, key string, o *jsonObject) error {
 		return err
 	}
 	q.Object = target
-	if q.Facets, err = facetsOf(o, key); err != nil {
+	if err := r.readFacets(&q, o, key); err != nil {
 		return err
 	}
 	r.quads[at] = q
@@ -414,79 +411,4 @@ func kindOf(v any) string {
 		return "an array"
 	}
 	return "an object"
-}
-
-// facetsOf returns the facets of key in o, which have keys of the form key|name.
-func facetsOf(o *jsonObject, key string) ([]graph.Facet, error) {
-	var facets []graph.Facet
-	for _, k := range o.keys {
-		name, ok := strings.CutPrefix(k, key+"|")
-		if !ok || o.values[k] == nil {
-			continue
-		}
-		v, ok := facetValue(o, k)
-		if !ok {
-			return nil, fmt.Errorf("facet: %s: facet value can only be string/number/bool", k)
-		}
-		facets = append(facets, graph.Facet{Key: name, Value: v})
-	}
-	if len(facets) > maxFacets {
-		return nil, fmt.Errorf("more than %d facets of %s", maxFacets, key)
-	}
-	sortFacets(facets)
-	return facets, nil
-}
-
-// listFacets returns the facets of each element of a list. The value of key|name maps indexes to facet values. Indexes beyond
-// the list are ignored.
-func listFacets(o *jsonObject, key string, n int) ([][]graph.Facet, error) {
-	out := make([][]graph.Facet, n)
-	for _, k := range o.keys {
-		name, ok := strings.CutPrefix(k, key+"|")
-		if !ok || o.values[k] == nil {
-			continue
-		}
-		byIndex, ok := o.values[k].(*jsonObject)
-		if !ok {
-			return nil, fmt.Errorf("facets format should be of type map for scalarlist predicates, found: %v for facet: %s",
-				o.values[k], k)
-		}
-		for _, index := range byIndex.keys {
-			i, err := strconv.Atoi(index)
-			if err != nil {
-				return nil, fmt.Errorf("facet: %s: %q is not an index of the list", k, index)
-			}
-			v, ok := facetValue(byIndex, index)
-			if !ok {
-				return nil, fmt.Errorf("facet: %s: facet value can only be string/number/bool", k)
-			}
-			if i >= 0 && i < n {
-				out[i] = append(out[i], graph.Facet{Key: name, Value: v})
-			}
-		}
-	}
-	for _, f := range out {
-		if len(f) > maxFacets {
-			return nil, fmt.Errorf("more than %d facets of an element of %s", maxFacets, key)
-		}
-		sortFacets(f)
-	}
-	return out, nil
-}
-
-// facetValue converts a JSON facet. A string that can be parsed as a datetime becomes one, unless it is only a year, which
-// may as well be a postal code (docs/dql-facts.md, fact 106), or unless it begins with an escape, with which exports mark a text.
-func facetValue(o *jsonObject, key string) (types.Value, bool) {
-	switch v := o.values[key].(type) {
-	case string:
-		if t, err := types.Parse(v, types.DateTime); err == nil && !isInteger(v) && !o.escaped[key] {
-			return t, true
-		}
-		return types.OfString(v), true
-	case bool:
-		return types.OfBool(v), true
-	case json.Number:
-		return number(v.String())
-	}
-	return types.Value{}, false
 }

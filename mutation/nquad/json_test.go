@@ -106,6 +106,7 @@ func TestJSONErrorPositions(t *testing.T) {
 // No input makes the reader panic.
 func FuzzReadJSON(f *testing.F) {
 	f.Add([]byte(`{"uid":"_:a","k":[{"uid":"0x2","k|w":1}],"g":{"type":"Point","coordinates":[1,2]},"l":["a"],"l|f":{"0":1}}`))
+	f.Add([]byte(`{"uid":"uid(v)","k":"a","k|w":"val(x)","l":["a"],"l|f":{"0":"val(y)"}}`))
 	f.Add([]byte(`[{"n":1.5e3,"b":true,"z":null}]`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		quads, err := ReadJSON(text, blanks())

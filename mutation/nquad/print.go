@@ -129,17 +129,7 @@ func appendLiteral(dst []byte, text string) []byte {
 
 func (q *Quad) appendFacets(dst []byte) []byte {
 	for i, f := range q.Facets {
-		if i == 0 {
-			dst = append(dst, " ("...)
-		} else {
-			dst = append(dst, ", "...)
-		}
-		if f.Key == "" || strings.ContainsAny(f.Key, notInFacetKey) {
-			dst = append(appendIRIText(append(dst, '<'), f.Key), '>')
-		} else {
-			dst = append(dst, f.Key...)
-		}
-		dst = append(dst, '=')
+		dst = appendFacetKey(dst, i, f.Key)
 		if f.Value.Type().Textual() {
 			dst = appendLiteral(dst, f.Value.Str())
 		} else if f.Value.Type() == types.Float {
@@ -148,10 +138,26 @@ func (q *Quad) appendFacets(dst []byte) []byte {
 			dst = types.AppendText(dst, f.Value)
 		}
 	}
-	if len(q.Facets) > 0 {
+	for i, f := range q.FacetVars {
+		dst = append(append(append(appendFacetKey(dst, len(q.Facets)+i, f.Key), "val("...), f.Var...), ')')
+	}
+	if len(q.Facets)+len(q.FacetVars) > 0 {
 		dst = append(dst, ')')
 	}
 	return dst
+}
+
+// appendFacetKey appends everything that precedes the value of facet i.
+func appendFacetKey(dst []byte, i int, key string) []byte {
+	if i == 0 {
+		dst = append(dst, " ("...)
+	} else {
+		dst = append(dst, ", "...)
+	}
+	if key == "" || strings.ContainsAny(key, notInFacetKey) {
+		return append(appendIRIText(append(dst, '<'), key), ">="...)
+	}
+	return append(append(dst, key...), '=')
 }
 
 // appendFloat appends a float in a form that is not parsed as an int.

@@ -50,8 +50,13 @@ type Quad struct {
 	// Lang is the language tag, or "".
 	Lang   string
 	Facets []graph.Facet
-	Origin Origin
+	// FacetVars contains the facets with the value val(v). Facets lacks their keys.
+	FacetVars []FacetVar
+	Origin    Origin
 }
+
+// FacetVar is a facet whose value is that of a variable.
+type FacetVar struct{ Key, Var string }
 
 // HasValue reports whether the object is a literal.
 func (q *Quad) HasValue() bool { return q.Object.Kind == Absent && q.ValueOf == "" }

@@ -126,6 +126,7 @@ func TestReadRDFNamesTheLine(t *testing.T) {
 // No line makes the parser panic, and parsed statements are well formed.
 func FuzzReadLine(f *testing.F) {
 	for _, s := range []string{
+		`uid(a) <p> uid(b) (w=val(x), <a b>=val( y ), z=1) .`,
 		`<0x1> <name> "one"@en .`, `_:a <k> _:b (w=1, s="x") .`, `uid(v) <n> val(w) .`, `<1> * * .`,
 		`<1> <n> "5"^^<xs:int> .`, `<1> <n> "{'type':'Point','coordinates':[1,2]}"^^<geo:geojson> .`, `<1> <n@de> * .`,
 	} {

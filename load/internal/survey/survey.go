@@ -90,7 +90,7 @@ func (s *Survey) Fit(r *record.Record) error {
 	var elements map[element]bool
 	for i := 0; i < len(r.Statements); i++ {
 		st := &r.Statements[i]
-		if st.Subject.Kind > nquad.Blank || st.Object.Kind > nquad.Blank || st.StarPredicate || st.ValueOf != "" {
+		if st.Subject.Kind > nquad.Blank || st.Object.Kind > nquad.Blank || st.StarPredicate || st.ValueOf != "" || st.FacetVars != nil {
 			return errPattern
 		}
 		u, err := s.usageOf(st)
