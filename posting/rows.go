@@ -124,17 +124,21 @@ func (r *Rows) List(i int) (l List, ok bool, err error) {
 	return l, true, err
 }
 
-// inStripe returns the graph nodes from i on that belong to the current stripe.
+// maxShortcutNodes is the maximum number of graph nodes that one call of a shortcut reads. The caller checks its limits and its context
+// between the calls.
+const maxShortcutNodes = 255
+
+// inStripe returns the graph nodes from i on that belong to the current stripe, but at most maxShortcutNodes.
 func (r *Rows) inStripe(i int) []graph.UID {
 	if r.current == nil || i >= r.end {
 		return nil
 	}
-	return r.nodes[i:r.end]
+	return r.nodes[i:min(r.end, i+maxShortcutNodes)]
 }
 
 // AppendValues is a shortcut for the graph nodes from i on, after List was called for the one before. It appends their values without a
 // language, and for each graph node the length of values to ends. It stops at the first one for which the caller must use List: at the
-// end of a stripe, or because the list has anything but one value of type typ.
+// end of a stripe, after 255 of them, or because the list has anything but one value of type typ.
 func (r *Rows) AppendValues(i int, typ types.ID, values []types.Value, ends []uint32) ([]types.Value, []uint32) {
 	nodes, before := r.inStripe(i), len(ends)
 	if len(nodes) == 0 {
