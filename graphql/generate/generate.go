@@ -21,9 +21,6 @@ var inputsText string
 // is left.
 func Schema(m *model.Model) (*ast.Schema, error) { return Options{}.Schema(m) }
 
-// RuleSchema returns an API with a query for each type, whatever @generate says. The rules of @auth use it.
-func RuleSchema(m *model.Model) (*ast.Schema, error) { return Options{AllQueries: true}.Schema(m) }
-
 // Options selects a variant of an API.
 type Options struct {
 	// AllQueries adds a query for each type, whatever @generate specifies. It omits facets, which rules cannot test.
