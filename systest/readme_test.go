@@ -112,9 +112,9 @@ func TestClientsPage(t *testing.T) {
 	term.checkProgram(t, "go", "main.go", "go -C "+root+` build -o "$PWD/main" "$PWD/main.go"`, "./main")
 }
 
-// The programs in JavaScript and Python of docs/clients.md work with the libraries that the page names.
+// The programs in JavaScript, Python and Java of docs/clients.md work with the libraries that the page names.
 func TestClientsPageInOtherLanguages(t *testing.T) {
-	longOnly(t, "installs packages with npm and pip")
+	longOnly(t, "installs packages with npm, pip and Maven")
 	t.Parallel()
 	d := start(t)
 	term, page := newTerminal(t, d.offset, d.Data), readPage(t, "docs/clients.md")
@@ -122,6 +122,7 @@ func TestClientsPageInOtherLanguages(t *testing.T) {
 	install := func(program string) string { return regexp.MustCompile(program + " install [^`]+").FindString(page) }
 	term.checkProgram(t, "js", "main.js", install("npm")+" --prefix . --silent --no-audit --ignore-scripts", "node main.js")
 	term.checkProgram(t, "python", "main.py", "python3 -m venv env; env/bin/"+install("pip")+" -qq", "env/bin/python main.py")
+	term.checkProgram(t, "java", "Main.java", installJava(t), "java -cp 'lib/*' Main.java 2>/dev/null")
 }
 
 // checkProgram writes the program in a language of docs/clients.md to a file, and runs it twice. Only the first run may create the user.
