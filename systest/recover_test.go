@@ -126,6 +126,9 @@ func TestStoppedDirectory(t *testing.T) {
 			t.Fatalf("%v: %v\n%s", args, err, out)
 		}
 	}
+	if out, err := runDragg(t, "backup", "list", filepath.Join(dir, "backup")); err != nil || !strings.Contains(out, " full ") {
+		t.Errorf("backup list without the key: %v\n%s", err, out)
+	}
 	if _, err := os.Stat(filepath.Join(d.Data, "wal")); err == nil {
 		t.Error("a refused node has left files")
 	}

@@ -246,7 +246,7 @@ func pathNumber(r *http.Request, name string, bits int) (uint64, error) {
 // requests with some other content types to any address. This check rejects such requests.
 func sentAsJSON(r *http.Request) error {
 	if t, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || t != "application/json" {
-		return fault.New(fault.Invalid, "Content-Type: must be application/json")
+		return fault.New(fault.Invalid, "Content-Type: must be application/json, also without a body; with curl, add --json '{}'")
 	}
 	return nil
 }

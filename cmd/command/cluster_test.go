@@ -90,7 +90,7 @@ func TestClusterCommands(t *testing.T) {
 		empty bool     // the command fails and prints nothing
 	}{
 		{"status", []string{
-			": 1 Zeros, 2 groups of up to 2 voters, 3 Alphas, 2 tablets.", "GROUP  LEADER  VOTERS  LEARNERS  TABLETS  SIZE\n",
+			": 1 Zero, 2 groups of up to 2 voters, 3 Alphas, 2 tablets.", "GROUP  LEADER  VOTERS  LEARNERS  TABLETS  SIZE\n",
 			"0      1       1       -         0        0 B\n", "1      2       1,2     -         2        1.5 MiB\n",
 			"2      -       3       -         0        0 B\n", "! Group 1 has 2 voters", "! Node 3 of group 2 at a3:7080 is unresponsive.", "! Group 2 has no leader.",
 		}, false},

@@ -3,6 +3,7 @@ package operator
 import (
 	"context"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -80,7 +81,7 @@ func Backup() *cobra.Command {
 	cmd.Flags().Var(&rate, "rate", "maximum bytes per second, before compression; 0 for no limit")
 	cmd.Flags().DurationVar(&keep, "keep", 0,
 		"time for which every past state can be restored; deletes backups that this does not need; 0 keeps all backups")
-	cmd.AddCommand(checkBackup(), scheduleBackups())
+	cmd.AddCommand(listBackups(), checkBackup(), scheduleBackups())
 	return cli.Configurable(cmd)
 }
 
@@ -92,6 +93,43 @@ func kindOf(m *backup.Manifest) string {
 }
 
 func timeOf(ts graph.Timestamp) string { return ts.Time().UTC().Format(time.RFC3339Nano) }
+
+// printBackups prints a table of the complete backups, and says how many are not.
+func printBackups(w io.Writer, complete, incomplete []*backup.Manifest) error {
+	var rows [][]any
+	for _, m := range complete {
+		bytes := 0
+		for _, f := range m.Files {
+			bytes += f.Bytes
+		}
+		rows = append(rows, []any{timeOf(m.Upto), kindOf(m), len(m.Files), formatBytes(int64(bytes))})
+	}
+	err := (&Operation{out: w}).printTable("END KIND FILES SIZE", rows)
+	if err == nil && len(incomplete) > 0 {
+		_, err = fmt.Fprintf(w, "\nStill running or interrupted: %s.\n", counted(len(incomplete), "backup"))
+	}
+	return err
+}
+
+func listBackups() *cobra.Command {
+	return cli.Configurable(&cobra.Command{
+		Use: "list DIRECTORY", Short: "List backups, without reading their data", Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			s, err := backup.OpenStore(args[0])
+			if err != nil {
+				return err
+			}
+			complete, incomplete, err := backup.Manifests(cmd.Context(), s)
+			if err != nil {
+				return err
+			}
+			if len(complete)+len(incomplete) == 0 {
+				return fmt.Errorf("%s contains no backup: specify the destination of dragg backup --to", args[0])
+			}
+			return printBackups(cmd.OutOrStdout(), complete, incomplete)
+		},
+	})
+}
 
 func checkBackup() *cobra.Command {
 	keyFile := ""
@@ -106,15 +144,7 @@ func checkBackup() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			var rows [][]any
-			for _, m := range all {
-				bytes := 0
-				for _, f := range m.Files {
-					bytes += f.Bytes
-				}
-				rows = append(rows, []any{timeOf(m.Upto), kindOf(m), len(m.Files), cli.FormatSize(int64(bytes))})
-			}
-			return (&Operation{out: cmd.OutOrStdout()}).printTable("END KIND FILES SIZE", rows)
+			return printBackups(cmd.OutOrStdout(), all, nil)
 		},
 	}
 	cmd.Flags().StringVar(&keyFile, "encryption-key", "", "file with the key of an encrypted backup")

@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -279,8 +280,8 @@ func showStatus(ctx context.Context, o *Operation) error {
 	if _, err := o.call(ctx, http.MethodGet, "/v1/nodes", nil, &nodes); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(o.out, "Cluster %s: %d Zeros, %d groups of up to %d voters, %d Alphas, %d tablets.\n\n",
-		c.ID, c.Zeros, c.Groups, c.Replicas, c.Alphas, c.Tablets); err != nil {
+	if _, err := fmt.Fprintf(o.out, "Cluster %s: %s, %s of up to %s, %s, %s. The Zeros are group 0.\n\n", c.ID, counted(c.Zeros, "Zero"),
+		counted(c.Groups, "group"), counted(int(c.Replicas), "voter"), counted(c.Alphas, "Alpha"), counted(c.Tablets, "tablet")); err != nil {
 		return err
 	}
 	if err := o.groups(groups); err != nil {
@@ -294,12 +295,26 @@ func showStatus(ctx context.Context, o *Operation) error {
 	return nil
 }
 
+// counted returns a number with a noun, such as "1 group" or "2 groups".
+func counted(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}
+
+// isDrained reports whether all nodes of a group are being drained.
+func isDrained(group uint32, nodes admin.Nodes) bool {
+	return !slices.ContainsFunc(nodes.Nodes, func(n admin.Node) bool { return n.Group == group && !n.Draining })
+}
+
 // problems returns the problems of a cluster that an operator should investigate.
 func problems(c admin.Cluster, groups admin.Groups, nodes admin.Nodes) (out []string) {
 	for _, g := range groups.Groups {
 		switch {
 		case g.Leader == 0:
 			out = append(out, fmt.Sprintf("Group %d has no leader. If this persists, check that a majority of its members is running.", g.ID))
+		case isDrained(g.ID, nodes) && g.Tablets == 0: // it has nothing to lose
 		case g.ID != 0 && len(g.Voters) < int(c.Replicas):
 			out = append(out, fmt.Sprintf("Group %d has %d of %d voters. Start more Alphas.", g.ID, len(g.Voters), c.Replicas))
 		case len(g.Voters) == 2:
