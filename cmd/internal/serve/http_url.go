@@ -21,4 +21,4 @@ func (h *httpURL) Set(text string) error {
 func (h *httpURL) String() string { return string(*h) }
 
 // Type implements pflag.Value.
-func (*httpURL) Type() string { return "string" }
+func (*httpURL) Type() string { return "url" }

@@ -12,7 +12,7 @@ func TestNodesHaveTheFlagsOfUp(t *testing.T) {
 	own := map[string]bool{"data": true, "port-offset": true, "memory-limit": true, "audit": true} // each node has its own value
 	inProcess := map[string]bool{"cpu-profile": true, "report-fd": true}
 	values := map[string]string{
-		"bool": "true", "duration": "7m0s", "int": "7", "size": "7340032", "string": "x", "stringSlice": "a:1,b:2",
+		"bool": "true", "duration": "7m0s", "int": "7", "size": "7340032", "string": "x", "stringSlice": "a:1,b:2", "url": "http://a:1/b",
 	}
 	set := func() (*Flags, *pflag.FlagSet) {
 		f, a, flags := &Flags{}, &AlphaFlags{}, pflag.NewFlagSet("", pflag.ContinueOnError)
