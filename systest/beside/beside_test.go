@@ -21,7 +21,7 @@ import (
 var (
 	people = flag.Int("people", 5000, "number of people in the social graph")
 	keep   = flag.String("keep", "", "directory that keeps the loaded databases for the next run")
-	turn   = flag.Duration("turn", 250*time.Millisecond, "time for which a system repeats a question before the next system continues")
+	turn   = flag.Duration("turn", 200*time.Millisecond, "time for which a system repeats a question before the next system continues")
 	only   = flag.String("only", "", "regular expression that selects questions")
 )
 
