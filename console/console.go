@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/klauspost/compress/gzhttp"
+	"github.com/klauspost/compress/gzip"
 )
 
 // files contains the console as the browser loads it. The URL of dist/app.js is /ui/dist/app.js.
@@ -38,7 +39,11 @@ type file struct {
 func New(api http.Handler) (http.Handler, error) {
 	mux := http.NewServeMux()
 	mux.Handle("/", api)
-	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
+	compress, err := gzhttp.NewWrapper(gzhttp.CompressionLevel(gzip.BestCompression)) // a browser loads each file only once
+	if err != nil {
+		return nil, err
+	}
+	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
@@ -46,7 +51,7 @@ func New(api http.Handler) (http.Handler, error) {
 		if err != nil {
 			return err
 		}
-		f := gzhttp.GzipHandler(newFile(name, content))
+		f := compress(newFile(name, content))
 		mux.Handle("GET /ui/"+name, f)
 		if name == page {
 			mux.Handle("GET /{$}", f)

@@ -64,6 +64,7 @@ func httpPermissions() map[string]string {
 		"alpha /query/": everybody, "alpha /mutate/": everybody, "alpha /commit/": everybody, "alpha /alter/": everybody, // these only return errors
 		"alpha POST /import":  clients,
 		"alpha /admin/schema": "tenant root", "alpha /admin/schema/validate": clients, "alpha /graphql": clients,
+		"alpha GET /admin/schema/proposal": clients,
 		"alpha /admin/shutdown": "login root admin", "alpha /admin/draining": "login root operator admin",
 		"alpha /admin/config/cache_mb": "login root admin", // only returns an error
 		"alpha /login":                 everybody, "alpha /health": everybody, "alpha GET /ready": everybody, "alpha GET /metrics": everybody,

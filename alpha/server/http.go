@@ -87,6 +87,7 @@ func (s *Server) routes() []route {
 		{"GET /admin", checked, s.withAdminToken(invalidToken, s.httpAdmin)},
 		{"/admin", checked, postOnly(s.withAdminToken(invalidToken, s.httpAdmin))},
 		{"/admin/schema", checked, withOKForGet(postOnly(s.withAdminToken(invalidToken, s.httpGraphQLSchema)))},
+		{"GET /admin/schema/proposal", checked, http.HandlerFunc(s.httpProposeGraphQLSchema)},
 		{"/admin/schema/validate", checked, postOnly(s.httpCheckGraphQLSchema)},
 		// These handlers check the sender's permissions themselves, because the audit log must also contain refused requests.
 		{"/admin/shutdown", everybody, postOnly(s.withAdminToken(invalidToken, s.operationHandler("shutdown")))},

@@ -11,6 +11,7 @@ import { LoginPage } from "./pages/login.tsx";
 import { QueryPage } from "./pages/query.tsx";
 import { SchemaPage } from "./pages/schema.tsx";
 import { TourPage } from "./pages/tour.tsx";
+import { wantedFocus } from "./parts/focus.ts";
 import { Frame } from "./parts/frame.tsx";
 import { Keys, keysOpen } from "./parts/keys.tsx";
 import { type Entry, Palette, paletteOpen } from "./parts/palette.tsx";
@@ -91,7 +92,11 @@ function entries(): Entry[] {
 
 async function findEntries(text: string): Promise<Entry[]> {
   const nodes = await findNodes(text);
-  return nodes.map(({ uid, label, type }) => ({ label, detail: type || uid, open: () => goTo("explore", { node: uid }) }));
+  return nodes.map(({ uid, label, type }) => ({
+    label,
+    detail: type || uid,
+    open: () => ((wantedFocus.value = "graph"), goTo("explore", { node: uid })),
+  }));
 }
 
 addEventListener("keydown", (event) => {

@@ -6,9 +6,10 @@ import { edgeOf, graphOf, merge } from "../src/answer/graph.ts";
 import { linesOf, withoutUids } from "../src/answer/json.ts";
 import { csvOf, tableOf, usualPath } from "../src/answer/table.ts";
 import { countsByLine } from "../src/answer/plan.ts";
-import { check } from "../src/dql/check.ts";
+import { check, untaggedSearches } from "../src/dql/check.ts";
 import { suggest } from "../src/dql/complete.ts";
 import { bareName, isMutation, parametersOf, read, titleOf } from "../src/dql/read.ts";
+import { Layout } from "../src/graph/layout.ts";
 import type { Schema } from "../src/server/schema.ts";
 
 /** words returns the words of a text with a role. */
@@ -84,7 +85,7 @@ const answer = {
 test("a result becomes a table", () => {
   assert.deepEqual(usualPath(answer), ["director", "films"]);
   const table = tableOf(answer, ["director", "films"], false, (n) => String(n.name));
-  assert.equal(csvOf(table), 'name,year,~films\n"A, b",1950,\nC,,1');
+  assert.equal(csvOf(table), 'name,year,~films\n"A, b",1950,\nC,,Ada');
   assert.equal(table.columns[1]!.isNumber, true);
 });
 
@@ -186,4 +187,39 @@ test("a saved table has no formulas, and keeps all digits", () => {
   ];
   const columns = ["@a", "n"].map((name) => ({ name, isNumber: false }));
   assert.equal(csvOf({ columns, rows }), `'@a,n\n'=1+1,9007199254740993\n"one\rtwo",-5`);
+});
+
+test("a cell has the values that the query requests at an edge", () => {
+  assert.deepEqual(tableOf(answer, ["director"], false, String).rows, [["Ada", "A, b (1950), C (Ada)"]]);
+  assert.deepEqual(tableOf({ q: [{ films: [{ count: 7 }], boss: { uid: "0x1" } }] }, ["q"], false, String).rows, [[7, "0x1"]]);
+});
+
+test("a search without a language is noticed", () => {
+  assert.deepEqual(untaggedSearches('{ q(func: anyofterms(name, "a")) { uid } }', schema), ["name"]);
+  assert.deepEqual(untaggedSearches('{ q(func: eq(name@en, "a")) @filter(has(name) and eq(date, 1)) { name } }', schema), []);
+});
+
+test("the separate parts of a graph do not overlap", () => {
+  for (const sizes of [
+    [1, 1],
+    [5, 3, 1],
+    [300, 2, 40, 1, ...Array.from({ length: 200 }, (_, i) => 1 + (i % 7))],
+  ]) {
+    const nodes = sizes.flatMap((size, group) => Array.from({ length: size }, (_, i) => ({ id: `${group} ${i}`, label: "", group, i })));
+    const edges = nodes.filter((n) => n.i > 0).map((n) => ({ from: `${n.group} ${Math.floor(n.i / 3)}`, to: n.id, name: "e" }));
+    const layout = new Layout();
+    layout.set(nodes, edges);
+    layout.step(Infinity);
+    const ranges = (axis: "x" | "y") =>
+      sizes
+        .map((_, group) => layout.nodes.filter((n) => n.group === group).map((n) => n[axis]))
+        .map((v) => [Math.min(...v), Math.max(...v)]);
+    const axes = [ranges("x"), ranges("y")];
+    for (const a of sizes.keys())
+      for (let b = 0; b < a; b++)
+        assert.ok(
+          axes.some((r) => r[a]![0]! > r[b]![1]! + 40 || r[b]![0]! > r[a]![1]! + 40),
+          `parts ${a} and ${b}`,
+        );
+  }
 });

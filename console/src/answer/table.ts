@@ -61,7 +61,7 @@ export function tableOf(data: Record<string, unknown>, path: Path, withUids: boo
   const names = [...keys];
   const withParent = path.length > 1 && lists.filter((l) => l.nodes.length > 0).length > 1;
   const rows = lists.flatMap(({ parent, nodes }) =>
-    nodes.map((node) => [...(withParent ? [labelOf(parent!)] : []), ...names.map((name) => cellOf(node[name]))]),
+    nodes.map((node) => [...(withParent ? [labelOf(parent!)] : []), ...names.map((name) => cellOf(node[name], withUids))]),
   );
   const all = withParent ? [path.at(-2)!, ...names] : names;
   return {
@@ -73,10 +73,16 @@ export function tableOf(data: Record<string, unknown>, path: Path, withUids: boo
   };
 }
 
-function cellOf(value: unknown): unknown {
+/** cellOf returns a value, or the values that the query requests of the nodes at an edge. */
+function cellOf(value: unknown, withUids: boolean): unknown {
   if (value == null || isNumber(value) || typeof value === "boolean") return value;
   const nodes = nodesOf(value);
-  if (nodes.length > 0) return nodes.length;
+  const cells = nodes.map((node) => {
+    const keys = Object.keys(node).filter((key, _, all) => key !== "uid" || withUids || all.length === 1);
+    const [first, ...rest] = keys.map((key) => cellOf(node[key], withUids));
+    return rest.length > 0 ? `${textOf(first)} (${rest.map(textOf).join("; ")})` : first;
+  });
+  if (cells.length > 0) return cells.length === 1 ? cells[0] : cells.map(textOf).join(", ");
   return Array.isArray(value) ? value.map(textOf).join(", ") : textOf(value);
 }
 

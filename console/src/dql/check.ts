@@ -26,6 +26,14 @@ export function check(text: string, schema: Schema): Mark[] {
   });
 }
 
+/** untaggedSearches returns the predicates with languages that a text compares without a language. It then finds only untagged values. */
+export function untaggedSearches(text: string, schema: Schema): string[] {
+  const { tokens } = read(text);
+  const compared = tokens.filter((t, i) => t.role === "predicate" && tokens[i - 2]?.role === "function" && tokens[i + 1]?.text === ",");
+  const names = compared.filter((t) => !t.text.includes("@")).map((t) => bareName(t.text));
+  return schema.predicates.filter((p) => p.lang && names.includes(p.predicate)).map((p) => p.predicate);
+}
+
 /** closest returns the name with the fewest differences, if there are at most two. */
 function closest(name: string, names: string[]): string | undefined {
   const found = names.map((n) => [distance(name.toLowerCase(), n.toLowerCase()), n] as const).sort((a, b) => a[0] - b[0])[0];

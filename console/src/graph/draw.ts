@@ -21,6 +21,8 @@ type Pen = OffscreenCanvasRenderingContext2D;
 
 /** maxDetailed is the number of edges up to which each one has an arrow. */
 const maxDetailed = 1500;
+/** maxNamed is the number of edges up to which each one has its name, if that fits. */
+const maxNamed = 150;
 const maxLabels = 150;
 const tau = 2 * Math.PI;
 
@@ -40,20 +42,23 @@ export function draw(pen: Pen, scene: Scene): void {
   const chosen = scene.main ? layout.edges.filter((e) => e.source.id === scene.main || e.target.id === scene.main) : [];
   for (const e of chosen) near.add(e.source).add(e.target);
 
-  if (isLarge(layout)) drawLines(pen, scene);
+  if (isLarge(layout) || scene.eye.scale < 0.4) drawLines(pen, scene);
   else for (const e of layout.edges) if (!chosen.includes(e)) drawEdge(pen, scene, e, false);
   for (const e of chosen) drawEdge(pen, scene, e, true);
   drawNodes(pen, scene);
   const taken: Box[] = [...scene.panels];
-  drawLabels(pen, scene, near, taken);
+  const named = layout.edges.length <= maxNamed ? layout.edges : layout.edges.filter((e) => e.isStory);
+  const isSmall = layout.edges.length <= maxNamed / 4; // the names of its nodes find other places around the names of its edges
+  if (!isSmall) drawLabels(pen, scene, near, taken);
   if (!isLarge(layout) && scene.isStill)
-    for (const e of [...chosen, ...layout.edges.filter((e) => e.isStory)]) drawEdgeName(pen, scene, e, chosen.includes(e), taken);
+    for (const e of new Set([...chosen, ...named])) drawEdgeName(pen, scene, e, chosen.includes(e), taken);
+  if (isSmall) drawLabels(pen, scene, near, taken);
 }
 
-/** drawLines draws many edges as thin lines. Short paths are faster than a single long one. */
+/** drawLines draws many or tiny edges as thin lines. Short paths are faster than a single long one. */
 function drawLines(pen: Pen, { layout, eye, colours, width, height, isStill }: Scene): void {
   pen.strokeStyle = colours.edge;
-  pen.globalAlpha = 0.35;
+  pen.globalAlpha = isLarge(layout) ? 0.35 : 1;
   pen.lineWidth = 0.8;
   const { scale, x, y } = eye;
   const step = isStill ? 1 : Math.ceil(layout.edges.length / 6000); // while nodes move, a part of the edges is enough
@@ -87,8 +92,14 @@ function ends({ source, target }: PlacedEdge, eye: Eye): { ax: number; ay: numbe
 
 function drawEdge(pen: Pen, { eye, colours }: Scene, edge: PlacedEdge, isChosen: boolean): void {
   const { ax, ay, bx, by, length, angle } = ends(edge, eye);
-  if (length < 2) return;
   pen.strokeStyle = isChosen ? colours.go : edge.isStory ? colours.dim : colours.edge;
+  if (edge.source === edge.target) {
+    pen.lineWidth = 1;
+    pen.beginPath();
+    pen.arc(ax, ay - radiusOf(edge.source, eye) - 8, 13, 0, tau);
+    pen.stroke();
+  }
+  if (length < 2) return;
   pen.lineWidth = isChosen ? 1.7 : edge.isStory ? 1.5 : 1;
   if (edge.isStory && !isChosen) pen.setLineDash([4, 3]);
   pen.beginPath();
@@ -148,7 +159,7 @@ function drawLabels(pen: Pen, scene: Scene, near: Set<PlacedNode>, taken: Box[])
   });
   const rank = (n: PlacedNode) => (n.id === pointed ? 4e6 : 0) + (selected.has(n.id) ? 2e6 : 0) + (near.has(n) ? 1e6 : 0) + n.degree;
   const ranked = visible.length > 3000 && !isStill ? visible.filter((n) => rank(n) > 30) : visible;
-  const first = ranked.sort((a, b) => rank(b) - rank(a)).slice(0, isStill ? maxLabels : 40);
+  const first = ranked.sort((a, b) => rank(b) - rank(a)).slice(0, isStill && visible.length <= 1000 ? maxLabels : 40);
   if (visible.length <= 400) {
     for (const n of visible) {
       const [x, y, r] = [n.x * eye.scale + eye.x, n.y * eye.scale + eye.y, radiusOf(n, eye) + 1];
@@ -164,7 +175,13 @@ function drawLabels(pen: Pen, scene: Scene, near: Set<PlacedNode>, taken: Box[])
     const isMain = selected.has(n.id) || n.id === pointed || (n.degree > 2 && n.degree > median);
     pen.font = `${isMain ? 600 : 400} ${selected.has(n.id) ? 12 : 11}px ${scene.font}`;
     const text = n.label.length > 32 ? `${n.label.slice(0, 30)}…` : n.label;
-    const spot = freeSpot(pen.measureText(text).width, n, scene, taken, selected.has(n.id) || n.id === pointed);
+    const spot = freeSpot(
+      pen.measureText(text).width,
+      n,
+      scene,
+      taken,
+      selected.has(n.id) || n.id === pointed || layout.nodes.length <= 20,
+    );
     if (!spot) continue;
     pen.fillStyle = isMain || near.has(n) ? colours.ink : colours.dim;
     pen.strokeText(text, spot.left, spot.bottom - 3);
@@ -196,29 +213,32 @@ function freeSpot(length: number, n: PlacedNode, { eye, width, height }: Scene, 
 
 const overlap = (a: Box, b: Box) => a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
 
-/** drawEdgeName writes the name of an edge along it, if there is room. */
+/** drawEdgeName writes the name of an edge along it, on the first side that is free. The name of a loop is above it. */
 function drawEdgeName(pen: Pen, { eye, colours, font }: Scene, edge: PlacedEdge, isChosen: boolean, taken: Box[]): void {
   const { ax, ay, bx, by, length, angle } = ends(edge, eye);
   pen.font = `400 10px ${font}`;
   const width = pen.measureText(edge.name).width;
-  if (length < width + 16) return;
-  const [x, y] = [(ax + bx) / 2, (ay + by) / 2];
-  const [c, s] = [Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle))];
-  const box = {
-    left: x - (width * c) / 2 - 4 * s,
-    right: x + (width * c) / 2 + 4 * s,
-    top: y - (width * s) / 2 - 7 * c,
-    bottom: y + (width * s) / 2 + 7 * c,
-  };
-  if (taken.some((t) => overlap(t, box))) return;
-  taken.push(box);
+  const isLoop = edge.source === edge.target;
+  if (length < width - 6 && !isLoop) return;
+  const [x, y] = [(ax + bx) / 2, (ay + by) / 2 - (isLoop ? radiusOf(edge.source, eye) + 22 : 0)];
+  const turn = Math.abs(angle) > Math.PI / 2 ? angle + Math.PI : angle;
+  const [c, s] = [Math.cos(turn), Math.sin(turn)];
+  const boxesAt = (offset: number) =>
+    Array.from({ length: Math.ceil(width / 8) }, (_, i) => {
+      const along = 8 * i + 4 - width / 2;
+      const [bx, by] = [x + along * c - offset * s, y + along * s + offset * c];
+      return { left: bx - 4, right: bx + 4, top: by - 4, bottom: by + 4 };
+    });
+  const offset = [-7, 7].find((o) => !boxesAt(o).some((box) => taken.some((t) => overlap(t, box))));
+  if (offset === undefined) return;
+  taken.push(...boxesAt(offset));
   pen.save();
   pen.translate(x, y);
-  pen.rotate(Math.abs(angle) > Math.PI / 2 ? angle + Math.PI : angle);
+  pen.rotate(turn);
   pen.lineWidth = 3;
   pen.strokeStyle = colours.panel;
   pen.fillStyle = isChosen ? colours.go : colours.dim;
-  pen.strokeText(edge.name, -width / 2, -4);
-  pen.fillText(edge.name, -width / 2, -4);
+  pen.strokeText(edge.name, -width / 2, offset + 3);
+  pen.fillText(edge.name, -width / 2, offset + 3);
   pen.restore();
 }

@@ -1,10 +1,13 @@
 // Places the nodes of a graph, with forces between them.
-import { type Simulation, forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from "../../lib/d3-force.js";
+import { type Simulation, forceCollide, forceLink, forceManyBody, forceSimulation } from "../../lib/d3-force.js";
 import type { Box, DrawnEdge, DrawnNode } from "./messages.ts";
+import { type Part, pack, partsOf } from "./parts.ts";
 
 export interface PlacedNode extends DrawnNode {
   x: number;
   y: number;
+  vx?: number; // set by the simulation
+  vy?: number;
   fx?: number | null; // set while the user holds the node
   fy?: number | null;
   degree: number;
@@ -28,18 +31,20 @@ export interface Eye {
 /** maxSettled is the number of nodes up to which the layout of a new graph is complete before the graph is drawn. */
 const maxSettled = 400;
 const settleMilliseconds = 250;
+const restingAlpha = 0.02;
 
 export class Layout {
   nodes: PlacedNode[] = [];
   edges: PlacedEdge[] = [];
   private byID = new Map<string, PlacedNode>();
-  private simulation: Simulation<PlacedNode, undefined> = forceSimulation<PlacedNode>().stop();
+  private parts: (Part & { simulation?: Simulation<PlacedNode, undefined> })[] = []; // a single node has no simulation
+  private ratio = 1.5; // of the width to the height of the canvas
+  private isArranged = false; // the user has moved a node, so the parts stay where they are
 
-  /** set replaces the graph. Nodes that remain keep their place. It returns whether the graph is a new one. */
+  /** set replaces the graph. Nodes that remain keep their place in their part. It returns whether the graph is a new one. */
   set(nodes: DrawnNode[], edges: DrawnEdge[]): boolean {
     const old = this.byID;
     const isNew = !nodes.some((n) => old.has(n.id));
-    const random = randomSource();
     this.byID = new Map(
       nodes.map((n) => [n.id, { ...n, ...(old.get(n.id) ?? { x: NaN, y: NaN }), label: n.label, group: n.group, degree: 0, radius: 0 }]),
     );
@@ -50,75 +55,71 @@ export class Layout {
       target.degree++;
       return { source, target, name, isStory: source.group === target.group };
     });
-    const spread = 12 * Math.sqrt(this.nodes.length) + 60;
-    for (const { source, target } of this.edges) {
-      // a new node starts near a neighbour
-      for (const [a, b] of [
-        [source, target],
-        [target, source],
-      ] as const) {
-        if (isNaN(a.x) && !isNaN(b.x)) Object.assign(a, { x: b.x + (random() - 0.5) * 60, y: b.y + (random() - 0.5) * 60 });
-      }
-    }
-    for (const n of this.nodes) {
-      if (isNaN(n.x)) Object.assign(n, { x: (random() - 0.5) * spread, y: (random() - 0.5) * spread });
-      n.radius = this.nodes.length > 1000 ? 2 + Math.sqrt(n.degree) : 5 + Math.min(9, Math.sqrt(n.degree) * 1.7);
-    }
-    this.start(isNew, random);
+    for (const n of this.nodes) n.radius = this.isLarge ? 2 + Math.sqrt(n.degree) : 5 + Math.min(9, Math.sqrt(n.degree) * 1.7);
+    this.parts = partsOf(this.nodes, this.edges);
+    for (const part of this.parts) if (part.nodes.length > 1) part.simulation = this.simulate(part).alpha(isNew ? 1 : 0.4);
+    this.isArranged = false;
+    this.step(this.nodes.length <= maxSettled && isNew ? settleMilliseconds : 0);
     return isNew;
   }
 
-  private start(isNew: boolean, random: () => number): void {
-    const isLarge = this.nodes.length > 1000;
-    const link = forceLink<PlacedNode, PlacedEdge>(this.edges).distance((e) => (isLarge ? 40 : e.isStory ? 110 : 74));
-    if (isLarge) link.strength(0.15);
-    this.simulation = forceSimulation(this.nodes)
-      .randomSource(random)
+  private get isLarge(): boolean {
+    return this.nodes.length > 1000;
+  }
+
+  /** simulate returns the forces within one part. Parts do not act on each other. */
+  private simulate(part: Part): Simulation<PlacedNode, undefined> {
+    const { isLarge } = this;
+    const lengthOf = (e: PlacedEdge) => Math.max(e.isStory ? 110 : 74, 40 + 5 * Math.min(40, e.name.length)); // its name must fit
+    const link = forceLink<PlacedNode, PlacedEdge>(part.edges).distance((e) => (isLarge ? 40 : lengthOf(e)));
+    if (isLarge && part.edges.length > 1.5 * part.nodes.length) link.strength(0.15);
+    const charge = forceManyBody()
+      .strength(isLarge ? -60 : -380)
+      .distanceMax(isLarge ? Infinity : 420)
+      .theta(isLarge ? 1.2 : 0.9);
+    const pull = (alpha: number) => {
+      for (const n of part.nodes) [n.vx, n.vy] = [n.vx! + (part.x - n.x) * 0.045 * alpha, n.vy! + (part.y - n.y) * 0.07 * alpha];
+    };
+    return forceSimulation(part.nodes)
+      .stop()
       .force("links", link)
-      .force(
-        "charge",
-        forceManyBody()
-          .strength(isLarge ? -60 : -380)
-          .distanceMax(isLarge ? Infinity : 420)
-          .theta(isLarge ? 1.2 : 0.9),
-      )
-      .force("x", forceX(0).strength(0.045))
-      .force("y", forceY(0).strength(0.07))
-      .alpha(isNew ? 1 : 0.4)
-      .alphaDecay(isLarge ? 0.06 : 0.0228)
-      .stop();
-    if (!isLarge)
-      this.simulation.force(
-        "room",
-        forceCollide<PlacedNode>((n) => n.radius + 13),
-      );
-    if (this.nodes.length <= maxSettled && isNew) this.step(settleMilliseconds);
+      .force("charge", charge)
+      .force("centre", pull)
+      .force("room", isLarge ? null : forceCollide<PlacedNode>((n) => n.radius + 13))
+      .alphaDecay(isLarge ? 0.06 : 0.0228);
   }
 
   get isMoving(): boolean {
-    return this.simulation.alpha() > 0.02;
+    return this.parts.some((p) => p.simulation && p.simulation.alpha() > restingAlpha);
   }
 
-  /** step moves the nodes for some milliseconds, or until they rest. */
+  /** step moves the nodes for some milliseconds, or until they rest. Then it separates the parts. */
   step(milliseconds: number): void {
     const end = performance.now() + milliseconds;
-    while (this.isMoving && performance.now() < end) this.simulation.tick();
+    while (this.isMoving && performance.now() < end)
+      for (const { simulation } of this.parts) if (simulation && simulation.alpha() > restingAlpha) simulation.tick();
+    if (this.parts.length > 1 && !this.isArranged) pack(this.parts, this.ratio, this.isLarge ? 45 : 110);
   }
 
   /** hold fixes a node at a place, until x is null. */
   hold(node: PlacedNode, x: number | null, y: number | null): void {
     node.fx = x;
     node.fy = y;
-    if (x !== null) this.simulation.alpha(Math.max(this.simulation.alpha(), 0.15));
+    if (x === null || y === null) return;
+    [node.x, node.y, this.isArranged] = [x, y, true];
+    const simulation = this.parts.find((p) => p.nodes.includes(node))?.simulation;
+    simulation?.alpha(Math.max(simulation.alpha(), 0.15));
   }
 
   find(id: string): PlacedNode | undefined {
     return this.byID.get(id);
   }
 
-  /** turn rotates, mirrors and stretches a small graph, so that it fills the canvas and few nodes are below a panel. */
+  /** turn rotates, mirrors and stretches a small graph, so that it fills the canvas and few nodes are below a panel. Parts are only packed. */
   turn(width: number, height: number, panels: Box[]): void {
-    if (this.nodes.length < 2 || this.nodes.length > maxSettled) return;
+    if (width > 0) this.ratio = width / height;
+    this.step(0);
+    if (this.parts.length > 1 || this.nodes.length < 2 || this.nodes.length > maxSettled) return;
     const points = this.nodes.map((n) => [n.x, n.y] as const);
     let best = { cost: Infinity, places: points as readonly (readonly [number, number])[] };
     for (const mirror of [1, -1]) {
@@ -178,9 +179,3 @@ function fitTo(box: Box, width: number, height: number): Eye {
 }
 
 export const isWithin = (box: Box, x: number, y: number) => x > box.left && x < box.right && y > box.top && y < box.bottom;
-
-/** randomSource returns the same numbers each time, so that the same result has the same picture. */
-function randomSource(): () => number {
-  let seed = 1;
-  return () => (seed = (seed * 1664525 + 1013904223) >>> 0) / 2 ** 32;
-}

@@ -1,5 +1,6 @@
 import { h, useEffect, useState } from "../../lib/preact.js";
 import { Exploration } from "../state/exploration.ts";
+import { wantedFocus } from "../parts/focus.ts";
 import { GraphView } from "../parts/graph_view.tsx";
 import { NodePanel } from "../parts/node_panel.tsx";
 import { NodeSearch } from "../parts/node_search.tsx";
@@ -13,7 +14,12 @@ import { openText } from "../state/workspace.ts";
 export const exploration = new Exploration();
 
 const report = (error: Error) => void (exploration.notice.value = error.message);
-const show = (uid: string) => void exploration.show(uid).catch(report);
+
+/** show adds a node. The graph gets the focus, so that its keys apply to this node. */
+function show(uid: string): void {
+  wantedFocus.value = "graph";
+  exploration.show(uid).catch(report);
+}
 
 /** ExplorePage shows nodes and their neighbours. It needs no query. */
 export function ExplorePage() {

@@ -4,7 +4,7 @@ import type { Mark } from "../widgets/editor.ts";
 import { EditorView } from "../parts/editor_view.tsx";
 import { JSONView } from "../parts/json_view.tsx";
 import { ServerError } from "../server/http.ts";
-import { type API, type Answer, api, loadAPI, readSchema, runGraphQL, writeSchema } from "../server/graphql.ts";
+import { type API, type Answer, api, loadAPI, proposeSchema, readSchema, runGraphQL, writeSchema } from "../server/graphql.ts";
 
 const key = "dragg.graphql";
 const stored = JSON.parse(localStorage.getItem(key) ?? "{}") as { text?: string; variables?: string };
@@ -207,6 +207,11 @@ function SchemaView() {
       ),
     [],
   );
+  const propose = () =>
+    void proposeSchema().then(
+      (text) => (setSchema(text), setState({ message: "This is a proposal. Nothing changes until you apply it." })),
+      (e: Error) => setState({ message: e.message, failed: true }),
+    );
   const apply = () => {
     view.value = "Schema"; // also after the first schema
     void writeSchema(schema).then(
@@ -216,19 +221,27 @@ function SchemaView() {
   };
   return (
     <div class="view form">
-      <p class="dim">The API is generated from these types. Existing data stays as it is.</p>
+      <p class="dim">
+        {api.value === null && "The database has no GraphQL schema yet. "}The API is generated from these types. Existing data stays as it
+        is.
+      </p>
       <textarea
         class="mono fill"
         aria-label="GraphQL schema"
-        placeholder={"type Boat {\n  name: String! @id\n  built: Int @search\n}"}
+        placeholder="Write the types here, or get a proposal for the existing data."
         value={schema}
         spellcheck={false}
         onInput={(e) => setSchema(e.currentTarget.value)}
       />
       <div class="row">
-        <button class="run" onClick={apply}>
+        <button class="run" disabled={schema.trim() === ""} onClick={apply}>
           Apply
         </button>
+        {schema.trim() === "" && (
+          <button class="framed" onClick={propose}>
+            Propose from the data
+          </button>
+        )}
         <p class={state.failed ? "bad" : "dim"} role="status">
           {state.message}
         </p>

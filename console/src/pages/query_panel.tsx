@@ -85,7 +85,7 @@ function Parameters() {
             spellcheck={false}
             inputMode={type === "int" || type === "float" ? "decimal" : undefined}
             onInput={(e) => edit({ values: { ...current.value.values, [name]: e.currentTarget.value } })}
-            onKeyDown={(e) => e.key === "Enter" && void run()}
+            onKeyDown={(e) => e.key === "Enter" && !e.ctrlKey && !e.metaKey && void run()}
           />
           <span class="small dim">{type}</span>
         </label>

@@ -1,6 +1,7 @@
 import { computed, h, signal, useMemo } from "../../lib/preact.js";
 import { graphOf } from "../answer/graph.ts";
 import { firstEmpty } from "../answer/plan.ts";
+import { untaggedSearches } from "../dql/check.ts";
 import { read } from "../dql/read.ts";
 import { examplesOf } from "../state/examples.ts";
 import { JSONView } from "../parts/json_view.tsx";
@@ -112,18 +113,24 @@ function ResultView({ run }: { run: Run }) {
   if (view.value === "Plan") return <PlanView plan={run.plan!} goToLine={goToLine} />;
   const { data, plan } = run.result!;
   if (view.value === "JSON") return <JSONView data={data} withUids={withUids} />;
-  if (Object.values(data).every((list) => list.length === 0)) return <NothingFound result={run.result!} />;
+  if (Object.values(data).every((list) => list.length === 0)) return <NothingFound result={run.result!} text={run.text} />;
   return view.value === "Graph" ? <ResultGraph result={run.result!} key={plan} /> : <TableView data={data} withUids={withUids} />;
 }
 
 /** NothingFound names the first step without a result. */
-function NothingFound({ result }: { result: Result }) {
+function NothingFound({ result, text }: { result: Result; text: string }) {
   const step = firstEmpty(result.plan);
   const { unknownPredicates } = result;
   return (
     <div class="empty">
       <h2>Nothing found</h2>
       {unknownPredicates.length > 0 && <p>No predicate has the name {unknownPredicates.join(", ")}.</p>}
+      {untaggedSearches(text, schema.value).map((name) => (
+        <p>
+          <code>{name}</code> searches only values without a language. Write <code>{name}@en</code> for English, or <code>{name}@.</code>{" "}
+          for any language.
+        </p>
+      ))}
       {step && (
         <p class="dim">
           <code>{step.name}</code> is the first step without a result: {step.operation}

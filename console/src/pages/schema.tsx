@@ -2,13 +2,16 @@ import { h, signal, useEffect, useMemo, useState } from "../../lib/preact.js";
 import { typeText } from "../dql/definition.ts";
 import { formatBytes } from "../parts/format.ts";
 import { type Edited, SchemaEditor } from "../parts/schema_editor.tsx";
+import { SchemaGraph } from "../parts/schema_graph.tsx";
 import { builds, countValues, watchBuilds } from "../server/alter.ts";
 import { fetchTablets } from "../server/cluster.ts";
-import { type Predicate, schema } from "../server/schema.ts";
+import { type Predicate, schema, type Type } from "../server/schema.ts";
 
 const edited = signal<Edited | undefined>(undefined);
 
 const newPredicate: Edited = { predicate: { predicate: "", type: "string" }, isNew: true };
+
+const editType = (type: Type) => (edited.value = { title: `Type ${type.name}`, text: typeText(type) });
 
 /** close closes the editor, unless it shows something else by now. */
 const close = (old: Edited) => {
@@ -18,6 +21,7 @@ const close = (old: Edited) => {
 /** SchemaPage lists the predicates and types, and changes them. */
 export function SchemaPage() {
   const [wanted, setWanted] = useState("");
+  const [view, setView] = useState("List");
   const [counts, setCounts] = useState<Map<string, number>>(new Map());
   const [sizes, setSizes] = useState<Map<string, number>>(new Map());
   const { predicates, types } = schema.value;
@@ -35,8 +39,16 @@ export function SchemaPage() {
       <section class="panel" aria-label="Predicates">
         <div class="head">
           <h1>Schema</h1>
+          <div class="views" role="tablist" aria-label="View">
+            {["List", "Graph"].map((name) => (
+              <button role="tab" aria-selected={view === name} onClick={() => setView(name)}>
+                {name}
+              </button>
+            ))}
+          </div>
           <input
             type="search"
+            hidden={view !== "List"}
             aria-label="Find a predicate"
             placeholder="Find a predicate"
             value={wanted}
@@ -48,7 +60,8 @@ export function SchemaPage() {
             New predicate
           </button>
         </div>
-        <div class="scroll" tabIndex={0} role="region" aria-label="List of predicates">
+        {view === "Graph" && <SchemaGraph edit={editType} />}
+        <div class="scroll" hidden={view !== "List"} tabIndex={0} role="region" aria-label="List of predicates">
           <table class="list">
             <thead>
               <tr>
@@ -80,7 +93,7 @@ export function SchemaPage() {
         <ul class="scroll">
           {types.map((type) => (
             <li key={type.name}>
-              <button onClick={() => (edited.value = { title: `Type ${type.name}`, text: typeText(type) })}>{type.name}</button>
+              <button onClick={() => editType(type)}>{type.name}</button>
               <ul>
                 {type.fields.map((f) => (
                   <li class="mono">{f.name}</li>

@@ -1,5 +1,6 @@
-import { effect, h, type ReadonlySignal, useEffect, useRef } from "../../lib/preact.js";
+import { effect, h, type ReadonlySignal, useEffect, useLayoutEffect, useRef } from "../../lib/preact.js";
 import type { Editor, EditorOptions, Mark } from "../widgets/editor.ts";
+import { wantedFocus } from "./focus.ts";
 
 interface Properties extends Omit<EditorOptions, "text"> {
   text: ReadonlySignal<string>; // a signal, because a later update could replace what was typed since
@@ -8,7 +9,7 @@ interface Properties extends Omit<EditorOptions, "text"> {
   onReady?: (editor: Editor) => void;
 }
 
-/** EditorView loads the editor. Until it is there, a plain field takes the text. */
+/** EditorView loads the editor. Until it is there, a plain field takes the text. Ctrl Enter runs it from anywhere on the page. */
 export function EditorView(properties: Properties) {
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | undefined>(undefined);
@@ -41,17 +42,27 @@ export function EditorView(properties: Properties) {
       stop();
     };
   }, []);
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.defaultPrevented) return;
+      if (document.querySelector("dialog[open]")) return;
+      event.preventDefault();
+      latest.current.onRun();
+    };
+    addEventListener("keydown", onKeyDown);
+    return () => removeEventListener("keydown", onKeyDown);
+  }, []);
+  useLayoutEffect(() => {
+    if (wantedFocus.value !== "editor") return;
+    wantedFocus.value = undefined;
+    (editor.current ?? host.current!.querySelector("textarea")!).focus();
+  }, [wantedFocus.value]);
   useEffect(() => editor.current?.setMarks(marks), [marks]);
   useEffect(() => editor.current?.setCounts(counts), [counts]);
 
   return (
     <div class="editor" ref={host}>
-      <textarea
-        aria-label={properties.label}
-        value={text.value}
-        onInput={(e) => properties.onChange(e.currentTarget.value)}
-        onKeyDown={(e) => e.key === "Enter" && (e.ctrlKey || e.metaKey) && properties.onRun()}
-      />
+      <textarea aria-label={properties.label} value={text.value} onInput={(e) => properties.onChange(e.currentTarget.value)} />
     </div>
   );
 }

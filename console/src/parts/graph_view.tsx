@@ -1,6 +1,8 @@
-import { type ComponentChildren, h, useEffect, useMemo, useRef, useState } from "../../lib/preact.js";
+import { type ComponentChildren, h, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../../lib/preact.js";
 import { type Graph, groupOf, groupsOf } from "../answer/graph.ts";
 import type { Box, FromWorker, ToWorker } from "../graph/messages.ts";
+import { coloursOf, groupColours } from "../state/colours.ts";
+import { wantedFocus } from "./focus.ts";
 import { followPointer } from "./pointer.ts";
 import { colour, dark } from "./theme.ts";
 
@@ -9,11 +11,10 @@ interface Properties {
   selected: string[];
   select: (uid: string | undefined, again: boolean) => void;
   expand: (uid: string) => void;
-  hide: (uid: string) => void;
+  hide?: (uid: string) => void;
   panel?: ComponentChildren; // about the selected node
 }
 
-const groupColours = 8;
 const directions: Record<string, [number, number]> = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
 /** GraphView draws a graph. Everything works with the pointer and with keys, and a list has the same nodes for screen readers. */
@@ -24,11 +25,20 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
   latest.current = { select };
   const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());
   const groups = useMemo(() => groupsOf(graph), [graph]);
-  const numbers = useRef(new Map<string, number>()); // a group keeps its colour when the graph grows
-  numbers.current = numberGroups(
-    groups.map(([name]) => name),
-    numbers.current,
-  );
+  const numbers = useRef(new Map<string, number>());
+  numbers.current = useMemo(() => {
+    const types = new Set([...graph.nodes.values()].map((n) => n.type));
+    return coloursOf(
+      groups.map(([name]) => name),
+      types,
+      numbers.current,
+    );
+  }, [graph]);
+  useLayoutEffect(() => {
+    if (wantedFocus.value !== "graph") return;
+    wantedFocus.value = undefined;
+    box.current!.querySelector<HTMLElement>(".twin")!.focus();
+  }, [wantedFocus.value]);
   const tell = (message: ToWorker, transfer: Transferable[] = []) => worker.current?.postMessage(message, transfer);
 
   useEffect(() => {
@@ -88,7 +98,7 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
     const key = event.key.toLowerCase();
     if (direction) tell({ kind: "walk", x: direction[0], y: direction[1] });
     else if ((key === "enter" || key === "e") && last) expand(last);
-    else if (key === "h" && last) hide(last);
+    else if (key === "h" && last) hide?.(last);
     else if (key === "escape") select(undefined, false);
     else if (key === "+" || key === "-") tell({ kind: "zoom", factor: key === "+" ? 1.3 : 1 / 1.3 });
     else if (key === "f") tell({ kind: "fit" });
@@ -107,7 +117,7 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
         class="twin"
         role="listbox"
         tabIndex={0}
-        aria-label={`Graph of ${graph.nodes.size} nodes and ${graph.edges.size} edges. Arrows follow edges, E expands, H hides.`}
+        aria-label={`Graph of ${graph.nodes.size} nodes and ${graph.edges.size} edges. Arrows follow edges, ${hide ? "E expands, H hides" : "E edits"}.`}
         aria-activedescendant={last && `node-${last}`}
         onKeyDown={onKeyDown}
       >
@@ -139,18 +149,6 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
       {panel}
     </div>
   );
-}
-
-/** numberGroups gives each group a colour. Groups that had one keep it. */
-function numberGroups(names: string[], old: ReadonlyMap<string, number>): Map<string, number> {
-  const numbers = new Map(names.flatMap((name) => (old.has(name) ? [[name, old.get(name)!] as const] : [])));
-  for (const name of names) {
-    if (numbers.has(name)) continue;
-    const used = new Set(numbers.values());
-    const free = Array.from({ length: groupColours }, (_, i) => i).find((i) => !used.has(i));
-    numbers.set(name, free ?? numbers.size % groupColours);
-  }
-  return numbers;
 }
 
 /** panelsIn returns the parts of the drawing that panels cover, and those that they will cover when a node is selected. */

@@ -59,11 +59,14 @@ export function SchemaEditor({ edited, close }: { edited: Edited; close: (edited
       (e: Error) => setError(e.message),
     );
   const panel = useRef<HTMLElement>(null);
-  useEffect(() => panel.current?.scrollIntoView({ block: "nearest" }), []); // on a phone it is below the lists
+  useEffect(() => {
+    panel.current?.scrollIntoView({ block: "nearest" }); // on a phone it is below the lists
+    if (!panel.current?.contains(document.activeElement)) panel.current?.focus();
+  }, []);
   const refused = preview?.predicates.find((p) => p.refusal);
 
   return (
-    <section class="panel change" ref={panel} aria-label={title}>
+    <section class="panel change" ref={panel} tabIndex={-1} aria-label={title}>
       <div class="head">
         <h2>{title}</h2>
         <span class="fill" />

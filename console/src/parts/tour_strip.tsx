@@ -1,13 +1,18 @@
-import { h } from "../../lib/preact.js";
+import { h, useRef } from "../../lib/preact.js";
 import { chapter, chapters, openChapter, progress } from "../state/tour.ts";
 
 /** TourStrip is next to the page while the user takes the tour. */
 export function TourStrip() {
+  const action = useRef<HTMLButtonElement>(null);
   const current = chapter.value;
   if (!current) return null;
   const { chapter: index, done } = progress.value;
   const isComplete = current.tasks.every((_, i) => done[i]);
   const isLast = index === chapters.length - 1;
+  const next = () => {
+    openChapter(index + 1);
+    action.current?.focus(); // the next step begins with this button
+  };
   return (
     <aside class="tour panel" aria-label="Tour">
       <div class="head">
@@ -23,7 +28,7 @@ export function TourStrip() {
         <h2>{current.title}</h2>
         <p>{current.text}</p>
         {current.action && (
-          <button class="framed" onClick={current.action.run}>
+          <button class="framed" ref={action} onClick={current.action.run}>
             {current.action.label}
           </button>
         )}
@@ -37,7 +42,7 @@ export function TourStrip() {
             </li>
           ))}
         </ol>
-        <button class={isComplete ? "run" : ""} onClick={() => openChapter(index + 1)}>
+        <button class={isComplete ? "run" : ""} onClick={next}>
           {isLast ? "Finish" : isComplete ? `Next: ${chapters[index + 1]!.title}` : "Skip this step"}
         </button>
       </div>

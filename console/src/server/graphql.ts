@@ -116,6 +116,9 @@ export async function readSchema(): Promise<string> {
   return data.getGQLSchema?.schema ?? "";
 }
 
+/** proposeSchema returns a GraphQL schema for the types of the existing data. */
+export const proposeSchema = async () => (await send<{ data: { schema: string } }>("/admin/schema/proposal")).data.schema;
+
 /** writeSchema replaces the GraphQL schema. */
 export async function writeSchema(text: string): Promise<void> {
   if (text.trim() === "") throw new ServerError("The schema is empty.");

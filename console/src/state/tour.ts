@@ -1,6 +1,7 @@
 // The steps of the tour, on the film example.
 import { computed, effect, signal } from "../../lib/preact.js";
 import { activity } from "./activity.ts";
+import { wantedFocus } from "../parts/focus.ts";
 import { goTo } from "./route.ts";
 import type { Node } from "../server/query.ts";
 import { currentRun, openText } from "./workspace.ts";
@@ -19,6 +20,7 @@ export interface Chapter {
 
 const write = (text: string) => () => {
   openText(text);
+  wantedFocus.value = "editor";
   goTo("query");
 };
 const found = (name: string): Node[] => currentRun.value.result?.data[name] ?? [];
@@ -67,7 +69,10 @@ export const chapters: Chapter[] = [
     },
     tasks: [
       { text: "Run it, and open Graph.", isDone: () => found("kurosawa").length > 0 },
-      { text: "Click on a node. Its panel shows everything about it.", isDone: () => activity.value?.kind === "selected" },
+      {
+        text: "Click on a node, or go to the graph with Tab and press an arrow key. The panel shows everything about the node.",
+        isDone: () => activity.value?.kind === "selected",
+      },
     ],
   },
   {

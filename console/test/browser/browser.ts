@@ -79,6 +79,13 @@ export class Visitor {
     }
   }
 
+  /** picture keeps a picture of the page. It first lets a graph come to rest. */
+  async picture(name: string): Promise<void> {
+    if (!pictures) return;
+    await this.page.waitForTimeout(4000);
+    await this.page.screenshot({ path: `${pictures}/${name}.png` });
+  }
+
   /** expect removes messages that belong to the test. */
   expect(message: RegExp): void {
     this.problems = this.problems.filter((p) => !message.test(p));

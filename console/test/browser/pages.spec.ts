@@ -88,6 +88,9 @@ test("a GraphQL schema is uploaded, and its API described and asked", async () =
   const visitor = await Visitor.open(browser, "#graphql");
   const { page } = visitor;
   const schema = page.getByRole("textbox", { name: "GraphQL schema" });
+  await page.getByRole("button", { name: "Propose from the data" }).click();
+  await page.getByText("This is a proposal.").waitFor();
+  assert.match(await schema.inputValue(), /type Film/);
   await schema.fill("type Boat { name: String! @id  built: Int @search }");
   await visitor.check("graphql-schema");
   await page.getByRole("button", { name: "Apply" }).click();
@@ -107,6 +110,25 @@ test("a GraphQL schema is uploaded, and its API described and asked", async () =
   await page.getByRole("button", { name: /^Run/ }).click();
   await page.getByText('"Aurora"').waitFor();
   await visitor.check("graphql");
+  await visitor.close();
+});
+
+test("films are shown with their directors, and the schema as a graph", async () => {
+  const text = "{ q(func: type(Film)) { name@en directed_by { name@en } starring { name@en } } }";
+  const visitor = await Visitor.open(browser, `#query?text=${encodeURIComponent(text)}`);
+  const { page } = visitor;
+  await page.getByRole("button", { name: /^Run/ }).click();
+  await page.getByRole("button", { name: "Draw all" }).click();
+  await visitor.picture("parts");
+  await page.getByRole("tab", { name: "Table" }).click();
+  await page.getByRole("searchbox", { name: "Filter rows" }).fill("Oni no uta");
+  await page.getByRole("cell", { name: "Tetsutaro Murano" }).waitFor();
+  await page.getByRole("link", { name: "Schema" }).click();
+  await page.getByRole("tab", { name: "Graph" }).click();
+  await page.getByRole("option", { name: "Film, Film" }).waitFor({ state: "attached" });
+  await page.getByRole("listbox", { name: /Graph of/ }).press("ArrowRight");
+  await page.getByRole("complementary", { name: "Selected type" }).getByText("→ Person").first().waitFor();
+  await visitor.check("schema-graph");
   await visitor.close();
 });
 
