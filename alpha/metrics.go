@@ -6,6 +6,7 @@ import (
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/internal/metrics"
+	"dragg/protos/pb"
 	"dragg/storage/badgerkv"
 )
 
@@ -23,6 +24,15 @@ func (n *Node) metrics() *metrics.Set {
 	n.sites.AddMetrics(s)
 	n.showStore(s)
 	return s
+}
+
+// sample returns the measurements of this Alpha for vitals.Report.
+func (n *Node) sample() *pb.NodeSample {
+	st := n.raft.Status()
+	return &pb.NodeSample{
+		ClusterId: n.id.Cluster, Group: uint32(n.group), Id: n.id.Node, Version: n.cfg.Version, MemoryLimitBytes: n.cfg.MemoryBytes,
+		LagMs: n.txns.Staleness().Milliseconds(), Unapplied: st.Commit - min(st.Commit, st.Applied), Requests: n.txns.RequestCounts(),
+	}
 }
 
 // showShard adds the metrics of the replica.

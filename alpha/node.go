@@ -28,6 +28,7 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/cluster/admin"
+	"dragg/cluster/vitals"
 	"dragg/graph"
 	"dragg/internal/rpc"
 	"dragg/protos/pb"
@@ -269,6 +270,9 @@ func (n *Node) Run(ctx context.Context) error {
 	eg.Go(func() error { return n.leader.Run(runCtx) })
 	eg.Go(func() error { return n.leader.ReportSamples(runCtx) })
 	eg.Go(func() error { return n.leader.ReportDemand(runCtx) })
+	if zeros, ok := n.zero.(vitals.Monitor); ok {
+		eg.Go(func() error { return vitals.Report(runCtx, zeros, n.cfg.Dir, n.sample) })
+	}
 	if n.raftSender != nil {
 		eg.Go(func() error { return n.raftSender.Run(runCtx) })
 	}

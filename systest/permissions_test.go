@@ -65,7 +65,7 @@ func httpPermissions() map[string]string {
 		"alpha POST /import":  clients,
 		"alpha /admin/schema": "tenant root", "alpha /admin/schema/validate": clients, "alpha /graphql": clients,
 		"alpha GET /admin/schema/proposal": clients,
-		"alpha /admin/shutdown": "login root admin", "alpha /admin/draining": "login root operator admin",
+		"alpha /admin/shutdown":            "login root admin", "alpha /admin/draining": "login root operator admin",
 		"alpha /admin/config/cache_mb": "login root admin", // only returns an error
 		"alpha /login":                 everybody, "alpha /health": everybody, "alpha GET /ready": everybody, "alpha GET /metrics": everybody,
 		"alpha GET /debug/prometheus_metrics": everybody, "alpha /probe/graphql": everybody, "alpha GET /ui/keywords": everybody,
@@ -100,13 +100,15 @@ func httpPermissions() map[string]string {
 		"zero PUT /v1/tablets/{name}/pin": operators, "zero DELETE /v1/tablets/{name}/pin": operators,
 		"zero POST /v1/rebalance/run": operators, "zero POST /v1/example": operators,
 		"zero GET /v1/queries": operators, "zero DELETE /v1/queries/{id}": operators,
+		"zero GET /v1/queries/shapes": operators, "zero GET /v1/measurements": viewers,
 	}
 	for route, allowed := range maps.Clone(table) {
 		if path, ok := strings.CutPrefix(route, "zero "); ok && strings.Contains(path, "/v1/") {
 			table["alpha "+path] = allowed // every node serves the API for operators, with the same permissions
 		}
 	}
-	for _, route := range []string{"POST /v1/example", "GET /v1/queries", "DELETE /v1/queries/{id}"} { // only an Alpha has stored data
+	// Only an Alpha has stored data.
+	for _, route := range []string{"POST /v1/example", "GET /v1/queries", "GET /v1/queries/shapes", "DELETE /v1/queries/{id}"} {
 		table["alpha "+route] = "login"
 	}
 	return table
@@ -127,7 +129,7 @@ func grpcPermissions() map[string]string {
 func nodeServices() []string {
 	return []string{
 		"dragg.Calls", "dragg.Jobs", "dragg.Peer", "dragg.PeerRequests", "dragg.Raft", "dragg.SiteComparison", "dragg.SiteExchange",
-		"dragg.SitePeer", "dragg.Zero", "dragg.ZeroReads",
+		"dragg.SitePeer", "dragg.Zero", "dragg.ZeroMonitor", "dragg.ZeroReads",
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 
 	"dragg/cluster"
 	"dragg/cluster/admin"
+	"dragg/cluster/vitals"
 	"dragg/graph"
 	"dragg/internal/audit"
 	"dragg/internal/fault"
@@ -69,6 +70,8 @@ type Config struct {
 	Hosts []string
 	// Warnings, if not nil, returns problems of the process that /ready reports.
 	Warnings func() []string
+	// Version is the version that this Zero reports to operators.
+	Version string
 	// Metrics is the registry to which this Zero adds its metrics, and which it serves. Default: a new one.
 	Metrics *metrics.Registry
 	Logger  *slog.Logger
@@ -111,6 +114,7 @@ type Server struct {
 	reports    *reports
 	overview   *overview
 	mover      *mover
+	samples    *vitals.Store
 
 	demands    demands
 	caughtUp   atomic.Bool         // whether this Zero has caught up since its start
@@ -160,6 +164,7 @@ func Open(ctx context.Context, cfg Config) (*Server, error) {
 		replica: r, cfg: cfg, keys: keys, clock: clock, authorizer: &admin.Authorizer{Access: machine.Access, Secret: secret},
 		timestamps: timestamps, commits: commits, leadership: lead, members: newMembership(j, lead), reports: view.reports, overview: view,
 		mover: &mover{overview: view, leadership: lead, commits: commits}, removals: semaphore.NewWeighted(1),
+		samples: vitals.NewStore(id.Cluster, machine.Members),
 	}
 	if err := cfg.Metrics.Register(s.metrics(), s.group.Metrics()); err != nil {
 		return nil, errors.Join(err, s.group.Close())
@@ -185,6 +190,7 @@ func (s *Server) Run(ctx context.Context) error {
 	eg.Go(func() error { return s.mover.guardMoves(running) })
 	eg.Go(func() error { return s.mover.rebalance(running) })
 	eg.Go(func() error { return s.waitCaughtUp(running) })
+	eg.Go(func() error { return vitals.Report(running, s, s.cfg.Dir, s.sample) })
 	if s.raftSender != nil {
 		eg.Go(func() error { return s.raftSender.Run(running) })
 		eg.Go(func() error { return s.members.reconcile(running) })

@@ -26,6 +26,7 @@ func (s *Server) Register(r grpc.ServiceRegistrar) {
 	v := &service{s: s}
 	pb.RegisterZeroServer(r, v)
 	pb.RegisterZeroReadsServer(r, v)
+	pb.RegisterZeroMonitorServer(r, monitorService{samples: s.samples})
 	transport.NewServer(s.member).Register(r)
 }
 

@@ -28,3 +28,15 @@ func (o *operator) Queries() []admin.RunningQuery {
 
 // CancelQuery implements admin.Alpha.
 func (o *operator) CancelQuery(id uint64) error { return o.txns.Running.Cancel(id) }
+
+// QueryShapes returns the sums of the node's queries by shape.
+func (o *operator) QueryShapes() []admin.QueryShape {
+	all := []admin.QueryShape{}
+	for _, s := range o.txns.Shapes() {
+		all = append(all, admin.QueryShape{
+			Shape: s.Shape, Count: s.Count, Failures: s.Failures, Edges: s.Edges, TotalMs: s.Total.Seconds() * 1000,
+			MaxMs: s.Max.Seconds() * 1000, LastAt: s.Last.UTC(), Estimated: s.IsEstimated,
+		})
+	}
+	return all
+}

@@ -11,6 +11,7 @@ import (
 	"dragg/alpha/access"
 	"dragg/alpha/internal/admission"
 	"dragg/alpha/internal/sampling"
+	"dragg/alpha/internal/shapes"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
@@ -115,6 +116,7 @@ type requestRunner struct {
 	uids        uidPool
 	blanks      blankNamer
 	sampler     sampling.Sampler
+	shapes      shapes.Table
 }
 
 // retry executes a request that was admitted by AcquireSlot and whose token was checked. It makes further attempts if necessary.

@@ -6,9 +6,11 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/prometheus/client_golang/prometheus"
+	dto "github.com/prometheus/client_model/go"
 
 	"dragg/internal/fault"
 	"dragg/internal/metrics"
+	"dragg/protos/pb"
 )
 
 // kind is the kind of a client request.
@@ -74,6 +76,28 @@ func (m *instruments) failures(emit metrics.Emit) {
 			}
 		}
 	}
+}
+
+// histogram returns the durations of the successful requests of a kind, or nil if they cannot be read.
+func (m *instruments) histogram(k kind) *dto.Histogram {
+	var out dto.Metric
+	if h, ok := m.seconds[k].(prometheus.Metric); !ok || h.Write(&out) != nil {
+		return nil
+	}
+	return out.GetHistogram()
+}
+
+// RequestCounts returns the numbers of client requests since the start of the node.
+func (e *Executor) RequestCounts() *pb.RequestCounts {
+	m := e.instruments
+	out := &pb.RequestCounts{Changes: m.histogram(kindMutate).GetSampleCount() + m.histogram(kindCommit).GetSampleCount()}
+	m.failures(func(n float64, _ ...string) { out.Failures += uint64(n) })
+	queries, faster := m.histogram(kindQuery), uint64(0)
+	for _, b := range queries.GetBucket() {
+		out.Queries, faster = append(out.Queries, b.GetCumulativeCount()-faster), b.GetCumulativeCount()
+	}
+	out.Queries = append(out.Queries, queries.GetSampleCount()-faster)
+	return out
 }
 
 // AddMetrics adds the metrics of client requests.

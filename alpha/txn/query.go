@@ -47,8 +47,10 @@ func (r *request) query(ctx context.Context) error {
 	if err == nil && r.forwarded == nil {
 		err = r.queryHere(timed, startTime)
 	}
-	if limit := r.exec.limits.SlowQuery; limit > 0 && time.Since(startTime) >= limit {
-		r.logSlow(ctx, time.Since(startTime), err)
+	took := time.Since(startTime)
+	r.countShape(startTime, took, err)
+	if limit := r.exec.limits.SlowQuery; limit > 0 && took >= limit {
+		r.logSlow(ctx, took, err)
 	}
 	if err == nil {
 		return nil

@@ -3,6 +3,7 @@ package admin
 import (
 	"context"
 	"net/http"
+	"time"
 
 	"dragg/internal/fault"
 )
@@ -35,6 +36,23 @@ type RunningQuery struct {
 // RunningQueries is the response of GET /v1/queries.
 type RunningQueries struct {
 	Queries []RunningQuery `json:"queries"`
+}
+
+// QueryShape sums up the queries of an Alpha that differ only in their values.
+type QueryShape struct {
+	Shape     string    `json:"shape"` // the text, with ? for values
+	Count     int64     `json:"count"`
+	Failures  int64     `json:"failures"`
+	Edges     int64     `json:"edges"` // traversed edges
+	TotalMs   float64   `json:"total_ms"`
+	MaxMs     float64   `json:"max_ms"`
+	LastAt    time.Time `json:"last_at"`
+	Estimated bool      `json:"estimated"` // the numbers come from a sample of the queries
+}
+
+// QueryShapes is the response of GET /v1/queries/shapes.
+type QueryShapes struct {
+	Shapes []QueryShape `json:"shapes"`
 }
 
 // CanceledQuery is the response of DELETE /v1/queries/{id}.
@@ -73,6 +91,17 @@ func (v *V1) queries(r *http.Request) (any, error) {
 		return nil, err
 	}
 	return RunningQueries{v.alpha.Queries()}, nil
+}
+
+func (v *V1) queryShapes(r *http.Request) (any, error) {
+	if err := v.checkDataAccess(r); err != nil {
+		return nil, err
+	}
+	a, ok := v.alpha.(interface{ QueryShapes() []QueryShape })
+	if !ok {
+		return nil, fault.New(fault.Disabled, "this node does not sum up its queries")
+	}
+	return QueryShapes{a.QueryShapes()}, nil
 }
 
 func (v *V1) cancelQuery(r *http.Request) (any, error) {

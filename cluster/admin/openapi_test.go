@@ -30,7 +30,8 @@ var schemaTypes = map[string]any{
 	"Feeds": Feeds{}, "Feed": Feed{}, "BackupSchedules": BackupSchedules{}, "BackupSchedule": BackupSchedule{},
 	"Sites": Sites{}, "SiteProgress": SiteProgress{}, "Topology": topology.Document{}, "Site": topology.Site{},
 	"LoadedExample": LoadedExample{}, "RunningQuery": RunningQuery{}, "RunningQueries": RunningQueries{},
-	"CanceledQuery": CanceledQuery{}, "Pin": Pin{}, "Join": JoinRequest{},
+	"CanceledQuery": CanceledQuery{}, "Pin": Pin{}, "Join": JoinRequest{}, "QueryShape": QueryShape{}, "QueryShapes": QueryShapes{},
+	"Measurements": Measurements{}, "NodeMeasurements": NodeMeasurements{}, "MeasuredPoint": MeasuredPoint{},
 }
 
 // partialSchemas may omit fields. Their lists of required fields are not generated.

@@ -81,6 +81,7 @@ func (v *V1) routes() []route {
 	return []route{
 		{"GET /v1/cluster", Viewer, "", stateHandler(v, clusterOf)},
 		{"GET /v1/nodes", Viewer, "", stateHandler(v, nodesOf)},
+		{"GET /v1/measurements", Viewer, "", v.measurements},
 		{"GET /v1/groups", Viewer, "", stateHandler(v, groupsOf)},
 		{"GET /v1/tablets", Viewer, "", stateHandler(v, tabletsOf)},
 		{"GET /v1/moves", Viewer, "", stateHandler(v, movesOf)},
@@ -126,6 +127,7 @@ func (v *V1) routes() []route {
 		{"POST /v1/rebalance/run", Worker, "run rebalancing", v.runPlan},
 		{"POST /v1/example", Worker, "load the film example", v.alphaHandler(v.addExample)},
 		{"GET /v1/queries", Worker, "", v.alphaHandler(v.queries)}, // not for every Viewer, because the texts contain data
+		{"GET /v1/queries/shapes", Worker, "", v.alphaHandler(v.queryShapes)},
 		{"DELETE /v1/queries/{id}", Worker, "cancel query", v.alphaHandler(v.cancelQuery)},
 	}
 }

@@ -5452,6 +5452,445 @@ func (x *PendingBuild) GetTs() uint64 {
 	return 0
 }
 
+// NodeSample describes a node, and the time since its previous sample.
+type NodeSample struct {
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	ClusterId        string                 `protobuf:"bytes,1,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	Group            uint32                 `protobuf:"varint,2,opt,name=group,proto3" json:"group,omitempty"`
+	Id               uint64                 `protobuf:"varint,3,opt,name=id,proto3" json:"id,omitempty"`
+	Version          string                 `protobuf:"bytes,4,opt,name=version,proto3" json:"version,omitempty"`
+	UptimeMs         int64                  `protobuf:"varint,5,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
+	IntervalMs       int64                  `protobuf:"varint,6,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"`    // time since the previous sample
+	ProcessorMs      int64                  `protobuf:"varint,7,opt,name=processor_ms,json=processorMs,proto3" json:"processor_ms,omitempty"` // processor time in the interval
+	Processors       uint32                 `protobuf:"varint,8,opt,name=processors,proto3" json:"processors,omitempty"`
+	MemoryBytes      int64                  `protobuf:"varint,9,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
+	MemoryLimitBytes int64                  `protobuf:"varint,10,opt,name=memory_limit_bytes,json=memoryLimitBytes,proto3" json:"memory_limit_bytes,omitempty"`
+	DiskFreeBytes    int64                  `protobuf:"varint,11,opt,name=disk_free_bytes,json=diskFreeBytes,proto3" json:"disk_free_bytes,omitempty"`
+	DiskBytes        int64                  `protobuf:"varint,12,opt,name=disk_bytes,json=diskBytes,proto3" json:"disk_bytes,omitempty"`
+	LagMs            int64                  `protobuf:"varint,13,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"`                // staleness of an Alpha's replica
+	Unapplied        uint64                 `protobuf:"varint,14,opt,name=unapplied,proto3" json:"unapplied,omitempty"`                     // committed log entries that the node has not applied
+	Requests         *RequestCounts         `protobuf:"bytes,15,opt,name=requests,proto3" json:"requests,omitempty"`                        // in the interval
+	ReceivedMs       int64                  `protobuf:"varint,16,opt,name=received_ms,json=receivedMs,proto3" json:"received_ms,omitempty"` // set by Zero: Unix time
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *NodeSample) Reset() {
+	*x = NodeSample{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeSample) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeSample) ProtoMessage() {}
+
+func (x *NodeSample) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeSample.ProtoReflect.Descriptor instead.
+func (*NodeSample) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
+}
+
+func (x *NodeSample) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *NodeSample) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+func (x *NodeSample) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *NodeSample) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
+}
+
+func (x *NodeSample) GetUptimeMs() int64 {
+	if x != nil {
+		return x.UptimeMs
+	}
+	return 0
+}
+
+func (x *NodeSample) GetIntervalMs() int64 {
+	if x != nil {
+		return x.IntervalMs
+	}
+	return 0
+}
+
+func (x *NodeSample) GetProcessorMs() int64 {
+	if x != nil {
+		return x.ProcessorMs
+	}
+	return 0
+}
+
+func (x *NodeSample) GetProcessors() uint32 {
+	if x != nil {
+		return x.Processors
+	}
+	return 0
+}
+
+func (x *NodeSample) GetMemoryBytes() int64 {
+	if x != nil {
+		return x.MemoryBytes
+	}
+	return 0
+}
+
+func (x *NodeSample) GetMemoryLimitBytes() int64 {
+	if x != nil {
+		return x.MemoryLimitBytes
+	}
+	return 0
+}
+
+func (x *NodeSample) GetDiskFreeBytes() int64 {
+	if x != nil {
+		return x.DiskFreeBytes
+	}
+	return 0
+}
+
+func (x *NodeSample) GetDiskBytes() int64 {
+	if x != nil {
+		return x.DiskBytes
+	}
+	return 0
+}
+
+func (x *NodeSample) GetLagMs() int64 {
+	if x != nil {
+		return x.LagMs
+	}
+	return 0
+}
+
+func (x *NodeSample) GetUnapplied() uint64 {
+	if x != nil {
+		return x.Unapplied
+	}
+	return 0
+}
+
+func (x *NodeSample) GetRequests() *RequestCounts {
+	if x != nil {
+		return x.Requests
+	}
+	return nil
+}
+
+func (x *NodeSample) GetReceivedMs() int64 {
+	if x != nil {
+		return x.ReceivedMs
+	}
+	return 0
+}
+
+// RequestCounts contains numbers of client requests.
+type RequestCounts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queries       []uint64               `protobuf:"varint,1,rep,packed,name=queries,proto3" json:"queries,omitempty"` // by duration: element i counts those of up to 0.1 ms * 2^i, and the last one all that are longer
+	Changes       uint64                 `protobuf:"varint,2,opt,name=changes,proto3" json:"changes,omitempty"`        // mutations and commits
+	Failures      uint64                 `protobuf:"varint,3,opt,name=failures,proto3" json:"failures,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RequestCounts) Reset() {
+	*x = RequestCounts{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RequestCounts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RequestCounts) ProtoMessage() {}
+
+func (x *RequestCounts) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RequestCounts.ProtoReflect.Descriptor instead.
+func (*RequestCounts) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+}
+
+func (x *RequestCounts) GetQueries() []uint64 {
+	if x != nil {
+		return x.Queries
+	}
+	return nil
+}
+
+func (x *RequestCounts) GetChanges() uint64 {
+	if x != nil {
+		return x.Changes
+	}
+	return 0
+}
+
+func (x *RequestCounts) GetFailures() uint64 {
+	if x != nil {
+		return x.Failures
+	}
+	return 0
+}
+
+type HistoryRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // of a node; 0 selects all nodes
+	IsZero        bool                   `protobuf:"varint,2,opt,name=is_zero,json=isZero,proto3" json:"is_zero,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HistoryRequest) Reset() {
+	*x = HistoryRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HistoryRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HistoryRequest) ProtoMessage() {}
+
+func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
+func (*HistoryRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
+}
+
+func (x *HistoryRequest) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *HistoryRequest) GetIsZero() bool {
+	if x != nil {
+		return x.IsZero
+	}
+	return false
+}
+
+type HistoryReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Nodes         []*NodeSample          `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"` // the last sample of each node
+	Points        []*HistoryPoint        `protobuf:"bytes,2,rep,name=points,proto3" json:"points,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HistoryReply) Reset() {
+	*x = HistoryReply{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HistoryReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HistoryReply) ProtoMessage() {}
+
+func (x *HistoryReply) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HistoryReply.ProtoReflect.Descriptor instead.
+func (*HistoryReply) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
+}
+
+func (x *HistoryReply) GetNodes() []*NodeSample {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
+func (x *HistoryReply) GetPoints() []*HistoryPoint {
+	if x != nil {
+		return x.Points
+	}
+	return nil
+}
+
+// HistoryPoint describes the ten seconds before its time. Requests are sums over the nodes, per second. Resources are maxima.
+type HistoryPoint struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	TimeMs        int64                  `protobuf:"varint,1,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"`
+	Nodes         uint32                 `protobuf:"varint,2,opt,name=nodes,proto3" json:"nodes,omitempty"` // number of nodes with a sample
+	Queries       float64                `protobuf:"fixed64,3,opt,name=queries,proto3" json:"queries,omitempty"`
+	Changes       float64                `protobuf:"fixed64,4,opt,name=changes,proto3" json:"changes,omitempty"`
+	Failures      float64                `protobuf:"fixed64,5,opt,name=failures,proto3" json:"failures,omitempty"`
+	P99Ms         float64                `protobuf:"fixed64,6,opt,name=p99_ms,json=p99Ms,proto3" json:"p99_ms,omitempty"`
+	Processors    float64                `protobuf:"fixed64,7,opt,name=processors,proto3" json:"processors,omitempty"`
+	MemoryBytes   int64                  `protobuf:"varint,8,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
+	LagMs         int64                  `protobuf:"varint,9,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HistoryPoint) Reset() {
+	*x = HistoryPoint{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HistoryPoint) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HistoryPoint) ProtoMessage() {}
+
+func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HistoryPoint.ProtoReflect.Descriptor instead.
+func (*HistoryPoint) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+}
+
+func (x *HistoryPoint) GetTimeMs() int64 {
+	if x != nil {
+		return x.TimeMs
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetNodes() uint32 {
+	if x != nil {
+		return x.Nodes
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetQueries() float64 {
+	if x != nil {
+		return x.Queries
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetChanges() float64 {
+	if x != nil {
+		return x.Changes
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetFailures() float64 {
+	if x != nil {
+		return x.Failures
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetP99Ms() float64 {
+	if x != nil {
+		return x.P99Ms
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetProcessors() float64 {
+	if x != nil {
+		return x.Processors
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetMemoryBytes() int64 {
+	if x != nil {
+		return x.MemoryBytes
+	}
+	return 0
+}
+
+func (x *HistoryPoint) GetLagMs() int64 {
+	if x != nil {
+		return x.LagMs
+	}
+	return 0
+}
+
 // GroupReport is a periodic report from a group's leader. Zero does not replicate it.
 type GroupReport struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
@@ -5473,7 +5912,7 @@ type GroupReport struct {
 
 func (x *GroupReport) Reset() {
 	*x = GroupReport{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5485,7 +5924,7 @@ func (x *GroupReport) String() string {
 func (*GroupReport) ProtoMessage() {}
 
 func (x *GroupReport) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5498,7 +5937,7 @@ func (x *GroupReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupReport.ProtoReflect.Descriptor instead.
 func (*GroupReport) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *GroupReport) GetGroup() uint32 {
@@ -5590,7 +6029,7 @@ type PredicateSet struct {
 
 func (x *PredicateSet) Reset() {
 	*x = PredicateSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5602,7 +6041,7 @@ func (x *PredicateSet) String() string {
 func (*PredicateSet) ProtoMessage() {}
 
 func (x *PredicateSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5615,7 +6054,7 @@ func (x *PredicateSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateSet.ProtoReflect.Descriptor instead.
 func (*PredicateSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *PredicateSet) GetNamespace() uint64 {
@@ -5654,7 +6093,7 @@ type TabletLoad struct {
 
 func (x *TabletLoad) Reset() {
 	*x = TabletLoad{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5666,7 +6105,7 @@ func (x *TabletLoad) String() string {
 func (*TabletLoad) ProtoMessage() {}
 
 func (x *TabletLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5679,7 +6118,7 @@ func (x *TabletLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
 func (*TabletLoad) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *TabletLoad) GetIncarnation() uint64 {
@@ -5742,7 +6181,7 @@ type MoveProgress struct {
 
 func (x *MoveProgress) Reset() {
 	*x = MoveProgress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5754,7 +6193,7 @@ func (x *MoveProgress) String() string {
 func (*MoveProgress) ProtoMessage() {}
 
 func (x *MoveProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5767,7 +6206,7 @@ func (x *MoveProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProgress.ProtoReflect.Descriptor instead.
 func (*MoveProgress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *MoveProgress) GetId() uint64 {
@@ -5802,7 +6241,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5814,7 +6253,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5827,7 +6266,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *TransferLeaderRequest) GetGroup() uint32 {
@@ -5852,7 +6291,7 @@ type TransferLeaderReply struct {
 
 func (x *TransferLeaderReply) Reset() {
 	*x = TransferLeaderReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5864,7 +6303,7 @@ func (x *TransferLeaderReply) String() string {
 func (*TransferLeaderReply) ProtoMessage() {}
 
 func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5877,7 +6316,7 @@ func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderReply.ProtoReflect.Descriptor instead.
 func (*TransferLeaderReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
 }
 
 type IdentifyRequest struct {
@@ -5888,7 +6327,7 @@ type IdentifyRequest struct {
 
 func (x *IdentifyRequest) Reset() {
 	*x = IdentifyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5900,7 +6339,7 @@ func (x *IdentifyRequest) String() string {
 func (*IdentifyRequest) ProtoMessage() {}
 
 func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5913,7 +6352,7 @@ func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyRequest.ProtoReflect.Descriptor instead.
 func (*IdentifyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
 }
 
 type IdentifyReply struct {
@@ -5927,7 +6366,7 @@ type IdentifyReply struct {
 
 func (x *IdentifyReply) Reset() {
 	*x = IdentifyReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5939,7 +6378,7 @@ func (x *IdentifyReply) String() string {
 func (*IdentifyReply) ProtoMessage() {}
 
 func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5952,7 +6391,7 @@ func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyReply.ProtoReflect.Descriptor instead.
 func (*IdentifyReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *IdentifyReply) GetClusterId() string {
@@ -5989,7 +6428,7 @@ type TimestampsRequest struct {
 
 func (x *TimestampsRequest) Reset() {
 	*x = TimestampsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6001,7 +6440,7 @@ func (x *TimestampsRequest) String() string {
 func (*TimestampsRequest) ProtoMessage() {}
 
 func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6014,7 +6453,7 @@ func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsRequest.ProtoReflect.Descriptor instead.
 func (*TimestampsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *TimestampsRequest) GetCount() uint32 {
@@ -6057,7 +6496,7 @@ type TimestampsReply struct {
 
 func (x *TimestampsReply) Reset() {
 	*x = TimestampsReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6069,7 +6508,7 @@ func (x *TimestampsReply) String() string {
 func (*TimestampsReply) ProtoMessage() {}
 
 func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6082,7 +6521,7 @@ func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsReply.ProtoReflect.Descriptor instead.
 func (*TimestampsReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TimestampsReply) GetFirst() uint64 {
@@ -6126,7 +6565,7 @@ type Quorum struct {
 
 func (x *Quorum) Reset() {
 	*x = Quorum{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6138,7 +6577,7 @@ func (x *Quorum) String() string {
 func (*Quorum) ProtoMessage() {}
 
 func (x *Quorum) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6151,7 +6590,7 @@ func (x *Quorum) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quorum.ProtoReflect.Descriptor instead.
 func (*Quorum) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Quorum) GetClusterId() string {
@@ -6193,7 +6632,7 @@ type WitnessRequest struct {
 
 func (x *WitnessRequest) Reset() {
 	*x = WitnessRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6205,7 +6644,7 @@ func (x *WitnessRequest) String() string {
 func (*WitnessRequest) ProtoMessage() {}
 
 func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6218,7 +6657,7 @@ func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
 func (*WitnessRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *WitnessRequest) GetClusterId() string {
@@ -6251,7 +6690,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6263,7 +6702,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6276,7 +6715,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -6296,7 +6735,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6308,7 +6747,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6321,7 +6760,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -6347,7 +6786,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6359,7 +6798,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6372,7 +6811,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -6392,7 +6831,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6404,7 +6843,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6417,7 +6856,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -6442,7 +6881,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6454,7 +6893,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6467,7 +6906,7 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 type StreamRequest struct {
@@ -6481,7 +6920,7 @@ type StreamRequest struct {
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6493,7 +6932,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6506,7 +6945,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -6539,7 +6978,7 @@ type DemandRequest struct {
 
 func (x *DemandRequest) Reset() {
 	*x = DemandRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6551,7 +6990,7 @@ func (x *DemandRequest) String() string {
 func (*DemandRequest) ProtoMessage() {}
 
 func (x *DemandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6564,7 +7003,7 @@ func (x *DemandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemandRequest.ProtoReflect.Descriptor instead.
 func (*DemandRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *DemandRequest) GetGroup() uint32 {
@@ -6582,7 +7021,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6594,7 +7033,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6607,7 +7046,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 // CallBatch contains the requests or replies that were waiting when it was sent.
@@ -6621,7 +7060,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6633,7 +7072,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6646,7 +7085,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *CallBatch) GetMethods() []string {
@@ -6680,7 +7119,7 @@ type CallPart struct {
 
 func (x *CallPart) Reset() {
 	*x = CallPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6692,7 +7131,7 @@ func (x *CallPart) String() string {
 func (*CallPart) ProtoMessage() {}
 
 func (x *CallPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6705,7 +7144,7 @@ func (x *CallPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
 func (*CallPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *CallPart) GetId() uint64 {
@@ -6778,7 +7217,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6790,7 +7229,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6803,7 +7242,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -6849,7 +7288,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6861,7 +7300,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6874,7 +7313,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 type SnapshotRequest struct {
@@ -6889,7 +7328,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6901,7 +7340,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6914,7 +7353,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -6954,7 +7393,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6966,7 +7405,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6979,7 +7418,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -7000,7 +7439,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7012,7 +7451,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7025,7 +7464,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -7057,7 +7496,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7069,7 +7508,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7082,7 +7521,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 type FollowRequest struct {
@@ -7102,7 +7541,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7114,7 +7553,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7127,7 +7566,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -7193,7 +7632,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7205,7 +7644,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7218,7 +7657,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -7266,7 +7705,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7278,7 +7717,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7291,7 +7730,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -7362,7 +7801,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7374,7 +7813,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7387,7 +7826,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Object) GetType() string {
@@ -7422,7 +7861,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7434,7 +7873,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7447,7 +7886,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -7484,7 +7923,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7496,7 +7935,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7509,7 +7948,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -7560,7 +7999,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7572,7 +8011,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7585,7 +8024,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -7632,7 +8071,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7644,7 +8083,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7657,7 +8096,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -7726,7 +8165,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7738,7 +8177,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7751,7 +8190,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -7769,7 +8208,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7781,7 +8220,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7794,7 +8233,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -7815,7 +8254,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7827,7 +8266,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7840,7 +8279,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -7901,7 +8340,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7913,7 +8352,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7926,7 +8365,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -7949,7 +8388,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7961,7 +8400,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7974,7 +8413,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *JobReply) GetKind() string {
@@ -8016,7 +8455,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8028,7 +8467,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8041,7 +8480,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -8081,7 +8520,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8093,7 +8532,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8106,7 +8545,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -8164,7 +8603,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8176,7 +8615,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8189,7 +8628,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -8237,7 +8676,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8249,7 +8688,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8262,7 +8701,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -8325,7 +8764,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8337,7 +8776,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8350,7 +8789,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -8383,7 +8822,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8395,7 +8834,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8408,7 +8847,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -8433,7 +8872,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8445,7 +8884,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8458,7 +8897,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -8520,7 +8959,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8532,7 +8971,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8545,7 +8984,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -8575,7 +9014,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8587,7 +9026,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8600,7 +9039,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -8650,7 +9089,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8662,7 +9101,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8675,7 +9114,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -8743,7 +9182,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8755,7 +9194,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8768,7 +9207,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -8808,7 +9247,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8820,7 +9259,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8833,7 +9272,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -8983,7 +9422,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8995,7 +9434,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9008,7 +9447,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -9066,7 +9505,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9078,7 +9517,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9091,7 +9530,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -9202,7 +9641,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9214,7 +9653,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9227,7 +9666,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -9394,7 +9833,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9406,7 +9845,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9419,7 +9858,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -9442,7 +9881,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9454,7 +9893,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9467,7 +9906,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -9510,7 +9949,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9522,7 +9961,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9535,7 +9974,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -9570,7 +10009,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9582,7 +10021,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9595,7 +10034,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -9624,7 +10063,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9636,7 +10075,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9649,7 +10088,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -9691,7 +10130,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9703,7 +10142,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9716,7 +10155,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -9753,7 +10192,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9765,7 +10204,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9778,7 +10217,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -9838,7 +10277,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9850,7 +10289,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9863,7 +10302,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -9966,7 +10405,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9978,7 +10417,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9991,7 +10430,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -10020,7 +10459,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10032,7 +10471,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10045,7 +10484,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -10127,7 +10566,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10139,7 +10578,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10152,7 +10591,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -10186,7 +10625,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10198,7 +10637,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10211,7 +10650,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -10309,7 +10748,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10321,7 +10760,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10334,7 +10773,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Value) GetType() uint32 {
@@ -10361,7 +10800,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10373,7 +10812,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10386,7 +10825,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Facet) GetKey() string {
@@ -10416,7 +10855,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10428,7 +10867,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10441,7 +10880,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -10492,7 +10931,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10504,7 +10943,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10517,7 +10956,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -10567,7 +11006,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10579,7 +11018,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10592,7 +11031,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -10641,7 +11080,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10653,7 +11092,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10666,7 +11105,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -10751,7 +11190,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10763,7 +11202,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10776,7 +11215,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -10823,7 +11262,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10835,7 +11274,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10848,7 +11287,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -10902,7 +11341,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10914,7 +11353,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10927,7 +11366,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -10949,7 +11388,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10961,7 +11400,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10974,7 +11413,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -11019,7 +11458,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11031,7 +11470,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11044,7 +11483,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -11106,7 +11545,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11118,7 +11557,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11131,7 +11570,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -11209,7 +11648,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11221,7 +11660,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11234,7 +11673,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -11273,7 +11712,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11285,7 +11724,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11298,7 +11737,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 type HomeLease struct {
@@ -11311,7 +11750,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11323,7 +11762,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11336,7 +11775,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -11881,7 +12320,54 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\aearlier\x18\x04 \x03(\v2\x13.dragg.PendingBuildR\aearlier\"4\n" +
 	"\fPendingBuild\x12\x14\n" +
 	"\x05names\x18\x01 \x03(\tR\x05names\x12\x0e\n" +
-	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\x92\x03\n" +
+	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\x8c\x04\n" +
+	"\n" +
+	"NodeSample\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x14\n" +
+	"\x05group\x18\x02 \x01(\rR\x05group\x12\x0e\n" +
+	"\x02id\x18\x03 \x01(\x04R\x02id\x12\x18\n" +
+	"\aversion\x18\x04 \x01(\tR\aversion\x12\x1b\n" +
+	"\tuptime_ms\x18\x05 \x01(\x03R\buptimeMs\x12\x1f\n" +
+	"\vinterval_ms\x18\x06 \x01(\x03R\n" +
+	"intervalMs\x12!\n" +
+	"\fprocessor_ms\x18\a \x01(\x03R\vprocessorMs\x12\x1e\n" +
+	"\n" +
+	"processors\x18\b \x01(\rR\n" +
+	"processors\x12!\n" +
+	"\fmemory_bytes\x18\t \x01(\x03R\vmemoryBytes\x12,\n" +
+	"\x12memory_limit_bytes\x18\n" +
+	" \x01(\x03R\x10memoryLimitBytes\x12&\n" +
+	"\x0fdisk_free_bytes\x18\v \x01(\x03R\rdiskFreeBytes\x12\x1d\n" +
+	"\n" +
+	"disk_bytes\x18\f \x01(\x03R\tdiskBytes\x12\x15\n" +
+	"\x06lag_ms\x18\r \x01(\x03R\x05lagMs\x12\x1c\n" +
+	"\tunapplied\x18\x0e \x01(\x04R\tunapplied\x120\n" +
+	"\brequests\x18\x0f \x01(\v2\x14.dragg.RequestCountsR\brequests\x12\x1f\n" +
+	"\vreceived_ms\x18\x10 \x01(\x03R\n" +
+	"receivedMs\"_\n" +
+	"\rRequestCounts\x12\x18\n" +
+	"\aqueries\x18\x01 \x03(\x04R\aqueries\x12\x18\n" +
+	"\achanges\x18\x02 \x01(\x04R\achanges\x12\x1a\n" +
+	"\bfailures\x18\x03 \x01(\x04R\bfailures\"9\n" +
+	"\x0eHistoryRequest\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x17\n" +
+	"\ais_zero\x18\x02 \x01(\bR\x06isZero\"d\n" +
+	"\fHistoryReply\x12'\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x11.dragg.NodeSampleR\x05nodes\x12+\n" +
+	"\x06points\x18\x02 \x03(\v2\x13.dragg.HistoryPointR\x06points\"\xfe\x01\n" +
+	"\fHistoryPoint\x12\x17\n" +
+	"\atime_ms\x18\x01 \x01(\x03R\x06timeMs\x12\x14\n" +
+	"\x05nodes\x18\x02 \x01(\rR\x05nodes\x12\x18\n" +
+	"\aqueries\x18\x03 \x01(\x01R\aqueries\x12\x18\n" +
+	"\achanges\x18\x04 \x01(\x01R\achanges\x12\x1a\n" +
+	"\bfailures\x18\x05 \x01(\x01R\bfailures\x12\x15\n" +
+	"\x06p99_ms\x18\x06 \x01(\x01R\x05p99Ms\x12\x1e\n" +
+	"\n" +
+	"processors\x18\a \x01(\x01R\n" +
+	"processors\x12!\n" +
+	"\fmemory_bytes\x18\b \x01(\x03R\vmemoryBytes\x12\x15\n" +
+	"\x06lag_ms\x18\t \x01(\x03R\x05lagMs\"\x92\x03\n" +
 	"\vGroupReport\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12+\n" +
@@ -12436,7 +12922,10 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2o\n" +
 	"\tZeroReads\x121\n" +
 	"\aWitness\x12\x15.dragg.WitnessRequest\x1a\x0f.dragg.AckReply\x12/\n" +
-	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply2;\n" +
+	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply2r\n" +
+	"\vZeroMonitor\x12,\n" +
+	"\x06Record\x12\x11.dragg.NodeSample\x1a\x0f.dragg.AckReply\x125\n" +
+	"\aHistory\x12\x15.dragg.HistoryRequest\x1a\x13.dragg.HistoryReply2;\n" +
 	"\x05Calls\x122\n" +
 	"\bExchange\x12\x10.dragg.CallBatch\x1a\x10.dragg.CallBatch(\x010\x012r\n" +
 	"\x04Raft\x12.\n" +
@@ -12487,7 +12976,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 154)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 159)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(AbortReason)(0),              // 0: dragg.AbortReason
 	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
@@ -12551,101 +13040,106 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*IncomingTablet)(nil),        // 59: dragg.IncomingTablet
 	(*LocalBuild)(nil),            // 60: dragg.LocalBuild
 	(*PendingBuild)(nil),          // 61: dragg.PendingBuild
-	(*GroupReport)(nil),           // 62: dragg.GroupReport
-	(*PredicateSet)(nil),          // 63: dragg.PredicateSet
-	(*TabletLoad)(nil),            // 64: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 65: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 66: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 67: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 68: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 69: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 70: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 71: dragg.TimestampsReply
-	(*Quorum)(nil),                // 72: dragg.Quorum
-	(*WitnessRequest)(nil),        // 73: dragg.WitnessRequest
-	(*OutcomeRequest)(nil),        // 74: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 75: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 76: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 77: dragg.LeaseReply
-	(*StateRequest)(nil),          // 78: dragg.StateRequest
-	(*StreamRequest)(nil),         // 79: dragg.StreamRequest
-	(*DemandRequest)(nil),         // 80: dragg.DemandRequest
-	(*AckReply)(nil),              // 81: dragg.AckReply
-	(*CallBatch)(nil),             // 82: dragg.CallBatch
-	(*CallPart)(nil),              // 83: dragg.CallPart
-	(*RaftBatch)(nil),             // 84: dragg.RaftBatch
-	(*RaftAck)(nil),               // 85: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 86: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 87: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 88: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 89: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 90: dragg.FollowRequest
-	(*Transaction)(nil),           // 91: dragg.Transaction
-	(*Change)(nil),                // 92: dragg.Change
-	(*Object)(nil),                // 93: dragg.Object
-	(*ObjectFacet)(nil),           // 94: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 95: dragg.BackupRequest
-	(*BackupPart)(nil),            // 96: dragg.BackupPart
-	(*BackupBegin)(nil),           // 97: dragg.BackupBegin
-	(*BackupFile)(nil),            // 98: dragg.BackupFile
-	(*RestoreReply)(nil),          // 99: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 100: dragg.SchemaChange
-	(*JobRequest)(nil),            // 101: dragg.JobRequest
-	(*JobReply)(nil),              // 102: dragg.JobReply
-	(*ContentsRequest)(nil),       // 103: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 104: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 105: dragg.ChangeList
-	(*CopyRequest)(nil),           // 106: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 107: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 108: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 109: dragg.InspectRequest
-	(*InspectReply)(nil),          // 110: dragg.InspectReply
-	(*Survey)(nil),                // 111: dragg.Survey
-	(*TaskRequest)(nil),           // 112: dragg.TaskRequest
-	(*TaskReply)(nil),             // 113: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 114: dragg.ForwardedRequest
-	(*Sender)(nil),                // 115: dragg.Sender
-	(*ForwardedReply)(nil),        // 116: dragg.ForwardedReply
-	(*Task)(nil),                  // 117: dragg.Task
-	(*TextFrequencies)(nil),       // 118: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 119: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 120: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 121: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 122: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 123: dragg.FacetSelection
-	(*FacetTree)(nil),             // 124: dragg.FacetTree
-	(*TaskResult)(nil),            // 125: dragg.TaskResult
-	(*FacetRow)(nil),              // 126: dragg.FacetRow
-	(*WriteRequest)(nil),          // 127: dragg.WriteRequest
-	(*WriteStep)(nil),             // 128: dragg.WriteStep
-	(*Edge)(nil),                  // 129: dragg.Edge
-	(*Value)(nil),                 // 130: dragg.Value
-	(*Facet)(nil),                 // 131: dragg.Facet
-	(*WriteReply)(nil),            // 132: dragg.WriteReply
-	(*LostWrite)(nil),             // 133: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 134: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 135: dragg.Greeting
-	(*PullRequest)(nil),           // 136: dragg.PullRequest
-	(*Window)(nil),                // 137: dragg.Window
-	(*SiteCopyRequest)(nil),       // 138: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 139: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 140: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 141: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 142: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 143: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 144: dragg.HomeLease
-	nil,                           // 145: dragg.Topology.HomesEntry
-	nil,                           // 146: dragg.Topology.ResolversEntry
-	nil,                           // 147: dragg.AlterReply.SeqsEntry
-	nil,                           // 148: dragg.MoveReply.SeqsEntry
-	nil,                           // 149: dragg.RemoveReply.SeqsEntry
-	nil,                           // 150: dragg.ZeroState.LeadersEntry
-	nil,                           // 151: dragg.ZeroState.LastDropsEntry
-	nil,                           // 152: dragg.ZeroState.BusyEntry
-	nil,                           // 153: dragg.CallPart.TraceEntry
-	nil,                           // 154: dragg.Task.FrequenciesEntry
-	nil,                           // 155: dragg.PullRequest.HasEntry
-	nil,                           // 156: dragg.Window.HasEntry
+	(*NodeSample)(nil),            // 62: dragg.NodeSample
+	(*RequestCounts)(nil),         // 63: dragg.RequestCounts
+	(*HistoryRequest)(nil),        // 64: dragg.HistoryRequest
+	(*HistoryReply)(nil),          // 65: dragg.HistoryReply
+	(*HistoryPoint)(nil),          // 66: dragg.HistoryPoint
+	(*GroupReport)(nil),           // 67: dragg.GroupReport
+	(*PredicateSet)(nil),          // 68: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 69: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 70: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 71: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 72: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 73: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 74: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 75: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 76: dragg.TimestampsReply
+	(*Quorum)(nil),                // 77: dragg.Quorum
+	(*WitnessRequest)(nil),        // 78: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 79: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 80: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 81: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 82: dragg.LeaseReply
+	(*StateRequest)(nil),          // 83: dragg.StateRequest
+	(*StreamRequest)(nil),         // 84: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 85: dragg.DemandRequest
+	(*AckReply)(nil),              // 86: dragg.AckReply
+	(*CallBatch)(nil),             // 87: dragg.CallBatch
+	(*CallPart)(nil),              // 88: dragg.CallPart
+	(*RaftBatch)(nil),             // 89: dragg.RaftBatch
+	(*RaftAck)(nil),               // 90: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 91: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 92: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 93: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 94: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 95: dragg.FollowRequest
+	(*Transaction)(nil),           // 96: dragg.Transaction
+	(*Change)(nil),                // 97: dragg.Change
+	(*Object)(nil),                // 98: dragg.Object
+	(*ObjectFacet)(nil),           // 99: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 100: dragg.BackupRequest
+	(*BackupPart)(nil),            // 101: dragg.BackupPart
+	(*BackupBegin)(nil),           // 102: dragg.BackupBegin
+	(*BackupFile)(nil),            // 103: dragg.BackupFile
+	(*RestoreReply)(nil),          // 104: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 105: dragg.SchemaChange
+	(*JobRequest)(nil),            // 106: dragg.JobRequest
+	(*JobReply)(nil),              // 107: dragg.JobReply
+	(*ContentsRequest)(nil),       // 108: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 109: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 110: dragg.ChangeList
+	(*CopyRequest)(nil),           // 111: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 112: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 113: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 114: dragg.InspectRequest
+	(*InspectReply)(nil),          // 115: dragg.InspectReply
+	(*Survey)(nil),                // 116: dragg.Survey
+	(*TaskRequest)(nil),           // 117: dragg.TaskRequest
+	(*TaskReply)(nil),             // 118: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 119: dragg.ForwardedRequest
+	(*Sender)(nil),                // 120: dragg.Sender
+	(*ForwardedReply)(nil),        // 121: dragg.ForwardedReply
+	(*Task)(nil),                  // 122: dragg.Task
+	(*TextFrequencies)(nil),       // 123: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 124: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 125: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 126: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 127: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 128: dragg.FacetSelection
+	(*FacetTree)(nil),             // 129: dragg.FacetTree
+	(*TaskResult)(nil),            // 130: dragg.TaskResult
+	(*FacetRow)(nil),              // 131: dragg.FacetRow
+	(*WriteRequest)(nil),          // 132: dragg.WriteRequest
+	(*WriteStep)(nil),             // 133: dragg.WriteStep
+	(*Edge)(nil),                  // 134: dragg.Edge
+	(*Value)(nil),                 // 135: dragg.Value
+	(*Facet)(nil),                 // 136: dragg.Facet
+	(*WriteReply)(nil),            // 137: dragg.WriteReply
+	(*LostWrite)(nil),             // 138: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 139: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 140: dragg.Greeting
+	(*PullRequest)(nil),           // 141: dragg.PullRequest
+	(*Window)(nil),                // 142: dragg.Window
+	(*SiteCopyRequest)(nil),       // 143: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 144: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 145: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 146: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 147: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 148: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 149: dragg.HomeLease
+	nil,                           // 150: dragg.Topology.HomesEntry
+	nil,                           // 151: dragg.Topology.ResolversEntry
+	nil,                           // 152: dragg.AlterReply.SeqsEntry
+	nil,                           // 153: dragg.MoveReply.SeqsEntry
+	nil,                           // 154: dragg.RemoveReply.SeqsEntry
+	nil,                           // 155: dragg.ZeroState.LeadersEntry
+	nil,                           // 156: dragg.ZeroState.LastDropsEntry
+	nil,                           // 157: dragg.ZeroState.BusyEntry
+	nil,                           // 158: dragg.CallPart.TraceEntry
+	nil,                           // 159: dragg.Task.FrequenciesEntry
+	nil,                           // 160: dragg.PullRequest.HasEntry
+	nil,                           // 161: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -12675,8 +13169,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
 	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
 	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	145, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	146, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	150, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	151, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
 	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -12693,7 +13187,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
 	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	147, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	152, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
 	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	33,  // 48: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -12703,7 +13197,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	39,  // 52: dragg.MoveStep.destination:type_name -> dragg.Digest
 	1,   // 53: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	33,  // 54: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	148, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	153, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	41,  // 56: dragg.Event.decision:type_name -> dragg.Decision
 	42,  // 57: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	43,  // 58: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -12714,27 +13208,27 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	17,  // 63: dragg.Event.site:type_name -> dragg.OwnSite
 	33,  // 64: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	40,  // 65: dragg.StreamBatch.events:type_name -> dragg.Event
-	149, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	154, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	47,  // 67: dragg.ZeroState.members:type_name -> dragg.Member
 	33,  // 68: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	31,  // 69: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	53,  // 70: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	54,  // 71: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	47,  // 72: dragg.ZeroState.removed:type_name -> dragg.Member
-	150, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	155, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	49,  // 74: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	64,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	65,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	69,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	70,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
 	47,  // 77: dragg.ZeroState.unresponsive:type_name -> dragg.Member
 	35,  // 78: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
 	29,  // 79: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
 	21,  // 80: dragg.ZeroState.access:type_name -> dragg.Access
 	4,   // 81: dragg.ZeroState.followers:type_name -> dragg.Follower
 	17,  // 82: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	151, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	156, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	47,  // 84: dragg.ZeroState.joining:type_name -> dragg.Member
-	63,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	152, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	68,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	157, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	40,  // 87: dragg.GroupStream.events:type_name -> dragg.Event
 	57,  // 88: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	44,  // 89: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -12748,160 +13242,167 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	59,  // 97: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
 	42,  // 98: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
 	21,  // 99: dragg.ShardMeta.access:type_name -> dragg.Access
-	100, // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	105, // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
 	17,  // 101: dragg.ShardMeta.site:type_name -> dragg.OwnSite
 	61,  // 102: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
 	61,  // 103: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	64,  // 104: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	65,  // 105: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	63,  // 106: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
-	47,  // 107: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	72,  // 108: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
-	47,  // 109: dragg.Quorum.others:type_name -> dragg.Member
-	83,  // 110: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	153, // 111: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	92,  // 112: dragg.Transaction.changes:type_name -> dragg.Change
-	100, // 113: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	93,  // 114: dragg.Change.before:type_name -> dragg.Object
-	93,  // 115: dragg.Change.after:type_name -> dragg.Object
-	129, // 116: dragg.Change.edge:type_name -> dragg.Edge
-	94,  // 117: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	91,  // 118: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	97,  // 119: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 120: dragg.BackupPart.access:type_name -> dragg.Access
-	96,  // 121: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	21,  // 122: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	21,  // 123: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	92,  // 124: dragg.ChangeList.changes:type_name -> dragg.Change
-	100, // 125: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 126: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	111, // 127: dragg.InspectReply.survey:type_name -> dragg.Survey
-	117, // 128: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	117, // 129: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	125, // 130: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	115, // 131: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	122, // 132: dragg.Task.func:type_name -> dragg.TaskFunc
-	123, // 133: dragg.Task.facets:type_name -> dragg.FacetSelection
-	121, // 134: dragg.Task.edges:type_name -> dragg.TaskQuota
-	121, // 135: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	120, // 136: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	119, // 137: dragg.Task.search:type_name -> dragg.VectorSearch
-	154, // 138: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	124, // 139: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	124, // 140: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	126, // 141: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	131, // 142: dragg.FacetRow.facets:type_name -> dragg.Facet
-	128, // 143: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	129, // 144: dragg.WriteStep.edges:type_name -> dragg.Edge
-	130, // 145: dragg.Edge.value:type_name -> dragg.Value
-	131, // 146: dragg.Edge.facets:type_name -> dragg.Facet
-	130, // 147: dragg.Facet.value:type_name -> dragg.Value
-	133, // 148: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	129, // 149: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 150: dragg.Greeting.topology:type_name -> dragg.Topology
-	155, // 151: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	100, // 152: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	129, // 153: dragg.Window.edges:type_name -> dragg.Edge
-	156, // 154: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	129, // 155: dragg.SiteDigest.found:type_name -> dragg.Edge
-	118, // 156: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 157: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	70,  // 158: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 159: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	74,  // 160: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	76,  // 161: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 162: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	78,  // 163: dragg.Zero.State:input_type -> dragg.StateRequest
-	79,  // 164: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 165: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 166: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 167: dragg.Zero.Move:input_type -> dragg.MoveStep
-	62,  // 168: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 169: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 170: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 171: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 172: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	66,  // 173: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	68,  // 174: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	73,  // 175: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	80,  // 176: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	82,  // 177: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	84,  // 178: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	86,  // 179: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	90,  // 180: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	88,  // 181: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	95,  // 182: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	96,  // 183: dragg.Backup.Write:input_type -> dragg.BackupPart
-	127, // 184: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	134, // 185: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	112, // 186: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	109, // 187: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	106, // 188: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	106, // 189: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	66,  // 190: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	104, // 191: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	103, // 192: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	104, // 193: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	114, // 194: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	101, // 195: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	135, // 196: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	136, // 197: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	138, // 198: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	139, // 199: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	141, // 200: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	143, // 201: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	141, // 202: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 203: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	71,  // 204: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 205: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	75,  // 206: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	77,  // 207: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 208: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 209: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 210: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	81,  // 211: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 212: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 213: dragg.Zero.Move:output_type -> dragg.MoveReply
-	81,  // 214: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 215: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 216: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	81,  // 217: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 218: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	67,  // 219: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	69,  // 220: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	81,  // 221: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	81,  // 222: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	82,  // 223: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	85,  // 224: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	87,  // 225: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	91,  // 226: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	89,  // 227: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	96,  // 228: dragg.Backup.Read:output_type -> dragg.BackupPart
-	99,  // 229: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	132, // 230: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	132, // 231: dragg.Peer.Close:output_type -> dragg.WriteReply
-	113, // 232: dragg.Peer.Run:output_type -> dragg.TaskReply
-	110, // 233: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	107, // 234: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	108, // 235: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	67,  // 236: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	105, // 237: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	105, // 238: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	105, // 239: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	116, // 240: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	102, // 241: dragg.Jobs.Find:output_type -> dragg.JobReply
-	135, // 242: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	137, // 243: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	137, // 244: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	140, // 245: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	142, // 246: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	144, // 247: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	142, // 248: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	203, // [203:249] is the sub-list for method output_type
-	157, // [157:203] is the sub-list for method input_type
-	157, // [157:157] is the sub-list for extension type_name
-	157, // [157:157] is the sub-list for extension extendee
-	0,   // [0:157] is the sub-list for field type_name
+	63,  // 104: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
+	62,  // 105: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
+	66,  // 106: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
+	69,  // 107: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	70,  // 108: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	68,  // 109: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	47,  // 110: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	77,  // 111: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	47,  // 112: dragg.Quorum.others:type_name -> dragg.Member
+	88,  // 113: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	158, // 114: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	97,  // 115: dragg.Transaction.changes:type_name -> dragg.Change
+	105, // 116: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	98,  // 117: dragg.Change.before:type_name -> dragg.Object
+	98,  // 118: dragg.Change.after:type_name -> dragg.Object
+	134, // 119: dragg.Change.edge:type_name -> dragg.Edge
+	99,  // 120: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	96,  // 121: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	102, // 122: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	21,  // 123: dragg.BackupPart.access:type_name -> dragg.Access
+	101, // 124: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	21,  // 125: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	21,  // 126: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	97,  // 127: dragg.ChangeList.changes:type_name -> dragg.Change
+	105, // 128: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	39,  // 129: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	116, // 130: dragg.InspectReply.survey:type_name -> dragg.Survey
+	122, // 131: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	122, // 132: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	130, // 133: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	120, // 134: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	127, // 135: dragg.Task.func:type_name -> dragg.TaskFunc
+	128, // 136: dragg.Task.facets:type_name -> dragg.FacetSelection
+	126, // 137: dragg.Task.edges:type_name -> dragg.TaskQuota
+	126, // 138: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	125, // 139: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	124, // 140: dragg.Task.search:type_name -> dragg.VectorSearch
+	159, // 141: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	129, // 142: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	129, // 143: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	131, // 144: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	136, // 145: dragg.FacetRow.facets:type_name -> dragg.Facet
+	133, // 146: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	134, // 147: dragg.WriteStep.edges:type_name -> dragg.Edge
+	135, // 148: dragg.Edge.value:type_name -> dragg.Value
+	136, // 149: dragg.Edge.facets:type_name -> dragg.Facet
+	135, // 150: dragg.Facet.value:type_name -> dragg.Value
+	138, // 151: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	134, // 152: dragg.LostWrite.edge:type_name -> dragg.Edge
+	18,  // 153: dragg.Greeting.topology:type_name -> dragg.Topology
+	160, // 154: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	105, // 155: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	134, // 156: dragg.Window.edges:type_name -> dragg.Edge
+	161, // 157: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	134, // 158: dragg.SiteDigest.found:type_name -> dragg.Edge
+	123, // 159: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	45,  // 160: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	75,  // 161: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	14,  // 162: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	79,  // 163: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	81,  // 164: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	16,  // 165: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	83,  // 166: dragg.Zero.State:input_type -> dragg.StateRequest
+	84,  // 167: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	13,  // 168: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	50,  // 169: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	37,  // 170: dragg.Zero.Move:input_type -> dragg.MoveStep
+	67,  // 171: dragg.Zero.Report:input_type -> dragg.GroupReport
+	48,  // 172: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	47,  // 173: dragg.Zero.JoinZero:input_type -> dragg.Member
+	49,  // 174: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	8,   // 175: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	71,  // 176: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	73,  // 177: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	78,  // 178: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	85,  // 179: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	62,  // 180: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	64,  // 181: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	87,  // 182: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	89,  // 183: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	91,  // 184: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	95,  // 185: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	93,  // 186: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	100, // 187: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	101, // 188: dragg.Backup.Write:input_type -> dragg.BackupPart
+	132, // 189: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	139, // 190: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	117, // 191: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	114, // 192: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	111, // 193: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	111, // 194: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	71,  // 195: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	109, // 196: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	108, // 197: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	109, // 198: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	119, // 199: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	106, // 200: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	140, // 201: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	141, // 202: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	143, // 203: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	144, // 204: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	146, // 205: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	148, // 206: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	146, // 207: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	46,  // 208: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	76,  // 209: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	15,  // 210: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	80,  // 211: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	82,  // 212: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	32,  // 213: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	52,  // 214: dragg.Zero.State:output_type -> dragg.ZeroState
+	44,  // 215: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	86,  // 216: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	51,  // 217: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	38,  // 218: dragg.Zero.Move:output_type -> dragg.MoveReply
+	86,  // 219: dragg.Zero.Report:output_type -> dragg.AckReply
+	51,  // 220: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	52,  // 221: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	86,  // 222: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	4,   // 223: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	72,  // 224: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	74,  // 225: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	86,  // 226: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	86,  // 227: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	86,  // 228: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	65,  // 229: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	87,  // 230: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	90,  // 231: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	92,  // 232: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	96,  // 233: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	94,  // 234: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	101, // 235: dragg.Backup.Read:output_type -> dragg.BackupPart
+	104, // 236: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	137, // 237: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	137, // 238: dragg.Peer.Close:output_type -> dragg.WriteReply
+	118, // 239: dragg.Peer.Run:output_type -> dragg.TaskReply
+	115, // 240: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	112, // 241: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	113, // 242: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	72,  // 243: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	110, // 244: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	110, // 245: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	110, // 246: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	121, // 247: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	107, // 248: dragg.Jobs.Find:output_type -> dragg.JobReply
+	140, // 249: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	142, // 250: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	142, // 251: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	145, // 252: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	147, // 253: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	149, // 254: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	147, // 255: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	208, // [208:256] is the sub-list for method output_type
+	160, // [160:208] is the sub-list for method input_type
+	160, // [160:160] is the sub-list for extension type_name
+	160, // [160:160] is the sub-list for extension extendee
+	0,   // [0:160] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -12915,9 +13416,9 @@ func file_protos_pb_dragg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   154,
+			NumMessages:   159,
 			NumExtensions: 0,
-			NumServices:   12,
+			NumServices:   13,
 		},
 		GoTypes:           file_protos_pb_dragg_proto_goTypes,
 		DependencyIndexes: file_protos_pb_dragg_proto_depIdxs,

@@ -926,6 +926,150 @@ var ZeroReads_ServiceDesc = grpc.ServiceDesc{
 }
 
 const (
+	ZeroMonitor_Record_FullMethodName  = "/dragg.ZeroMonitor/Record"
+	ZeroMonitor_History_FullMethodName = "/dragg.ZeroMonitor/History"
+)
+
+// ZeroMonitorClient is the client API for ZeroMonitor service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// ZeroMonitor keeps the measurements of the nodes in the memory of each Zero. It needs no leader. Zeros of version 0.1.0 lack it.
+type ZeroMonitorClient interface {
+	Record(ctx context.Context, in *NodeSample, opts ...grpc.CallOption) (*AckReply, error)
+	History(ctx context.Context, in *HistoryRequest, opts ...grpc.CallOption) (*HistoryReply, error)
+}
+
+type zeroMonitorClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewZeroMonitorClient(cc grpc.ClientConnInterface) ZeroMonitorClient {
+	return &zeroMonitorClient{cc}
+}
+
+func (c *zeroMonitorClient) Record(ctx context.Context, in *NodeSample, opts ...grpc.CallOption) (*AckReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AckReply)
+	err := c.cc.Invoke(ctx, ZeroMonitor_Record_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *zeroMonitorClient) History(ctx context.Context, in *HistoryRequest, opts ...grpc.CallOption) (*HistoryReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(HistoryReply)
+	err := c.cc.Invoke(ctx, ZeroMonitor_History_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// ZeroMonitorServer is the server API for ZeroMonitor service.
+// All implementations must embed UnimplementedZeroMonitorServer
+// for forward compatibility.
+//
+// ZeroMonitor keeps the measurements of the nodes in the memory of each Zero. It needs no leader. Zeros of version 0.1.0 lack it.
+type ZeroMonitorServer interface {
+	Record(context.Context, *NodeSample) (*AckReply, error)
+	History(context.Context, *HistoryRequest) (*HistoryReply, error)
+	mustEmbedUnimplementedZeroMonitorServer()
+}
+
+// UnimplementedZeroMonitorServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedZeroMonitorServer struct{}
+
+func (UnimplementedZeroMonitorServer) Record(context.Context, *NodeSample) (*AckReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Record not implemented")
+}
+func (UnimplementedZeroMonitorServer) History(context.Context, *HistoryRequest) (*HistoryReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method History not implemented")
+}
+func (UnimplementedZeroMonitorServer) mustEmbedUnimplementedZeroMonitorServer() {}
+func (UnimplementedZeroMonitorServer) testEmbeddedByValue()                     {}
+
+// UnsafeZeroMonitorServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to ZeroMonitorServer will
+// result in compilation errors.
+type UnsafeZeroMonitorServer interface {
+	mustEmbedUnimplementedZeroMonitorServer()
+}
+
+func RegisterZeroMonitorServer(s grpc.ServiceRegistrar, srv ZeroMonitorServer) {
+	// If the following call panics, it indicates UnimplementedZeroMonitorServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&ZeroMonitor_ServiceDesc, srv)
+}
+
+func _ZeroMonitor_Record_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(NodeSample)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroMonitorServer).Record(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroMonitor_Record_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroMonitorServer).Record(ctx, req.(*NodeSample))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _ZeroMonitor_History_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(HistoryRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroMonitorServer).History(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroMonitor_History_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroMonitorServer).History(ctx, req.(*HistoryRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// ZeroMonitor_ServiceDesc is the grpc.ServiceDesc for ZeroMonitor service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var ZeroMonitor_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.ZeroMonitor",
+	HandlerType: (*ZeroMonitorServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Record",
+			Handler:    _ZeroMonitor_Record_Handler,
+		},
+		{
+			MethodName: "History",
+			Handler:    _ZeroMonitor_History_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "protos/pb/dragg.proto",
+}
+
+const (
 	Calls_Exchange_FullMethodName = "/dragg.Calls/Exchange"
 )
 

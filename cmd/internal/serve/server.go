@@ -95,5 +95,6 @@ const nodeMessageBytes = 256 << 20
 func (f *Flags) Zero(c zero.Config, dir string, lg *slog.Logger) zero.Config {
 	c.Dir, c.EncryptionKey, c.My, c.DiskReserveBytes = dir, f.KeyFile, f.address(cli.ZeroNodePort), int64(f.reserve)
 	c.Metrics, c.Logger, c.Warnings, c.Audit, c.Hosts = metrics.New(cli.Version()), lg, f.Security.warnings, f.audit.log, f.Security.hosts
+	c.Version = cli.Version()
 	return c
 }
