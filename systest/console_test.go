@@ -44,6 +44,7 @@ func TestConsole(t *testing.T) {
 		defer func() { _ = d.Kill() }()
 		env = append(env, name+"="+d.HTTP()+"/")
 	}
+	env = append(env, "DRAGG_DAMAGED_URL="+startDamagedCluster(t)+"/")
 	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)

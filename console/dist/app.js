@@ -1,474 +1,506 @@
-import{effect as kl,h as Ue,render as $l,useEffect as Sl}from"../lib/preact.js";var b=(e,t)=>({form:e,text:t}),qe={pagerank:b("pagerank(p, iterations: 20, damping: 0.85)","The nodes of the edges p, the most important first."),components:b("\
-components(p)","The nodes of the edges p, each with the smallest uid that is connected to it."),strong_components:b("strong_components(p)","Like components, for\
- nodes that reach each other in the direction of p."),label_propagation:b("label_propagation(p, iterations: 10)","Communities, by the most frequent label of the\
- neighbors."),louvain:b("louvain(p, resolution: 1)","Communities with many edges p inside, and few between them."),triangles:b("triangles(p)","The nodes of the \
-edges p, each with its number of triangles."),clustering:b("clustering(p)","The nodes of the edges p, each with the fraction of its pairs of neighbors that have\
- an edge."),distances:b("distances(p, from: 0x1)","The nodes that the edges p reach from a start, the nearest first."),betweenness:b("betweenness(p, samples: 10\
-0)","The nodes of the edges p, each with the number of shortest paths through it.")},Xo=[["nodes",b("nodes: type(T)","Only these nodes belong to the graph, also\
- without edges."),Object.keys(qe)],["weight",b("weight: f","The facet with the weights of the edges."),["pagerank","label_propagation","louvain","distances"]],[
-"directed",b("directed: false","Whether the direction of edges matters."),["pagerank","clustering","distances","betweenness"]],["iterations",b("iterations: 20",
-"The maximum number of iterations."),["pagerank","label_propagation","louvain"]],["damping",b("damping: 0.85","The part of its rank that a node passes on."),["p\
-agerank"]],["resolution",b("resolution: 1","A higher value finds smaller communities."),["louvain"]],["from",b("from: uid(v)","The start."),["distances"]],["dep\
-th",b("depth: 3","The maximum number of edges from the start."),["distances"]],["samples",b("samples: 100","Estimates the result from the paths of so many nodes\
-."),["betweenness"]]],ur=e=>Object.fromEntries(Xo.filter(t=>t[2].includes(e)).map(t=>[t[0],t[1]])),pt={eq:b("eq(p, a, b)","Nodes whose p equals one of the value\
-s."),has:b("has(p)","Nodes with a value or an edge of p."),uid:b("uid(0x1, v)","Nodes with these uids, or those of a variable."),type:b("type(T)","Nodes of a ty\
-pe."),allofterms:b('allofterms(p, "a b")',"Nodes whose text contains all words."),anyofterms:b('anyofterms(p, "a b")',"Nodes whose text contains one of the word\
-s."),alloftext:b('alloftext(p, "a b")',"Nodes whose text contains all words, by their stems."),anyoftext:b('anyoftext(p, "a b")',"Nodes whose text contains one \
-of the words, by their stems."),search:b('search(p, 10, "a b")',"The 10 texts that fit the words best. Only at the root."),nearest:b("nearest(p, 10, $v)","The 1\
-0 nodes with the most similar vectors. Only at the root."),fuse:b("fuse(10, a, b)","The 10 nodes with the best places in the variables a and b. Only at the root\
-."),regexp:b("regexp(p, /a.*b/i)","Nodes whose text matches. i ignores upper and lower case."),match:b('match(p, "text", 2)',"Nodes whose text differs by at mos\
-t that many letters."),ngram:b('ngram(p, "a b")',"Nodes whose text contains the words next to each other."),ge:b("ge(p, a)","Nodes whose p is at least a."),gt:b(
-"gt(p, a)","Nodes whose p is greater than a."),le:b("le(p, a)","Nodes whose p is at most a."),lt:b("lt(p, a)","Nodes whose p is less than a."),between:b("betwee\
-n(p, a, b)","Nodes whose p is from a to b, both included."),uid_in:b("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:b(
-"near(p, [lon, lat], metres)","Nodes whose place is near a point."),within:b("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:b("contains(\
-p, [lon, lat])","Nodes whose polygon contains a point."),intersects:b("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},gn={first:b("fir\
-st: 10","Only the first nodes."),offset:b("offset: 10","Skips nodes."),after:b("after: 0x2a","Only nodes with a greater uid."),orderasc:b("orderasc: p","Sorts b\
-y a predicate, the smallest first."),orderdesc:b("orderdesc: p","Sorts by a predicate, the largest first.")},bn={"@filter":b("@filter(\u2026)","Keeps the nodes \
-that fulfil a condition."),"@cascade":b("@cascade","Omits nodes that lack one of the fields."),"@normalize":b("@normalize","Returns one flat object for each pat\
-h, with the fields that have another key."),"@recurse":b("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":b("@groupby(p)","Gr\
-oups nodes by a value."),"@facets":b("@facets","Returns the facets of an edge.")},vn={uid:b("uid","The uid of the node."),count:b("count(p)","The number of valu\
-es or edges."),expand:b("expand(_all_)","Every field of the node's types."),val:b("val(x)","The value of a variable for the node."),score:b("score()","The score\
- that the search or algorithm of the block has computed."),math:b("math(a + b)","A value that is computed from variables.")},Ye=["int","float","bigfloat","exact",
-"year","month","day","hour","bool"],ea={lt:Ye,le:Ye,ge:Ye,gt:Ye,between:Ye,eq:[...Ye,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:[
+import{effect as cc,h as at,render as dc,useEffect as uc}from"../lib/preact.js";var g=(e,n)=>({form:e,text:n}),Ue={pagerank:g("pagerank(p, iterations: 20, damping: 0.85)","The nodes of the edges p, the most important first."),components:g("\
+components(p)","The nodes of the edges p, each with the smallest uid that is connected to it."),strong_components:g("strong_components(p)","Like components, for\
+ nodes that reach each other in the direction of p."),label_propagation:g("label_propagation(p, iterations: 10)","Communities, by the most frequent label of the\
+ neighbors."),louvain:g("louvain(p, resolution: 1)","Communities with many edges p inside, and few between them."),triangles:g("triangles(p)","The nodes of the \
+edges p, each with its number of triangles."),clustering:g("clustering(p)","The nodes of the edges p, each with the fraction of its pairs of neighbors that have\
+ an edge."),distances:g("distances(p, from: 0x1)","The nodes that the edges p reach from a start, the nearest first."),betweenness:g("betweenness(p, samples: 10\
+0)","The nodes of the edges p, each with the number of shortest paths through it.")},Ma=[["nodes",g("nodes: type(T)","Only these nodes belong to the graph, also\
+ without edges."),Object.keys(Ue)],["weight",g("weight: f","The facet with the weights of the edges."),["pagerank","label_propagation","louvain","distances"]],[
+"directed",g("directed: false","Whether the direction of edges matters."),["pagerank","clustering","distances","betweenness"]],["iterations",g("iterations: 20",
+"The maximum number of iterations."),["pagerank","label_propagation","louvain"]],["damping",g("damping: 0.85","The part of its rank that a node passes on."),["p\
+agerank"]],["resolution",g("resolution: 1","A higher value finds smaller communities."),["louvain"]],["from",g("from: uid(v)","The start."),["distances"]],["dep\
+th",g("depth: 3","The maximum number of edges from the start."),["distances"]],["samples",g("samples: 100","Estimates the result from the paths of so many nodes\
+."),["betweenness"]]],Mr=e=>Object.fromEntries(Ma.filter(n=>n[2].includes(e)).map(n=>[n[0],n[1]])),St={eq:g("eq(p, a, b)","Nodes whose p equals one of the value\
+s."),has:g("has(p)","Nodes with a value or an edge of p."),uid:g("uid(0x1, v)","Nodes with these uids, or those of a variable."),type:g("type(T)","Nodes of a ty\
+pe."),allofterms:g('allofterms(p, "a b")',"Nodes whose text contains all words."),anyofterms:g('anyofterms(p, "a b")',"Nodes whose text contains one of the word\
+s."),alloftext:g('alloftext(p, "a b")',"Nodes whose text contains all words, by their stems."),anyoftext:g('anyoftext(p, "a b")',"Nodes whose text contains one \
+of the words, by their stems."),search:g('search(p, 10, "a b")',"The 10 texts that fit the words best. Only at the root."),nearest:g("nearest(p, 10, $v)","The 1\
+0 nodes with the most similar vectors. Only at the root."),fuse:g("fuse(10, a, b)","The 10 nodes with the best places in the variables a and b. Only at the root\
+."),regexp:g("regexp(p, /a.*b/i)","Nodes whose text matches. i ignores upper and lower case."),match:g('match(p, "text", 2)',"Nodes whose text differs by at mos\
+t that many letters."),ngram:g('ngram(p, "a b")',"Nodes whose text contains the words next to each other."),ge:g("ge(p, a)","Nodes whose p is at least a."),gt:g(
+"gt(p, a)","Nodes whose p is greater than a."),le:g("le(p, a)","Nodes whose p is at most a."),lt:g("lt(p, a)","Nodes whose p is less than a."),between:g("betwee\
+n(p, a, b)","Nodes whose p is from a to b, both included."),uid_in:g("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:g(
+"near(p, [lon, lat], metres)","Nodes whose place is near a point."),within:g("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:g("contains(\
+p, [lon, lat])","Nodes whose polygon contains a point."),intersects:g("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},Rn={first:g("fir\
+st: 10","Only the first nodes."),offset:g("offset: 10","Skips nodes."),after:g("after: 0x2a","Only nodes with a greater uid."),orderasc:g("orderasc: p","Sorts b\
+y a predicate, the smallest first."),orderdesc:g("orderdesc: p","Sorts by a predicate, the largest first.")},Ln={"@filter":g("@filter(\u2026)","Keeps the nodes \
+that fulfil a condition."),"@cascade":g("@cascade","Omits nodes that lack one of the fields."),"@normalize":g("@normalize","Returns one flat object for each pat\
+h, with the fields that have another key."),"@recurse":g("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":g("@groupby(p)","Gr\
+oups nodes by a value."),"@facets":g("@facets","Returns the facets of an edge.")},Mn={uid:g("uid","The uid of the node."),count:g("count(p)","The number of valu\
+es or edges."),expand:g("expand(_all_)","Every field of the node's types."),val:g("val(x)","The value of a variable for the node."),score:g("score()","The score\
+ that the search or algorithm of the block has computed."),math:g("math(a + b)","A value that is computed from variables.")},it=["int","float","bigfloat","exact",
+"year","month","day","hour","bool"],ja={lt:it,le:it,ge:it,gt:it,between:it,eq:[...it,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:[
 "term"],anyoftext:["fulltext","search"],alloftext:["fulltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:[
-"geo"],contains:["geo"],intersects:["geo"]};function Ot(e,t){let n=ea[e];return!n||n.some(r=>t.includes(r))?void 0:n}var ta=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
-["language",/@[\w:.*-]*/y],["number",/-?\d+(?:\.\d+)?(?![\w.])/y],["word",/<~?[^>\n]*>?|~?<[^>\n]*>?|~?[\p{L}_][\p{L}\p{N}_.-]*|~|0x[0-9a-fA-F]+|\d[\w-]*/uy]],mt=new Set(
+"geo"],contains:["geo"],intersects:["geo"]};function Bt(e,n){let t=ja[e];return!t||t.some(r=>n.includes(r))?void 0:t}var _a=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
+["language",/@[\w:.*-]*/y],["number",/-?\d+(?:\.\d+)?(?![\w.])/y],["word",/<~?[^>\n]*>?|~?<[^>\n]*>?|~?[\p{L}_][\p{L}\p{N}_.-]*|~|0x[0-9a-fA-F]+|\d[\w-]*/uy]],Tt=new Set(
 ["has","eq","lt","le","gt","ge","between","anyofterms","allofterms","anyoftext","alloftext","ngram","regexp","match","near","within","contains","intersects","ui\
-d_in","checkpwd","count","similar_to","nearest","search","highlight"]),pr=new Set(["uid","type","val","math","min","max","sum","avg","expand","len","distance","\
-score","fuse"]);function le(e){let t=[],n=[{place:"top",owner:"",argument:0,key:""}];for(let r=0;r<e.length;){if(/\s/.test(e[r])){r++;continue}let s=n.at(-1),[o,
-a]=na(e,r,s),i={kind:o,text:a,from:r,to:r+a.length,place:s.place,role:""};r=i.to,o==="mark"?ra(i,t,n):o==="word"&&(i.role=oa(i,s,e)),o!=="comment"&&t.push(i)}return{
-tokens:t,frames:n}}function na(e,t,n){if(e[t]==="/"&&n.owner==="regexp"){let r=/\/(?:[^/\\\n]|\\.)*\/?\w*/y;return r.lastIndex=t,["pattern",r.exec(e)[0]]}for(let[
-r,s]of ta){s.lastIndex=t;let o=s.exec(e);if(o?.[0])return[r,o[0]]}return["mark",e[t]]}function ra(e,t,n){let r=n.at(-1);switch(e.text){case"(":case"{":n.push(sa(
-e.text,t,r));break;case")":case"}":n.length>1&&n.pop();break;case",":r.argument++,r.key="";break;case":":r.key=t.at(-1)?.text??""}}function sa(e,t,n){let r=t.at(
--1),s=r?.kind==="word"||r?.kind==="directive"?r.text.toLowerCase():(r?.kind==="language",""),o=i=>({place:i,owner:s,argument:0,key:""});if(e==="(")return n.place===
-"top"?o(s==="schema"?"schema":"parameters"):s==="@filter"?o("filter"):s==="@groupby"?o("group"):r?.kind==="directive"||n.place==="directive"?o("directive"):n.place===
-"blocks"?o("options"):n.place==="filter"&&r?.text==="("||n.place==="filter"&&/^(and|or|not)$/.test(s)?o("filter"):n.place==="body"&&!mt.has(s)&&!pr.has(s)?o("op\
-tions"):o("arguments");if(/^(set|delete)$/.test(s)&&(n.place==="blocks"||n.place==="quads"))return o("quads");if(n.place==="quads"||n.place==="schema")return o(
-n.place);if(n.place!=="top")return o(s==="query"&&n.owner==="upsert"||s==="mutation"?"blocks":"body");let a=t.findLast(i=>i.place==="top"&&(i.role==="keyword"||
-i.text==="}"))?.text.toLowerCase();return o(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function oa(e,t,n){let r=/^\s*(\bas\b|[:({@]|)/.exec(n.slice(e.
-to,e.to+40))?.[1],s=e.text.toLowerCase();switch(t.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(s)?"keyword":"block";case"blocks":return/^(as|var|shortest|set|delete|query|mutation)$/.
-test(s)?"keyword":"block";case"options":return r===":"?"keyword":t.key==="func"||s==="score"&&r==="("?"function":/^order(asc|desc)$/.test(t.key)&&r!=="("?"predi\
-cate":"";case"filter":return/^(and|or|not)$/.test(s)?"keyword":"function";case"arguments":return t.owner==="type"?"type":r==="("?"function":Object.hasOwn(qe,t.owner)?
-r===":"?"keyword":t.key?"":"predicate":t.argument===0&&mt.has(t.owner)&&s!=="uid"?"predicate":"";case"group":return r==="("?"function":"predicate";case"body":return r===
-":"||r==="as"?"alias":s==="as"?"keyword":r==="("&&(mt.has(s)||pr.has(s))?"function":s==="uid"?"keyword":"predicate";default:return""}}var ft=e=>e.replace(/^[<~]+|>$/g,
-"");function Et(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].
-map(([,n,r,s,o])=>({name:n,type:r,required:s==="!",initial:o?.startsWith('"')?JSON.parse(o):o??""}))}var gt=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.
-test(e.replace(/#[^\n]*/g,""));function xe(e){let t=/^\s*#\s*(\S[^\n]*)/.exec(e)?.[1];return t?t.trim():gt(e)?"Change":/\bquery\s+(\w+)/.exec(e)?.[1]??le(e).tokens.
-find(r=>r.place==="blocks"&&r.role==="block")?.text??"Untitled"}var aa=50;function Rt(e){let t=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${t}]`:t,...e.tokenizer??[],e.count?"count":""].filter(
-Boolean).join(" ")}function fr(e,t,n){let r=e.slice(0,t),s=/(?:\.\.\.|[$@~]|<)?[\p{L}\p{N}_.]*$/u.exec(r)[0],o=t-s.length,a=le(r.slice(0,o)),i=a.tokens.at(-1);if(i?.
-kind==="string"&&i.to===o&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===o,u=s.startsWith("@")?c&&i.kind==="word"?da(e):Ie(bn):ia(
-a,e,n,s),d=s.toLowerCase(),p=u.filter(v=>v.label.toLowerCase().includes(d)||v.label.toLowerCase().startsWith(d));return p.sort((v,R)=>Number(R.label.toLowerCase().
-startsWith(d))-Number(v.label.toLowerCase().startsWith(d))),{from:o,suggestions:p.slice(0,aa)}}function ia({tokens:e,frames:t},n,r,s){let o=t.at(-1),a=!t.some(i=>i.
-place==="filter"||i.place==="body");if(s.startsWith("$"))return[...new Set(n.match(/\$\w+/g))].filter(i=>i!==s).map(i=>({label:i}));if(s.startsWith("..."))return mr(
-n);switch(o.place){case"top":return[{label:"query",detail:"with variables",apply:`query name($a: string) {
+d_in","checkpwd","count","similar_to","nearest","search","highlight"]),jr=new Set(["uid","type","val","math","min","max","sum","avg","expand","len","distance","\
+score","fuse"]);function he(e){let n=[],t=[{place:"top",owner:"",argument:0,key:""}];for(let r=0;r<e.length;){if(/\s/.test(e[r])){r++;continue}let o=t.at(-1),[s,
+a]=Aa(e,r,o),i={kind:s,text:a,from:r,to:r+a.length,place:o.place,role:""};r=i.to,s==="mark"?Da(i,n,t):s==="word"&&(i.role=qa(i,o,e)),s!=="comment"&&n.push(i)}return{
+tokens:n,frames:t}}function Aa(e,n,t){if(e[n]==="/"&&t.owner==="regexp"){let r=/\/(?:[^/\\\n]|\\.)*\/?\w*/y;return r.lastIndex=n,["pattern",r.exec(e)[0]]}for(let[
+r,o]of _a){o.lastIndex=n;let s=o.exec(e);if(s?.[0])return[r,s[0]]}return["mark",e[n]]}function Da(e,n,t){let r=t.at(-1);switch(e.text){case"(":case"{":t.push(Fa(
+e.text,n,r));break;case")":case"}":t.length>1&&t.pop();break;case",":r.argument++,r.key="";break;case":":r.key=n.at(-1)?.text??""}}function Fa(e,n,t){let r=n.at(
+-1),o=r?.kind==="word"||r?.kind==="directive"?r.text.toLowerCase():(r?.kind==="language",""),s=i=>({place:i,owner:o,argument:0,key:""});if(e==="(")return t.place===
+"top"?s(o==="schema"?"schema":"parameters"):o==="@filter"?s("filter"):o==="@groupby"?s("group"):r?.kind==="directive"||t.place==="directive"?s("directive"):t.place===
+"blocks"?s("options"):t.place==="filter"&&r?.text==="("||t.place==="filter"&&/^(and|or|not)$/.test(o)?s("filter"):t.place==="body"&&!Tt.has(o)&&!jr.has(o)?s("op\
+tions"):s("arguments");if(/^(set|delete)$/.test(o)&&(t.place==="blocks"||t.place==="quads"))return s("quads");if(t.place==="quads"||t.place==="schema")return s(
+t.place);if(t.place!=="top")return s(o==="query"&&t.owner==="upsert"||o==="mutation"?"blocks":"body");let a=n.findLast(i=>i.place==="top"&&(i.role==="keyword"||
+i.text==="}"))?.text.toLowerCase();return s(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function qa(e,n,t){let r=/^\s*(\bas\b|[:({@]|)/.exec(t.slice(e.
+to,e.to+40))?.[1],o=e.text.toLowerCase();switch(n.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(o)?"keyword":"block";case"blocks":return/^(as|var|shortest|set|delete|query|mutation)$/.
+test(o)?"keyword":"block";case"options":return r===":"?"keyword":n.key==="func"||o==="score"&&r==="("?"function":/^order(asc|desc)$/.test(n.key)&&r!=="("?"predi\
+cate":"";case"filter":return/^(and|or|not)$/.test(o)?"keyword":"function";case"arguments":return n.owner==="type"?"type":r==="("?"function":Object.hasOwn(Ue,n.owner)?
+r===":"?"keyword":n.key?"":"predicate":n.argument===0&&Tt.has(n.owner)&&o!=="uid"?"predicate":"";case"group":return r==="("?"function":"predicate";case"body":return r===
+":"||r==="as"?"alias":o==="as"?"keyword":r==="("&&(Tt.has(o)||jr.has(o))?"function":o==="uid"?"keyword":"predicate";default:return""}}var Nt=e=>e.replace(/^[<~]+|>$/g,
+"");function Ut(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].
+map(([,t,r,o,s])=>({name:t,type:r,required:o==="!",initial:s?.startsWith('"')?JSON.parse(s):s??""}))}var Pt=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.
+test(e.replace(/#[^\n]*/g,""));function Oe(e){let n=/^\s*#\s*(\S[^\n]*)/.exec(e)?.[1];return n?n.trim():Pt(e)?"Change":/\bquery\s+(\w+)/.exec(e)?.[1]??he(e).tokens.
+find(r=>r.place==="blocks"&&r.role==="block")?.text??"Untitled"}var Ia=50;function Qt(e){let n=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${n}]`:n,...e.tokenizer??[],e.count?"count":""].filter(
+Boolean).join(" ")}function Ar(e,n,t){let r=e.slice(0,n),o=/(?:\.\.\.|[$@~]|<)?[\p{L}\p{N}_.]*$/u.exec(r)[0],s=n-o.length,a=he(r.slice(0,s)),i=a.tokens.at(-1);if(i?.
+kind==="string"&&i.to===s&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===s,d=o.startsWith("@")?c&&i.kind==="word"?Ba(e):Qe(Ln):Ga(
+a,e,t,o),u=o.toLowerCase(),p=d.filter(v=>v.label.toLowerCase().includes(u)||v.label.toLowerCase().startsWith(u));return p.sort((v,R)=>Number(R.label.toLowerCase().
+startsWith(u))-Number(v.label.toLowerCase().startsWith(u))),{from:s,suggestions:p.slice(0,Ia)}}function Ga({tokens:e,frames:n},t,r,o){let s=n.at(-1),a=!n.some(i=>i.
+place==="filter"||i.place==="body");if(o.startsWith("$"))return[...new Set(t.match(/\$\w+/g))].filter(i=>i!==o).map(i=>({label:i}));if(o.startsWith("..."))return _r(
+t);switch(s.place){case"top":return[{label:"query",detail:"with variables",apply:`query name($a: string) {
   
 }`},{label:"fragment",detail:"named fields",apply:`fragment name {
   
 }`}];case"blocks":return[{label:"q(func: \u2026)",apply:"q(func: "},{label:"var(func: \u2026)",apply:"var(func: ",info:"A block that does not appear in the resu\
-lt."}];case"options":return o.key==="func"?Ie({...pt,...qe},"(").filter(i=>i.label!=="uid_in"):o.key.startsWith("order")?r.predicates.filter(i=>i.type!=="uid").
-map(bt):o.key?[]:[...t.at(-2)?.place==="blocks"&&o.argument===0?[{label:"func",apply:"func: "}]:[],...Ie(gn,": ")];case"filter":return e.at(-1)?.text===")"?[{label:"\
-and"},{label:"or"}]:[...Ie(pt,"("),{label:"not"}];case"arguments":return la(o,a,n,r);case"group":return r.predicates.map(bt);case"body":return[...br(r),...Ie(vn),
-...mr(n)];default:return[]}}function la(e,t,n,r){if(e.owner==="type"||e.owner==="expand")return[...e.owner==="expand"?[{label:"_all_"}]:[],...r.types.map(o=>({label:o.
-name,detail:"type"}))];if(Object.hasOwn(qe,e.owner))return ca(e,r);if(e.argument>0)return[];if(!mt.has(e.owner))return[...new Set([...n.matchAll(/([\w]+)\s+as\b/g)].
-map(o=>o[1]))].map(o=>({label:o,detail:"variable"}));let s=r.predicates.filter(o=>!t||!Ot(e.owner,o.tokenizer??[]));return e.owner==="has"||e.owner==="count"?br(
-{...r,predicates:s}):s.filter(o=>o.type!=="uid").map(bt)}function ca(e,t){if(e.key==="nodes")return Ie(pt,"(").filter(r=>!/^(uid_in|search|nearest|fuse)$/.test(
-r.label));if(e.key)return[];let n=t.predicates.filter(r=>r.type==="uid").map(bt);return e.argument===0?n:[...Ie(ur(e.owner),": "),...n]}var gr=e=>/^~?[\w.-]+$/.
-test(e)?e:`<${e}>`,bt=e=>({label:gr(e.predicate),detail:Rt(e)});function br(e){let t=e.predicates.filter(n=>n.reverse).map(n=>({label:`~${gr(n.predicate)}`,detail:"\
-edge backwards"}));return[...e.predicates.map(bt),...t,{label:"dgraph.type",detail:"[string]"}]}var mr=e=>[...e.matchAll(/\bfragment\s+(\w+)/g)].map(t=>({label:`\
-...${t[1]}`,detail:"fragment"}));function da(e){return[...[...new Set(["en",...[...e.matchAll(/@([a-z]{2})\b/g)].map(n=>n[1])])].map(n=>({label:`@${n}`})),{label:"\
-@.",detail:"any language"},{label:"@*",detail:"all languages"}]}var Ie=(e,t="")=>Object.entries(e).map(([n,{form:r,text:s}])=>({label:n,detail:r,info:s,apply:r.
-startsWith(`${n}(`)?`${n}(`:n+(t===": "?t:"")}));function vr(e,t,n){let r=le(e).tokens.find(i=>i.from<=t&&t<i.to);if(!r)return;let s=r.text.toLowerCase(),o=r.role===
-"predicate"?void 0:bn[s]??(r.role==="function"?pt[s]??qe[s]:void 0)??vn[s]??gn[s],a=n.predicates.find(i=>i.predicate===ft(r.text));return o?{from:r.from,to:r.to,
-text:`${o.form}
-${o.text}`}:a&&r.role==="predicate"?{from:r.from,to:r.to,text:`${a.predicate}: ${Rt(a)}`}:void 0}import{signal as pa}from"../lib/preact.js";import{signal as hn}from"../lib/preact.js";var yn="dragg.session",A=hn(JSON.parse(sessionStorage.getItem(yn)??"null")??void 0);A.subscribe(e=>{e?sessionStorage.
-setItem(yn,JSON.stringify(e)):sessionStorage.removeItem(yn)});var De=hn(!1);function Ze(){return A.value?{"X-Dgraph-AccessToken":A.value.access}:{}}var Ae=hn(void 0),
-yr=0,ua=9*6e4;async function hr(){return A.value?((Ae.value===void 0||yr<Date.now())&&(yr=Date.now()+ua,Ae.value=await wn({refresh_token:A.value.refresh},"?oper\
-ator=true").then(e=>e.access,()=>"")),Ae.value?{Authorization:`Bearer ${Ae.value}`}:{}):{}}async function wr(e,t,n){let r=await wn({userid:e,password:t,namespace:n});
-A.value={user:e,namespace:n,...r},Ae.value=void 0,De.value=!1}function xr(){A.value=void 0,De.value=!0}async function kr(){let e=A.value;if(!e)return!1;try{return A.
-value={...e,...await wn({refresh_token:e.refresh})},!0}catch{return A.value=void 0,!1}}async function wn(e,t=""){let r=await(await fetch(`/login${t}`,{method:"P\
+lt."}];case"options":return s.key==="func"?Qe({...St,...Ue},"(").filter(i=>i.label!=="uid_in"):s.key.startsWith("order")?r.predicates.filter(i=>i.type!=="uid").
+map(Ct):s.key?[]:[...n.at(-2)?.place==="blocks"&&s.argument===0?[{label:"func",apply:"func: "}]:[],...Qe(Rn,": ")];case"filter":return e.at(-1)?.text===")"?[{label:"\
+and"},{label:"or"}]:[...Qe(St,"("),{label:"not"}];case"arguments":return za(s,a,t,r);case"group":return r.predicates.map(Ct);case"body":return[...Fr(r),...Qe(Mn),
+..._r(t)];default:return[]}}function za(e,n,t,r){if(e.owner==="type"||e.owner==="expand")return[...e.owner==="expand"?[{label:"_all_"}]:[],...r.types.map(s=>({label:s.
+name,detail:"type"}))];if(Object.hasOwn(Ue,e.owner))return Wa(e,r);if(e.argument>0)return[];if(!Tt.has(e.owner))return[...new Set([...t.matchAll(/([\w]+)\s+as\b/g)].
+map(s=>s[1]))].map(s=>({label:s,detail:"variable"}));let o=r.predicates.filter(s=>!n||!Bt(e.owner,s.tokenizer??[]));return e.owner==="has"||e.owner==="count"?Fr(
+{...r,predicates:o}):o.filter(s=>s.type!=="uid").map(Ct)}function Wa(e,n){if(e.key==="nodes")return Qe(St,"(").filter(r=>!/^(uid_in|search|nearest|fuse)$/.test(
+r.label));if(e.key)return[];let t=n.predicates.filter(r=>r.type==="uid").map(Ct);return e.argument===0?t:[...Qe(Mr(e.owner),": "),...t]}var Dr=e=>/^~?[\w.-]+$/.
+test(e)?e:`<${e}>`,Ct=e=>({label:Dr(e.predicate),detail:Qt(e)});function Fr(e){let n=e.predicates.filter(t=>t.reverse).map(t=>({label:`~${Dr(t.predicate)}`,detail:"\
+edge backwards"}));return[...e.predicates.map(Ct),...n,{label:"dgraph.type",detail:"[string]"}]}var _r=e=>[...e.matchAll(/\bfragment\s+(\w+)/g)].map(n=>({label:`\
+...${n[1]}`,detail:"fragment"}));function Ba(e){return[...[...new Set(["en",...[...e.matchAll(/@([a-z]{2})\b/g)].map(t=>t[1])])].map(t=>({label:`@${t}`})),{label:"\
+@.",detail:"any language"},{label:"@*",detail:"all languages"}]}var Qe=(e,n="")=>Object.entries(e).map(([t,{form:r,text:o}])=>({label:t,detail:r,info:o,apply:r.
+startsWith(`${t}(`)?`${t}(`:t+(n===": "?n:"")}));function qr(e,n,t){let r=he(e).tokens.find(i=>i.from<=n&&n<i.to);if(!r)return;let o=r.text.toLowerCase(),s=r.role===
+"predicate"?void 0:Ln[o]??(r.role==="function"?St[o]??Ue[o]:void 0)??Mn[o]??Rn[o],a=t.predicates.find(i=>i.predicate===Nt(r.text));return s?{from:r.from,to:r.to,
+text:`${s.form}
+${s.text}`}:a&&r.role==="predicate"?{from:r.from,to:r.to,text:`${a.predicate}: ${Qt(a)}`}:void 0}import{signal as Qa}from"../lib/preact.js";import{signal as _n}from"../lib/preact.js";var jn="dragg.session",D=_n(JSON.parse(sessionStorage.getItem(jn)??"null")??void 0);D.subscribe(e=>{e?sessionStorage.
+setItem(jn,JSON.stringify(e)):sessionStorage.removeItem(jn)});var Ve=_n(!1);function Jt(){return D.value?{"X-Dgraph-AccessToken":D.value.access}:{}}var Je=_n(void 0),
+Ir=0,Ua=9*6e4;async function Gr(){return D.value?((Je.value===void 0||Ir<Date.now())&&(Ir=Date.now()+Ua,Je.value=await An({refresh_token:D.value.refresh},"?oper\
+ator=true").then(e=>e.access,()=>"")),Je.value?{Authorization:`Bearer ${Je.value}`}:{}):{}}async function zr(e,n,t){let r=await An({userid:e,password:n,namespace:t});
+D.value={user:e,namespace:t,...r},Je.value=void 0,Ve.value=!1}function Wr(){D.value=void 0,Ve.value=!0}async function Br(){let e=D.value;if(!e)return!1;try{return D.
+value={...e,...await An({refresh_token:e.refresh})},!0}catch{return D.value=void 0,!1}}async function An(e,n=""){let r=await(await fetch(`/login${n}`,{method:"P\
 OST",headers:{"Content-Type":"application/json"},body:JSON.stringify(e)})).json();if(r.errors)throw new Error(r.errors[0].message);return{access:r.data.accessJWT,
-refresh:r.data.refreshJWT}}var ke=pa(!0),J=class extends Error{class;line;column;constructor(t,n={}){super(t),this.class=n.class??"",this.line=n.line??0,this.column=n.column??0}},xn=class extends Error{constructor(){
-super(`no response from ${location.host}`)}};async function N(e,t={}){let n=await $r(e,t),r=await Sr(n);Tr(n,r)&&!e.startsWith("/v1/")&&await kr()&&(n=await $r(
-e,t),r=await Sr(n)),Tr(n,r)&&!A.value&&(De.value=!0);let s=Nr(r)??Cr(n,r);if(s&&!(t.keepData&&r.data))throw s;return r}async function $r(e,t){let n=e.startsWith(
-"/v1/")?await hr():Ze();t.type&&(n["Content-Type"]=t.type);let r=t.method??(t.body===void 0?"GET":"POST");try{let s=await fetch(e,{method:r,headers:n,body:t.body,
-signal:t.signal});return ke.value=!0,s}catch(s){throw t.signal?.aborted?s:(ke.value=!1,new xn)}}Object.defineProperty(BigInt.prototype,"toJSON",{value(){return JSON.
-rawJSON(String(this))}});function ma(e,t,{source:n=""}={}){return typeof t=="number"&&!Number.isSafeInteger(t)&&/^-?\d+$/.test(n)?BigInt(n):t}async function Sr(e){
-let t=await e.text();try{let n=/^\/(query|mutate|graphql)/.test(new URL(e.url).pathname)&&/\d{16}/.test(t);return t===""?{}:JSON.parse(t,n?ma:void 0)}catch{return{
-errors:[{message:t.slice(0,1e3)}]}}}function Nr(e){let{errors:t}=e??{};return t?.[0]&&new J(t.map(n=>n.message).join(`
-`),{...t[0].locations?.[0],...t[0].extensions})}function Cr(e,t){if(e.ok)return;let{code:n,message:r}=t??{};return new J(r??`the server returned status ${e.status}`,
-{class:n})}function Tr(e,t){return(Nr(t)??Cr(e,t))?.class==="unauthenticated"}function Pr(){let e=0;setInterval(()=>{e++,!document.hidden&&(!ke.value||e%5===0)&&
-N("/health").catch(()=>{})},1e3)}var fa=16<<20;async function U(e,t={}){let n=t.explain?"explain=true":"debug=true&profile=true",r=await N(`/query?${n}&response-size=${fa}${t.timeout?`&query-ti\
-meout=${t.timeout}`:""}`,{type:"application/json",body:JSON.stringify({query:e,variables:t.values??{}}),signal:t.signal}),s=r.extensions??{};return{data:r.data??
-{},milliseconds:(s.server_latency?.total_ns??0)/1e6,plan:s.profile??s.explain??[],unknownPredicates:s.unknown_predicates??[]}}async function vt(e,t={}){let{data:n}=await U(
-e,{values:t});return Object.values(n)[0]??[]}async function Or(e,t){let{data:n,extensions:r}=await N("/mutate",{type:e.trimStart().startsWith("[")?"application/\
-json":"application/rdf",body:e,signal:t}),s=r?.txn??{},o=s.preds??[];return{startTs:s.start_ts??0,hash:s.hash??"",keys:s.keys??[],preds:o,predicates:[...new Set(
-o.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:n.uids??{}}}async function kn(e,t){let n=e.hash?`&hash=${encodeURIComponent(
-e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await N(`/commit?startTs=${e.startTs}${n}${t?"":"&abort=true"}`,{type:"application/json",body:r})}import{computed as Er,signal as Rr}from"../lib/preact.js";var T=Rr({predicates:[],types:[]}),Te=Rr(!1),G=Er(()=>new Map(T.value.predicates.map(e=>[e.predicate,e]))),Lt=e=>e.startsWith("dgraph.");async function ce(){let{
-data:e}=await N("/query",{type:"application/dql",body:"schema {}"});T.value={predicates:(e.schema??[]).filter(t=>!Lt(t.predicate)),types:(e.types??[]).filter(t=>!Lt(
-t.name))},Te.value=!0}function E(e){let[,t,n]=/^(~?)(.*)$/s.exec(e);return/^[\w.-]+$/.test(n)?e:`${t}<${n}>`}var Ne=Er(()=>{let e=n=>{let r=n.predicate.split(/[./]/).
-at(-1),s=["name","title","label"].indexOf(r);return s>=0?s+(r===n.predicate?0:3):n.unique?6:7};return T.value.predicates.filter(n=>(n.type==="string"||n.type===
-"default")&&e(n)<7).sort((n,r)=>e(n)-e(r)).map(n=>n.predicate)});function ae(e){for(let t of Ne.value){let n=Object.keys(e).filter(a=>a===t||a.startsWith(`${t}@`)),
-r=[...navigator.languages.map(a=>a.slice(0,2)),"en"],s=n.find(a=>a===t)??n.find(a=>r.some(i=>a.includes(`@${i}`)))??n[0],o=s&&e[s];if(o)return String(Array.isArray(
-o)?o[0]:o)}return String(e.uid??"")}async function Mt(e,t=10,n){let r=e.trim();if(/^0x[0-9a-f]+$/i.test(r))return[{uid:r,label:r,type:"uid"}];let s=Ne.value.slice(0,4).flatMap((l,c)=>ga(l,r).map((u,d)=>`\
-q${c}_${d}(func: ${u}, first: ${t}) { uid dgraph.type label: ${Xe(l)} }`));if(r===""||s.length===0)return[];let{data:o}=await U(`{ ${s.join(`
-`)} }`,{signal:n}),a=new Map;for(let l of Object.values(o).flat())a.set(String(l.uid),$n(l));let i=l=>l.label.toLowerCase()===r.toLowerCase()?0:l.label.toLowerCase().
-startsWith(r.toLowerCase())?1:2;return[...a.values()].sort((l,c)=>i(l)-i(c)||l.label.localeCompare(c.label)).slice(0,t)}function $n(e){let t=e.label??ae(e);return{
-uid:String(e.uid),label:String(Array.isArray(t)?t[0]:t),type:Sn(e)}}var Sn=e=>String(e["dgraph.type"]?.[0]??""),Xe=e=>E(e)+(G.value.get(e)?.lang?"@en:.":"");function Ce(){
-let e=Ne.value[0];return e?`name: ${Xe(e)}`:"uid"}function ga(e,t){let{lang:n,tokenizer:r=[]}=G.value.get(e),s=E(e)+(n?"@.":""),o=JSON.stringify(t),a=r.some(i=>i!==
-"trigram")?[`eq(${s}, ${o})`]:[];return r.includes("trigram")&&t.length>=3?[...a,`regexp(${s}, /${t.replace(/[^\p{L}\p{N}\s]/gu,"\\$&")}/i)`]:r.includes("term")?
-[...a,`allofterms(${s}, ${o})`]:r.includes("fulltext")?[...a,`alloftext(${s}, ${o})`]:a}function Lr(e){let t=Ce(),n=e.predicates.filter(l=>l.type==="uid"),r=n.findLast(l=>l.count&&l.list)??n[0],s=e.predicates.find(l=>l.type==="datetime"),o=e.predicates.
+refresh:r.data.refreshJWT}}var Ee=Qa(!0),J=class extends Error{class;line;column;constructor(n,t={}){super(n),this.class=t.class??"",this.line=t.line??0,this.column=t.column??0}},Dn=class extends Error{constructor(){
+super(`no response from ${location.host}`)}};async function $(e,n={}){let t=await Ur(e,n),r=await Qr(t);Jr(t,r)&&!e.startsWith("/v1/")&&await Br()&&(t=await Ur(
+e,n),r=await Qr(t)),Jr(t,r)&&!D.value&&(Ve.value=!0);let o=Vr(r)??Hr(t,r);if(o&&!(n.keepData&&r.data))throw o;return r}async function Ur(e,n){let t=e.startsWith(
+"/v1/")?await Gr():Jt();n.type&&(t["Content-Type"]=n.type);let r=n.method??(n.body===void 0?"GET":"POST");try{let o=await fetch(e,{method:r,headers:t,body:n.body,
+signal:n.signal});return Ee.value=!0,o}catch(o){throw n.signal?.aborted?o:(Ee.value=!1,new Dn)}}Object.defineProperty(BigInt.prototype,"toJSON",{value(){return JSON.
+rawJSON(String(this))}});function Ja(e,n,{source:t=""}={}){return typeof n=="number"&&!Number.isSafeInteger(n)&&/^-?\d+$/.test(t)?BigInt(t):n}async function Qr(e){
+let n=await e.text();try{let t=/^\/(query|mutate|graphql)/.test(new URL(e.url).pathname)&&/\d{16}/.test(n);return n===""?{}:JSON.parse(n,t?Ja:void 0)}catch{return{
+errors:[{message:n.slice(0,1e3)}]}}}function Vr(e){let{errors:n}=e??{};return n?.[0]&&new J(n.map(t=>t.message).join(`
+`),{...n[0].locations?.[0],...n[0].extensions})}function Hr(e,n){if(e.ok)return;let{code:t,message:r}=n??{};return new J(r??`the server returned status ${e.status}`,
+{class:t})}function Jr(e,n){return(Vr(n)??Hr(e,n))?.class==="unauthenticated"}function Kr(){let e=0;setInterval(()=>{e++,!document.hidden&&(!Ee.value||e%5===0)&&
+$("/health").catch(()=>{})},1e3)}var Va=16<<20;async function H(e,n={}){let t=n.explain?"explain=true":"debug=true&profile=true",r=await $(`/query?${t}&response-size=${Va}${n.timeout?`&query-ti\
+meout=${n.timeout}`:""}`,{type:"application/json",body:JSON.stringify({query:e,variables:n.values??{}}),signal:n.signal}),o=r.extensions??{};return{data:r.data??
+{},milliseconds:(o.server_latency?.total_ns??0)/1e6,plan:o.profile??o.explain??[],unknownPredicates:o.unknown_predicates??[]}}async function Ot(e,n={}){let{data:t}=await H(
+e,{values:n});return Object.values(t)[0]??[]}async function Yr(e,n){let{data:t,extensions:r}=await $("/mutate",{type:e.trimStart().startsWith("[")?"application/\
+json":"application/rdf",body:e,signal:n}),o=r?.txn??{},s=o.preds??[];return{startTs:o.start_ts??0,hash:o.hash??"",keys:o.keys??[],preds:s,predicates:[...new Set(
+s.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:t.uids??{}}}async function Fn(e,n){let t=e.hash?`&hash=${encodeURIComponent(
+e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await $(`/commit?startTs=${e.startTs}${t}${n?"":"&abort=true"}`,{type:"application/json",body:r})}import{computed as Zr,signal as Xr}from"../lib/preact.js";var N=Xr({predicates:[],types:[]}),je=Xr(!1),B=Zr(()=>new Map(N.value.predicates.map(e=>[e.predicate,e]))),Et=e=>e.startsWith("dgraph.");async function we(){let{
+data:e}=await $("/query",{type:"application/dql",body:"schema {}"});N.value={predicates:(e.schema??[]).filter(n=>!Et(n.predicate)),types:(e.types??[]).filter(n=>!Et(
+n.name))},je.value=!0}function E(e){let[,n,t]=/^(~?)(.*)$/s.exec(e);return/^[\w.-]+$/.test(t)?e:`${n}<${t}>`}var _e=Zr(()=>{let e=t=>{let r=t.predicate.split(/[./]/).
+at(-1),o=["name","title","label"].indexOf(r);return o>=0?o+(r===t.predicate?0:3):t.unique?6:7};return N.value.predicates.filter(t=>(t.type==="string"||t.type===
+"default")&&e(t)<7).sort((t,r)=>e(t)-e(r)).map(t=>t.predicate)});function ve(e){for(let n of _e.value){let t=Object.keys(e).filter(a=>a===n||a.startsWith(`${n}@`)),
+r=[...navigator.languages.map(a=>a.slice(0,2)),"en"],o=t.find(a=>a===n)??t.find(a=>r.some(i=>a.includes(`@${i}`)))??t[0],s=o&&e[o];if(s)return String(Array.isArray(
+s)?s[0]:s)}return String(e.uid??"")}async function Vt(e,n=10,t){let r=e.trim();if(/^0x[0-9a-f]+$/i.test(r))return[{uid:r,label:r,type:"uid"}];let o=_e.value.slice(0,4).flatMap((l,c)=>Ha(l,r).map((d,u)=>`\
+q${c}_${u}(func: ${d}, first: ${n}) { uid dgraph.type label: ${lt(l)} }`));if(r===""||o.length===0)return[];let{data:s}=await H(`{ ${o.join(`
+`)} }`,{signal:t}),a=new Map;for(let l of Object.values(s).flat())a.set(String(l.uid),qn(l));let i=l=>l.label.toLowerCase()===r.toLowerCase()?0:l.label.toLowerCase().
+startsWith(r.toLowerCase())?1:2;return[...a.values()].sort((l,c)=>i(l)-i(c)||l.label.localeCompare(c.label)).slice(0,n)}function qn(e){let n=e.label??ve(e);return{
+uid:String(e.uid),label:String(Array.isArray(n)?n[0]:n),type:In(e)}}var In=e=>String(e["dgraph.type"]?.[0]??""),lt=e=>E(e)+(B.value.get(e)?.lang?"@en:.":"");function Ae(){
+let e=_e.value[0];return e?`name: ${lt(e)}`:"uid"}function Ha(e,n){let{lang:t,tokenizer:r=[]}=B.value.get(e),o=E(e)+(t?"@.":""),s=JSON.stringify(n),a=r.some(i=>i!==
+"trigram")?[`eq(${o}, ${s})`]:[];return r.includes("trigram")&&n.length>=3?[...a,`regexp(${o}, /${n.replace(/[^\p{L}\p{N}\s]/gu,"\\$&")}/i)`]:r.includes("term")?
+[...a,`allofterms(${o}, ${s})`]:r.includes("fulltext")?[...a,`alloftext(${o}, ${s})`]:a}function es(e){let n=Ae(),t=e.predicates.filter(l=>l.type==="uid"),r=t.findLast(l=>l.count&&l.list)??t[0],o=e.predicates.find(l=>l.type==="datetime"),s=e.predicates.
 find(l=>l.tokenizer?.includes("term")),a=[],i=(l,c)=>a.push({title:l,text:`# ${l}
 {
 ${c}
 }
 `});if(r){let l=E(r.predicate);i(`Which nodes have the most ${r.predicate}?`,`  var(func: has(${l})) { n as count(${l}) }
   most(func: uid(n), orderdesc: val(n), first: 3) {
-    ${t}
+    ${n}
     count(${l})
-    ${l} (first: 20) { ${t} }
-  }`)}if(s){let l=E(s.predicate);i(`What has the latest ${s.predicate}?`,`  latest(func: has(${l}), orderdesc: ${l}, first: 10) {
-    ${t}
+    ${l} (first: 20) { ${n} }
+  }`)}if(o){let l=E(o.predicate);i(`What has the latest ${o.predicate}?`,`  latest(func: has(${l}), orderdesc: ${l}, first: 10) {
+    ${n}
     ${l}
-  }`)}if(o){let l=E(o.predicate);i(`Search the words of ${o.predicate}`,`  found(func: anyofterms(${l}${o.lang?"@.":""}, "moon star"), first: 20) {
-    ${t}
-  }`)}if(a.length===0&&e.predicates[0]){let{predicate:l}=e.predicates[0];a.push({title:`Ten nodes with ${l}`,text:Tn(l)})}return a.slice(0,3)}function Tn(e){let n=G.
-value.get(e)?.type==="uid"?`${E(e)} (first: 10) { ${Ce()} }`:Xe(e),r=Ne.value[0]===e?"uid":Ce();return`# Ten nodes with ${e}
+  }`)}if(s){let l=E(s.predicate);i(`Search the words of ${s.predicate}`,`  found(func: anyofterms(${l}${s.lang?"@.":""}, "moon star"), first: 20) {
+    ${n}
+  }`)}if(a.length===0&&e.predicates[0]){let{predicate:l}=e.predicates[0];a.push({title:`Ten nodes with ${l}`,text:Gn(l)})}return a.slice(0,3)}function Gn(e){let t=B.
+value.get(e)?.type==="uid"?`${E(e)} (first: 10) { ${Ae()} }`:lt(e),r=_e.value[0]===e?"uid":Ae();return`# Ten nodes with ${e}
 {
   nodes(func: has(${E(e)}), first: 10) {
     ${r}
-    ${n}
+    ${t}
   }
 }
-`}import{signal as ba}from"../lib/preact.js";var va=500,ie=ba([]),ya=new Promise(e=>{let t=indexedDB.open("dragg",1);t.onupgradeneeded=()=>t.result.createObjectStore(
-"queries",{keyPath:"text"}),t.onsuccess=()=>e(t.result),t.onerror=()=>e(void 0)});async function Mr(){return(await ya)?.transaction("queries","readwrite").objectStore(
-"queries")}async function jr(){let e=(await Mr())?.getAll();e&&(e.onsuccess=()=>ie.value=[...ie.value,...e.result].sort((t,n)=>n.at-t.at))}async function Nn(e){
-let t=ie.value.find(n=>n.text===e.text);await qr({...e,at:Date.now(),saved:t?.saved})}async function jt(e,t,n){let r=ie.value.find(s=>s.text===e);await qr({...r??
-{text:e,values:t,at:Date.now()},saved:n})}async function qr(e){let t=[e,...ie.value.filter(s=>s.text!==e.text)].sort((s,o)=>o.at-s.at),n=t.filter(s=>!s.saved).slice(
-va);ie.value=t.filter(s=>!n.includes(s));let r=await Mr();r?.put(e);for(let s of n)r?.delete(s.text)}import{h as m,useEffect as La,useRef as Ma,useState as Dt}from"../lib/preact.js";import{h as tt,useEffect as _r,useRef as Cn}from"../lib/preact.js";import{signal as Ir}from"../lib/preact.js";var Ar="dragg.theme",Dr=matchMedia("(prefers-color-scheme: dark)"),Fe=Ir(localStorage.getItem(Ar)??"system"),et=Ir(!1);
-function Fr(){et.value=Fe.value==="dark"||Fe.value==="system"&&Dr.matches,document.documentElement.dataset.theme=et.value?"dark":"light"}Fe.subscribe(e=>{localStorage.
-setItem(Ar,e),Fr()});Dr.addEventListener("change",Fr);var de=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function qt({title:e,unit:t,colourName:n,times:r,values:s}){let o=Cn(null),a=Cn(void 0),i=Cn([[],[]]);i.current=[r,s.map(c=>isNaN(c)?null:c)],_r(()=>{let c=!0;return import("./charts.js").
-then(({createChart:u})=>{!c||!o.current||(a.current=u(o.current,de(n),de("dim"),de("line")),a.current.set(...i.current))}),()=>{c=!1,a.current?.remove(),a.current=
-void 0}},[et.value]),_r(()=>a.current?.set(...i.current),[r]);let l=s.findLast(c=>!isNaN(c));return tt("figure",null,tt("figcaption",null,tt("span",{class:"dim"},
-e)," ",tt("b",null,l===void 0?"\u2013":l<10?l.toFixed(1):Math.round(l))," ",tt("span",{class:"dim"},t)),tt("div",{ref:o,"aria-hidden":"true"}))}function ue(e){let t=["B","kB","MB","GB","TB"],n=0;for(;e>=1e3&&n<t.length-1;n++)e/=1e3;return`${n===0||e>=100?Math.round(e):e.toFixed(1)} ${t[n]}`}function It(e){
-return e<1?"less than a second":e<100?`${Math.round(e)} s`:e<6e3?`${Math.round(e/60)} min`:`${Math.round(e/3600)} h`}import{h as D,useMemo as Ta,useState as Zr}from"../lib/preact.js";var Pn=async()=>(await N("/v1/tablets")).tablets;async function Gr(){let e=N("/v1/queries").catch(()=>({queries:[]})),[t,n,r,s,o,a,i]=await Promise.all([N("/v1/\
-nodes"),N("/v1/groups"),Pn(),N("/v1/moves"),N("/v1/operations"),N("/v1/rebalance/plan"),N("/v1/topology")]);return{queries:(await e).queries,nodes:t.nodes,groups:n.
-groups,tablets:r,moves:s.moves,operations:o.operations,plan:a,sites:i}}var ye=(e,t,n={})=>N(`/v1/${t}`,{method:e,type:"application/json",body:JSON.stringify(n)}),
-zr=(e,t)=>ye("POST",`nodes/${e}/${t?"drain":"undrain"}`),Wr=(e,t)=>ye("POST",`groups/${e}/leader`,{node:t}),Jr=(e,t)=>ye("POST",`tablets/${encodeURIComponent(e.
-predicate)}/move`,{group:t,namespace:e.namespace});function Br(e,t){let n=`tablets/${encodeURIComponent(e.predicate)}/pin`;return t?ye("PUT",n,{group:e.group,namespace:e.
-namespace}):ye("DELETE",`${n}?namespace=${e.namespace}`)}var Qr=e=>ye("POST",`tablets/${encodeURIComponent(e.predicate)}/join`,{namespace:e.namespace}),Vr=e=>ye(
-"DELETE",`moves/${e}`),Hr=e=>ye("DELETE",`queries/${e}`),Kr=()=>ye("POST","rebalance/run"),Ur=async()=>await ye("POST","nodes");import{computed as ha,signal as wa}from"../lib/preact.js";var yt=2,On=1,nt=wa(void 0);async function Yr(){if(!A.value){nt.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predicate permission } } } }",
-{data:t}=await N("/admin",{type:"application/json",body:JSON.stringify({query:e})}),n=t?.getCurrentUser?.groups??[],r=new Map;for(let s of n.flatMap(o=>o.rules??
-[]))r.set(s.predicate,(r.get(s.predicate)??0)|s.permission);nt.value=n.some(s=>s.name==="guardians")?void 0:r}function Pe(e,t){return nt.value?(t===void 0?[...nt.
-value.values()]:[nt.value.get(t)??0,nt.value.get("dgraph.all")??0]).some(r=>(r&e)!==0):!0}var xa=/^(localhost|.*\.localhost|127\..*|\[::1\])$/.test(location.hostname),
-pe=ha(()=>A.value?Ae.value===""?"Only guardians of namespace 0 can change the cluster.":"":xa||location.protocol==="https:"?"":"Without access control, the clus\
-ter can only be changed from the machine of a node.");import{h as En,useLayoutEffect as ka,useRef as $a,useState as Sa}from"../lib/preact.js";function rt({label:e,count:t,height:n,header:r,role:s="table",render:o}){
-let a=$a(null),[i,l]=Sa({top:0,height:600});ka(()=>{let p=()=>a.current&&l({top:a.current.scrollTop,height:a.current.clientHeight}),v=new ResizeObserver(p);return v.
-observe(a.current),()=>v.disconnect()},[]);let c=Math.max(0,Math.floor(i.top/n)-10),u=Math.min(t,Math.ceil((i.top+i.height)/n)+10),d=[];for(let p=c;p<u;p++)d.push(
-o(p));return En("div",{class:"grid",ref:a,role:s,"aria-label":e,"aria-rowcount":s==="table"?t:void 0,tabIndex:0,onScroll:p=>l({top:p.currentTarget.scrollTop,height:p.
-currentTarget.clientHeight})},r,En("div",{role:"presentation",style:{height:`${c*n}px`}}),d,En("div",{role:"presentation",style:{height:`${Math.max(0,t-u)*n}px`}}))}var Na=[["predicate","Tablet"],["group","Group"],["bytes","Size"],["load","Requests a second"]];function Xr({state:e,act:t}){let[n,r]=Zr(""),[s,o]=Zr("bytes"),a=e.
-groups.filter(c=>c.id>0),i=Ta(()=>e.tablets.filter(u=>u.predicate.toLowerCase().includes(n.toLowerCase())&&!Lt(u.predicate)).sort((u,d)=>s==="predicate"?u.predicate.
-localeCompare(d.predicate):Number(d[s]??0)-Number(u[s]??0)),[e.tablets,n,s]),l=D("div",{role:"row",class:"header tablet"},Na.map(([c,u])=>D("div",{role:"columnh\
-eader",class:c==="bytes"||c==="load"?"number":"","aria-sort":s===c?c==="predicate"?"ascending":"descending":void 0},D("button",{onClick:()=>o(c)},u,s===c&&" \u2193"))));
-return D("section",{class:"panel tablets","aria-label":"Tablets"},D("div",{class:"head"},D("h2",null,"Tablets"),D("input",{type:"search","aria-label":"Find a ta\
-blet",placeholder:"Find a tablet",value:n,onInput:c=>r(c.currentTarget.value)}),D("span",{class:"dim"},i.length)),D(rt,{label:"Tablets",count:i.length,height:33,
-header:l,render:c=>D(Ca,{key:i[c].predicate,tablet:i[c],groups:a.map(u=>u.id),act:t})}))}function Ca({tablet:e,groups:t,act:n}){return D("div",{role:"row",class:"\
-tablet"},D("div",{role:"cell"},D("code",null,e.predicate),e.predicate.includes("@")&&D("button",{"aria-label":`Join ${e.predicate} and the other parts`,disabled:pe.
-value!=="",onClick:()=>n(()=>Qr(e))},"Join parts")),D("div",{role:"cell"},t.length>1&&!e.moving_to?D("select",{"aria-label":`Group of ${e.predicate}`,disabled:pe.
-value!==""||e.pinned_to===e.group,value:e.group,onChange:r=>n(()=>Jr(e,Number(r.currentTarget.value)))},t.map(r=>D("option",null,r))):e.moving_to&&e.moving_to!==
-e.group?`${e.group} \u2192 ${e.moving_to}`:e.group,(t.length>1||e.pinned_to>0)&&D("button",{"aria-label":`${e.pinned_to?"Unpin":"Pin"} ${e.predicate}`,title:e.pinned_to?
-`Pinned to group ${e.pinned_to}`:"Keep it in this group",disabled:pe.value!=="",onClick:()=>n(()=>Br(e,!e.pinned_to))},e.pinned_to?"Unpin":"Pin")),D("div",{role:"\
-cell",class:"number"},e.bytes===null?"":ue(e.bytes)),D("div",{role:"cell",class:"number"},e.load?.toFixed(1)))}import{signal as Pa}from"../lib/preact.js";var es=2e3,Oa=10*6e4/es,_e=Pa([]),At;function Ea(e,t){let n={},r=[];for(let[,s,o,a]of e.matchAll(/^dragg_request_duration_seconds_(bucket|count)\{([^}]*)\} (\S+)$/gm)){
-let i=/kind="(\w+)"/.exec(o)[1];s==="count"?n[i]=Number(a):i==="query"&&r.push([Number(/le="([^"]+)"/.exec(o)[1].replace("+Inf","Infinity")),Number(a)])}return{
-at:t,counts:n,buckets:r}}function Ra(e,t){let n=t.at-e.at,r=(...i)=>i.reduce((l,c)=>l+((t.counts[c]??0)-(e.counts[c]??0)),0)/n,s=t.buckets.map(([i,l],c)=>[i,l-(e.
-buckets[c]?.[1]??0)]),o=s.at(-1)?.[1]??0,a=s.find(([,i])=>i>=o*.99);return{at:t.at,queries:r("query"),changes:r("mutate","commit"),p99:o>0?(a?.[0]??NaN)*1e3:NaN}}
-function ts(){let e=async()=>{if(document.hidden)return;let n=await fetch("/metrics",{headers:Ze()}).catch(()=>{});if(!n?.ok)return;let r=Ea(await n.text(),Date.
-now()/1e3);At&&r.at-At.at<30&&(_e.value=[..._e.value,Ra(At,r)].slice(-Oa)),At=r};e();let t=setInterval(()=>{e()},es);return()=>clearInterval(t)}function ns(){let[e,t]=Dt(),[n,r]=Dt(""),[s,o]=Dt(""),a=Ma("");a.current=s;let i=()=>Gr().then(u=>(t(u),o("")),u=>o(u instanceof J&&u.class==="denied"?"denied":
-u.message));La(()=>{i();let u=setInterval(()=>!document.hidden&&a.current!=="denied"&&void i(),2e3),d=ts();return()=>{clearInterval(u),d()}},[]);let l=u=>{r(""),
-u().then(i,d=>r(d.message))};if(s==="denied")return m("main",null,m("section",{class:"panel"},m("div",{class:"empty"},m("h1",null,"Cluster"),m("p",null,"Only op\
-erators see the state of the cluster. Log in as a guardian of namespace 0."))));let c=_e.value.map(u=>u.at);return m("main",{class:"cluster"},m("section",{class:"\
-panel charts","aria-label":"Charts"},m("h1",{class:"hidden"},"Cluster"),m(qt,{title:"Queries",unit:"a second",colourName:"n1",times:c,values:_e.value.map(u=>u.queries)}),
-m(qt,{title:"99 % of queries take at most",unit:"ms",colourName:"n2",times:c,values:_e.value.map(u=>u.p99)}),m(qt,{title:"Changes",unit:"a second",colourName:"n\
-3",times:c,values:_e.value.map(u=>u.changes)}),m("p",{class:"small dim"},"of the node that serves this page, ",location.host)),pe.value&&m("p",{class:"panel not\
-ice dim"},pe.value),n&&m("p",{class:"panel notice error",role:"alert"},n),s&&m("p",{class:"panel notice error",role:"alert"},s),e&&m(ja,{state:e,act:l}),e&&e.queries.
-length>0&&m(Da,{queries:e.queries,act:l}),e&&e.sites.topology.sites?.length?m(Fa,{sites:e.sites}):null,e&&m(Xr,{state:e,act:l}))}function ja({state:e,act:t}){let{
-nodes:n,groups:r,moves:s,operations:o,plan:a}=e,i=n.filter(d=>d.unresponsive).length,l=o.filter(d=>d.kind==="drain"&&d.state==="running"),c=o.filter(d=>d.kind===
-"join"),u=r.length>2?[...a.notes,...a.waiting]:[];return m("section",{class:"panel","aria-label":"Groups"},m("div",{class:"head"},m("h2",null,i===0?"All nodes r\
-espond":m("span",{class:"bad"},i," of ",n.length," nodes do not respond")),m("span",{class:"fill"}),n.length<=2?m(Aa,null):a.moves.length>0&&m("span",{class:"ro\
-w"},m("span",{class:"dim",title:a.moves.map(d=>`${d.predicate}: ${d.reason}`).join(`
-`)},"Planned moves:"," ",a.moves.map(d=>`${d.predicate} \u2192 group ${d.to}`).slice(0,2).join(", "),a.moves.length>2&&" \u2026"),m("button",{class:"framed",disabled:a.
-blocked.length>0||pe.value!=="",title:a.blocked.join(`
-`),onClick:()=>t(()=>Kr())},"Rebalance"))),m("ul",{class:"groups"},r.map(d=>m(qa,{key:d.id,group:d,nodes:n.filter(p=>p.group===d.id),isOnly:r.length<=2,act:t})),
-s.map(d=>m("li",{class:"row",key:d.id},m("code",null,d.predicate)," ",d.from===d.to?`is joined with its next part in group ${d.to}`:`moves from group ${d.from} \
-to ${d.to}`,d.step&&`: ${d.step}, ${ue(d.bytes)}`,m("button",{disabled:pe.value!=="",onClick:()=>t(()=>Vr(d.id))},"Cancel"))),l.map(d=>m("li",{class:"row",key:d.
-id},"Node ",d.node," is being drained. ",d.reason)),c.map(d=>m("li",{class:"row",key:d.id},m("code",null,d.predicate)," is being joined: ",d.reason)),u.map(d=>m(
-"li",{class:"row small dim",key:d},"Rebalancing: ",d))))}function qa({group:e,nodes:t,isOnly:n,act:r}){return m("li",{class:"group"},m("b",null,e.id===0?"Zeros":
-`Group ${e.id}`),m("ul",null,t.map(s=>m(Ia,{key:s.address,node:s,canDrain:s.kind==="alpha"&&!(n&&t.length===1),canLead:t.length>1&&s.kind==="alpha",act:r}))),e.
-id>0&&m("span",{class:"dim"},e.tablets," tablets, ",ue(e.bytes)))}function Ia({node:e,canDrain:t,canLead:n,act:r}){let s=[e.leader&&"leads",e.learner&&"learner",
-e.draining&&"draining",e.unresponsive&&"does not respond"].filter(Boolean).join(", ");return m("li",{class:"row"},m("i",{class:`dot ${e.unresponsive?"off":""}`}),
-m("span",null,e.kind," ",e.id)," ",m("span",{class:e.unresponsive?"bad":"dim"},s)," ",m("span",{class:"small dim"},e.address),n&&!e.leader&&!e.learner&&!e.unresponsive&&
-m("button",{disabled:pe.value!=="",onClick:()=>r(()=>Wr(e.group,e.id))},"Let lead"),t&&m("button",{disabled:pe.value!=="",onClick:()=>r(()=>zr(e.id,!e.draining))},
-e.draining?"End draining":"Drain"))}function Aa(){let[e,t]=Dt("");return e===""?m("button",{class:"framed",onClick:()=>{Ur().then(n=>t(n.command),n=>t(n.message))}},
-"Add a node\u2026"):m("code",{class:"command"},e)}function Da({queries:e,act:t}){return m("section",{class:"panel","aria-label":"Running queries"},m("div",{class:"\
-head"},m("h2",null,"Running queries")),m("ul",{class:"groups"},e.map(n=>m("li",{class:"row",key:n.id},m("code",{class:"cut",title:n.text},n.text.replace(/\s+/g,
-" ")),m("span",{class:"fill"}),m("span",{class:"dim"},n.user," ",(n.age_ms/1e3).toFixed(1)," s, ",ue(n.memory_bytes)),m("button",{class:"danger",onClick:()=>t(()=>Hr(
-n.id))},"Cancel")))))}function Fa({sites:e}){return m("section",{class:"panel","aria-label":"Sites"},m("div",{class:"head"},m("h2",null,"Sites")),m("ul",{class:"\
-groups"},e.topology.sites.filter(t=>!t.removed).map(t=>{let n=e.progress?.find(s=>s.site===t.name),r=n?.received?Math.max(0,Math.round((Date.now()-Date.parse(n.
-received))/1e3)):void 0;return m("li",{class:"row",key:t.id},m("i",{class:`dot ${n?.error?"off":""}`}),m("b",null,t.name),m("span",{class:"dim"},t.name===e.site?
-"this cluster":`${n?.merged.toLocaleString("en")??0} values and edges merged`,r!==void 0&&`, ${r} s behind`,t.leaving&&", leaving"),n?.error&&m("span",{class:"b\
-ad"},n.error))})))}import{h as F,useEffect as ei,useState as Os}from"../lib/preact.js";import{h as O,useEffect as ss,useRef as os,useState as Ge}from"../lib/preact.js";function st(e,t,n="text/plain"){let r=document.createElement("a");r.href=URL.createObjectURL(t instanceof Blob?t:new Blob([t],{type:n})),r.download=e,r.click(),
-setTimeout(()=>URL.revokeObjectURL(r.href),1e4)}var rs=2e8;function as(e,t,n,r){let s=new Worker("/ui/dist/importer.js",{type:"module"}),o={kind:"start",file:e,type:t,isDryRun:n,headers:Ze()};return s.onmessage=
-({data:a})=>r(a),s.postMessage(o),()=>s.terminate()}function is(){let[e,t]=Ge(),[n,r]=Ge(!1),[s,o]=Ge(),a=os(null);return Pe(yt)?e&&s!==void 0?O(Ga,{file:e,type:s,
-again:()=>(o(void 0),t(void 0))}):O("div",{class:`import ${n?"over":""}`,onDragOver:i=>(i.preventDefault(),r(!0)),onDragLeave:()=>r(!1),onDrop:i=>(i.preventDefault(),
-r(!1),t(i.dataTransfer?.files[0]))},O("p",null,"Drop a file here: CSV, JSON, N-Quads, Turtle or GraphML, also compressed."),O("button",{class:"framed",onClick:()=>a.
-current?.click()},"Choose a file"),O("input",{ref:a,type:"file",hidden:!0,"aria-label":"File",onChange:i=>t(i.currentTarget.files?.[0])}),e&&e.size>rs&&O("p",null,
-"This file has ",ue(e.size),". Load it with the command, which is faster: ",O("code",null,"dragg live -f ",e.name)),e&&e.size<=rs&&O(_a,{file:e,start:o})):O("p",
-{class:"import dim"},"You may read data, but not change it.")}function _a({file:e,start:t}){let[n,r]=Ge(),[s,o]=Ge("");ss(()=>(r(void 0),as(e,"",!0,r)),[e]);let a=n?.
-plan;return O("div",{class:"chosen"},O("h2",null,e.name,", ",ue(e.size)),n?.error&&O("p",{class:"bad"},n.error),!a&&!n?.error&&O("p",{role:"status"},"Checking t\
-he file\u2026"),a&&O("p",null,a.records.toLocaleString("en")," records, ",a.file.slice(e.name.length+2),"."),a?.predicates&&O("p",{class:"dim"},"New predicates.\
- Their types follow from all values; define them in Schema to choose others."),a?.predicates&&O("pre",{class:"mono",tabIndex:0,"aria-label":"New predicates"},a.
-predicates.join(`
+`}import{signal as Ka}from"../lib/preact.js";var Ya=500,ye=Ka([]),Za=new Promise(e=>{let n=indexedDB.open("dragg",1);n.onupgradeneeded=()=>n.result.createObjectStore(
+"queries",{keyPath:"text"}),n.onsuccess=()=>e(n.result),n.onerror=()=>e(void 0)});async function ts(){return(await Za)?.transaction("queries","readwrite").objectStore(
+"queries")}async function ns(){let e=(await ts())?.getAll();e&&(e.onsuccess=()=>ye.value=[...ye.value,...e.result].sort((n,t)=>t.at-n.at))}async function zn(e){
+let n=ye.value.find(t=>t.text===e.text);await rs({...e,at:Date.now(),saved:n?.saved})}async function Ht(e,n,t){let r=ye.value.find(o=>o.text===e);await rs({...r??
+{text:e,values:n,at:Date.now()},saved:t})}async function rs(e){let n=[e,...ye.value.filter(o=>o.text!==e.text)].sort((o,s)=>s.at-o.at),t=n.filter(o=>!o.saved).slice(
+Ya);ye.value=n.filter(o=>!t.includes(o));let r=await ts();r?.put(e);for(let o of t)r?.delete(o.text)}import{h as ct}from"../lib/preact.js";function K(e){let n=["B","kB","MB","GB","TB"],t=0;for(;e>=1e3&&t<n.length-1;t++)e/=1e3;return`${t===0||e>=100?Math.round(e):e.toFixed(1)} ${n[t]}`}function Rt(e){
+return e<1?"less than a second":e<100?`${Math.round(e)} s`:e<6e3?`${Math.round(e/60)} min`:`${Math.round(e/3600)} h`}function re(e,n){if(!e)return"";let t=new Date(
+e),r=((n?Date.parse(n):Date.now())-t.getTime())/1e3,o=t.toLocaleString("sv");return r>86400?o:`${o.slice(11)}, ${Rt(Math.max(1,r))} ago`}import{h as L,useEffect as ei,useRef as ti,useState as as}from"../lib/preact.js";import{signal as Xa}from"../lib/preact.js";function ss(){let[e,n]=location.hash.slice(1).split("?",2);return{page:e||"query",parameters:new URLSearchParams(n)}}
+var se=Xa(ss());addEventListener("hashchange",()=>se.value=ss());function F(e,n={}){location.hash=os(e,n)}function Kt(e,n={}){history.replaceState(null,"",`#${os(
+e,n)}`)}function os(e,n){let t=new URLSearchParams(n).toString();return t?`${e}?${t}`:e}var ni=["Cluster","Queries","Backups","Feeds","Adapters","Users"],Wn=e=>e instanceof J&&e.class==="denied";function ee(e,n=2){let[t,r]=as({}),[o,s]=as(""),a=ti(
+{started:0,running:0,isDenied:!1}).current,i=async()=>{let c=++a.started;a.running++;let d=await e().then(u=>({value:u,error:void 0}),u=>({error:u}));a.running--,
+a.isDenied=Wn(d.error),c===a.started&&r(u=>({...u,...d}))};return ei(()=>{i();let c=setInterval(()=>!document.hidden&&!a.isDenied&&a.running===0&&void i(),n*1e3);
+return()=>clearInterval(c)},[]),{...t,refusal:o,act:c=>(s(""),c().then(()=>(i(),!0),d=>(s(d.message),!1)))}}function oe({title:e,live:n,children:t}){return L("m\
+ain",{class:"cluster"},L("h1",{class:"hidden"},e),L("nav",{class:"views wrap","aria-label":"Operations"},ni.map(r=>L("a",{href:`#${r.toLowerCase()}`,"aria-curre\
+nt":se.value.page===r.toLowerCase()?"page":void 0},r==="Cluster"?"Overview":r))),[n.refusal,!Wn(n.error)&&n.error?.message].map(r=>r&&L("p",{class:"panel notice\
+ error",role:"alert"},r)),Wn(n.error)?L("p",{class:"panel notice"},e==="Users"?"Only guardians see the users.":"Only operators see the state of the cluster. Log\
+ in as a guardian of namespace 0."):t)}function xe({title:e,columns:n,rows:t,empty:r,tools:o,children:s}){return L("section",{class:"panel","aria-label":e},L("d\
+iv",{class:"head wrap"},L("h2",null,e),o),t?.length===0&&L("p",{class:"notice dim"},r),t?.[0]&&L("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Lis\
+t of ${e}`},L("table",{class:"list"},L("thead",null,L("tr",null,n.map(a=>L("th",null,a)))),L("tbody",null,t.map(a=>L("tr",null,a.map(i=>L("td",null,i))))))),s)}
+function Re({action:e,fields:n,act:t,change:r}){let o=s=>{t(()=>r(...new FormData(s).values())).then(a=>a&&s.reset())};return L("form",{class:"entry","aria-labe\
+l":e,onSubmit:s=>(s.preventDefault(),o(s.currentTarget))},n.map(([s,a])=>{let i={name:s,required:!s.endsWith("?")};return L("label",null,s.replace("?"," (option\
+al)"),Array.isArray(a)?L("select",{...i},a.map(l=>L("option",{value:l},l))):s==="Password"?L("input",{...i,type:"password",autocomplete:"new-password"}):L("inpu\
+t",{...i,placeholder:a,autocomplete:s==="User"?"username":"off"}))}),L("button",{class:"framed"},e))}var He=({name:e,effect:n,remove:t})=>L("button",{class:"dan\
+ger","aria-label":`Remove ${e}`,onClick:()=>confirm(`Remove ${e}? ${n}`)&&t()},"Remove\u2026");var ri=6e4;async function si(){let e=["name","position","error","time","written"].map(r=>`${r}: adapter.${r}`).join(" "),{data:n}=await H(`{ adapters(func: has(\
+adapter.name)) { ${e} }
+    refusals(func: has(adapter.refusal), first: 100) { of: adapter.refusal_of text: adapter.refusal } }`),t=(n.refusals??[]).map(({of:r,text:o})=>{let s=JSON.parse(
+String(o));return[String(r),s.table,s.key,`${s.by}: ${s.reason}`,re(s.since)]});return{adapters:n.adapters??[],refusals:t}}function oi({error:e,position:n,written:t=""}){
+let r=e||n&&!(Date.now()-Date.parse(t)<ri)&&"stopped";return r?ct("span",{class:"bad"},r):n?"running":"copying"}function is(){let e=ee(si,5),n=e.value?.adapters.
+map(t=>[t.name,oi(t),re(t.time),re(t.written),ct("code",null,t.position)]);return ct(oe,{title:"Adapters",live:e},ct(xe,{title:"Adapters",columns:["Name","State",
+"Last change received","Last write","Position"],rows:n,empty:"No adapter that you may see connects another database. Start one with dragg adapter run."}),n?.[0]&&
+ct(xe,{title:"Rows that are set aside",columns:["Adapter","Table","Key","Refused by","Since"],rows:e.value.refusals,empty:"None."},ct("p",{class:"notice small d\
+im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as b,useState as bi}from"../lib/preact.js";import{h as Un,useMemo as ai}from"../lib/preact.js";import{h as ut,useEffect as ps,useRef as Bn}from"../lib/preact.js";import{signal as ls}from"../lib/preact.js";var cs="dragg.theme",ds=matchMedia("(prefers-color-scheme: dark)"),Ke=ls(localStorage.getItem(cs)??"system"),dt=ls(!1);
+function us(){dt.value=Ke.value==="dark"||Ke.value==="system"&&ds.matches,document.documentElement.dataset.theme=dt.value?"dark":"light"}Ke.subscribe(e=>{localStorage.
+setItem(cs,e),us()});ds.addEventListener("change",us);var ke=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function ms({title:e,unit:n,colourName:t,times:r,values:o}){let s=Bn(null),a=Bn(void 0),i=Bn([[],[]]);i.current=[r,o.map(c=>isNaN(c)?null:c)],ps(()=>{let c=!0;return import("./charts.js").
+then(({createChart:d})=>{!c||!s.current||(a.current=d(s.current,ke(t),ke("dim"),ke("line")),a.current.set(...i.current))}),()=>{c=!1,a.current?.remove(),a.current=
+void 0}},[dt.value]),ps(()=>a.current?.set(...i.current),[r]);let l=o.slice(-2).findLast(c=>!isNaN(c));return ut("figure",null,ut("figcaption",null,ut("span",{class:"\
+dim"},e)," ",ut("b",null,l===void 0?"\u2013":l<10?l.toFixed(1):Math.round(l))," ",ut("span",{class:"dim"},n)),ut("div",{ref:s,"aria-hidden":"true"}))}var ii=[["Queries","a second",e=>e.queries],["99 % of queries take at most","ms",e=>e.p99_ms||NaN],["Changes","a second",e=>e.changes],["Failed requests","a sec\
+ond",e=>e.failures],["Lag","s",e=>e.lag_ms/1e3],["Processor","% of one",e=>e.processors_used*100],["Memory","MB",e=>e.memory_bytes/1e6]];function Yt({live:e,note:n,
+isZero:t}){let{times:r,points:o}=ai(()=>{let s=new Map(e.value?.points.map(c=>[Date.parse(c.time)/1e3,c])),a=Math.floor((e.value?Date.parse(e.value.time):Date.now())/
+1e4)*10,i=Array.from({length:360},(c,d)=>a-3590+10*d),l=i.slice(Math.min(354,i.findIndex(c=>s.has(c))));return{times:l,points:l.map(c=>s.get(c))}},[e.value]);return Un(
+"section",{class:"panel charts","aria-label":"Charts"},ii.slice(t?5:0).map(([s,a,i],l)=>Un(ms,{title:s,unit:a,colourName:`n${l+1}`,times:r,values:o.map(c=>c?i(c):
+NaN)})),Un("p",{class:e.error?"bad":"small dim"},e.error?.message??n))}import{h as G,useMemo as mi,useState as Ns}from"../lib/preact.js";var Zt=e=>[e.leader&&"leads",e.joining?"receiving the data":e.learner&&"learner",e.draining&&"draining"].filter(Boolean).join(", "),Qn=()=>$("/v1/nodes"),Jn=async()=>(await $(
+"/v1/tablets")).tablets;async function fs(){let e=$("/v1/queries").catch(()=>({queries:[]})),[n,t,r,o,s,a,i]=await Promise.all([Qn(),$("/v1/groups"),Jn(),$("/v1\
+/moves"),$("/v1/operations"),$("/v1/rebalance/plan"),$("/v1/topology")]);return{queries:(await e).queries,nodes:n.nodes,groups:t.groups,tablets:r,moves:o.moves,
+operations:s.operations,plan:a,sites:i}}var te=(e,n,t={})=>$(`/v1/${n}`,{method:e,type:"application/json",body:JSON.stringify(t)}),gs=(e,n)=>te("POST",`nodes/${e}\
+/${n?"drain":"undrain"}`),bs=(e,n)=>te("POST",`groups/${e}/leader`,{node:n}),vs=(e,n)=>te("POST",`tablets/${encodeURIComponent(e.predicate)}/move`,{group:n,namespace:e.
+namespace});function ys(e,n){let t=`tablets/${encodeURIComponent(e.predicate)}/pin`;return n?te("PUT",t,{group:e.group,namespace:e.namespace}):te("DELETE",`${t}\
+?namespace=${e.namespace}`)}var hs=e=>te("POST",`tablets/${encodeURIComponent(e.predicate)}/join`,{namespace:e.namespace}),ws=e=>te("DELETE",`nodes/${e.id}?kind\
+=${e.kind}`),xs=e=>te("DELETE",`moves/${e}`),ks=e=>te("DELETE",`queries/${e}`),$s=()=>te("POST","rebalance/run"),Xt=async(e={})=>await te("POST","nodes",e);import{computed as li,signal as Ss}from"../lib/preact.js";var Lt=2,Vn=1,pt=Ss(void 0),De=Ss(!1);async function Ts(){if(De.value=!1,!D.value){pt.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predic\
+ate permission } } } }",{data:n}=await $("/admin",{type:"application/json",body:JSON.stringify({query:e})}),t=n?.getCurrentUser?.groups??[],r=new Map;for(let o of t.
+flatMap(s=>s.rules??[]))r.set(o.predicate,(r.get(o.predicate)??0)|o.permission);De.value=t.some(o=>o.name==="guardians"),pt.value=De.peek()?void 0:r}function Fe(e,n){
+return pt.value?(n===void 0?[...pt.value.values()]:[pt.value.get(n)??0,pt.value.get("dgraph.all")??0]).some(r=>(r&e)!==0):!0}var ci=/^(localhost|.*\.localhost|127\..*|\[::1\])$/.
+test(location.hostname),q=li(()=>D.value?Je.value===""?"Only guardians of namespace 0 can change the cluster.":"":ci||location.protocol==="https:"?"":"Without a\
+ccess control, the cluster can only be changed from the machine of a node.");import{h as Hn,useLayoutEffect as di,useRef as ui,useState as pi}from"../lib/preact.js";function mt({label:e,count:n,height:t,header:r,role:o="table",render:s}){
+let a=ui(null),[i,l]=pi({top:0,height:600});di(()=>{let p=()=>a.current&&l({top:a.current.scrollTop,height:a.current.clientHeight}),v=new ResizeObserver(p);return v.
+observe(a.current),()=>v.disconnect()},[]);let c=Math.max(0,Math.floor(i.top/t)-10),d=Math.min(n,Math.ceil((i.top+i.height)/t)+10),u=[];for(let p=c;p<d;p++)u.push(
+s(p));return Hn("div",{class:"grid",ref:a,role:o,"aria-label":e,"aria-rowcount":o==="table"?n:void 0,tabIndex:0,onScroll:p=>l({top:p.currentTarget.scrollTop,height:p.
+currentTarget.clientHeight})},r,Hn("div",{role:"presentation",style:{height:`${c*t}px`}}),u,Hn("div",{role:"presentation",style:{height:`${Math.max(0,n-d)*t}px`}}))}var fi=[["predicate","Tablet"],["group","Group"],["bytes","Size"],["load","Requests a second"]];function Ps({state:e,act:n}){let[t,r]=Ns(""),[o,s]=Ns("bytes"),a=e.
+groups.filter(c=>c.id>0),i=mi(()=>e.tablets.filter(d=>d.predicate.toLowerCase().includes(t.toLowerCase())&&!Et(d.predicate)).sort((d,u)=>o==="predicate"?d.predicate.
+localeCompare(u.predicate):Number(u[o]??0)-Number(d[o]??0)),[e.tablets,t,o]),l=G("div",{role:"row",class:"header tablet"},fi.map(([c,d])=>G("div",{role:"columnh\
+eader",class:c==="bytes"||c==="load"?"number":"","aria-sort":o===c?c==="predicate"?"ascending":"descending":void 0},G("button",{onClick:()=>s(c)},d,o===c&&" \u2193"))));
+return G("section",{class:"panel tablets","aria-label":"Tablets"},G("div",{class:"head wrap"},G("h2",null,"Tablets"),G("input",{type:"search","aria-label":"Find\
+ a tablet",placeholder:"Find a tablet",value:t,onInput:c=>r(c.currentTarget.value)}),G("span",{class:"dim"},i.length,", without ",e.tablets.filter(c=>Et(c.predicate)).
+length," of the system")),G(mt,{label:"Tablets",count:i.length,height:33,header:l,render:c=>G(gi,{key:i[c].predicate,tablet:i[c],groups:a.map(d=>d.id),act:n})}))}
+function gi({tablet:e,groups:n,act:t}){return G("div",{role:"row",class:"tablet"},G("div",{role:"cell"},G("code",null,e.predicate),e.predicate.includes("@")&&G(
+"button",{"aria-label":`Join ${e.predicate} and the other parts`,disabled:q.value!=="",onClick:()=>t(()=>hs(e))},"Join parts")),G("div",{role:"cell"},n.length>1&&
+!e.moving_to?G("select",{"aria-label":`Group of ${e.predicate}`,disabled:q.value!==""||e.pinned_to===e.group,value:e.group,onChange:r=>t(()=>vs(e,Number(r.currentTarget.
+value)))},n.map(r=>G("option",null,r))):e.moving_to&&e.moving_to!==e.group?`${e.group} \u2192 ${e.moving_to}`:e.group,(n.length>1||e.pinned_to>0)&&G("button",{"\
+aria-label":`${e.pinned_to?"Unpin":"Pin"} ${e.predicate}`,title:e.pinned_to?`Pinned to group ${e.pinned_to}`:"Keep it in this group",disabled:q.value!=="",onClick:()=>t(
+()=>ys(e,!e.pinned_to))},e.pinned_to?"Unpin":"Pin")),G("div",{role:"cell",class:"number"},e.bytes===null?"":K(e.bytes)),G("div",{role:"cell",class:"number"},e.load?.
+toFixed(1)))}var en=(e="",n="")=>$(`/v1/measurements?${new URLSearchParams({kind:e,node:n})}`),tn=(e,n)=>e?.nodes.find(t=>t.kind===n.kind&&t.id===n.id);function Cs(){let e=ee(fs),n=ee(en,5),{value:t,act:r}=e;return b(oe,{title:"Cluster",live:e},q.value&&b("p",{class:"panel notice dim"},q.value),t&&b(vi,{state:t,
+measured:n.value,act:r}),b(Yt,{live:n,note:"Up to the last hour of the whole cluster. Lag, processor and memory are those of the node with the highest value."}),
+t&&t.queries.length>0&&b(xi,{queries:t.queries,act:r}),t&&t.sites.topology.sites?.length?b(ki,{sites:t.sites}):null,t&&b(Ps,{state:t,act:r}))}function vi({state:e,
+measured:n,act:t}){let{nodes:r,groups:o,moves:s,operations:a,plan:i}=e,l=r.filter(p=>p.unresponsive).length,c=a.filter(p=>p.kind==="drain"&&p.state==="running"),
+d=a.filter(p=>p.kind==="join"),u=o.length>2?[...i.notes,...i.waiting]:[];return b("section",{class:"panel","aria-label":"Groups"},b("div",{class:"head wrap"},b(
+"h2",null,l===0?"All nodes respond":b("span",{class:"bad"},l," of ",r.length," nodes do not respond")),b("span",{class:"fill"}),b(wi,null),r.length>2&&i.moves.length>
+0&&b("span",{class:"row"},b("span",{class:"dim",title:i.moves.map(p=>`${p.predicate}: ${p.reason}`).join(`
+`)},"Planned moves:"," ",i.moves.map(p=>`${p.predicate} \u2192 group ${p.to}`).slice(0,2).join(", "),i.moves.length>2&&" \u2026"),b("button",{class:"framed",disabled:i.
+blocked.length>0||q.value!=="",title:i.blocked.join(`
+`),onClick:()=>t(()=>$s())},"Rebalance"))),b("ul",{class:"groups"},o.map(p=>b(yi,{key:p.id,group:p,nodes:r.filter(v=>v.group===p.id),isOnly:o.length<=2,measured:n,
+act:t})),s.map(p=>b("li",{class:"row",key:p.id},b("code",null,p.predicate)," ",p.from===p.to?`is joined with its next part in group ${p.to}`:`moves from group ${p.
+from} to ${p.to}`,p.step&&`: ${p.step}, ${K(p.bytes)}`,b("button",{disabled:q.value!=="",onClick:()=>t(()=>xs(p.id))},"Cancel"))),c.map(p=>b("li",{class:"row",key:p.
+id},"Node ",p.node," is being drained. ",p.reason)),d.map(p=>b("li",{class:"row",key:p.id},b("code",null,p.predicate)," is being joined: ",p.reason)),u.map(p=>b(
+"li",{class:"row small dim",key:p},"Rebalancing: ",p))))}function yi({group:e,nodes:n,isOnly:t,measured:r,act:o}){return b("li",{class:"group"},b("b",null,e.id===
+0?"Zeros":`Group ${e.id}`),b("ul",null,n.map(s=>b(hi,{key:s.address,node:s,measured:r,canDrain:s.kind==="alpha"&&!(t&&n.length===1),canLead:n.length>1&&s.kind===
+"alpha",act:o}))),e.id>0&&b("span",{class:"dim"},e.tablets," tablets, ",K(e.bytes)))}function hi({node:e,canDrain:n,canLead:t,measured:r,act:o}){let s=`#node?ki\
+nd=${e.kind}&id=${e.id}`,a=tn(r,e);return b("li",{class:"row wrap"},b("i",{class:`dot ${e.unresponsive?"off":""}`}),b("a",{class:"button",href:s},e.kind," ",e.id),
+b("span",{class:"dim"},Zt(e)),e.unresponsive&&b("span",{class:"bad"},"does not respond",a&&`; last report ${re(a.reported_at,r.time)}`),b("span",{class:"small d\
+im"},e.address),t&&!e.leader&&!e.learner&&!e.unresponsive&&b("button",{disabled:q.value!=="",onClick:()=>o(()=>bs(e.group,e.id))},"Let lead"),e.unresponsive&&b(
+"a",{class:"button",href:s},"Replace\u2026"),n&&(!e.unresponsive||e.draining)&&b("button",{disabled:q.value!=="",onClick:()=>o(()=>gs(e.id,!e.draining))},e.draining?
+"End draining":"Drain"))}function wi(){let[e,n]=bi("");return e===""?b("button",{class:"framed",onClick:()=>{Xt().then(t=>n(`${t.command}
+# ${t.note}`),t=>n(t.message))}},"Add a node\u2026"):b("code",{class:"command"},e)}function xi({queries:e,act:n}){return b("section",{class:"panel","aria-label":"\
+Running queries"},b("div",{class:"head"},b("h2",null,"Running queries")),b("ul",{class:"groups"},e.map(t=>b("li",{class:"row",key:t.id},b("code",{class:"cut",title:t.
+text},t.text.replace(/\s+/g," ")),b("span",{class:"fill"}),b("span",{class:"dim"},t.user," ",(t.age_ms/1e3).toFixed(1)," s, ",K(t.memory_bytes)),b("button",{class:"\
+danger",onClick:()=>n(()=>ks(t.id))},"Cancel")))))}function ki({sites:e}){return b("section",{class:"panel","aria-label":"Sites"},b("div",{class:"head"},b("h2",
+null,"Sites")),b("ul",{class:"groups"},e.topology.sites.filter(n=>!n.removed).map(n=>{let t=e.progress?.find(o=>o.site===n.name),r=t?.received?Math.max(0,Math.round(
+(Date.now()-Date.parse(t.received))/1e3)):void 0;return b("li",{class:"row",key:n.id},b("i",{class:`dot ${t?.error?"off":""}`}),b("b",null,n.name),b("span",{class:"\
+dim"},n.name===e.site?"this cluster":`${t?.merged.toLocaleString("en")??0} values and edges merged`,r!==void 0&&`, ${r} s behind`,n.leaving&&", leaving"),t?.error&&
+b("span",{class:"bad"},t.error))})))}import{h as z,useEffect as Ai,useState as Xs}from"../lib/preact.js";import{h as O,useEffect as Es,useRef as Rs,useState as Ye}from"../lib/preact.js";function ft(e,n,t="text/plain"){let r=document.createElement("a");r.href=URL.createObjectURL(n instanceof Blob?n:new Blob([n],{type:t})),r.download=e,r.click(),
+setTimeout(()=>URL.revokeObjectURL(r.href),1e4)}var Os=2e8;function Ls(e,n,t,r){let o=new Worker("/ui/dist/importer.js",{type:"module"}),s={kind:"start",file:e,type:n,isDryRun:t,headers:Jt()};return o.onmessage=
+({data:a})=>r(a),o.postMessage(s),()=>o.terminate()}function Ms(){let[e,n]=Ye(),[t,r]=Ye(!1),[o,s]=Ye(),a=Rs(null);return Fe(Lt)?e&&o!==void 0?O(Si,{file:e,type:o,
+again:()=>(s(void 0),n(void 0))}):O("div",{class:`import ${t?"over":""}`,onDragOver:i=>(i.preventDefault(),r(!0)),onDragLeave:()=>r(!1),onDrop:i=>(i.preventDefault(),
+r(!1),n(i.dataTransfer?.files[0]))},O("p",null,"Drop a file here: CSV, JSON, N-Quads, Turtle or GraphML, also compressed."),O("button",{class:"framed",onClick:()=>a.
+current?.click()},"Choose a file"),O("input",{ref:a,type:"file",hidden:!0,"aria-label":"File",onChange:i=>n(i.currentTarget.files?.[0])}),e&&e.size>Os&&O("p",null,
+"This file has ",K(e.size),". Load it with the command, which is faster: ",O("code",null,"dragg live -f ",e.name)),e&&e.size<=Os&&O($i,{file:e,start:s})):O("p",
+{class:"import dim"},"You may read data, but not change it.")}function $i({file:e,start:n}){let[t,r]=Ye(),[o,s]=Ye("");Es(()=>(r(void 0),Ls(e,"",!0,r)),[e]);let a=t?.
+plan;return O("div",{class:"chosen"},O("h2",null,e.name,", ",K(e.size)),t?.error&&O("p",{class:"bad"},t.error),!a&&!t?.error&&O("p",{role:"status"},"Checking th\
+e file\u2026"),a&&O("p",null,a.records.toLocaleString("en")," records, ",a.file.slice(e.name.length+2),"."),a?.predicates&&O("p",{class:"dim"},"New predicates. \
+Their types follow from all values; define them in Schema to choose others."),a?.predicates&&O("pre",{class:"mono",tabIndex:0,"aria-label":"New predicates"},a.predicates.
+join(`
 `)),a?.notes?.map(i=>O("p",{class:"warn"},i)),a?.notes?.some(i=>i.includes(" --"))&&O("p",{class:"dim"},"The flags are those of ",O("code",null,"dragg live -f ",
-e.name),"."),a?.file.includes(": table ")&&O("label",{class:"row"},"Type of the new nodes ",O("input",{value:s,onInput:i=>o(i.currentTarget.value)})),a&&O("butt\
-on",{class:"run",onClick:()=>t(s)},"Import"))}function Ga({file:e,type:t,again:n}){let[r,s]=Ge(),[o,a]=Ge(!1),i=os(Date.now()).current,l=o||r?.isDone===!0;ss(()=>l?
-void ce():as(e,t,!1,s),[l]);let{facts:c=0,skipped:u=[],notes:d=[],error:p="",counts:v,plan:R}=r??{},g=(Date.now()-i)/1e3,P=v&&R?.records?(v.loaded+v.skipped)/R.
-records:0,f=w=>w.toLocaleString("en");return O("div",{class:"import"},O("h2",null,e.name),O("progress",{"aria-label":`Import of ${e.name}`,value:P}),O("p",{role:"\
-status"},f(c)," ",l?`facts imported in ${g.toFixed(1)} s`:`facts, ${f(Math.round(c/g))} a second`,!l&&P>.05&&`, ${It(g*(1-P)/P)} left`,".",o&&" Stopped; the ser\
-ver may have stored some more.",r?.isDone&&!p&&v&&` ${f(v.records)} records read = ${f(v.loaded)} loaded + ${f(v.skipped)} skipped.`),p&&O("p",{class:"bad"},p),
-d.map(w=>O("p",{class:"warn"},w)),u.length>0&&O("p",{class:"warn"},u.length," skipped. The first: ",u[0].reason," ",O("button",{onClick:()=>st("skipped.txt",u.map(
+e.name),"."),a?.file.includes(": table ")&&O("label",{class:"row"},"Type of the new nodes ",O("input",{value:o,onInput:i=>s(i.currentTarget.value)})),a&&O("butt\
+on",{class:"run",onClick:()=>n(o)},"Import"))}function Si({file:e,type:n,again:t}){let[r,o]=Ye(),[s,a]=Ye(!1),i=Rs(Date.now()).current,l=s||r?.isDone===!0;Es(()=>l?
+void we():Ls(e,n,!1,o),[l]);let{facts:c=0,skipped:d=[],notes:u=[],error:p="",counts:v,plan:R}=r??{},f=(Date.now()-i)/1e3,C=v&&R?.records?(v.loaded+v.skipped)/R.
+records:0,m=w=>w.toLocaleString("en");return O("div",{class:"import"},O("h2",null,e.name),O("progress",{"aria-label":`Import of ${e.name}`,value:C}),O("p",{role:"\
+status"},m(c)," ",l?`facts imported in ${f.toFixed(1)} s`:`facts, ${m(Math.round(c/f))} a second`,!l&&C>.05&&`, ${Rt(f*(1-C)/C)} left`,".",s&&" Stopped; the ser\
+ver may have stored some more.",r?.isDone&&!p&&v&&` ${m(v.records)} records read = ${m(v.loaded)} loaded + ${m(v.skipped)} skipped.`),p&&O("p",{class:"bad"},p),
+u.map(w=>O("p",{class:"warn"},w)),d.length>0&&O("p",{class:"warn"},d.length," skipped. The first: ",d[0].reason," ",O("button",{onClick:()=>ft("skipped.txt",d.map(
 w=>`# ${w.reason}
 ${w.text}
-`).join(""))},"Save them")),O("div",{class:"row"},!l&&O("button",{onClick:()=>a(!0)},"Stop"),l&&O("button",{class:"framed",onClick:n},"Import another file")))}import{h as $,useEffect as Ha,useState as kt}from"../lib/preact.js";var za=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),Ft=e=>typeof e=="number"||typeof e=="bigint";function Oe(e){let t=Array.isArray(e)?e:[e];return t.every(
-n=>za(n)&&!("coordinates"in n))?t:[]}function Rn(e){let t=new Map,n=(r,s)=>{for(let[o,a]of Object.entries(r)){let i=a===null?[]:Oe(a);if(i.length===0)continue;let l=[
-...s,o];if(t.set(JSON.stringify(l),l),l.length<20)for(let c of i)n(c,l)}};return n(e,[]),[...t.values()].sort((r,s)=>r.length-s.length)}function ls(e){let t=Rn(
-e);return t.find(n=>cs(e,n).reduce((r,s)=>r+s.nodes.length,0)>1)??t[0]??[]}function cs(e,t){let n=[{parent:void 0,nodes:[e]}];for(let r of t)n=n.flatMap(({nodes:s})=>s.
-map(o=>({parent:o,nodes:o[r]==null?[]:Oe(o[r])})));return n}function ds(e,t,n,r){let s=cs(e,t),o=new Set;for(let u of s.flatMap(d=>d.nodes))for(let d of Object.
-keys(u))(d!=="uid"||n)&&o.add(d);let a=[...o],i=t.length>1&&s.filter(u=>u.nodes.length>0).length>1,l=s.flatMap(({parent:u,nodes:d})=>d.map(p=>[...i?[r(u)]:[],...a.
-map(v=>us(p[v],n))]));return{columns:(i?[t.at(-2),...a]:a).map((u,d)=>({name:u,isNumber:l.some(p=>p[d]!=null)&&l.every(p=>p[d]==null||Ft(p[d]))})),rows:l}}function us(e,t){
-if(e==null||Ft(e)||typeof e=="boolean")return e;let r=Oe(e).map(s=>{let o=Object.keys(s).filter((l,c,u)=>l!=="uid"||t||u.length===1),[a,...i]=o.map(l=>us(s[l],t));
-return i.length>0?`${_(a)} (${i.map(_).join("; ")})`:a});return r.length>0?r.length===1?r[0]:r.map(_).join(", "):Array.isArray(e)?e.map(_).join(", "):_(e)}function _(e){
-return e==null?"":typeof e=="object"?JSON.stringify(e):String(e).replace(/^(\d{4}-\d\d-\d\d)T00:00:00Z$/,"$1")}function ps(e,t,n){let r=(s,o)=>{if(s==null||o==null)
-return s==null?o==null?0:1:-1;let a=Ft(s)&&Ft(o)?+(s>o)-+(s<o):String(s).localeCompare(String(o),void 0,{numeric:!0});return n?-a:a};return[...e].sort((s,o)=>r(
-s[t],o[t]))}function Ln(e){let t=n=>{let r=typeof n=="string"&&/^(\s*[-=+@＝＋－＠]|[\t\r])/.test(n)?`'${n}`:_(n);return/[",;\t\r\n]/.test(r)?`"${r.replaceAll(
-'"','""')}"`:r};return[e.columns.map(n=>n.name),...e.rows].map(n=>n.map(t).join(",")).join(`
-`)}var ht={nodes:new Map,edges:new Map},me=e=>e.type||e.edge||"node";function _t(e,t,n){return t.startsWith("~")?{from:n,to:e,name:t.slice(1)}:{from:e,to:n,name:t}}
-function Mn(e,t,n){let r=new Map(e.nodes),s=new Map(e.edges);for(let a of t){let i=r.get(a.uid),l=a.label!==a.uid?a.label:i?.label??a.label;r.set(a.uid,{...a,label:l,
-type:a.type||(i?.type??""),edge:i?.edge||a.edge})}let o=new Map;for(let a of s.values())o.set(`${a.from} ${a.to}`,a);for(let a of n){let i=o.get(`${a.to} ${a.from}`);
-i&&i.name!==a.name||a.from===a.to||(s.set(`${a.from} ${a.name} ${a.to}`,a),o.set(`${a.from} ${a.to}`,a))}return{nodes:r,edges:s}}function Gt(e,t){let n=new Map,
-r=[],s=(o,a)=>{let i=String(o.uid??"");if(i){let l=t(o),c=n.get(i),u=o["dgraph.type"]?.[0]??"";n.set(i,{uid:i,label:l===i&&c?c.label:l,type:u||(c?.type??""),edge:c?.
-edge||a})}for(let[l,c]of Object.entries(o))for(let u of c===null?[]:Oe(c))s(u,l.replace(/^~/,"")),i&&u.uid&&r.push(_t(i,l,String(u.uid)))};for(let[o,a]of Object.
-entries(e))for(let i of Oe(a))s(i,o);return Mn(ht,[...n.values()],r)}function ms(e,t){return{nodes:new Map([...e.nodes].filter(([n])=>n!==t)),edges:new Map([...e.
-edges].filter(([,n])=>n.from!==t&&n.to!==t))}}function fs(e,t,n){let r=new Map;for(let{from:i,to:l}of e.edges.values())for(let c of[i,l])r.set(c,(r.get(c)??0)+1);
-let s=[...e.nodes.values()].sort((i,l)=>(r.get(l.uid)??0)-(r.get(i.uid)??0)).slice(0,t),o=new Map(s.map(i=>[i.uid,i])),a=[...e.edges].filter(([,i])=>o.has(i.from)&&
-o.has(i.to)).slice(0,n);return{nodes:o,edges:new Map(a)}}function zt(e){let t=new Map;for(let n of e.nodes.values())t.set(me(n),(t.get(me(n))??0)+1);return[...t].
-sort((n,r)=>r[1]-n[1])}var jn=25,wt=()=>`uid dgraph.type ${Ne.value.slice(0,3).map((e,t)=>`label${t}: ${Xe(e)}`).join(" ")}`;function ze(e,t=""){let n=e.label0??e.label1??e.label2??ae(
-e);return{uid:String(e.uid),label:String(Array.isArray(n)?n[0]:n),type:Sn(e),edge:t.replace(/^~/,"")}}function qn(e){return e.filter(t=>t.type==="uid").flatMap(
-t=>t.reverse?[t.predicate,`~${t.predicate}`]:[t.predicate])}async function In(e){let t=T.value.predicates.filter(l=>l.type!=="password"),n=t.filter(l=>l.type!==
-"uid").map(l=>`${E(l.predicate)}${l.lang?"@*":""}`),r=qn(t),s=r.map((l,c)=>`e${c}: count(${E(l)})`),[o]=await vt(`{ node(func: uid(${e})) { uid dgraph.type ${[...n,
-...s].join(`
-`)} } }`),a=o??{uid:e},i=l=>l!=="uid"&&l!=="dgraph.type"&&!/^e\d+$/.test(l);return{node:{...ze(a),label:$n(a).label},types:a["dgraph.type"]??[],values:Object.entries(
-a).filter(([l])=>i(l)),edges:r.flatMap((l,c)=>Number(a[`e${c}`]??0)>0?[[l,Number(a[`e${c}`])]]:[])}}async function vs(e,t,n=0){if(t.length===0)return{nodes:[],edges:[]};
-let r=t.map((a,i)=>`e${i}: ${E(a)} (first: ${jn}, offset: ${n}) { ${wt()} }`),[s]=await vt(`{ node(func: uid(${e})) { ${r.join(`
-`)} } }`),o=t.flatMap((a,i)=>[s?.[`e${i}`]??[]].flat().map(l=>({name:a,node:l})));return{nodes:o.map(({name:a,node:i})=>ze(i,a)),edges:o.map(({name:a,node:i})=>_t(
-e,a,String(i.uid)))}}async function Wt(e){return(await vt(`{ nodes(func: uid(${e.join(", ")})) { ${wt()} } }`)).map(n=>ze(n))}var Wa=200,gs=12;function bs(e,t,n,r){
-let s=qn(T.value.predicates).map(E).join(`
+`).join(""))},"Save them")),O("div",{class:"row"},!l&&O("button",{onClick:()=>a(!0)},"Stop"),l&&O("button",{class:"framed",onClick:t},"Import another file")))}import{h as S,useEffect as Ri,useState as At}from"../lib/preact.js";var Ti=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),nn=e=>typeof e=="number"||typeof e=="bigint";function qe(e){let n=Array.isArray(e)?e:[e];return n.every(
+t=>Ti(t)&&!("coordinates"in t))?n:[]}function Kn(e){let n=new Map,t=(r,o)=>{for(let[s,a]of Object.entries(r)){let i=a===null?[]:qe(a);if(i.length===0)continue;let l=[
+...o,s];if(n.set(JSON.stringify(l),l),l.length<20)for(let c of i)t(c,l)}};return t(e,[]),[...n.values()].sort((r,o)=>r.length-o.length)}function js(e){let n=Kn(
+e);return n.find(t=>_s(e,t).reduce((r,o)=>r+o.nodes.length,0)>1)??n[0]??[]}function _s(e,n){let t=[{parent:void 0,nodes:[e]}];for(let r of n)t=t.flatMap(({nodes:o})=>o.
+map(s=>({parent:s,nodes:s[r]==null?[]:qe(s[r])})));return t}function As(e,n,t,r){let o=_s(e,n),s=new Set;for(let d of o.flatMap(u=>u.nodes))for(let u of Object.
+keys(d))(u!=="uid"||t)&&s.add(u);let a=[...s],i=n.length>1&&o.filter(d=>d.nodes.length>0).length>1,l=o.flatMap(({parent:d,nodes:u})=>u.map(p=>[...i?[r(d)]:[],...a.
+map(v=>Ds(p[v],t))]));return{columns:(i?[n.at(-2),...a]:a).map((d,u)=>({name:d,isNumber:l.some(p=>p[u]!=null)&&l.every(p=>p[u]==null||nn(p[u]))})),rows:l}}function Ds(e,n){
+if(e==null||nn(e)||typeof e=="boolean")return e;let r=qe(e).map(o=>{let s=Object.keys(o).filter((l,c,d)=>l!=="uid"||n||d.length===1),[a,...i]=s.map(l=>Ds(o[l],n));
+return i.length>0?`${W(a)} (${i.map(W).join("; ")})`:a});return r.length>0?r.length===1?r[0]:r.map(W).join(", "):Array.isArray(e)?e.map(W).join(", "):W(e)}function W(e){
+return e==null?"":typeof e=="object"?JSON.stringify(e):String(e).replace(/^(\d{4}-\d\d-\d\d)T00:00:00Z$/,"$1")}function Fs(e,n,t){let r=(o,s)=>{if(o==null||s==null)
+return o==null?s==null?0:1:-1;let a=nn(o)&&nn(s)?+(o>s)-+(o<s):String(o).localeCompare(String(s),void 0,{numeric:!0});return t?-a:a};return[...e].sort((o,s)=>r(
+o[n],s[n]))}function Yn(e){let n=t=>{let r=typeof t=="string"&&/^(\s*[-=+@＝＋－＠]|[\t\r])/.test(t)?`'${t}`:W(t);return/[",;\t\r\n]/.test(r)?`"${r.replaceAll(
+'"','""')}"`:r};return[e.columns.map(t=>t.name),...e.rows].map(t=>t.map(n).join(",")).join(`
+`)}var Mt={nodes:new Map,edges:new Map},$e=e=>e.type||e.edge||"node";function rn(e,n,t){return n.startsWith("~")?{from:t,to:e,name:n.slice(1)}:{from:e,to:t,name:n}}
+function Zn(e,n,t){let r=new Map(e.nodes),o=new Map(e.edges);for(let a of n){let i=r.get(a.uid),l=a.label!==a.uid?a.label:i?.label??a.label;r.set(a.uid,{...a,label:l,
+type:a.type||(i?.type??""),edge:i?.edge||a.edge})}let s=new Map;for(let a of o.values())s.set(`${a.from} ${a.to}`,a);for(let a of t){let i=s.get(`${a.to} ${a.from}`);
+i&&i.name!==a.name||a.from===a.to||(o.set(`${a.from} ${a.name} ${a.to}`,a),s.set(`${a.from} ${a.to}`,a))}return{nodes:r,edges:o}}function sn(e,n){let t=new Map,
+r=[],o=(s,a)=>{let i=String(s.uid??"");if(i){let l=n(s),c=t.get(i),d=s["dgraph.type"]?.[0]??"";t.set(i,{uid:i,label:l===i&&c?c.label:l,type:d||(c?.type??""),edge:c?.
+edge||a})}for(let[l,c]of Object.entries(s))for(let d of c===null?[]:qe(c))o(d,l.replace(/^~/,"")),i&&d.uid&&r.push(rn(i,l,String(d.uid)))};for(let[s,a]of Object.
+entries(e))for(let i of qe(a))o(i,s);return Zn(Mt,[...t.values()],r)}function qs(e,n){return{nodes:new Map([...e.nodes].filter(([t])=>t!==n)),edges:new Map([...e.
+edges].filter(([,t])=>t.from!==n&&t.to!==n))}}function Is(e,n,t){let r=new Map;for(let{from:i,to:l}of e.edges.values())for(let c of[i,l])r.set(c,(r.get(c)??0)+1);
+let o=[...e.nodes.values()].sort((i,l)=>(r.get(l.uid)??0)-(r.get(i.uid)??0)).slice(0,n),s=new Map(o.map(i=>[i.uid,i])),a=[...e.edges].filter(([,i])=>s.has(i.from)&&
+s.has(i.to)).slice(0,t);return{nodes:s,edges:new Map(a)}}function on(e){let n=new Map;for(let t of e.nodes.values())n.set($e(t),(n.get($e(t))??0)+1);return[...n].
+sort((t,r)=>r[1]-t[1])}var Xn=25,jt=()=>`uid dgraph.type ${_e.value.slice(0,3).map((e,n)=>`label${n}: ${lt(e)}`).join(" ")}`;function Ze(e,n=""){let t=e.label0??e.label1??e.label2??ve(
+e);return{uid:String(e.uid),label:String(Array.isArray(t)?t[0]:t),type:In(e),edge:n.replace(/^~/,"")}}function er(e){return e.filter(n=>n.type==="uid").flatMap(
+n=>n.reverse?[n.predicate,`~${n.predicate}`]:[n.predicate])}async function tr(e){let n=N.value.predicates.filter(l=>l.type!=="password"),t=n.filter(l=>l.type!==
+"uid").map(l=>`${E(l.predicate)}${l.lang?"@*":""}`),r=er(n),o=r.map((l,c)=>`e${c}: count(${E(l)})`),[s]=await Ot(`{ node(func: uid(${e})) { uid dgraph.type ${[...t,
+...o].join(`
+`)} } }`),a=s??{uid:e},i=l=>l!=="uid"&&l!=="dgraph.type"&&!/^e\d+$/.test(l);return{node:{...Ze(a),label:qn(a).label},types:a["dgraph.type"]??[],values:Object.entries(
+a).filter(([l])=>i(l)),edges:r.flatMap((l,c)=>Number(a[`e${c}`]??0)>0?[[l,Number(a[`e${c}`])]]:[])}}async function Ws(e,n,t=0){if(n.length===0)return{nodes:[],edges:[]};
+let r=n.map((a,i)=>`e${i}: ${E(a)} (first: ${Xn}, offset: ${t}) { ${jt()} }`),[o]=await Ot(`{ node(func: uid(${e})) { ${r.join(`
+`)} } }`),s=n.flatMap((a,i)=>[o?.[`e${i}`]??[]].flat().map(l=>({name:a,node:l})));return{nodes:s.map(({name:a,node:i})=>Ze(i,a)),edges:s.map(({name:a,node:i})=>rn(
+e,a,String(i.uid)))}}async function an(e){return(await Ot(`{ nodes(func: uid(${e.join(", ")})) { ${jt()} } }`)).map(t=>Ze(t))}var Ni=200,Gs=12;function zs(e,n,t,r){
+let o=er(N.value.predicates).map(E).join(`
     `);return`{
-  path as shortest(from: ${e}, to: ${t}, numpaths: ${n}, depth: ${r}) {
-    ${s}
+  path as shortest(from: ${e}, to: ${n}, numpaths: ${t}, depth: ${r}) {
+    ${o}
   }
-  nodes(func: uid(path)) { ${Ce()} }
-}`}async function ys(e,t){let n=(await U(bs(e,t,1,gs))).data._path_?.[0],r=Number(n?._weight_??gs),s=bs(e,t,Wa,r);if(!n)return{nodes:[],edges:[],text:s};let o=((await U(
-s)).data._path_??[]).flatMap(Ja),a=[...new Set(o.flatMap(i=>[i.from,i.to]))];return{nodes:await Wt(a),edges:o,text:s}}function Ja(e){let t=[];for(let n=e;n;){let r=Object.
-entries(n).find(([,s])=>typeof s=="object"&&s!==null);if(!r)break;t.push(_t(String(n.uid),r[0],String(r[1].uid))),n=r[1]}return t}async function hs(){let e=T.value.
-types.map(r=>r.name);if(e.length===0)return[];let{data:t}=await U(`{ ${e.map((r,s)=>`t${s}(func: type(${E(r)})) { count(uid) }`).join(`
-`)} }`);return e.map((r,s)=>[r,Number(t[`t${s}`]?.[0]?.count??0)]).filter(([,r])=>r>0).sort((r,s)=>s[1]-r[1])}async function ws(e){let t=qn(T.value.predicates).
-slice(0,20),n=t.map((a,i)=>`c${i} as count(${E(a)})`).join(`
-`),r=t.map((a,i)=>`c${i}`).join(" + "),s=t.length>0?"orderdesc: val(n), ":"";return(await vt(`{
-  ${t.length>0?`var(func: type(${E(e)})) { ${n} n as math(${r}) }`:""}
-  nodes(func: ${t.length>0?"uid(n)":`type(${E(e)})`}, ${s}first: 12) { ${wt()} }
-}`)).map(a=>({uid:String(a.uid),label:ze(a).label,type:e}))}var xs=e=>({uid:"_:new",startTs:0,types:e?[e]:[],values:{},edges:{}}),ot=e=>e.replace(/@[\w-]*$/,""),Ba=200;async function xt(e){let t=T.value.predicates.filter(
-a=>a.type!=="password"),n=t.map((a,i)=>a.type==="uid"?`e${i}: ${E(a.predicate)} (first: ${Ba}) { ${wt()} }`:E(a.predicate)+(a.lang?"@*":"")),{data:r,extensions:s}=await N(
-"/query",{type:"application/dql",body:`{ node(func: uid(${e})) { dgraph.type ${n.join(`
-`)} } }`}),o={uid:e,startTs:s.txn.start_ts,types:[],values:{},edges:{}};for(let[a,i]of Object.entries(r.node[0]??{})){let l=/^e(\d+)$/.exec(a);a==="dgraph.type"?
-o.types=i:l?o.edges[t[Number(l[1])].predicate]=[i].flat().map(c=>({uid:String(c.uid),label:ze(c).label,type:ze(c).type})):o.values[a]=[i].flat().map(c=>typeof c==
-"object"?JSON.stringify(c):String(c))}return o}function ks(e){let t=new Set([...Object.keys(e.values).map(ot),...Object.keys(e.edges)]);for(let n of T.value.types)
-if(e.types.includes(n.name))for(let{name:r}of n.fields)t.add(r);return[...t].flatMap(n=>G.value.get(n)??[]).sort((n,r)=>+(n.type==="uid")-+(r.type==="uid"))}function Dn(e,t){
-let n=t.uid.startsWith("_:")?t.uid:`<${t.uid}>`,r=[],s=[];for(let o of new Set([...Object.keys(e.values),...Object.keys(t.values)])){let[a,i]=[e.values[o]??[],(t.
-values[o]??[]).filter(d=>d!=="")],l=ot(o),c=o.slice(l.length),u=G.value.get(l)?.list;if(u)for(let d of a)i.includes(d)||r.push(`${n} <${l}> ${JSON.stringify(d)}\
- .`);!u&&a.length>0&&i.length===0&&r.push(`${n} <${o}> * .`);for(let d of i)a.includes(d)||s.push(`${n} <${l}> ${JSON.stringify(d)}${c} .`)}for(let o of new Set(
-[...Object.keys(e.edges),...Object.keys(t.edges)])){let[a,i]=[e.edges[o]??[],t.edges[o]??[]].map(l=>l.map(c=>c.uid));for(let l of a)i.includes(l)||r.push(`${n} \
-<${o}> <${l}> .`);for(let l of i)a.includes(l)||s.push(`${n} <${o}> <${l}> .`)}for(let o of t.types)(!e.types.includes(o)||t.uid.startsWith("_:"))&&s.push(`${n}\
- <dgraph.type> ${JSON.stringify(o)} .`);for(let o of e.types)t.types.includes(o)||r.push(`${n} <dgraph.type> ${JSON.stringify(o)} .`);return{remove:r,set:s}}function $s(e,t,n){
-let r={...n,values:{},edges:{},types:An(!0,String,e.types,t.types,n.types)};for(let s of Object.keys({...n.values,...t.values})){let o=G.value.get(ot(s))?.list===
-!0;r.values[s]=An(o,String,e.values[s],t.values[s],n.values[s])}for(let s of Object.keys({...n.edges,...t.edges})){let o=G.value.get(s)?.list===!0;r.edges[s]=An(
-o,a=>a.uid,e.edges[s],t.edges[s],n.edges[s])}return r}function An(e,t,n=[],r=[],s=[]){let[o,a]=[new Set(n.map(t)),new Set(r.map(t))],i=r.filter(u=>!o.has(t(u)));
-if(!e&&i.length>0)return i;let l=new Set(i.map(t));return[...s.filter(u=>!l.has(t(u))&&(a.has(t(u))||!o.has(t(u)))),...i]}async function Ss(e,t){let{remove:n,set:r}=Dn(
-e,t),s=e.startTs>0?`&startTs=${e.startTs}`:"",{data:o}=await N(`/mutate?commitNow=true${s}`,{type:"application/rdf",body:`{ delete {
-${n.join(`
+  nodes(func: uid(path)) { ${Ae()} }
+}`}async function Bs(e,n){let t=(await H(zs(e,n,1,Gs))).data._path_?.[0],r=Number(t?._weight_??Gs),o=zs(e,n,Ni,r);if(!t)return{nodes:[],edges:[],text:o};let s=((await H(
+o)).data._path_??[]).flatMap(Pi),a=[...new Set(s.flatMap(i=>[i.from,i.to]))];return{nodes:await an(a),edges:s,text:o}}function Pi(e){let n=[];for(let t=e;t;){let r=Object.
+entries(t).find(([,o])=>typeof o=="object"&&o!==null);if(!r)break;n.push(rn(String(t.uid),r[0],String(r[1].uid))),t=r[1]}return n}async function Us(){let e=N.value.
+types.map(r=>r.name);if(e.length===0)return[];let{data:n}=await H(`{ ${e.map((r,o)=>`t${o}(func: type(${E(r)})) { count(uid) }`).join(`
+`)} }`);return e.map((r,o)=>[r,Number(n[`t${o}`]?.[0]?.count??0)]).filter(([,r])=>r>0).sort((r,o)=>o[1]-r[1])}async function Qs(e){let n=er(N.value.predicates).
+slice(0,20),t=n.map((a,i)=>`c${i} as count(${E(a)})`).join(`
+`),r=n.map((a,i)=>`c${i}`).join(" + "),o=n.length>0?"orderdesc: val(n), ":"";return(await Ot(`{
+  ${n.length>0?`var(func: type(${E(e)})) { ${t} n as math(${r}) }`:""}
+  nodes(func: ${n.length>0?"uid(n)":`type(${E(e)})`}, ${o}first: 12) { ${jt()} }
+}`)).map(a=>({uid:String(a.uid),label:Ze(a).label,type:e}))}var Js=e=>({uid:"_:new",startTs:0,types:e?[e]:[],values:{},edges:{}}),gt=e=>e.replace(/@[\w-]*$/,""),Ci=200;async function _t(e){let n=N.value.predicates.filter(
+a=>a.type!=="password"),t=n.map((a,i)=>a.type==="uid"?`e${i}: ${E(a.predicate)} (first: ${Ci}) { ${jt()} }`:E(a.predicate)+(a.lang?"@*":"")),{data:r,extensions:o}=await $(
+"/query",{type:"application/dql",body:`{ node(func: uid(${e})) { dgraph.type ${t.join(`
+`)} } }`}),s={uid:e,startTs:o.txn.start_ts,types:[],values:{},edges:{}};for(let[a,i]of Object.entries(r.node[0]??{})){let l=/^e(\d+)$/.exec(a);a==="dgraph.type"?
+s.types=i:l?s.edges[n[Number(l[1])].predicate]=[i].flat().map(c=>({uid:String(c.uid),label:Ze(c).label,type:Ze(c).type})):s.values[a]=[i].flat().map(c=>typeof c==
+"object"?JSON.stringify(c):String(c))}return s}function Vs(e){let n=new Set([...Object.keys(e.values).map(gt),...Object.keys(e.edges)]);for(let t of N.value.types)
+if(e.types.includes(t.name))for(let{name:r}of t.fields)n.add(r);return[...n].flatMap(t=>B.value.get(t)??[]).sort((t,r)=>+(t.type==="uid")-+(r.type==="uid"))}function rr(e,n){
+let t=n.uid.startsWith("_:")?n.uid:`<${n.uid}>`,r=[],o=[];for(let s of new Set([...Object.keys(e.values),...Object.keys(n.values)])){let[a,i]=[e.values[s]??[],(n.
+values[s]??[]).filter(u=>u!=="")],l=gt(s),c=s.slice(l.length),d=B.value.get(l)?.list;if(d)for(let u of a)i.includes(u)||r.push(`${t} <${l}> ${JSON.stringify(u)}\
+ .`);!d&&a.length>0&&i.length===0&&r.push(`${t} <${s}> * .`);for(let u of i)a.includes(u)||o.push(`${t} <${l}> ${JSON.stringify(u)}${c} .`)}for(let s of new Set(
+[...Object.keys(e.edges),...Object.keys(n.edges)])){let[a,i]=[e.edges[s]??[],n.edges[s]??[]].map(l=>l.map(c=>c.uid));for(let l of a)i.includes(l)||r.push(`${t} \
+<${s}> <${l}> .`);for(let l of i)a.includes(l)||o.push(`${t} <${s}> <${l}> .`)}for(let s of n.types)(!e.types.includes(s)||n.uid.startsWith("_:"))&&o.push(`${t}\
+ <dgraph.type> ${JSON.stringify(s)} .`);for(let s of e.types)n.types.includes(s)||r.push(`${t} <dgraph.type> ${JSON.stringify(s)} .`);return{remove:r,set:o}}function Hs(e,n,t){
+let r={...t,values:{},edges:{},types:nr(!0,String,e.types,n.types,t.types)};for(let o of Object.keys({...t.values,...n.values})){let s=B.value.get(gt(o))?.list===
+!0;r.values[o]=nr(s,String,e.values[o],n.values[o],t.values[o])}for(let o of Object.keys({...t.edges,...n.edges})){let s=B.value.get(o)?.list===!0;r.edges[o]=nr(
+s,a=>a.uid,e.edges[o],n.edges[o],t.edges[o])}return r}function nr(e,n,t=[],r=[],o=[]){let[s,a]=[new Set(t.map(n)),new Set(r.map(n))],i=r.filter(d=>!s.has(n(d)));
+if(!e&&i.length>0)return i;let l=new Set(i.map(n));return[...o.filter(d=>!l.has(n(d))&&(a.has(n(d))||!s.has(n(d)))),...i]}async function Ks(e,n){let{remove:t,set:r}=rr(
+e,n),o=e.startTs>0?`&startTs=${e.startTs}`:"",{data:s}=await $(`/mutate?commitNow=true${o}`,{type:"application/rdf",body:`{ delete {
+${t.join(`
 `)}
 } set {
 ${r.join(`
 `)}
-} }`});return o.uids.new??t.uid}async function Ts(e){let t=[...Object.keys(e.values).map(ot),...Object.keys(e.edges),"dgraph.type"].map(n=>`<${e.uid}> <${n}> * \
-.`);await N("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
-${[...new Set(t)].join(`
+} }`});return s.uids.new??n.uid}async function Ys(e){let n=[...Object.keys(e.values).map(gt),...Object.keys(e.edges),"dgraph.type"].map(t=>`<${e.uid}> <${t}> * \
+.`);await $("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
+${[...new Set(n)].join(`
 `)}
-} }`})}import{h as We,useEffect as Qa,useId as Va,useState as Fn}from"../lib/preact.js";function at({label:e,choose:t}){let n=Va(),[r,s]=Fn(""),[o,a]=Fn(),[i,l]=Fn(0);Qa(()=>{if(r.trim()===""){a(void 0);return}let d=new AbortController,p=setTimeout(
-()=>{Mt(r,10,d.signal).then(v=>{d.signal.aborted||(a(v),l(0))},()=>{})},60);return()=>{clearTimeout(p),d.abort()}},[r]);let c=d=>{d&&(s(""),t(d))},u=d=>{let p=o?.
-length??0;if(d.key==="ArrowDown"||d.key==="ArrowUp")l((i+(d.key==="ArrowDown"?1:-1)+p)%Math.max(1,p));else if(d.key==="Enter")c(o?.[i]);else if(d.key==="Escape")
-s("");else return;d.preventDefault()};return We("div",{class:"search"},We("input",{type:"text",role:"combobox","aria-label":e,placeholder:`${e}\u2026`,"aria-exp\
-anded":o!==void 0,"aria-controls":n,"aria-activedescendant":o?.length?`${n}-${i}`:void 0,value:r,onInput:d=>s(d.currentTarget.value),onKeyDown:u}),We("ul",{id:n,
-role:"listbox","aria-label":"Nodes",hidden:o===void 0},o?.map((d,p)=>We("li",{id:`${n}-${p}`,role:"option","aria-selected":p===i,onClick:()=>c(d)},We("span",{class:"\
-cut"},d.label)," ",We("span",{class:"dim"},d.type||d.uid))),o?.length===0&&We("li",{role:"option","aria-selected":"false",class:"dim"},"No name contains \u201C",
-r,"\u201D")))}function Ns({initial:e,saved:t,deleted:n}){let[r,s]=kt(e),[o,a]=kt(e),[i,l]=kt({}),[c,u]=kt(""),[d,p]=kt([]);Ha(()=>{s(e),a(e),l({})},[e]);let{remove:v,set:R}=Dn(
-r,o),g=new Set([...v,...R].map(h=>h.split(" ")[1])).size,P=[...new Set([...ks(o),...T.value.predicates.filter(h=>d.includes(h.predicate))])],f=T.value.predicates.
-filter(h=>!P.includes(h)&&h.type!=="password"),w=async()=>{u("");try{let h=await Ss(r,o);l({}),t(h)}catch(h){if(!(h instanceof J&&["aborted","conflict"].includes(
-h.class))||o.uid==="_:new"){u(h.message);return}let je=await xt(o.uid),Zo=Object.keys({...r.values,...je.values}).filter(ut=>String(r.values[ut])!==String(je.values[ut]));
-l(Object.fromEntries(Zo.map(ut=>[ut,je.values[ut]??[]]))),s(je),a($s(r,o,je)),u("Someone else has changed this node. Check the marked values, and save again.")}},
-S=(h,H)=>a({...o,values:{...o.values,[h]:H}}),Se=(h,H)=>a({...o,edges:{...o.edges,[h]:H}}),fn=()=>{Ts(r).then(n,h=>u(h.message))};return $("form",{class:"node-f\
-orm",onSubmit:h=>(h.preventDefault(),void w())},$("div",{class:"scroll fields"},$("label",null,$("span",null,"type"),$("input",{value:o.types.join(" "),list:"ty\
-pes",onChange:h=>a({...o,types:h.currentTarget.value.split(/\s+/).filter(Boolean)})})),$("datalist",{id:"types"},T.value.types.map(h=>$("option",null,h.name))),
-P.map(h=>h.type==="uid"?$(Za,{key:h.predicate,name:h.predicate,nodes:o.edges[h.predicate]??[],isList:h.list===!0,change:H=>Se(h.predicate,H)}):Ka(h,o).map(H=>$(
-Ua,{key:H,field:H,predicate:h,values:o.values[H]??[],theirs:i[H],change:je=>S(H,je)}))),f.length>0&&$("select",{"aria-label":"Add a field",value:"",onChange:h=>p(
-[...d,h.currentTarget.value])},$("option",{value:""},"Add a field\u2026"),f.map(h=>$("option",null,h.predicate)))),c&&$("p",{class:"notice bad",role:"alert"},c),
-$("div",{class:"bar"},$("button",{class:"run",disabled:g===0},"Save",g>0&&` ${g} ${g===1?"change":"changes"}`),$("button",{type:"button",disabled:g===0,onClick:()=>a(
-r)},"Undo"),$("span",{class:"fill"}),o.uid!=="_:new"&&$("button",{type:"button",class:"danger",onClick:()=>confirm(`Delete all values and edges of ${o.uid}?`)&&
-fn()},"Delete\u2026")))}function Ka(e,t){let n=Object.keys(t.values).filter(r=>ot(r)===e.predicate);return n.length>0?n:[e.lang?`${e.predicate}@en`:e.predicate]}
-function Ua({field:e,predicate:t,values:n,theirs:r,change:s}){let o=!Pe(yt,t.predicate),a=o?`You may read ${t.predicate}, but not change it.`:void 0,i=(u,d)=>$(
-Ya,{label:d,type:t.type,isFixed:o,value:n[u]??"",change:p=>s(Object.assign([...n],{[u]:p}))}),l=$("span",null,e," ",$("i",{class:"small dim"},t.type)),c=r&&$("e\
-m",{class:"warn"},"Now: ",r.join(", ")||"deleted");return t.list?$("div",{class:"edges",role:"group","aria-label":e,title:a},l,$("ul",null,[...n,""].map((u,d)=>$(
-"li",{key:d},i(d,d<n.length?`${e} ${d+1}`:`Add to ${e}`)))),c):$("label",{title:a},l,i(0),c)}function Ya({label:e,type:t,isFixed:n,value:r,change:s}){return t===
-"bool"?$("select",{disabled:n,value:r,onChange:o=>s(o.currentTarget.value)},$("option",{value:""},"\u2013"),$("option",null,"true"),$("option",null,"false")):t===
-"string"||t==="default"?$("textarea",{"aria-label":e,disabled:n,rows:Math.min(6,r.split(`
-`).length),value:r,onInput:o=>s(o.currentTarget.value)}):$("input",{"aria-label":e,disabled:n,value:_(r),inputMode:["int","float","bigfloat"].includes(t)?"decim\
-al":void 0,onInput:o=>s(o.currentTarget.value)})}function Za({name:e,nodes:t,isList:n,change:r}){let s=!Pe(yt,e);return $("div",{class:"edges",role:"group","ari\
-a-label":e},$("span",null,e),$("ul",null,t.map(o=>$("li",{key:o.uid},$("a",{href:`#data?node=${o.uid}`},o.label),$("button",{type:"button",disabled:s,"aria-labe\
-l":`Remove ${o.label}`,onClick:()=>r(t.filter(a=>a!==o))},"\xD7"))),!s&&$("li",null,$(at,{label:`Add to ${e}`,choose:o=>r(n?[...t.filter(a=>a.uid!==o.uid),o]:[o])}))))}import{signal as Xa}from"../lib/preact.js";function Cs(){let[e,t]=location.hash.slice(1).split("?",2);return{page:e||"query",parameters:new URLSearchParams(t)}}
-var fe=Xa(Cs());addEventListener("hashchange",()=>fe.value=Cs());function q(e,t={}){location.hash=Ps(e,t)}function Jt(e,t={}){history.replaceState(null,"",`#${Ps(
-e,t)}`)}function Ps(e,t){let n=new URLSearchParams(t).toString();return n?`${e}?${n}`:e}function Es(){let e=fe.value.parameters.get("node"),t=fe.value.parameters.get("type"),[n,r]=Os(),[s,o]=Os("");ei(()=>{e&&Te.value?xt(e).then(r,i=>o(i.message)):
-r(t===null?void 0:xs(t))},[e,t,Te.value]);let a=i=>{o(`Saved ${i}.`),i===e?xt(i).then(r):q("data",{node:i})};return F("main",{class:"data"},F("section",{class:"\
-panel","aria-label":"Edit"},F("div",{class:"head"},F("h1",{class:"cut"},n?e?ae({...n.values,uid:e}):"New node":"Edit a node"),F(at,{label:"Find a node",choose:i=>(o(
-""),q("data",{node:i.uid}))}),F("span",{class:"fill"}),e&&F("a",{href:`#explore?node=${e}`},"Explore"),F("select",{"aria-label":"New node",value:"",onChange:i=>q(
-"data",{type:i.currentTarget.value==="-"?"":i.currentTarget.value})},F("option",{value:""},"New node\u2026"),T.value.types.map(i=>F("option",null,i.name)),F("op\
-tion",{value:"-"},"without a type"))),s&&F("p",{class:"notice",role:"status"},s),n?F(Ns,{initial:n,saved:a,deleted:()=>(o(`Deleted ${e}.`),q("data"))}):F("div",
-{class:"empty"},F("h2",null,"Change values and edges"),F("p",{class:"dim"},"Find a node by its name or uid, or add a new one. Nothing is saved until you say so."))),
-F("section",{class:"panel","aria-label":"Import"},F("div",{class:"head"},F("h2",null,"Import")),F(is,null)))}import{h as L,useEffect as Wn,useState as zs}from"../lib/preact.js";import{signal as $t}from"../lib/preact.js";import{signal as ti}from"../lib/preact.js";var Y=ti(void 0);var it=class{graph=$t(ht);selected=$t([]);details=$t(void 0);crumbs=$t([]);notice=$t("");connection="";walks=[];roots=[];offsets=new Map;constructor(t=ht){this.
-graph.value=t}async complete(){let t=[...this.graph.value.nodes.values()].filter(n=>!n.type||n.label===n.uid).map(n=>n.uid);t.length>0&&t.length<=5e3&&this.add(
-await Wt(t),[])}add(t,n){this.graph.value=Mn(this.graph.value,t,n)}async show(t){this.graph.value.nodes.has(t)||(this.roots.push(t),this.add(await Wt([t]),[])),
-await this.select(t)}async select(t){this.notice.value="";let n=this.selected.value.filter(o=>o!==t&&this.graph.value.nodes.has(o)).slice(-1);this.selected.value=
-t?[...n,t]:[];let r=t&&this.graph.value.nodes.get(t);if(!r){this.details.value=void 0;return}this.crumbs.value=[...this.crumbs.value.filter(o=>o.uid!==t),r].slice(
--8);let s=await In(t);this.selected.value.at(-1)===t&&(this.details.value=s),Y.value={kind:"selected",subject:r.label}}async expand(t,n){let r=this.details.value?.
-node.uid===t?this.details.value:await In(t),s=n?[n]:r.edges.map(([l])=>l),o=n?this.offsets.get(`${t} ${n}`)??0:0,{nodes:a,edges:i}=await vs(t,s,o);for(let l of s)
-this.walks.some(c=>c.uid===t&&c.edge===l)||this.walks.push({uid:t,edge:l}),this.offsets.set(`${t} ${l}`,o+jn);this.add(a,i),this.connection="",Y.value={kind:"ex\
-panded",subject:this.graph.value.nodes.get(t)?.label??t}}shown=(t,n)=>this.offsets.get(`${t} ${n}`)??0;hide(t){this.graph.value=ms(this.graph.value,t),this.select()}async connect(){
-let[t,n]=this.selected.value,{nodes:r,edges:s,text:o}=await ys(t,n);this.add(r,s);let a=c=>this.graph.value.nodes.get(c)?.label??c;this.selected.value=[t,n],Y.value=
-{kind:"connected",subject:`${a(t)}, ${a(n)}`};let i=r.filter(c=>c.uid!==t&&c.uid!==n);this.connection=`# How are ${a(t)} and ${a(n)} connected?
-${o}
-`;let l=`${a(t)} and ${a(n)}`;this.notice.value=s.length===0?`No path connects ${l}.`:i.length===0?`${l} are neighbours: ${s.map(c=>c.name).join(", ")}.`:`${l} \
-are connected through ${ni(i)}.`}clear(){[this.walks,this.roots]=[[],[]],this.offsets.clear(),this.connection="",[this.graph.value,this.crumbs.value]=[ht,[]],this.
-select()}queryText(){if(this.connection)return this.connection;let t=(r,s,o)=>{let a="  ".repeat(s),i=[`${a}${Ce()}`];for(let{edge:l}of this.walks.filter(c=>c.uid===
-r)){let c=this.neighbours(r,l).find(u=>!o.includes(u)&&this.walks.some(d=>d.uid===u));i.push(`${a}${E(l)} {
-${t(c??"",s+1,[...o,r])}
+} }`})}import{h as Xe,useEffect as Oi,useId as Ei,useState as sr}from"../lib/preact.js";function bt({label:e,choose:n}){let t=Ei(),[r,o]=sr(""),[s,a]=sr(),[i,l]=sr(0);Oi(()=>{if(r.trim()===""){a(void 0);return}let u=new AbortController,p=setTimeout(
+()=>{Vt(r,10,u.signal).then(v=>{u.signal.aborted||(a(v),l(0))},()=>{})},60);return()=>{clearTimeout(p),u.abort()}},[r]);let c=u=>{u&&(o(""),n(u))},d=u=>{let p=s?.
+length??0;if(u.key==="ArrowDown"||u.key==="ArrowUp")l((i+(u.key==="ArrowDown"?1:-1)+p)%Math.max(1,p));else if(u.key==="Enter")c(s?.[i]);else if(u.key==="Escape")
+o("");else return;u.preventDefault()};return Xe("div",{class:"search"},Xe("input",{type:"text",role:"combobox","aria-label":e,placeholder:`${e}\u2026`,"aria-exp\
+anded":s!==void 0,"aria-controls":t,"aria-activedescendant":s?.length?`${t}-${i}`:void 0,value:r,onInput:u=>o(u.currentTarget.value),onKeyDown:d}),Xe("ul",{id:t,
+role:"listbox","aria-label":"Nodes",hidden:s===void 0},s?.map((u,p)=>Xe("li",{id:`${t}-${p}`,role:"option","aria-selected":p===i,onClick:()=>c(u)},Xe("span",{class:"\
+cut"},u.label)," ",Xe("span",{class:"dim"},u.type||u.uid))),s?.length===0&&Xe("li",{role:"option","aria-selected":"false",class:"dim"},"No name contains \u201C",
+r,"\u201D")))}function Zs({initial:e,saved:n,deleted:t}){let[r,o]=At(e),[s,a]=At(e),[i,l]=At({}),[c,d]=At(""),[u,p]=At([]);Ri(()=>{o(e),a(e),l({})},[e]);let{remove:v,set:R}=rr(
+r,s),f=new Set([...v,...R].map(h=>h.split(" ")[1])).size,C=[...new Set([...Vs(s),...N.value.predicates.filter(h=>u.includes(h.predicate))])],m=N.value.predicates.
+filter(h=>!C.includes(h)&&h.type!=="password"),w=async()=>{d("");try{let h=await Ks(r,s);l({}),n(h)}catch(h){if(!(h instanceof J&&["aborted","conflict"].includes(
+h.class))||s.uid==="_:new"){d(h.message);return}let Be=await _t(s.uid),La=Object.keys({...r.values,...Be.values}).filter($t=>String(r.values[$t])!==String(Be.values[$t]));
+l(Object.fromEntries(La.map($t=>[$t,Be.values[$t]??[]]))),o(Be),a(Hs(r,s,Be)),d("Someone else has changed this node. Check the marked values, and save again.")}},
+T=(h,X)=>a({...s,values:{...s.values,[h]:X}}),Me=(h,X)=>a({...s,edges:{...s.edges,[h]:X}}),En=()=>{Ys(r).then(t,h=>d(h.message))};return S("form",{class:"node-f\
+orm",onSubmit:h=>(h.preventDefault(),void w())},S("div",{class:"scroll fields"},S("label",null,S("span",null,"type"),S("input",{value:s.types.join(" "),list:"ty\
+pes",onChange:h=>a({...s,types:h.currentTarget.value.split(/\s+/).filter(Boolean)})})),S("datalist",{id:"types"},N.value.types.map(h=>S("option",null,h.name))),
+C.map(h=>h.type==="uid"?S(_i,{key:h.predicate,name:h.predicate,nodes:s.edges[h.predicate]??[],isList:h.list===!0,change:X=>Me(h.predicate,X)}):Li(h,s).map(X=>S(
+Mi,{key:X,field:X,predicate:h,values:s.values[X]??[],theirs:i[X],change:Be=>T(X,Be)}))),m.length>0&&S("select",{"aria-label":"Add a field",value:"",onChange:h=>p(
+[...u,h.currentTarget.value])},S("option",{value:""},"Add a field\u2026"),m.map(h=>S("option",null,h.predicate)))),c&&S("p",{class:"notice bad",role:"alert"},c),
+S("div",{class:"bar"},S("button",{class:"run",disabled:f===0},"Save",f>0&&` ${f} ${f===1?"change":"changes"}`),S("button",{type:"button",disabled:f===0,onClick:()=>a(
+r)},"Undo"),S("span",{class:"fill"}),s.uid!=="_:new"&&S("button",{type:"button",class:"danger",onClick:()=>confirm(`Delete all values and edges of ${s.uid}?`)&&
+En()},"Delete\u2026")))}function Li(e,n){let t=Object.keys(n.values).filter(r=>gt(r)===e.predicate);return t.length>0?t:[e.lang?`${e.predicate}@en`:e.predicate]}
+function Mi({field:e,predicate:n,values:t,theirs:r,change:o}){let s=!Fe(Lt,n.predicate),a=s?`You may read ${n.predicate}, but not change it.`:void 0,i=(d,u)=>S(
+ji,{label:u,type:n.type,isFixed:s,value:t[d]??"",change:p=>o(Object.assign([...t],{[d]:p}))}),l=S("span",null,e," ",S("i",{class:"small dim"},n.type)),c=r&&S("e\
+m",{class:"warn"},"Now: ",r.join(", ")||"deleted");return n.list?S("div",{class:"edges",role:"group","aria-label":e,title:a},l,S("ul",null,[...t,""].map((d,u)=>S(
+"li",{key:u},i(u,u<t.length?`${e} ${u+1}`:`Add to ${e}`)))),c):S("label",{title:a},l,i(0),c)}function ji({label:e,type:n,isFixed:t,value:r,change:o}){return n===
+"bool"?S("select",{disabled:t,value:r,onChange:s=>o(s.currentTarget.value)},S("option",{value:""},"\u2013"),S("option",null,"true"),S("option",null,"false")):n===
+"string"||n==="default"?S("textarea",{"aria-label":e,disabled:t,rows:Math.min(6,r.split(`
+`).length),value:r,onInput:s=>o(s.currentTarget.value)}):S("input",{"aria-label":e,disabled:t,value:W(r),inputMode:["int","float","bigfloat"].includes(n)?"decim\
+al":void 0,onInput:s=>o(s.currentTarget.value)})}function _i({name:e,nodes:n,isList:t,change:r}){let o=!Fe(Lt,e);return S("div",{class:"edges",role:"group","ari\
+a-label":e},S("span",null,e),S("ul",null,n.map(s=>S("li",{key:s.uid},S("a",{href:`#data?node=${s.uid}`},s.label),S("button",{type:"button",disabled:o,"aria-labe\
+l":`Remove ${s.label}`,onClick:()=>r(n.filter(a=>a!==s))},"\xD7"))),!o&&S("li",null,S(bt,{label:`Add to ${e}`,choose:s=>r(t?[...n.filter(a=>a.uid!==s.uid),s]:[s])}))))}function eo(){let e=se.value.parameters.get("node"),n=se.value.parameters.get("type"),[t,r]=Xs(),[o,s]=Xs("");Ai(()=>{e&&je.value?_t(e).then(r,i=>s(i.message)):
+r(n===null?void 0:Js(n))},[e,n,je.value]);let a=i=>{s(`Saved ${i}.`),i===e?_t(i).then(r):F("data",{node:i})};return z("main",{class:"data"},z("section",{class:"\
+panel","aria-label":"Edit"},z("div",{class:"head"},z("h1",{class:"cut"},t?e?ve({...t.values,uid:e}):"New node":"Edit a node"),z(bt,{label:"Find a node",choose:i=>(s(
+""),F("data",{node:i.uid}))}),z("span",{class:"fill"}),e&&z("a",{href:`#explore?node=${e}`},"Explore"),z("select",{"aria-label":"New node",value:"",onChange:i=>F(
+"data",{type:i.currentTarget.value==="-"?"":i.currentTarget.value})},z("option",{value:""},"New node\u2026"),N.value.types.map(i=>z("option",null,i.name)),z("op\
+tion",{value:"-"},"without a type"))),o&&z("p",{class:"notice",role:"status"},o),t?z(Zs,{initial:t,saved:a,deleted:()=>(s(`Deleted ${e}.`),F("data"))}):z("div",
+{class:"empty"},z("h2",null,"Change values and edges"),z("p",{class:"dim"},"Find a node by its name or uid, or add a new one. Nothing is saved until you say so."))),
+z("section",{class:"panel","aria-label":"Import"},z("div",{class:"head"},z("h2",null,"Import")),z(Ms,null)))}import{h as M,useEffect as lr,useState as mo}from"../lib/preact.js";import{signal as Dt}from"../lib/preact.js";import{signal as Di}from"../lib/preact.js";var ae=Di(void 0);var vt=class{graph=Dt(Mt);selected=Dt([]);details=Dt(void 0);crumbs=Dt([]);notice=Dt("");connection="";walks=[];roots=[];offsets=new Map;constructor(n=Mt){this.
+graph.value=n}async complete(){let n=[...this.graph.value.nodes.values()].filter(t=>!t.type||t.label===t.uid).map(t=>t.uid);n.length>0&&n.length<=5e3&&this.add(
+await an(n),[])}add(n,t){this.graph.value=Zn(this.graph.value,n,t)}async show(n){this.graph.value.nodes.has(n)||(this.roots.push(n),this.add(await an([n]),[])),
+await this.select(n)}async select(n){this.notice.value="";let t=this.selected.value.filter(s=>s!==n&&this.graph.value.nodes.has(s)).slice(-1);this.selected.value=
+n?[...t,n]:[];let r=n&&this.graph.value.nodes.get(n);if(!r){this.details.value=void 0;return}this.crumbs.value=[...this.crumbs.value.filter(s=>s.uid!==n),r].slice(
+-8);let o=await tr(n);this.selected.value.at(-1)===n&&(this.details.value=o),ae.value={kind:"selected",subject:r.label}}async expand(n,t){let r=this.details.value?.
+node.uid===n?this.details.value:await tr(n),o=t?[t]:r.edges.map(([l])=>l),s=t?this.offsets.get(`${n} ${t}`)??0:0,{nodes:a,edges:i}=await Ws(n,o,s);for(let l of o)
+this.walks.some(c=>c.uid===n&&c.edge===l)||this.walks.push({uid:n,edge:l}),this.offsets.set(`${n} ${l}`,s+Xn);this.add(a,i),this.connection="",ae.value={kind:"e\
+xpanded",subject:this.graph.value.nodes.get(n)?.label??n}}shown=(n,t)=>this.offsets.get(`${n} ${t}`)??0;hide(n){this.graph.value=qs(this.graph.value,n),this.select()}async connect(){
+let[n,t]=this.selected.value,{nodes:r,edges:o,text:s}=await Bs(n,t);this.add(r,o);let a=c=>this.graph.value.nodes.get(c)?.label??c;this.selected.value=[n,t],ae.
+value={kind:"connected",subject:`${a(n)}, ${a(t)}`};let i=r.filter(c=>c.uid!==n&&c.uid!==t);this.connection=`# How are ${a(n)} and ${a(t)} connected?
+${s}
+`;let l=`${a(n)} and ${a(t)}`;this.notice.value=o.length===0?`No path connects ${l}.`:i.length===0?`${l} are neighbours: ${o.map(c=>c.name).join(", ")}.`:`${l} \
+are connected through ${Fi(i)}.`}clear(){[this.walks,this.roots]=[[],[]],this.offsets.clear(),this.connection="",[this.graph.value,this.crumbs.value]=[Mt,[]],this.
+select()}queryText(){if(this.connection)return this.connection;let n=(r,o,s)=>{let a="  ".repeat(o),i=[`${a}${Ae()}`];for(let{edge:l}of this.walks.filter(c=>c.uid===
+r)){let c=this.neighbours(r,l).find(d=>!s.includes(d)&&this.walks.some(u=>u.uid===d));i.push(`${a}${E(l)} {
+${n(c??"",o+1,[...s,r])}
 ${a}}`)}return i.join(`
-`)},n=this.roots.length>0?this.roots:this.selected.value;return`# Explored from ${n.map(r=>this.graph.value.nodes.get(r)?.label??r).join(", ")}
+`)},t=this.roots.length>0?this.roots:this.selected.value;return`# Explored from ${t.map(r=>this.graph.value.nodes.get(r)?.label??r).join(", ")}
 {
-${n.map((r,s)=>`  node${s||""}(func: uid(${r})) {
-${t(r,2,[])}
+${t.map((r,o)=>`  node${o||""}(func: uid(${r})) {
+${n(r,2,[])}
   }`).join(`
 `)}
 }
-`}neighbours(t,n){let r=n.startsWith("~"),s=n.replace(/^~/,"");return[...this.graph.value.edges.values()].flatMap(o=>{let[a,i]=r?[o.to,o.from]:[o.from,o.to];return o.
-name===s&&a===t?[i]:[]})}};function ni(e){let t=new Map;for(let n of e)t.set(me(n),[...t.get(me(n))??[],n.label]);return[...t].sort((n,r)=>n[1].length-r[1].length).
-map(([n,r])=>`${n}: ${r.sort().slice(0,5).join(", ")}${r.length>5?` and ${r.length-5} more`:""}`).join("; ")}import{signal as ri,useEffect as si,useRef as oi}from"../lib/preact.js";function Bt(){let e=oi(null);return si(()=>e.current?.focus(),[]),e}var Z=ri(void 0);import{h as ge,useEffect as Qt,useLayoutEffect as ii,useMemo as qs,useRef as Vt,useState as li}from"../lib/preact.js";var Ls="dragg.colours";var Je=new Map(JSON.parse(localStorage.getItem(Ls)??"[]"));function Rs(e){let t=Array.from({length:8},(n,r)=>e.filter(s=>s===r).length);return t.indexOf(Math.min(
-...t))}function Ms(e,t,n){let r=Je.size;for(let o of e)t.has(o)&&!Je.has(o)&&Je.set(o,Rs([...Je.values()]));Je.size>r&&localStorage.setItem(Ls,JSON.stringify([...Je].
-slice(-1e3)));let s=new Map(e.filter(o=>t.has(o)).map(o=>[o,Je.get(o)]));for(let o of e.filter(a=>!t.has(a))){let[a,i]=[[...s.values()],n.get(o)];s.set(o,i!==void 0&&
-!a.includes(i)?i:Rs([...a,...n.values()]))}return s}function js(e,t){let n=new Map,r=o=>{let{left:a,top:i}=e.getBoundingClientRect();return{x:o.clientX-a,y:o.clientY-i}};e.addEventListener("pointerdown",o=>{e.setPointerCapture(
-o.pointerId),n.set(o.pointerId,r(o)),t({kind:"move",...r(o)}),t(n.size===1?{kind:"down",...r(o)}:{kind:"release"})}),e.addEventListener("pointermove",o=>{let a=[
-...n.values()];n.has(o.pointerId)&&n.set(o.pointerId,r(o));let[i,l]=n.values();if(!i||!l){t({kind:"move",...r(o)});return}let c=Math.hypot(i.x-l.x,i.y-l.y),u=Math.
-hypot(a[0].x-a[1].x,a[0].y-a[1].y);t({kind:"wheel",x:(i.x+l.x)/2,y:(i.y+l.y)/2,factor:c/Math.max(u,1)})});let s=o=>{n.delete(o.pointerId)&&n.size===0&&t({kind:"\
-up",...r(o)})};e.addEventListener("pointerup",s),e.addEventListener("pointercancel",s),e.addEventListener("wheel",o=>{o.preventDefault(),t({kind:"wheel",...r(o),
-factor:Math.exp(-o.deltaY/(o.ctrlKey?100:400))})})}var ci={ArrowLeft:[-1,0],ArrowRight:[1,0],ArrowUp:[0,-1],ArrowDown:[0,1]};function lt({graph:e,selected:t,select:n,expand:r,hide:s,panel:o}){let a=Vt(null),i=Vt(
-void 0),l=Vt({select:n});l.current={select:n};let[c,u]=li(new Set),d=qs(()=>zt(e),[e]),p=Vt(new Map);p.current=qs(()=>{let f=new Set([...e.nodes.values()].map(w=>w.
-type));return Ms(d.map(([w])=>w),f,p.current)},[e]),ii(()=>{Z.value==="graph"&&(Z.value=void 0,a.current.querySelector(".twin").focus())},[Z.value]);let v=(f,w=[])=>i.
-current?.postMessage(f,w);Qt(()=>{let f=document.createElement("canvas");f.setAttribute("aria-hidden","true"),a.current.prepend(f);let w=new Worker("/ui/dist/wo\
-rker.js",{type:"module"});i.current=w;let S=f.transferControlToOffscreen();v({kind:"canvas",canvas:S,font:new URL("/ui/lib/inter.woff2",location.href).href},[S]),
-w.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?f.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
-"report",{detail:h}))},js(f,v);let Se=new ResizeObserver(()=>{let{clientWidth:h,clientHeight:H}=a.current;h===0||H===0||(v({kind:"panels",...Is(a.current,h)}),v(
-{kind:"size",width:h,height:H,ratio:devicePixelRatio}))});Se.observe(a.current);let fn=()=>v({kind:"report"});return a.current.addEventListener("askreport",fn),
-()=>{Se.disconnect(),w.terminate(),f.remove()}},[]),Qt(()=>{let f=Array.from({length:8},(w,S)=>de(`n${S+1}`));v({kind:"colours",colours:{panel:de("panel"),ink:de(
-"ink"),dim:de("dim"),edge:de("edge"),go:de("go"),groups:f}})},[et.value]),Qt(()=>{let f=[...e.nodes.values()].filter(S=>!c.has(me(S))),w=new Set(f.map(S=>S.uid));
-v({kind:"graph",nodes:f.map(S=>({id:S.uid,label:S.label,group:p.current.get(me(S))})),edges:[...e.edges.values()].filter(S=>w.has(S.from)&&w.has(S.to))})},[e,c]),
-Qt(()=>{v({kind:"select",ids:t}),v({kind:"panels",...Is(a.current,a.current.clientWidth)})},[t.join()]);let R=t.at(-1),g=f=>{if(f.target!==f.currentTarget||f.ctrlKey||
-f.metaKey||f.altKey)return;let w=ci[f.key],S=f.key.toLowerCase();if(w)v({kind:"walk",x:w[0],y:w[1]});else if((S==="enter"||S==="e")&&R)r(R);else if(S==="h"&&R)s?.(
-R);else if(S==="escape")n(void 0,!1);else if(S==="+"||S==="-")v({kind:"zoom",factor:S==="+"?1.3:1/1.3});else if(S==="f")v({kind:"fit"});else return;f.preventDefault()},
-P=f=>{let w=new Set(c);w.delete(f)||w.add(f),u(w)};return ge("div",{class:"graph",ref:a},ge("div",{class:"twin",role:"listbox",tabIndex:0,"aria-label":`Graph of\
- ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${s?"E expands, H hides":"E edits"}.`,"aria-activedescendant":R&&`node-${R}`,onKeyDown:g},
-[...e.nodes.values()].filter((f,w)=>w<100||f.uid===R).map(f=>ge("span",{role:"option",id:`node-${f.uid}`,key:f.uid,"aria-selected":f.uid===R},f.label,", ",me(f)))),
-ge("div",{class:"legend"},d.slice(0,10).map(([f,w])=>ge("button",{"aria-pressed":!c.has(f),onClick:()=>P(f)},ge("i",{class:"dot",style:{background:`var(--n${p.current.
-get(f)+1})`}}),f," ",ge("span",null,w.toLocaleString("en"))))),ge("div",{class:"zoom"},ge("button",{"aria-label":"Zoom out",onClick:()=>v({kind:"zoom",factor:1/
-1.3})},"\u2212"),ge("button",{onClick:()=>v({kind:"fit"})},"Fit"),ge("button",{"aria-label":"Zoom in",onClick:()=>v({kind:"zoom",factor:1.3})},"+")),o)}function Is(e,t){
-let{left:n,top:r}=e.getBoundingClientRect(),s=[...e.querySelectorAll(".legend, .zoom, .node")].map(o=>{let a=o.getBoundingClientRect();return{left:a.left-n-8,right:a.
-right-n+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:s,reserved:t<600?s:[...s,{left:t-286,right:t,top:0,bottom:290}]}}import{h as I}from"../lib/preact.js";function Ht({exploration:e}){let t=e.selected.value.at(-1),n=t?e.graph.value.nodes.get(t):void 0;if(!n)return null;let r=e.details.value?.node.uid===t?e.details.
-value:void 0,s=e.selected.value.length>1?e.graph.value.nodes.get(e.selected.value[0]):void 0,o=a=>{a.catch(i=>e.notice.value=i.message)};return I("aside",{class:"\
-node","aria-label":"Selected node"},I("header",null,I("h2",{class:"cut",title:n.label},n.label),I("button",{"aria-label":"Close",onClick:()=>o(e.select())},"\xD7")),
-I("p",{class:"dim"},r?.types.join(", ")||me(n)," ",I("code",null,n.uid)),I("dl",null,r?.values.filter(([,a])=>_(a)!==n.label).map(([a,i])=>I("div",null,I("dt",null,
-a),I("dd",{title:_(i)},Array.isArray(i)?i.map(_).join(", "):_(i))))),I("ul",null,r?.edges.map(([a,i])=>{let l=e.shown(n.uid,a);return I("li",null,I("button",{class:"\
-mono",disabled:l>=i,onClick:()=>o(e.expand(n.uid,a))},a),I("span",null,l>0&&l<i?`${l} of ${i}`:i.toLocaleString("en")))})),s&&I("button",{class:"framed",onClick:()=>o(
-e.connect())},"How is it connected to ",s.label,"?"),I("footer",null,I("button",{onClick:()=>o(e.expand(n.uid))},"Expand ",I("kbd",null,"E")),I("button",{onClick:()=>e.
-hide(n.uid)},"Hide ",I("kbd",null,"H")),I("button",{onClick:()=>q("data",{node:n.uid})},"Edit")))}import{computed as Ds,signal as _n}from"../lib/preact.js";var Kt="dragg.queries",As=JSON.parse(localStorage.getItem(Kt)??"[]"),z=_n(As.length>0?As:[{id:1,text:"",values:{}}]),Ee=_n(Number(sessionStorage.getItem(Kt))||z.
-value[0].id),Q=Ds(()=>z.value.find(e=>e.id===Ee.value)??z.value[0]),be=_n({}),te=Ds(()=>be.value[Q.value.id]??{text:""});z.subscribe(e=>localStorage.setItem(Kt,
-JSON.stringify(e)));Ee.subscribe(e=>sessionStorage.setItem(Kt,String(e)));function Ut(e){let{id:t}=Q.value;z.value=z.value.map(n=>n.id===t?{...n,...e}:n)}function ne(e,t={}){
-let n=z.value.find(s=>s.text===e)??(e?z.value.find(s=>s.text.trim()===""):void 0);if(n){Ee.value=n.id,Ut({text:e,values:t});return}let r=1+Math.max(...z.value.map(
-s=>s.id));z.value=[...z.value,{id:r,text:e,values:t}],Ee.value=r}function Fs(e){be.value[e]?.abort?.abort();let t=z.value.filter(r=>r.id!==e),n=z.value.findIndex(
-r=>r.id===e);z.value=t.length>0?t:[{id:e+1,text:"",values:{}}],Ee.value===e&&(Ee.value=(z.value[n]??z.value.at(-1)).id)}var Gn=e=>xe(e.text);async function $e(e=!1){
-let{id:t,text:n}=Q.value;if(n.trim()==="")return;let r=di(Q.value),s=new AbortController,o=be.value[t];o?.abort?.abort();let a=i=>{be.value[t]?.abort===s&&(be.value=
-{...be.value,[t]:{...be.value[t],abort:void 0,started:void 0,...i}})};o?.pending&&kn(o.pending,!1).catch(()=>{}),be.value={...be.value,[t]:{text:n,result:o?.result,
-plan:o?.plan,started:Date.now(),abort:s}};try{if(gt(n))a({pending:await Or(n,s.signal)});else if(e)a({plan:(await U(n,{values:r,explain:e,signal:s.signal})).plan});else{
-let i=await U(n,{values:r,signal:s.signal});a({result:i,plan:i.plan}),Nn({text:n,values:r,milliseconds:i.milliseconds})}}catch(i){if(s.signal.aborted){a({});return}
-a({error:i}),Nn({text:n,values:r,error:i.message})}}async function zn(e){let{id:t}=Q.value,{pending:n,...r}=te.value;if(!n)return;let s=o=>be.value={...be.value,
-[t]:{...r,...o}};try{await kn(n,e);let o=Object.values(n.uids);s({message:e?o.length>0?`Saved. New nodes: ${o.slice(0,5).join(", ")}${o.length>5?" \u2026":""}`:
-"Saved.":"Nothing was changed."}),e&&await ce()}catch(o){s({error:o})}}var _s=()=>te.value.abort?.abort();function di(e){return Object.fromEntries(Et(e.text).flatMap(
-({name:t})=>e.values[t]?[[t,e.values[t]]]:[]))}function Gs(e){let t=Object.keys(e.values).length>0?`&values=${encodeURIComponent(JSON.stringify(e.values))}`:"";
-return`${location.origin}/#query?text=${encodeURIComponent(e.text)}${t}`}var B=new it,ct=e=>{B.notice.value=e.message};function Ws(e){Z.value="graph",B.show(e).catch(ct)}function Js(){let e=B.graph.value,t=fe.value.parameters.get("no\
-de")??"";Wn(()=>{t.split(",").filter(o=>/^0x[0-9a-f]+$/.test(o)&&!B.graph.value.nodes.has(o)).reduce((o,a)=>o.then(()=>B.show(a)),Promise.resolve()).catch(ct)},
-[t]);let n=B.crumbs.value;Wn(()=>Jt("explore",n.length>0?{node:n.map(s=>s.uid).join(",")}:{}),[n]);let r=()=>{ne(B.queryText()),q("query")};return L("main",{class:"\
-explore"},L("section",{class:"panel","aria-label":"Explore"},L("div",{class:"head"},L("h1",{class:"hidden"},"Explore"),L(at,{label:"Find a node",choose:s=>Ws(s.
-uid)}),L("ol",{class:"crumbs","aria-label":"Path"},n.map(s=>L("li",null,L("button",{class:"cut",onClick:()=>{B.select(s.uid).catch(ct)}},s.label)))),L("span",{class:"\
-fill"}),e.nodes.size>0&&L("button",{onClick:()=>B.clear()},"Clear"),e.nodes.size>0&&L("button",{class:"framed",onClick:r},"Show as query")),B.notice.value&&L("p",
-{class:"notice",role:"status"},B.notice.value),e.nodes.size===0?L(ui,null):L(lt,{graph:e,selected:B.selected.value,expand:s=>{B.expand(s).catch(ct)},select:(s,o)=>{
-(o?B.expand(s):B.select(s)).catch(ct)},hide:s=>B.hide(s),panel:L(Ht,{exploration:B})})))}function ui(){let[e,t]=zs([]),[n,r]=zs(),s=a=>{ws(a).then(i=>r({type:a,
-nodes:i}),ct)};Wn(()=>{hs().then(a=>{t(a),a[0]&&s(a[0][0])},()=>{})},[T.value]);let o=e.reduce((a,[,i])=>a+i,0);return L("div",{class:"empty"},L("h2",null,"Begi\
-n with a node"),L("p",{class:"dim"},o>0?"Search for a name, or choose one of these. A click on a node shows its neighbours.":"The database has no nodes with a t\
-ype. Search for a name or a uid."),T.value.predicates.length===0&&L("a",{class:"button",href:"#tour"},"Take the tour, with an example"),L("div",{class:"row wrap"},
-e.map(([a,i])=>L("button",{class:"framed","aria-pressed":n?.type===a,onClick:()=>s(a)},a," ",L("span",{class:"dim"},i.toLocaleString("en"))))),n&&L("ul",{class:"\
-choices","aria-label":n.type},n.nodes.map(a=>L("li",null,L("button",{onClick:()=>Ws(a.uid)},a.label)))))}import{h as y,signal as St,useEffect as ro,useMemo as eo,useState as Yn}from"../lib/preact.js";var pi=/"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu,Yt=e=>e.replace(/[[\]!]/g,"");function Bs(e,{types:t,roots:n}){let r=[],
-s=n.query,o,a="";for(let[i]of e.matchAll(pi)){let l=r.at(-1),c=l?.last&&t.get(Yt(l.last.type));i.startsWith("#")||(i==="{"?(l?.inputs?r.push({inputs:c?.fields??
-[]}):r.push({type:o?t.get(o):l?c:t.get(s??"")}),o=void 0):i==="("?r.push({inputs:l?.last&&"args"in l.last?l.last.args:[]}):i==="}"||i===")"?r.pop():a==="on"?o=i:
-!l&&i in n?s=n[i]:l&&(l.last=(l.type?.fields??l.inputs)?.find(u=>u.name===i)??l.last),a=i)}return{frames:r,previous:a}}function Qs(e,t,n){let r=e.slice(0,t),s=/[$@]?[\p{L}\p{N}_]*$/u.
-exec(r)[0],o=t-s.length,{frames:a,previous:i}=Bs(r.slice(0,o),n);if(/#[^\n]*$/.test(r)||/^"[^"]*$/.test(i))return;let l=s.toLowerCase(),c=mi(a.at(-1),i,s,e,n).filter(
-u=>u.label.toLowerCase().includes(l));return c.sort((u,d)=>Number(d.label.toLowerCase().startsWith(l))-Number(u.label.toLowerCase().startsWith(l))),{from:o,suggestions:c.
-slice(0,50)}}function mi(e,t,n,r,s){let o=i=>({label:i});if(n.startsWith("$"))return[...new Set(r.match(/\$\w+/g))].filter(i=>i!==n).map(o);if(n.startsWith("@"))
-return["@include","@skip","@cascade"].map(o);if(t==="on")return[...s.types.values()].filter(i=>/OBJECT|INTERFACE/.test(i.kind)&&!i.kind.startsWith("INPUT")).map(
-i=>o(i.name));if(!e)return[...Object.keys(s.roots).filter(i=>s.roots[i]),"fragment"].map(o);if(e.inputs&&t===":"){let i=Yt(e.last?.type??"");return(i==="Boolean"?
-["true","false"]:s.types.get(i)?.values??[]).map(o)}let a=i=>({label:i.name,detail:i.type,info:i.description});return e.inputs?e.inputs.map(i=>({...a(i),apply:`${i.
-name}: `})):[...(e.type?.fields??[]).map(a),{label:"__typename",detail:"String!"}]}function Vs(e,t,n){let r=t-/[\p{L}\p{N}_]*$/u.exec(e.slice(0,t))[0].length,s=/^[\p{L}\p{N}_]*/u.
-exec(e.slice(r))[0],o=Bs(e.slice(0,r),n).frames.at(-1),a=(o?.type?.fields??o?.inputs)?.find(i=>i.name===s);if(a)return{from:r,to:r+s.length,text:[`${a.name}: ${a.
+`}neighbours(n,t){let r=t.startsWith("~"),o=t.replace(/^~/,"");return[...this.graph.value.edges.values()].flatMap(s=>{let[a,i]=r?[s.to,s.from]:[s.from,s.to];return s.
+name===o&&a===n?[i]:[]})}};function Fi(e){let n=new Map;for(let t of e)n.set($e(t),[...n.get($e(t))??[],t.label]);return[...n].sort((t,r)=>t[1].length-r[1].length).
+map(([t,r])=>`${t}: ${r.sort().slice(0,5).join(", ")}${r.length>5?` and ${r.length-5} more`:""}`).join("; ")}import{signal as qi}from"../lib/preact.js";var ie=qi(void 0);import{h as Se,useEffect as ln,useLayoutEffect as Gi,useMemo as oo,useRef as cn,useState as zi}from"../lib/preact.js";var no="dragg.colours";var et=new Map(JSON.parse(localStorage.getItem(no)??"[]"));function to(e){let n=Array.from({length:8},(t,r)=>e.filter(o=>o===r).length);return n.indexOf(Math.min(
+...n))}function ro(e,n,t){let r=et.size;for(let s of e)n.has(s)&&!et.has(s)&&et.set(s,to([...et.values()]));et.size>r&&localStorage.setItem(no,JSON.stringify([...et].
+slice(-1e3)));let o=new Map(e.filter(s=>n.has(s)).map(s=>[s,et.get(s)]));for(let s of e.filter(a=>!n.has(a))){let[a,i]=[[...o.values()],t.get(s)];o.set(s,i!==void 0&&
+!a.includes(i)?i:to([...a,...t.values()]))}return o}function so(e,n){let t=new Map,r=s=>{let{left:a,top:i}=e.getBoundingClientRect();return{x:s.clientX-a,y:s.clientY-i}};e.addEventListener("pointerdown",s=>{e.setPointerCapture(
+s.pointerId),t.set(s.pointerId,r(s)),n({kind:"move",...r(s)}),n(t.size===1?{kind:"down",...r(s)}:{kind:"release"})}),e.addEventListener("pointermove",s=>{let a=[
+...t.values()];t.has(s.pointerId)&&t.set(s.pointerId,r(s));let[i,l]=t.values();if(!i||!l){n({kind:"move",...r(s)});return}let c=Math.hypot(i.x-l.x,i.y-l.y),d=Math.
+hypot(a[0].x-a[1].x,a[0].y-a[1].y);n({kind:"wheel",x:(i.x+l.x)/2,y:(i.y+l.y)/2,factor:c/Math.max(d,1)})});let o=s=>{t.delete(s.pointerId)&&t.size===0&&n({kind:"\
+up",...r(s)})};e.addEventListener("pointerup",o),e.addEventListener("pointercancel",o),e.addEventListener("wheel",s=>{s.preventDefault(),n({kind:"wheel",...r(s),
+factor:Math.exp(-s.deltaY/(s.ctrlKey?100:400))})})}var Wi={ArrowLeft:[-1,0],ArrowRight:[1,0],ArrowUp:[0,-1],ArrowDown:[0,1]};function yt({graph:e,selected:n,select:t,expand:r,hide:o,panel:s}){let a=cn(null),i=cn(
+void 0),l=cn({select:t});l.current={select:t};let[c,d]=zi(new Set),u=oo(()=>on(e),[e]),p=cn(new Map);p.current=oo(()=>{let m=new Set([...e.nodes.values()].map(w=>w.
+type));return ro(u.map(([w])=>w),m,p.current)},[e]),Gi(()=>{ie.value==="graph"&&(ie.value=void 0,a.current.querySelector(".twin").focus())},[ie.value]);let v=(m,w=[])=>i.
+current?.postMessage(m,w);ln(()=>{let m=document.createElement("canvas");m.setAttribute("aria-hidden","true"),a.current.prepend(m);let w=new Worker("/ui/dist/wo\
+rker.js",{type:"module"});i.current=w;let T=m.transferControlToOffscreen();v({kind:"canvas",canvas:T,font:new URL("/ui/lib/inter.woff2",location.href).href},[T]),
+w.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?m.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
+"report",{detail:h}))},so(m,v);let Me=new ResizeObserver(()=>{let{clientWidth:h,clientHeight:X}=a.current;h===0||X===0||(v({kind:"panels",...ao(a.current,h)}),v(
+{kind:"size",width:h,height:X,ratio:devicePixelRatio}))});Me.observe(a.current);let En=()=>v({kind:"report"});return a.current.addEventListener("askreport",En),
+()=>{Me.disconnect(),w.terminate(),m.remove()}},[]),ln(()=>{let m=Array.from({length:8},(w,T)=>ke(`n${T+1}`));v({kind:"colours",colours:{panel:ke("panel"),ink:ke(
+"ink"),dim:ke("dim"),edge:ke("edge"),go:ke("go"),groups:m}})},[dt.value]),ln(()=>{let m=[...e.nodes.values()].filter(T=>!c.has($e(T))),w=new Set(m.map(T=>T.uid));
+v({kind:"graph",nodes:m.map(T=>({id:T.uid,label:T.label,group:p.current.get($e(T))})),edges:[...e.edges.values()].filter(T=>w.has(T.from)&&w.has(T.to))})},[e,c]),
+ln(()=>{v({kind:"select",ids:n}),v({kind:"panels",...ao(a.current,a.current.clientWidth)})},[n.join()]);let R=n.at(-1),f=m=>{if(m.target!==m.currentTarget||m.ctrlKey||
+m.metaKey||m.altKey)return;let w=Wi[m.key],T=m.key.toLowerCase();if(w)v({kind:"walk",x:w[0],y:w[1]});else if((T==="enter"||T==="e")&&R)r(R);else if(T==="h"&&R)o?.(
+R);else if(T==="escape")t(void 0,!1);else if(T==="+"||T==="-")v({kind:"zoom",factor:T==="+"?1.3:1/1.3});else if(T==="f")v({kind:"fit"});else return;m.preventDefault()},
+C=m=>{let w=new Set(c);w.delete(m)||w.add(m),d(w)};return Se("div",{class:"graph",ref:a},Se("div",{class:"twin",role:"listbox",tabIndex:0,"aria-label":`Graph of\
+ ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${o?"E expands, H hides":"E edits"}.`,"aria-activedescendant":R&&`node-${R}`,onKeyDown:f},
+[...e.nodes.values()].filter((m,w)=>w<100||m.uid===R).map(m=>Se("span",{role:"option",id:`node-${m.uid}`,key:m.uid,"aria-selected":m.uid===R},m.label,", ",$e(m)))),
+Se("div",{class:"legend"},u.slice(0,10).map(([m,w])=>Se("button",{"aria-pressed":!c.has(m),onClick:()=>C(m)},Se("i",{class:"dot",style:{background:`var(--n${p.current.
+get(m)+1})`}}),m," ",Se("span",null,w.toLocaleString("en"))))),Se("div",{class:"zoom"},Se("button",{"aria-label":"Zoom out",onClick:()=>v({kind:"zoom",factor:1/
+1.3})},"\u2212"),Se("button",{onClick:()=>v({kind:"fit"})},"Fit"),Se("button",{"aria-label":"Zoom in",onClick:()=>v({kind:"zoom",factor:1.3})},"+")),s)}function ao(e,n){
+let{left:t,top:r}=e.getBoundingClientRect(),o=[...e.querySelectorAll(".legend, .zoom, .node")].map(s=>{let a=s.getBoundingClientRect();return{left:a.left-t-8,right:a.
+right-t+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:o,reserved:n<600?o:[...o,{left:n-286,right:n,top:0,bottom:290}]}}import{h as I}from"../lib/preact.js";function dn({exploration:e}){let n=e.selected.value.at(-1),t=n?e.graph.value.nodes.get(n):void 0;if(!t)return null;let r=e.details.value?.node.uid===n?e.details.
+value:void 0,o=e.selected.value.length>1?e.graph.value.nodes.get(e.selected.value[0]):void 0,s=a=>{a.catch(i=>e.notice.value=i.message)};return I("aside",{class:"\
+node","aria-label":"Selected node"},I("header",null,I("h2",{class:"cut",title:t.label},t.label),I("button",{"aria-label":"Close",onClick:()=>s(e.select())},"\xD7")),
+I("p",{class:"dim"},r?.types.join(", ")||$e(t)," ",I("code",null,t.uid)),I("dl",null,r?.values.filter(([,a])=>W(a)!==t.label).map(([a,i])=>I("div",null,I("dt",null,
+a),I("dd",{title:W(i)},Array.isArray(i)?i.map(W).join(", "):W(i))))),I("ul",null,r?.edges.map(([a,i])=>{let l=e.shown(t.uid,a);return I("li",null,I("button",{class:"\
+mono",disabled:l>=i,onClick:()=>s(e.expand(t.uid,a))},a),I("span",null,l>0&&l<i?`${l} of ${i}`:i.toLocaleString("en")))})),o&&I("button",{class:"framed",onClick:()=>s(
+e.connect())},"How is it connected to ",o.label,"?"),I("footer",null,I("button",{onClick:()=>s(e.expand(t.uid))},"Expand ",I("kbd",null,"E")),I("button",{onClick:()=>e.
+hide(t.uid)},"Hide ",I("kbd",null,"H")),I("button",{onClick:()=>F("data",{node:t.uid})},"Edit")))}import{computed as lo,signal as or}from"../lib/preact.js";var un="dragg.queries",io=JSON.parse(localStorage.getItem(un)??"[]"),U=or(io.length>0?io:[{id:1,text:"",values:{}}]),Ie=or(Number(sessionStorage.getItem(un))||U.
+value[0].id),Y=lo(()=>U.value.find(e=>e.id===Ie.value)??U.value[0]),Te=or({}),ue=lo(()=>Te.value[Y.value.id]??{text:""});U.subscribe(e=>localStorage.setItem(un,
+JSON.stringify(e)));Ie.subscribe(e=>sessionStorage.setItem(un,String(e)));function pn(e){let{id:n}=Y.value;U.value=U.value.map(t=>t.id===n?{...t,...e}:t)}function pe(e,n={}){
+let t=U.value.find(o=>o.text===e)??(e?U.value.find(o=>o.text.trim()===""):void 0);if(t){Ie.value=t.id,pn({text:e,values:n});return}let r=1+Math.max(...U.value.map(
+o=>o.id));U.value=[...U.value,{id:r,text:e,values:n}],Ie.value=r}function co(e){Te.value[e]?.abort?.abort();let n=U.value.filter(r=>r.id!==e),t=U.value.findIndex(
+r=>r.id===e);U.value=n.length>0?n:[{id:e+1,text:"",values:{}}],Ie.value===e&&(Ie.value=(U.value[t]??U.value.at(-1)).id)}var ar=e=>Oe(e.text);async function Le(e=!1){
+let{id:n,text:t}=Y.value;if(t.trim()==="")return;let r=Bi(Y.value),o=new AbortController,s=Te.value[n];s?.abort?.abort();let a=i=>{Te.value[n]?.abort===o&&(Te.value=
+{...Te.value,[n]:{...Te.value[n],abort:void 0,started:void 0,...i}})};s?.pending&&Fn(s.pending,!1).catch(()=>{}),Te.value={...Te.value,[n]:{text:t,result:s?.result,
+plan:s?.plan,started:Date.now(),abort:o}};try{if(Pt(t))a({pending:await Yr(t,o.signal)});else if(e)a({plan:(await H(t,{values:r,explain:e,signal:o.signal})).plan});else{
+let i=await H(t,{values:r,signal:o.signal});a({result:i,plan:i.plan}),zn({text:t,values:r,milliseconds:i.milliseconds})}}catch(i){if(o.signal.aborted){a({});return}
+a({error:i}),zn({text:t,values:r,error:i.message})}}async function ir(e){let{id:n}=Y.value,{pending:t,...r}=ue.value;if(!t)return;let o=s=>Te.value={...Te.value,
+[n]:{...r,...s}};try{await Fn(t,e);let s=Object.values(t.uids);o({message:e?s.length>0?`Saved. New nodes: ${s.slice(0,5).join(", ")}${s.length>5?" \u2026":""}`:
+"Saved.":"Nothing was changed."}),e&&await we()}catch(s){o({error:s})}}var uo=()=>ue.value.abort?.abort();function Bi(e){return Object.fromEntries(Ut(e.text).flatMap(
+({name:n})=>e.values[n]?[[n,e.values[n]]]:[]))}function po(e){let n=Object.keys(e.values).length>0?`&values=${encodeURIComponent(JSON.stringify(e.values))}`:"";
+return`${location.origin}/#query?text=${encodeURIComponent(e.text)}${n}`}var V=new vt,ht=e=>{V.notice.value=e.message};function fo(e){ie.value="graph",V.show(e).catch(ht)}function go(){let e=V.graph.value,n=se.value.parameters.get("n\
+ode")??"";lr(()=>{n.split(",").filter(s=>/^0x[0-9a-f]+$/.test(s)&&!V.graph.value.nodes.has(s)).reduce((s,a)=>s.then(()=>V.show(a)),Promise.resolve()).catch(ht)},
+[n]);let t=V.crumbs.value;lr(()=>Kt("explore",t.length>0?{node:t.map(o=>o.uid).join(",")}:{}),[t]);let r=()=>{pe(V.queryText()),F("query")};return M("main",{class:"\
+explore"},M("section",{class:"panel","aria-label":"Explore"},M("div",{class:"head"},M("h1",{class:"hidden"},"Explore"),M(bt,{label:"Find a node",choose:o=>fo(o.
+uid)}),M("ol",{class:"crumbs","aria-label":"Path"},t.map(o=>M("li",null,M("button",{class:"cut",onClick:()=>{V.select(o.uid).catch(ht)}},o.label)))),M("span",{class:"\
+fill"}),e.nodes.size>0&&M("button",{onClick:()=>V.clear()},"Clear"),e.nodes.size>0&&M("button",{class:"framed",onClick:r},"Show as query")),V.notice.value&&M("p",
+{class:"notice",role:"status"},V.notice.value),e.nodes.size===0?M(Ui,null):M(yt,{graph:e,selected:V.selected.value,expand:o=>{V.expand(o).catch(ht)},select:(o,s)=>{
+(s?V.expand(o):V.select(o)).catch(ht)},hide:o=>V.hide(o),panel:M(dn,{exploration:V})})))}function Ui(){let[e,n]=mo([]),[t,r]=mo(),o=a=>{Qs(a).then(i=>r({type:a,
+nodes:i}),ht)};lr(()=>{Us().then(a=>{n(a),a[0]&&o(a[0][0])},()=>{})},[N.value]);let s=e.reduce((a,[,i])=>a+i,0);return M("div",{class:"empty"},M("h2",null,"Begi\
+n with a node"),M("p",{class:"dim"},s>0?"Search for a name, or choose one of these. A click on a node shows its neighbours.":"The database has no nodes with a t\
+ype. Search for a name or a uid."),N.value.predicates.length===0&&M("a",{class:"button",href:"#tour"},"Take the tour, with an example"),M("div",{class:"row wrap"},
+e.map(([a,i])=>M("button",{class:"framed","aria-pressed":t?.type===a,onClick:()=>o(a)},a," ",M("span",{class:"dim"},i.toLocaleString("en"))))),t&&M("ul",{class:"\
+choices","aria-label":t.type},t.nodes.map(a=>M("li",null,M("button",{onClick:()=>fo(a.uid)},a.label)))))}import{h as me}from"../lib/preact.js";var bo=e=>e.error?me("span",{class:"bad"},e.error):"no error";async function vo(e,n,t){if(n?.some(r=>r.name===t.name)&&!confirm(`Replace ${t.name}?`))throw new Error(
+"Nothing was changed.");await te("PUT",e,t)}function yo(){let e=ee(async()=>(await $("/v1/backups")).backups),n=e.value?.map(t=>[t.name,me("code",null,t.to),t.every,
+t.keep??"forever",t.encryption_key??"none",t.error==="the first backup is not complete"?"":re(t.time),bo(t),q.value?"":me(He,{name:t.name,effect:"Its backups ar\
+e not deleted.",remove:()=>e.act(()=>te("DELETE",`backups/${encodeURIComponent(t.name)}`))})]);return me(oe,{title:"Backups",live:e},me(xe,{title:"Backup schedu\
+les",columns:["Name","Destination","Every","Kept","Key","Backed up until","State","Action"],rows:n,empty:"The cluster makes no scheduled backups."},q.value?me("\
+p",{class:"notice dim"},q.value):me(Re,{action:"Add schedule",act:e.act,fields:[["Name","hourly"],["Destination","/backups or s3://\u2026"],["Every","1h"],["Kee\
+p?","720h"],["Key file?",""]],change:(t,r,o,s,a)=>vo("backups",e.value,{name:t,to:r,every:o,keep:s,encryption_key:a})})))}function ho(){let e=ee(async()=>(await $(
+"/v1/feeds")).feeds),n=r=>r.match(/[^\s,]+/g)??[],t=e.value?.map(r=>[r.name+(r.namespace?` (namespace ${r.namespace})`:""),me("code",null,r.to),r.format??"trans\
+actions",[...r.predicates??[],...r.types??[]].join(", ")||"everything",re(r.time),bo(r),q.value?"":me(He,{name:r.name,effect:"Its position is lost.",remove:()=>e.
+act(()=>te("DELETE",`feeds/${encodeURIComponent(r.name)}?namespace=${r.namespace}`))})]);return me(oe,{title:"Feeds",live:e},me(xe,{title:"Feeds",columns:["Name",
+"Destination","Format","Content","Sent until","State","Action"],rows:t,empty:"No feed sends the changes to another system."},q.value?me("p",{class:"notice dim"},
+q.value):me(Re,{action:"Add feed",act:e.act,fields:[["Name","search"],["Destination","kafka://broker:9092/topic"],["Format",["transactions","debezium","dgraph"]],
+["Predicates?","name, age"],["Types?","Film"]],change:(r,o,s,a,i)=>vo("feeds",e.value,{name:r,to:o,format:s,predicates:n(a),types:n(i)})})))}import{h as y,signal as Ft,useEffect as Lo,useMemo as Oo,useState as br}from"../lib/preact.js";var Qi=/"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu,mn=e=>e.replace(/[[\]!]/g,"");function wo(e,{types:n,roots:t}){let r=[],
+o=t.query,s,a="";for(let[i]of e.matchAll(Qi)){let l=r.at(-1),c=l?.last&&n.get(mn(l.last.type));i.startsWith("#")||(i==="{"?(l?.inputs?r.push({inputs:c?.fields??
+[]}):r.push({type:s?n.get(s):l?c:n.get(o??"")}),s=void 0):i==="("?r.push({inputs:l?.last&&"args"in l.last?l.last.args:[]}):i==="}"||i===")"?r.pop():a==="on"?s=i:
+!l&&i in t?o=t[i]:l&&(l.last=(l.type?.fields??l.inputs)?.find(d=>d.name===i)??l.last),a=i)}return{frames:r,previous:a}}function xo(e,n,t){let r=e.slice(0,n),o=/[$@]?[\p{L}\p{N}_]*$/u.
+exec(r)[0],s=n-o.length,{frames:a,previous:i}=wo(r.slice(0,s),t);if(/#[^\n]*$/.test(r)||/^"[^"]*$/.test(i))return;let l=o.toLowerCase(),c=Ji(a.at(-1),i,o,e,t).filter(
+d=>d.label.toLowerCase().includes(l));return c.sort((d,u)=>Number(u.label.toLowerCase().startsWith(l))-Number(d.label.toLowerCase().startsWith(l))),{from:s,suggestions:c.
+slice(0,50)}}function Ji(e,n,t,r,o){let s=i=>({label:i});if(t.startsWith("$"))return[...new Set(r.match(/\$\w+/g))].filter(i=>i!==t).map(s);if(t.startsWith("@"))
+return["@include","@skip","@cascade"].map(s);if(n==="on")return[...o.types.values()].filter(i=>/OBJECT|INTERFACE/.test(i.kind)&&!i.kind.startsWith("INPUT")).map(
+i=>s(i.name));if(!e)return[...Object.keys(o.roots).filter(i=>o.roots[i]),"fragment"].map(s);if(e.inputs&&n===":"){let i=mn(e.last?.type??"");return(i==="Boolean"?
+["true","false"]:o.types.get(i)?.values??[]).map(s)}let a=i=>({label:i.name,detail:i.type,info:i.description});return e.inputs?e.inputs.map(i=>({...a(i),apply:`${i.
+name}: `})):[...(e.type?.fields??[]).map(a),{label:"__typename",detail:"String!"}]}function ko(e,n,t){let r=n-/[\p{L}\p{N}_]*$/u.exec(e.slice(0,n))[0].length,o=/^[\p{L}\p{N}_]*/u.
+exec(e.slice(r))[0],s=wo(e.slice(0,r),t).frames.at(-1),a=(s?.type?.fields??s?.inputs)?.find(i=>i.name===o);if(a)return{from:r,to:r+o.length,text:[`${a.name}: ${a.
 type}`,a.description].filter(Boolean).join(`
-`)}}import{effect as fi,h as Hs,useEffect as Jn,useLayoutEffect as Ks,useRef as Bn}from"../lib/preact.js";function Zt(e){let t=Bn(null),n=Bn(void 0),r=Bn(e);r.current=e;let{text:s,marks:o,counts:a}=e;return Jn(()=>{let i=!0,l=()=>{};return import("./editor.js").
-then(({createEditor:c})=>{if(!i||!t.current)return;let u=t.current.querySelector("textarea"),d=document.activeElement===u;n.current=c(t.current,{...r.current,text:s.
-value,onChange:p=>r.current.onChange(p),onRun:()=>r.current.onRun(),suggest:(p,v)=>r.current.suggest(p,v),explain:(p,v)=>r.current.explain(p,v)}),n.current.setMarks(
-r.current.marks),d&&n.current.select(u.selectionStart,u.selectionEnd),l=fi(()=>n.current.setText(s.value)),r.current.onReady?.(n.current)}),()=>{i=!1,l()}},[]),
-Ks(()=>{let i=l=>{l.key!=="Enter"||!(l.ctrlKey||l.metaKey)||l.defaultPrevented||document.querySelector("dialog[open]")||(l.preventDefault(),r.current.onRun())};
-return addEventListener("keydown",i),()=>removeEventListener("keydown",i)},[]),Ks(()=>{Z.value==="editor"&&(Z.value=void 0,(n.current??t.current.querySelector("\
-textarea")).focus())},[Z.value]),Jn(()=>n.current?.setMarks(o),[o]),Jn(()=>n.current?.setCounts(a),[a]),Hs("div",{class:"editor",ref:t},Hs("textarea",{"aria-lab\
-el":e.label,value:s.value,onInput:i=>e.onChange(i.currentTarget.value)}))}import{h as he,useMemo as Ys,useState as gi}from"../lib/preact.js";function Xt(e){return Array.isArray(e)?e.map(Xt):typeof e!="object"||e===null?e:Object.fromEntries(Object.entries(e).flatMap(([t,n])=>t==="uid"?[]:[[t,Xt(n)]]))}
-function Us(e,t){let n=[],r=(s,o,a,i,l)=>{let c={path:a,depth:i,key:o,foldable:!1,folded:!1};if(typeof s!="object"||s===null){n.push({...c,text:JSON.stringify(s)+
-l,kind:typeof s=="string"?"string":"number"});return}let u=Array.isArray(s),d=u?s.map(g=>["",g]):Object.entries(s),[p,v]=u?"[]":"{}",R=t.has(a);if(d.length===0||
-R){n.push({...c,text:`${p}${R?` ${d.length} `:""}${v}${l}`,kind:"mark",foldable:R,folded:R});return}n.push({...c,text:p,kind:"mark",foldable:!0}),d.forEach(([g,
-P],f)=>r(P,g,`${a}/${u?f:g}`,i+1,f<d.length-1?",":"")),n.push({...c,path:`${a}/`,key:"",text:v+l,kind:"mark"})};return r(e,"","",0,""),n}function en({data:e,withUids:t}){let[n,r]=gi(new Set),s=Ys(()=>t?e:Xt(e),[e,t]),o=Ys(()=>Us(s,n),[s,n]),a=i=>{let l=new Set(n);l.delete(i)||l.add(i),r(l)};return he(
-"div",{class:"view"},he("div",{class:"tools"},he("span",{class:"dim"},o.length.toLocaleString("en")," lines"),he("span",{class:"fill"}),he("button",{onClick:()=>navigator.
-clipboard.writeText(JSON.stringify(s,null,2))},"Copy")),he(rt,{label:"JSON",role:"group",count:o.length,height:20,render:i=>{let l=o[i];return he("div",{class:"\
-json",key:i,style:{paddingLeft:`${24+l.depth*16}px`}},l.foldable&&he("button",{"aria-expanded":!l.folded,"aria-label":`${l.folded?"Unfold":"Fold"} ${l.key||"val\
-ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&he("span",{class:"key"},'"',l.key,'": '),he("span",{class:l.kind},l.text))}}))}import{signal as bi}from"../lib/preact.js";var ve=bi(void 0),vi=`{ __schema {
+`)}}import{effect as Vi,h as $o,useEffect as cr,useLayoutEffect as So,useRef as dr}from"../lib/preact.js";function fn(e){let n=dr(null),t=dr(void 0),r=dr(e);r.current=e;let{text:o,marks:s,counts:a}=e;return cr(()=>{let i=!0,l=()=>{};return import("./editor.js").
+then(({createEditor:c})=>{if(!i||!n.current)return;let d=n.current.querySelector("textarea"),u=document.activeElement===d;t.current=c(n.current,{...r.current,text:o.
+value,onChange:p=>r.current.onChange(p),onRun:()=>r.current.onRun(),suggest:(p,v)=>r.current.suggest(p,v),explain:(p,v)=>r.current.explain(p,v)}),t.current.setMarks(
+r.current.marks),u&&t.current.select(d.selectionStart,d.selectionEnd),l=Vi(()=>t.current.setText(o.value)),r.current.onReady?.(t.current)}),()=>{i=!1,l()}},[]),
+So(()=>{let i=l=>{l.key!=="Enter"||!(l.ctrlKey||l.metaKey)||l.defaultPrevented||document.querySelector("dialog[open]")||(l.preventDefault(),r.current.onRun())};
+return addEventListener("keydown",i),()=>removeEventListener("keydown",i)},[]),So(()=>{ie.value==="editor"&&(ie.value=void 0,(t.current??n.current.querySelector(
+"textarea")).focus())},[ie.value]),cr(()=>t.current?.setMarks(s),[s]),cr(()=>t.current?.setCounts(a),[a]),$o("div",{class:"editor",ref:n},$o("textarea",{"aria-l\
+abel":e.label,value:o.value,onInput:i=>e.onChange(i.currentTarget.value)}))}import{h as Pe,useMemo as No,useState as Hi}from"../lib/preact.js";function gn(e){return Array.isArray(e)?e.map(gn):typeof e!="object"||e===null?e:Object.fromEntries(Object.entries(e).flatMap(([n,t])=>n==="uid"?[]:[[n,gn(t)]]))}
+function To(e,n){let t=[],r=(o,s,a,i,l)=>{let c={path:a,depth:i,key:s,foldable:!1,folded:!1};if(typeof o!="object"||o===null){t.push({...c,text:JSON.stringify(o)+
+l,kind:typeof o=="string"?"string":"number"});return}let d=Array.isArray(o),u=d?o.map(f=>["",f]):Object.entries(o),[p,v]=d?"[]":"{}",R=n.has(a);if(u.length===0||
+R){t.push({...c,text:`${p}${R?` ${u.length} `:""}${v}${l}`,kind:"mark",foldable:R,folded:R});return}t.push({...c,text:p,kind:"mark",foldable:!0}),u.forEach(([f,
+C],m)=>r(C,f,`${a}/${d?m:f}`,i+1,m<u.length-1?",":"")),t.push({...c,path:`${a}/`,key:"",text:v+l,kind:"mark"})};return r(e,"","",0,""),t}function bn({data:e,withUids:n}){let[t,r]=Hi(new Set),o=No(()=>n?e:gn(e),[e,n]),s=No(()=>To(o,t),[o,t]),a=i=>{let l=new Set(t);l.delete(i)||l.add(i),r(l)};return Pe(
+"div",{class:"view"},Pe("div",{class:"tools"},Pe("span",{class:"dim"},s.length.toLocaleString("en")," lines"),Pe("span",{class:"fill"}),Pe("button",{onClick:()=>navigator.
+clipboard.writeText(JSON.stringify(o,null,2))},"Copy")),Pe(mt,{label:"JSON",role:"group",count:s.length,height:20,render:i=>{let l=s[i];return Pe("div",{class:"\
+json",key:i,style:{paddingLeft:`${24+l.depth*16}px`}},l.foldable&&Pe("button",{"aria-expanded":!l.folded,"aria-label":`${l.folded?"Unfold":"Fold"} ${l.key||"val\
+ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&Pe("span",{class:"key"},'"',l.key,'": '),Pe("span",{class:l.kind},l.text))}}))}import{signal as Ki}from"../lib/preact.js";var Ne=Ki(void 0),Yi=`{ __schema {
   queryType { name } mutationType { name } subscriptionType { name }
   types {
     name kind description enumValues { name } possibleTypes { name }
@@ -476,199 +508,224 @@ ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&he("span",{class
     inputFields { name description type { ...T } }
   }
 } }
-fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`;async function Vn(){if(await Kn()===""){ve.value=null;return}
-let{data:e}=await Hn(vi),{__schema:t}=e;ve.value={types:new Map(t.types.map(n=>[n.name,yi(n)])),roots:{query:t.queryType.name,mutation:t.mutationType?.name,subscription:t.
-subscriptionType?.name}}}function yi(e){let t=n=>({name:n.name,description:n.description,type:Qn(n.type)});return{name:e.name,kind:e.kind,description:e.description,
-fields:[...e.fields??[],...e.inputFields??[]].map(n=>({...t(n),args:(n.args??[]).map(t)})),values:(e.enumValues??[]).map(n=>n.name),possible:(e.possibleTypes??[]).
-map(n=>n.name)}}function Qn(e){return e.kind==="NON_NULL"?`${Qn(e.ofType)}!`:e.kind==="LIST"?`[${Qn(e.ofType)}]`:e.name}async function Hn(e,t={}){let n=performance.
-now(),r=JSON.stringify({query:e,variables:t}),s=await N("/graphql",{body:r,type:"application/json",keepData:!0});return{data:s.data,errors:s.errors??[],milliseconds:performance.
-now()-n}}async function Kn(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:t}=await N("/admin",{body:e,type:"application/json"});return t.getGQLSchema?.
-schema??""}var Zs=async()=>(await N("/admin/schema/proposal")).data.schema;async function Xs(e){if(e.trim()==="")throw new J("The schema is empty.");await N("/a\
-dmin/schema",{body:e}),await Vn()}var so="dragg.graphql",oo=JSON.parse(localStorage.getItem(so)??"{}"),Be=St(oo.text??""),tn=St(oo.variables??""),hi=["Result","Types","Schema"],nn=St("Result"),Un=St(
-"Query"),Qe=St({}),to=()=>localStorage.setItem(so,JSON.stringify({text:Be.value,variables:tn.value}));async function no(){nn.value="Result";try{Qe.value={answer:await Hn(
-Be.value,JSON.parse(tn.value.trim()||"{}"))}}catch(e){Qe.value={error:e,text:Be.value}}}function wi(){let{error:e,text:t=""}=Qe.value;if(!(e instanceof J)||e.line===
-0||t!==Be.value)return[];let n=t.split(`
+fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`;async function pr(){if(await fr()===""){Ne.value=null;return}
+let{data:e}=await mr(Yi),{__schema:n}=e;Ne.value={types:new Map(n.types.map(t=>[t.name,Zi(t)])),roots:{query:n.queryType.name,mutation:n.mutationType?.name,subscription:n.
+subscriptionType?.name}}}function Zi(e){let n=t=>({name:t.name,description:t.description,type:ur(t.type)});return{name:e.name,kind:e.kind,description:e.description,
+fields:[...e.fields??[],...e.inputFields??[]].map(t=>({...n(t),args:(t.args??[]).map(n)})),values:(e.enumValues??[]).map(t=>t.name),possible:(e.possibleTypes??[]).
+map(t=>t.name)}}function ur(e){return e.kind==="NON_NULL"?`${ur(e.ofType)}!`:e.kind==="LIST"?`[${ur(e.ofType)}]`:e.name}async function mr(e,n={}){let t=performance.
+now(),r=JSON.stringify({query:e,variables:n}),o=await $("/graphql",{body:r,type:"application/json",keepData:!0});return{data:o.data,errors:o.errors??[],milliseconds:performance.
+now()-t}}async function fr(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:n}=await $("/admin",{body:e,type:"application/json"});return n.getGQLSchema?.
+schema??""}var Po=async()=>(await $("/admin/schema/proposal")).data.schema;async function Co(e){if(e.trim()==="")throw new J("The schema is empty.");await $("/a\
+dmin/schema",{body:e}),await pr()}var Mo="dragg.graphql",jo=JSON.parse(localStorage.getItem(Mo)??"{}"),tt=Ft(jo.text??""),vn=Ft(jo.variables??""),Xi=["Result","Types","Schema"],yn=Ft("Result"),gr=Ft(
+"Query"),nt=Ft({}),Eo=()=>localStorage.setItem(Mo,JSON.stringify({text:tt.value,variables:vn.value}));async function Ro(){yn.value="Result";try{nt.value={answer:await mr(
+tt.value,JSON.parse(vn.value.trim()||"{}"))}}catch(e){nt.value={error:e,text:tt.value}}}function el(){let{error:e,text:n=""}=nt.value;if(!(e instanceof J)||e.line===
+0||n!==tt.value)return[];let t=n.split(`
 `).slice(0,e.line-1).join(`
-`).length+Math.min(e.line-1,1)+e.column-1,r=/^[\p{L}\p{N}_]+/u.exec(t.slice(n))?.[0]??" ";return[{from:n,to:n+r.length,severity:"error",message:e.message}]}function ao(){
-let[e,t]=Yn("");ro(()=>{Vn().catch(a=>t(a.message))},[]);let n=ve.value===null?"Schema":nn.value,r=eo(()=>new Map,[]),s=eo(wi,[Qe.value,Be.value]),o=a=>(i,l)=>ve.
-value?a(i,l,ve.value):void 0;return y("main",{class:"query"},y("h1",{class:"hidden"},"GraphQL"),y("section",{class:"panel","aria-label":"Operation"},y(Zt,{text:Be,
-label:"GraphQL",marks:s,counts:r,onChange:a=>(Be.value=a,to()),onRun:()=>{no()},suggest:o(Qs),explain:o(Vs)}),y("div",{class:"parameters"},y("textarea",{class:"\
-mono","aria-label":"Variables",placeholder:'Variables, such as {"name": "Aurora"}',rows:3,value:tn.value,spellcheck:!1,onInput:a=>(tn.value=a.currentTarget.value,
-to())})),y("div",{class:"bar"},y("button",{class:"run",disabled:!ve.value,onClick:()=>{no()}},"Run ",y("kbd",null,"Ctrl \u21B5")))),y("section",{class:"panel","\
-aria-label":"Result"},y("div",{class:"head wrap"},y("div",{class:"views",role:"tablist","aria-label":"View"},hi.map(a=>y("button",{role:"tab","aria-selected":n===
-a,disabled:!ve.value&&a!=="Schema",onClick:()=>nn.value=a},a))),y("span",{class:"fill"}),n==="Result"&&Qe.value.answer&&y("p",{class:"summary",role:"status"},"i\
-n ",y("b",null,Qe.value.answer.milliseconds.toFixed(1)," ms"))),e&&y("p",{class:"notice error",role:"alert"},e),y("div",{class:"result"},n==="Result"&&y(xi,null),
-n==="Types"&&ve.value&&y(ki,{api:ve.value}),n==="Schema"&&y($i,null))))}function xi(){let{answer:e,error:t}=Qe.value,n=t?[t.message]:(e?.errors??[]).map(r=>r.message);
-return!e&&!t?y("div",{class:"empty"},y("h2",null,"Ask the GraphQL API"),y("p",{class:"dim"},"Write an operation. Ctrl Space suggests what can follow, and Types \
-describes everything.")):y("div",{class:"view"},n.map(r=>y("p",{class:"notice error",role:"alert"},r)),e&&y(en,{data:e.data,withUids:!0}))}function ki({api:e}){
-let t=e.types.get(Un.value)??e.types.get(e.roots.query),n=[...e.types.keys()].filter(s=>!s.startsWith("__")).sort(),r=s=>y("button",{class:"mono",onClick:()=>Un.
-value=Yt(s)},s);return y("div",{class:"view"},y("div",{class:"tools"},y("label",{class:"row"},"Type",y("select",{value:t.name,onChange:s=>Un.value=s.currentTarget.
-value},n.map(s=>y("option",null,s)))),y("span",{class:"dim"},t.description)),y("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Type ${t.name}`},y("t\
-able",{class:"list"},y("tbody",null,t.fields.map(s=>y("tr",null,y("td",null,y("code",null,s.name),s.args.map(o=>y("div",{class:"small"},o.name,": ",r(o.type)))),
-y("td",null,r(s.type)),y("td",{class:"dim"},s.description))),[...t.values,...t.fields.length===0?t.possible:[]].map(s=>y("tr",null,y("td",null,e.types.has(s)?r(
-s):y("code",null,s))))))))}function $i(){let[e,t]=Yn(""),[n,r]=Yn({message:""});ro(()=>{Kn().then(a=>t(i=>i||a),a=>r({message:a.message,failed:!0}))},[]);let s=()=>{
-Zs().then(a=>(t(a),r({message:"This is a proposal. Nothing changes until you apply it."})),a=>r({message:a.message,failed:!0}))},o=()=>{nn.value="Schema",Xs(e).
-then(()=>r({message:"The API has this schema now."}),a=>r({message:a.message,failed:!0}))};return y("div",{class:"view form"},y("p",{class:"dim"},ve.value===null&&
+`).length+Math.min(e.line-1,1)+e.column-1,r=/^[\p{L}\p{N}_]+/u.exec(n.slice(t))?.[0]??" ";return[{from:t,to:t+r.length,severity:"error",message:e.message}]}function _o(){
+let[e,n]=br("");Lo(()=>{pr().catch(a=>n(a.message))},[]);let t=Ne.value===null?"Schema":yn.value,r=Oo(()=>new Map,[]),o=Oo(el,[nt.value,tt.value]),s=a=>(i,l)=>Ne.
+value?a(i,l,Ne.value):void 0;return y("main",{class:"query"},y("h1",{class:"hidden"},"GraphQL"),y("section",{class:"panel","aria-label":"Operation"},y(fn,{text:tt,
+label:"GraphQL",marks:o,counts:r,onChange:a=>(tt.value=a,Eo()),onRun:()=>{Ro()},suggest:s(xo),explain:s(ko)}),y("div",{class:"parameters"},y("textarea",{class:"\
+mono","aria-label":"Variables",placeholder:'Variables, such as {"name": "Aurora"}',rows:3,value:vn.value,spellcheck:!1,onInput:a=>(vn.value=a.currentTarget.value,
+Eo())})),y("div",{class:"bar"},y("button",{class:"run",disabled:!Ne.value,onClick:()=>{Ro()}},"Run ",y("kbd",null,"Ctrl \u21B5")))),y("section",{class:"panel","\
+aria-label":"Result"},y("div",{class:"head wrap"},y("div",{class:"views",role:"tablist","aria-label":"View"},Xi.map(a=>y("button",{role:"tab","aria-selected":t===
+a,disabled:!Ne.value&&a!=="Schema",onClick:()=>yn.value=a},a))),y("span",{class:"fill"}),t==="Result"&&nt.value.answer&&y("p",{class:"summary",role:"status"},"i\
+n ",y("b",null,nt.value.answer.milliseconds.toFixed(1)," ms"))),e&&y("p",{class:"notice error",role:"alert"},e),y("div",{class:"result"},t==="Result"&&y(tl,null),
+t==="Types"&&Ne.value&&y(nl,{api:Ne.value}),t==="Schema"&&y(rl,null))))}function tl(){let{answer:e,error:n}=nt.value,t=n?[n.message]:(e?.errors??[]).map(r=>r.message);
+return!e&&!n?y("div",{class:"empty"},y("h2",null,"Ask the GraphQL API"),y("p",{class:"dim"},"Write an operation. Ctrl Space suggests what can follow, and Types \
+describes everything.")):y("div",{class:"view"},t.map(r=>y("p",{class:"notice error",role:"alert"},r)),e&&y(bn,{data:e.data,withUids:!0}))}function nl({api:e}){
+let n=e.types.get(gr.value)??e.types.get(e.roots.query),t=[...e.types.keys()].filter(o=>!o.startsWith("__")).sort(),r=o=>y("button",{class:"mono",onClick:()=>gr.
+value=mn(o)},o);return y("div",{class:"view"},y("div",{class:"tools"},y("label",{class:"row"},"Type",y("select",{value:n.name,onChange:o=>gr.value=o.currentTarget.
+value},t.map(o=>y("option",null,o)))),y("span",{class:"dim"},n.description)),y("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Type ${n.name}`},y("t\
+able",{class:"list"},y("tbody",null,n.fields.map(o=>y("tr",null,y("td",null,y("code",null,o.name),o.args.map(s=>y("div",{class:"small"},s.name,": ",r(s.type)))),
+y("td",null,r(o.type)),y("td",{class:"dim"},o.description))),[...n.values,...n.fields.length===0?n.possible:[]].map(o=>y("tr",null,y("td",null,e.types.has(o)?r(
+o):y("code",null,o))))))))}function rl(){let[e,n]=br(""),[t,r]=br({message:""});Lo(()=>{fr().then(a=>n(i=>i||a),a=>r({message:a.message,failed:!0}))},[]);let o=()=>{
+Po().then(a=>(n(a),r({message:"This is a proposal. Nothing changes until you apply it."})),a=>r({message:a.message,failed:!0}))},s=()=>{yn.value="Schema",Co(e).
+then(()=>r({message:"The API has this schema now."}),a=>r({message:a.message,failed:!0}))};return y("div",{class:"view form"},y("p",{class:"dim"},Ne.value===null&&
 "The database has no GraphQL schema yet. ","The API is generated from these types. Existing data stays as it is."),y("textarea",{class:"mono fill","aria-label":"\
-GraphQL schema",placeholder:"Write the types here, or get a proposal for the existing data.",value:e,spellcheck:!1,onInput:a=>t(a.currentTarget.value)}),y("div",
-{class:"row"},y("button",{class:"run",disabled:e.trim()==="",onClick:o},"Apply"),e.trim()===""&&y("button",{class:"framed",onClick:s},"Propose from the data"),y(
-"p",{class:n.failed?"bad":"dim",role:"status"},n.message)))}import{h as X,useState as Si}from"../lib/preact.js";function io(){let e=Bt(),[t,n]=Si("");return X("main",null,X("form",{class:"panel login",onSubmit:s=>{s.preventDefault();let o=new FormData(s.currentTarget),a=i=>String(
-o.get(i)??"");wr(a("user"),a("password"),Number(a("namespace"))).catch(i=>n(i.message))}},X("h1",null,"Log in"),X("label",null,"User ",X("input",{name:"user",autocomplete:"\
-username",required:!0,ref:e})),X("label",null,"Password ",X("input",{name:"password",type:"password",autocomplete:"current-password",required:!0})),X("details",
-null,X("summary",null,"Namespace"),X("label",null,"Number ",X("input",{name:"namespace",inputMode:"numeric",value:"0"}))),t&&X("p",{class:"bad",role:"alert"},t),
-X("button",{class:"run"},"Log in"),X("p",{class:"small dim"},"Your queries stay in this browser. The login ends with this tab.")))}import{h as cn}from"../lib/preact.js";import{computed as Wi,h as W,useMemo as tr,useState as Ji}from"../lib/preact.js";var rn=(e,t=0)=>e.flatMap(n=>[{step:n,depth:t},...rn(n.steps??[],t+1)]);function lo(e,t){let n=new Map,r=(o,a)=>{let i=a?.flatMap(p=>p[o.name]??[]),l=i&&(i.length>
-0||o.filter)?i.length:o.cost?.rows,{line:c=0,column:u=0}=o,d=n.get(c);if(l===void 0||c===0)return s(o,i);!d||u<d.column?n.set(c,{column:u,count:l}):d?.column===
-u&&(d.count+=l),s(o,i)},s=(o,a)=>{let i=a?.filter(l=>typeof l=="object"&&l!==null);for(let l of o.steps??[])r(l,i?.length?i:void 0)};for(let o of e)r(o,[t]);return new Map(
-[...n].map(([o,{count:a}])=>[o,a]))}var co=e=>rn(e).find(({step:t})=>t.cost?.rows===0)?.step;function uo(e,t){let n=new Map(t.predicates.map(s=>[s.predicate,s])),{tokens:r}=le(e);return r.flatMap((s,o)=>{let a=ft(s.text);if(s.role!=="predicate"||a===""||
-a.startsWith("dgraph."))return[];let i={from:s.from,to:s.to,severity:"warning"},l=n.get(a);if(!l){let d=Ti(a,[...n.keys()]);return[{...i,message:`The schema has\
- no predicate ${a}.${d?` Did you mean ${d}?`:""}`}]}let u=s.place==="arguments"&&r[o-1]?.text==="("&&r[o-3]?.text===":"&&r[o-4]?.text==="func"?Ot(r[o-2].text.toLowerCase(),
-l.tokenizer??[]):void 0;return u?[{...i,message:`${r[o-2].text} at the root needs an index on ${a}: ${u.slice(0,4).join(", ")}.`}]:[]})}function po(e,t){let{tokens:n}=le(
-e),s=n.filter((o,a)=>o.role==="predicate"&&n[a-2]?.role==="function"&&n[a+1]?.text===",").filter(o=>!o.text.includes("@")).map(o=>ft(o.text));return t.predicates.
-filter(o=>o.lang&&s.includes(o.predicate)).map(o=>o.predicate)}function Ti(e,t){let n=t.map(r=>[Ni(e.toLowerCase(),r.toLowerCase()),r]).sort((r,s)=>r[0]-s[0])[0];
-return n&&n[0]<=2?n[1]:void 0}function Ni(e,t){if(Math.abs(e.length-t.length)>2)return 3;let n=Array.from({length:t.length+1},(r,s)=>s);for(let r=1;r<=e.length;r++){
-let s=[r];for(let o=1;o<=t.length;o++)s.push(Math.min(s[o-1]+1,n[o]+1,n[o-1]+ +(e[r-1]!==t[o-1])));n=s}return n[t.length]}import{h as re,useState as mo}from"../lib/preact.js";function fo({current:e,open:t}){let[n,r]=mo(!1),[s,o]=mo(""),a=ie.value,i=a.filter(l=>(!n||l.saved)&&l.text.toLowerCase().includes(s.toLowerCase()));return a.length===
-0?null:re("section",{class:"history","aria-label":"History"},re("div",{class:"row"},re("button",{"aria-pressed":!n,onClick:()=>r(!1)},"History"),re("button",{"a\
-ria-pressed":n,onClick:()=>r(!0)},"Saved"),re("span",{class:"fill"}),n&&i.length>0&&re("button",{onClick:()=>Ci(i)},"Export"),re("input",{type:"search","aria-la\
-bel":"Search the history",placeholder:"Search",value:s,onInput:l=>o(l.currentTarget.value)})),re("ol",null,i.slice(0,100).map(l=>re("li",{class:l.text===e?"on":
-""},re("button",{class:"cut",title:l.text,onClick:()=>t(l)},xe(l.text)),re("span",{class:l.error?"bad":"dim"},l.error?/line \d+/.exec(l.error)?.[0]??"failed":l.
-milliseconds!==void 0&&`${l.milliseconds.toFixed(1)} ms`),l.saved&&re("button",{"aria-label":`Remove ${xe(l.text)} from the saved queries`,onClick:()=>{jt(l.text,
-l.values,!1)}},"\u2605"))),i.length===0&&re("li",{class:"dim"},n?"Save keeps the query of the current tab here.":"Nothing found")))}function Ci(e){let t=e.map(n=>n.
-text.trimStart().startsWith("#")?n.text:`# ${xe(n.text)}
-${n.text}`).join(`
+GraphQL schema",placeholder:"Write the types here, or get a proposal for the existing data.",value:e,spellcheck:!1,onInput:a=>n(a.currentTarget.value)}),y("div",
+{class:"row"},y("button",{class:"run",disabled:e.trim()==="",onClick:s},"Apply"),e.trim()===""&&y("button",{class:"framed",onClick:o},"Propose from the data"),y(
+"p",{class:t.failed?"bad":"dim",role:"status"},t.message)))}import{h as le,useState as al}from"../lib/preact.js";import{useEffect as sl,useRef as ol}from"../lib/preact.js";function hn(){let e=ol(null);return sl(()=>e.current?.focus(),[]),e}function Ao(){let e=hn(),[n,t]=al("");return le("main",null,le("form",{class:"panel login",onSubmit:o=>{o.preventDefault();let s=new FormData(o.currentTarget),a=i=>String(
+s.get(i)??"");zr(a("user"),a("password"),Number(a("namespace"))).catch(i=>t(i.message))}},le("h1",null,"Log in"),le("label",null,"User ",le("input",{name:"user",
+autocomplete:"username",required:!0,ref:e})),le("label",null,"Password ",le("input",{name:"password",type:"password",autocomplete:"current-password",required:!0})),
+le("details",null,le("summary",null,"Namespace"),le("label",null,"Number ",le("input",{name:"namespace",inputMode:"numeric",value:"0"}))),n&&le("p",{class:"bad",
+role:"alert"},n),le("button",{class:"run"},"Log in"),le("p",{class:"small dim"},"Your queries stay in this browser. The login ends with this tab.")))}import{h as _,useState as il}from"../lib/preact.js";function Do(){let[e,n]=[se.value.parameters.get("kind")??"alpha",se.value.parameters.get("id")??""];return _(ll,{key:e+n,kind:e,id:n})}function ll({kind:e,id:n}){
+let t=ee(Qn),r=ee(()=>en(e,n),5),o=c=>c?.find(d=>d.kind===e&&d.id===Number(n)),s=o(t.value?.removed),a=o(t.value?.nodes)??s,i=tn(r.value,{kind:e,id:Number(n)}),
+l=`${e==="zero"?"Zero":"Alpha"} ${n}`;return _(oe,{title:l,live:t},_("section",{class:"panel","aria-label":"Node"},_("div",{class:"head wrap"},_("h2",null,l),_(
+"span",{class:"dim"},a?[a.address,a.group>0&&`group ${a.group}`,Zt(a),s&&"removed"].filter(Boolean).join(", "):t.value&&"is no node of this cluster"),a?.unresponsive&&
+_("b",{class:"bad"},"does not respond")),i?_("dl",{class:"facts"},cl(i,r.value.time).map(([c,d])=>_("div",null,_("dt",{class:"dim"},c),_("dd",null,d)))):r.value&&
+_("p",{class:"notice dim"},"No report since the Zeros were started. Older versions send none.")),a&&(a.unresponsive||s||t.value.nodes.some(c=>c.group===a.group&&
+c!==a))&&_(dl,{node:a,all:t.value,isRemoved:a===s,act:t.act}),_(Yt,{live:r,isZero:e==="zero",note:"Up to the last hour of this node."}))}var cl=(e,n)=>[["Last r\
+eport",re(e.reported_at,n)],["Started",re(e.started_at,n)],["Version",e.version],["Memory",K(e.memory_bytes)+(e.memory_limit_bytes?` of ${K(e.memory_limit_bytes)}`:
+"")],["Processors",`${e.processors_used.toFixed(2)} of ${e.processors} in use`],["Disk",e.disk_bytes?`${K(e.disk_free_bytes)} free of ${K(e.disk_bytes)}`:"unkno\
+wn"],["Lag",`${e.kind==="alpha"?`${(e.lag_ms/1e3).toFixed(1)} s, `:""}${e.unapplied_entries} log entries to apply`]];function dl({node:e,all:n,isRemoved:t,act:r}){
+let[o,s]=il(),a=u=>u.filter(p=>p.kind==="zero"),i=1+Math.max(...a([...n.nodes,...n.removed]).map(u=>u.id)),l=a(n.nodes).filter(u=>u.id!==e.id).map(u=>u.address),
+c={command:`dragg zero --idx ${i} --peer ${l.join()} --my HOST:5080 --data DIR`,note:"Replace HOST with the name of the new machine, and DIR with an empty direc\
+tory. Add the other flags of your Zeros, such as --bind and --certs."},d=async()=>s(e.kind==="zero"?c:await Xt({group:e.group,learner:e.learner&&!e.joining}));return _(
+"section",{class:"panel","aria-label":"Replacement"},_("div",{class:"head"},_("h2",null,"Replace this node")),_("div",{class:"notice"},o?_("p",{role:"status"},"\
+The node is removed. Start its successor:",`
+`,_("code",{class:"command"},o.command),`
+`,o.note):t?_("button",{class:"framed",onClick:()=>r(d)},"Show the command for its successor"):_("p",null,"If its directory is intact, just start it again, also\
+ on another machine. Otherwise remove it, and you get the command for a new node. ",q.value),!o&&!t&&!q.value&&_(He,{name:`${e.kind} ${e.id}`,effect:"It can nev\
+er join again with its directory.",remove:()=>r(()=>ws(e).then(d))})))}import{h as wt,useState as ul}from"../lib/preact.js";var vr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Fo(){let e=ee(()=>$("/v1/queries/sha\
+pes"),5),[n,t]=ul("Most time"),o=e.value?.shapes.toSorted((a,i)=>vr[n](i)-vr[n](a)).slice(0,50)?.map(a=>[wt("code",{class:"shape"},a.shape),(a.estimated?"\u2248":
+"")+a.count.toLocaleString("en"),...[a.failures,a.total_ms,a.total_ms/a.count,a.max_ms,a.edges].map(i=>i.toLocaleString("en",{maximumFractionDigits:i<100?2:0})),
+re(a.last_at)]),s=wt("div",{class:"views wrap",role:"tablist","aria-label":"Order"},Object.keys(vr).map(a=>wt("button",{role:"tab","aria-selected":n===a,onClick:()=>t(
+a)},a)));return wt(oe,{title:"Queries",live:e},wt(xe,{title:"Queries by shape",columns:["Shape","Count","Failed","Total ms","Mean ms","Longest ms","Edges read",
+"Last"],rows:o,empty:"No queries yet.",tools:s},wt("p",{class:"notice small dim"},"The first 50 of the Alpha that serves this page, since its start. \u2248 marks est\
+imates from a sample.")))}import{h as Tn}from"../lib/preact.js";import{computed as El,h as Q,useMemo as xr,useState as Rl}from"../lib/preact.js";var wn=(e,n=0)=>e.flatMap(t=>[{step:t,depth:n},...wn(t.steps??[],n+1)]);function qo(e,n){let t=new Map,r=(s,a)=>{let i=a?.flatMap(p=>p[s.name]??[]),l=i&&(i.length>
+0||s.filter)?i.length:s.cost?.rows,{line:c=0,column:d=0}=s,u=t.get(c);if(l===void 0||c===0)return o(s,i);!u||d<u.column?t.set(c,{column:d,count:l}):u?.column===
+d&&(u.count+=l),o(s,i)},o=(s,a)=>{let i=a?.filter(l=>typeof l=="object"&&l!==null);for(let l of s.steps??[])r(l,i?.length?i:void 0)};for(let s of e)r(s,[n]);return new Map(
+[...t].map(([s,{count:a}])=>[s,a]))}var Io=e=>wn(e).find(({step:n})=>n.cost?.rows===0)?.step;function Go(e,n){let t=new Map(n.predicates.map(o=>[o.predicate,o])),{tokens:r}=he(e);return r.flatMap((o,s)=>{let a=Nt(o.text);if(o.role!=="predicate"||a===""||
+a.startsWith("dgraph."))return[];let i={from:o.from,to:o.to,severity:"warning"},l=t.get(a);if(!l){let u=pl(a,[...t.keys()]);return[{...i,message:`The schema has\
+ no predicate ${a}.${u?` Did you mean ${u}?`:""}`}]}let d=o.place==="arguments"&&r[s-1]?.text==="("&&r[s-3]?.text===":"&&r[s-4]?.text==="func"?Bt(r[s-2].text.toLowerCase(),
+l.tokenizer??[]):void 0;return d?[{...i,message:`${r[s-2].text} at the root needs an index on ${a}: ${d.slice(0,4).join(", ")}.`}]:[]})}function zo(e,n){let{tokens:t}=he(
+e),o=t.filter((s,a)=>s.role==="predicate"&&t[a-2]?.role==="function"&&t[a+1]?.text===",").filter(s=>!s.text.includes("@")).map(s=>Nt(s.text));return n.predicates.
+filter(s=>s.lang&&o.includes(s.predicate)).map(s=>s.predicate)}function pl(e,n){let t=n.map(r=>[ml(e.toLowerCase(),r.toLowerCase()),r]).sort((r,o)=>r[0]-o[0])[0];
+return t&&t[0]<=2?t[1]:void 0}function ml(e,n){if(Math.abs(e.length-n.length)>2)return 3;let t=Array.from({length:n.length+1},(r,o)=>o);for(let r=1;r<=e.length;r++){
+let o=[r];for(let s=1;s<=n.length;s++)o.push(Math.min(o[s-1]+1,t[s]+1,t[s-1]+ +(e[r-1]!==n[s-1])));t=o}return t[n.length]}import{h as fe,useState as Wo}from"../lib/preact.js";function Bo({current:e,open:n}){let[t,r]=Wo(!1),[o,s]=Wo(""),a=ye.value,i=a.filter(l=>(!t||l.saved)&&l.text.toLowerCase().includes(o.toLowerCase()));return a.length===
+0?null:fe("section",{class:"history","aria-label":"History"},fe("div",{class:"row"},fe("button",{"aria-pressed":!t,onClick:()=>r(!1)},"History"),fe("button",{"a\
+ria-pressed":t,onClick:()=>r(!0)},"Saved"),fe("span",{class:"fill"}),t&&i.length>0&&fe("button",{onClick:()=>fl(i)},"Export"),fe("input",{type:"search","aria-la\
+bel":"Search the history",placeholder:"Search",value:o,onInput:l=>s(l.currentTarget.value)})),fe("ol",null,i.slice(0,100).map(l=>fe("li",{class:l.text===e?"on":
+""},fe("button",{class:"cut",title:l.text,onClick:()=>n(l)},Oe(l.text)),fe("span",{class:l.error?"bad":"dim"},l.error?/line \d+/.exec(l.error)?.[0]??"failed":l.
+milliseconds!==void 0&&`${l.milliseconds.toFixed(1)} ms`),l.saved&&fe("button",{"aria-label":`Remove ${Oe(l.text)} from the saved queries`,onClick:()=>{Ht(l.text,
+l.values,!1)}},"\u2605"))),i.length===0&&fe("li",{class:"dim"},t?"Save keeps the query of the current tab here.":"Nothing found")))}function fl(e){let n=e.map(t=>t.
+text.trimStart().startsWith("#")?t.text:`# ${Oe(t.text)}
+${t.text}`).join(`
 
-`);st(e.length===1?`${xe(e[0].text).replace(/\W+/g,"-")}.dql`:"queries.dql",t)}import{computed as xo,h as x,signal as ji,useMemo as qi}from"../lib/preact.js";import{h as M}from"../lib/preact.js";function go({plan:e,goToLine:t}){let n=rn(e),r=Math.max(0,...n.map(({step:o})=>o.cost?.time_ns??0)),s=r>0;return M("div",{class:"plan",tabIndex:0,role:"region",
-"aria-label":"Plan"},M("table",null,M("thead",null,M("tr",null,M("th",null,"Step"),M("th",null,"Operation"),s&&M("th",null,"Time"),s&&M("th",{class:"number"},"R\
-ows"),s&&M("th",{class:"number"},"Lists read"),s&&M("th",{class:"number"},"Rounds"))),M("tbody",null,n.map(({step:o,depth:a})=>{let{cost:i}=o,l=i?.time_ns===r&&
-s;return M("tr",{class:l?"slowest":""},M("td",{style:{paddingLeft:`${12+a*16}px`}},o.line?M("button",{class:"mono",onClick:()=>t(o.line)},o.name):M("code",null,
-o.name)),M("td",null,o.operation,o.filter&&M("span",{class:"dim"}," filter ",o.filter),o.after?.length?M("span",{class:"dim"}," after ",o.after.join(", ")):null,
-o.notes?.map(c=>M("div",{class:"dim"},c))),i&&M("td",{class:"time"},M("i",{style:{width:`${Math.max(2,60*i.time_ns/r)}px`}}),(i.time_ns/1e6).toFixed(2)," ms",l&&
-M("b",null," slowest")),i&&M("td",{class:"number"},i.rows.toLocaleString("en")),i&&M("td",{class:"number"},i.lists.toLocaleString("en")),i&&M("td",{class:"numbe\
-r"},i.rounds))}))))}import{h as V,useEffect as bo,useMemo as vo,useState as Pi}from"../lib/preact.js";var Re=1e3,sn=5e3,Zn=2e4;function yo({result:e}){let t=vo(()=>Gt(e.data,ae),[e]),[n,r]=Pi(Re);return bo(()=>r(Re),[e]),t.nodes.size===0?V("div",{class:"empty"},
-V("h2",null,"No graph"),V("p",{class:"dim"},"The result contains no nodes. The table and JSON show its values.")):t.nodes.size>Re&&n===Re?V(Oi,{graph:t,draw:r}):
-V(Ei,{graph:t,limit:Math.min(n,sn)})}function Oi({graph:e,draw:t}){let n=e.nodes.size<=sn&&e.edges.size<=Zn;return V("div",{class:"empty"},V("h2",null,e.nodes.size.
-toLocaleString("en")," nodes and ",e.edges.size.toLocaleString("en")," edges"),V("p",{class:"dim"},zt(e).slice(0,8).map(([r,s])=>`${s.toLocaleString("en")} ${r}`).
-join(", ")),V("div",{class:"row"},V("button",{class:"framed",onClick:()=>t(Re+1)},"Draw the ",Re.toLocaleString("en")," with the most edges"),V("button",{class:"\
-framed",onClick:()=>t(sn)},n?"Draw all":`Draw ${sn.toLocaleString("en")}`)))}function Ei({graph:e,limit:t}){let n=vo(()=>{let o=e.nodes.size<=t&&e.edges.size<=Zn;
-return new it(o?e:fs(e,t===Re+1?Re:t,Zn))},[e,t]);bo(()=>{n.complete().catch(()=>{})},[n]);let r=n.graph.value,s=e.nodes.size-r.nodes.size;return V("div",{class:"\
-view"},s>0&&V("p",{class:"notice dim"},"A sample: ",s.toLocaleString("en")," nodes with fewer edges are not drawn."),n.notice.value&&V("p",{class:"notice",role:"\
-status"},n.notice.value),V(lt,{graph:r,selected:n.selected.value,select:(o,a)=>{a?n.expand(o):n.select(o)},expand:o=>{n.expand(o)},hide:o=>n.hide(o),panel:V(Ht,
-{exploration:n})}))}import{h as K,useMemo as on,useState as Xn}from"../lib/preact.js";function ho({data:e,withUids:t}){let n=on(()=>Rn(e),[e]),[r,s]=Xn(),[o,a]=Xn({column:-1,descending:!1}),[i,l]=Xn(""),c=(r&&n.find(g=>g.join()===r.join()))??ls(e),
-u=on(()=>ds(e,c,t,ae),[e,c.join(),t]),d=on(()=>{let g=i?u.rows.filter(P=>P.some(f=>_(f).toLowerCase().includes(i.toLowerCase()))):u.rows;return{columns:u.columns,
-rows:o.column<0?g:ps(g,o.column,o.descending)}},[u,o,i]),p=on(()=>({gridTemplateColumns:`${u.columns.map((g,P)=>Ri(g.name,u.rows,P)).join(" ")} 1fr`}),[u]),v=g=>a(
-o.column===g?{column:o.descending?-1:g,descending:!0}:{column:g,descending:!1}),R=K("div",{role:"row",class:"header",style:p},d.columns.map((g,P)=>{let f=o.column===
-P?o.descending?"descending":"ascending":void 0;return K("div",{role:"columnheader",class:g.isNumber?"number":"","aria-sort":f},K("button",{onClick:()=>v(P)},g.name,
-f&&(o.descending?" \u2193":" \u2191")))}));return K("div",{class:"view"},K("div",{class:"tools"},n.length>1&&K("select",{"aria-label":"List",value:c.join(`
-`),onChange:g=>s(g.currentTarget.value.split(`
-`))},n.map(g=>K("option",{value:g.join(`
-`)},g.join(" \u203A ")))),K("input",{type:"search","aria-label":"Filter rows",placeholder:"Filter",value:i,onInput:g=>l(g.currentTarget.value)}),K("span",{class:"\
-dim"},d.rows.length.toLocaleString("en")," rows"),K("span",{class:"fill"}),K("button",{onClick:()=>navigator.clipboard.writeText(Ln(d))},"Copy"),K("button",{onClick:()=>st(
-`${c.join("-")}.csv`,`\uFEFF${Ln(d)}`,"text/csv")},"CSV")),K(rt,{label:c.join(" \u203A "),count:d.rows.length,height:29,header:R,render:g=>K("div",{role:"row",key:g,
-"aria-rowindex":g+1,style:p},d.rows[g].map((P,f)=>K("div",{role:"cell",class:d.columns[f].isNumber?"number":"",title:_(P).length>40?_(P):void 0},_(P))))}))}function Ri(e,t,n){
-let r=t.slice(0,200).reduce((s,o)=>Math.max(s,_(o[n]).length),e.length+2);return`${Math.min(360,Math.max(64,24+r*7.2))}px`}import{h as er,useEffect as Li,useState as Mi}from"../lib/preact.js";function wo({started:e,cancel:t}){let[n,r]=Mi(Date.now());Li(()=>{let o=setInterval(()=>r(Date.
-now()),200);return()=>clearInterval(o)},[]);let s=(n-e)/1e3;return s<.2?null:er("div",{class:"notice",role:"status"},er("p",{class:"dim"},"Running",s>=2?` for ${Math.
-floor(s)} s`:"","\u2026"),t&&s>=2&&er("button",{class:"framed",onClick:t},"Cancel"))}var Ii=["Graph","Table","JSON","Plan"],an=ji(void 0),ko=xo(()=>Gt(te.value.result?.data??{},ae)),Tt=xo(()=>an.value??(ko.value.edges.size>0||!te.value.result?"G\
-raph":"Table"));function $o(){let e=te.value,{result:t,error:n,started:r,pending:s,message:o,plan:a}=e,i=Tt.value==="Plan"?a!==void 0:t!==void 0;return x("secti\
-on",{class:"panel","aria-label":"Result"},x("div",{class:"head wrap"},x("div",{class:"views",role:"tablist","aria-label":"View"},Ii.map(l=>x("button",{role:"tab",
-"aria-selected":Tt.value===l,onClick:()=>an.value=l},l))),x("span",{class:"fill"}),t&&x(Ai,{result:t})),r&&x(wo,{started:r,cancel:_s}),n&&x(Di,{error:n,text:e.text}),
-s&&x(Fi,{change:s}),o&&x("p",{class:"notice",role:"status"},o),x("div",{class:`result ${n?"stale":""}`},i?x(_i,{run:e}):!r&&!n&&!s&&!o&&x(zi,null)))}function Ai({
-result:e}){let t=ko.value;return x("p",{class:"summary",role:"status"},t.nodes.size>0&&x("span",null,x("b",null,t.nodes.size.toLocaleString("en"))," nodes, ",x(
-"b",null,t.edges.size.toLocaleString("en"))," edges"," "),"in ",x("b",null,e.milliseconds.toFixed(1)," ms"))}function Di({error:e,text:t}){let n=e instanceof J?
-e.line:0,r=e instanceof J&&e.class==="exhausted",s=()=>{navigator.clipboard.writeText(`${e.message}
+`);ft(e.length===1?`${Oe(e[0].text).replace(/\W+/g,"-")}.dql`:"queries.dql",n)}import{computed as Yo,h as x,signal as xl,useMemo as kl}from"../lib/preact.js";import{h as j}from"../lib/preact.js";function Uo({plan:e,goToLine:n}){let t=wn(e),r=Math.max(0,...t.map(({step:s})=>s.cost?.time_ns??0)),o=r>0;return j("div",{class:"plan",tabIndex:0,role:"region",
+"aria-label":"Plan"},j("table",null,j("thead",null,j("tr",null,j("th",null,"Step"),j("th",null,"Operation"),o&&j("th",null,"Time"),o&&j("th",{class:"number"},"R\
+ows"),o&&j("th",{class:"number"},"Lists read"),o&&j("th",{class:"number"},"Rounds"))),j("tbody",null,t.map(({step:s,depth:a})=>{let{cost:i}=s,l=i?.time_ns===r&&
+o;return j("tr",{class:l?"slowest":""},j("td",{style:{paddingLeft:`${12+a*16}px`}},s.line?j("button",{class:"mono",onClick:()=>n(s.line)},s.name):j("code",null,
+s.name)),j("td",null,s.operation,s.filter&&j("span",{class:"dim"}," filter ",s.filter),s.after?.length?j("span",{class:"dim"}," after ",s.after.join(", ")):null,
+s.notes?.map(c=>j("div",{class:"dim"},c))),i&&j("td",{class:"time"},j("i",{style:{width:`${Math.max(2,60*i.time_ns/r)}px`}}),(i.time_ns/1e6).toFixed(2)," ms",l&&
+j("b",null," slowest")),i&&j("td",{class:"number"},i.rows.toLocaleString("en")),i&&j("td",{class:"number"},i.lists.toLocaleString("en")),i&&j("td",{class:"numbe\
+r"},i.rounds))}))))}import{h as Z,useEffect as Qo,useMemo as Jo,useState as gl}from"../lib/preact.js";var Ge=1e3,xn=5e3,yr=2e4;function Vo({result:e}){let n=Jo(()=>sn(e.data,ve),[e]),[t,r]=gl(Ge);return Qo(()=>r(Ge),[e]),n.nodes.size===0?Z("div",{class:"empty"},
+Z("h2",null,"No graph"),Z("p",{class:"dim"},"The result contains no nodes. The table and JSON show its values.")):n.nodes.size>Ge&&t===Ge?Z(bl,{graph:n,draw:r}):
+Z(vl,{graph:n,limit:Math.min(t,xn)})}function bl({graph:e,draw:n}){let t=e.nodes.size<=xn&&e.edges.size<=yr;return Z("div",{class:"empty"},Z("h2",null,e.nodes.size.
+toLocaleString("en")," nodes and ",e.edges.size.toLocaleString("en")," edges"),Z("p",{class:"dim"},on(e).slice(0,8).map(([r,o])=>`${o.toLocaleString("en")} ${r}`).
+join(", ")),Z("div",{class:"row"},Z("button",{class:"framed",onClick:()=>n(Ge+1)},"Draw the ",Ge.toLocaleString("en")," with the most edges"),Z("button",{class:"\
+framed",onClick:()=>n(xn)},t?"Draw all":`Draw ${xn.toLocaleString("en")}`)))}function vl({graph:e,limit:n}){let t=Jo(()=>{let s=e.nodes.size<=n&&e.edges.size<=yr;
+return new vt(s?e:Is(e,n===Ge+1?Ge:n,yr))},[e,n]);Qo(()=>{t.complete().catch(()=>{})},[t]);let r=t.graph.value,o=e.nodes.size-r.nodes.size;return Z("div",{class:"\
+view"},o>0&&Z("p",{class:"notice dim"},"A sample: ",o.toLocaleString("en")," nodes with fewer edges are not drawn."),t.notice.value&&Z("p",{class:"notice",role:"\
+status"},t.notice.value),Z(yt,{graph:r,selected:t.selected.value,select:(s,a)=>{a?t.expand(s):t.select(s)},expand:s=>{t.expand(s)},hide:s=>t.hide(s),panel:Z(dn,
+{exploration:t})}))}import{h as ne,useMemo as kn,useState as hr}from"../lib/preact.js";function Ho({data:e,withUids:n}){let t=kn(()=>Kn(e),[e]),[r,o]=hr(),[s,a]=hr({column:-1,descending:!1}),[i,l]=hr(""),c=(r&&t.find(f=>f.join()===r.join()))??js(e),
+d=kn(()=>As(e,c,n,ve),[e,c.join(),n]),u=kn(()=>{let f=i?d.rows.filter(C=>C.some(m=>W(m).toLowerCase().includes(i.toLowerCase()))):d.rows;return{columns:d.columns,
+rows:s.column<0?f:Fs(f,s.column,s.descending)}},[d,s,i]),p=kn(()=>({gridTemplateColumns:`${d.columns.map((f,C)=>yl(f.name,d.rows,C)).join(" ")} 1fr`}),[d]),v=f=>a(
+s.column===f?{column:s.descending?-1:f,descending:!0}:{column:f,descending:!1}),R=ne("div",{role:"row",class:"header",style:p},u.columns.map((f,C)=>{let m=s.column===
+C?s.descending?"descending":"ascending":void 0;return ne("div",{role:"columnheader",class:f.isNumber?"number":"","aria-sort":m},ne("button",{onClick:()=>v(C)},f.
+name,m&&(s.descending?" \u2193":" \u2191")))}));return ne("div",{class:"view"},ne("div",{class:"tools"},t.length>1&&ne("select",{"aria-label":"List",value:c.join(
+`
+`),onChange:f=>o(f.currentTarget.value.split(`
+`))},t.map(f=>ne("option",{value:f.join(`
+`)},f.join(" \u203A ")))),ne("input",{type:"search","aria-label":"Filter rows",placeholder:"Filter",value:i,onInput:f=>l(f.currentTarget.value)}),ne("span",{class:"\
+dim"},u.rows.length.toLocaleString("en")," rows"),ne("span",{class:"fill"}),ne("button",{onClick:()=>navigator.clipboard.writeText(Yn(u))},"Copy"),ne("button",{
+onClick:()=>ft(`${c.join("-")}.csv`,`\uFEFF${Yn(u)}`,"text/csv")},"CSV")),ne(mt,{label:c.join(" \u203A "),count:u.rows.length,height:29,header:R,render:f=>ne("d\
+iv",{role:"row",key:f,"aria-rowindex":f+1,style:p},u.rows[f].map((C,m)=>ne("div",{role:"cell",class:u.columns[m].isNumber?"number":"",title:W(C).length>40?W(C):
+void 0},W(C))))}))}function yl(e,n,t){let r=n.slice(0,200).reduce((o,s)=>Math.max(o,W(s[t]).length),e.length+2);return`${Math.min(360,Math.max(64,24+r*7.2))}px`}import{h as wr,useEffect as hl,useState as wl}from"../lib/preact.js";function Ko({started:e,cancel:n}){let[t,r]=wl(Date.now());hl(()=>{let s=setInterval(()=>r(Date.
+now()),200);return()=>clearInterval(s)},[]);let o=(t-e)/1e3;return o<.2?null:wr("div",{class:"notice",role:"status"},wr("p",{class:"dim"},"Running",o>=2?` for ${Math.
+floor(o)} s`:"","\u2026"),n&&o>=2&&wr("button",{class:"framed",onClick:n},"Cancel"))}var $l=["Graph","Table","JSON","Plan"],$n=xl(void 0),Zo=Yo(()=>sn(ue.value.result?.data??{},ve)),qt=Yo(()=>$n.value??(Zo.value.edges.size>0||!ue.value.result?"G\
+raph":"Table"));function Xo(){let e=ue.value,{result:n,error:t,started:r,pending:o,message:s,plan:a}=e,i=qt.value==="Plan"?a!==void 0:n!==void 0;return x("secti\
+on",{class:"panel","aria-label":"Result"},x("div",{class:"head wrap"},x("div",{class:"views",role:"tablist","aria-label":"View"},$l.map(l=>x("button",{role:"tab",
+"aria-selected":qt.value===l,onClick:()=>$n.value=l},l))),x("span",{class:"fill"}),n&&x(Sl,{result:n})),r&&x(Ko,{started:r,cancel:uo}),t&&x(Tl,{error:t,text:e.text}),
+o&&x(Nl,{change:o}),s&&x("p",{class:"notice",role:"status"},s),x("div",{class:`result ${t?"stale":""}`},i?x(Pl,{run:e}):!r&&!t&&!o&&!s&&x(Ol,null)))}function Sl({
+result:e}){let n=Zo.value;return x("p",{class:"summary",role:"status"},n.nodes.size>0&&x("span",null,x("b",null,n.nodes.size.toLocaleString("en"))," nodes, ",x(
+"b",null,n.edges.size.toLocaleString("en"))," edges"," "),"in ",x("b",null,e.milliseconds.toFixed(1)," ms"))}function Tl({error:e,text:n}){let t=e instanceof J?
+e.line:0,r=e instanceof J&&e.class==="exhausted",o=()=>{navigator.clipboard.writeText(`${e.message}
 
-${t}
+${n}
 
 ${navigator.userAgent}`)};return x("div",{class:"notice error",role:"alert"},x("p",null,e.message,r&&`
-Request less: add (first: 100) to the edge with the most results.`),n>0&&x("button",{onClick:()=>ln(n)},"Go to line ",n),x("button",{onClick:s},"Copy report"))}
-function Fi({change:e}){let t=Object.keys(e.uids).length;return x("div",{class:"notice",role:"status"},x("p",null,"This changes ",x("b",null,e.edges.toLocaleString(
-"en"))," ",e.edges===1?"value or edge":"values and edges",e.predicates.length>0&&` of ${e.predicates.join(", ")}`,t>0&&`, and adds ${t} ${t===1?"node":"nodes"}`,
-". Nothing is saved yet."),x("button",{class:"run",onClick:()=>{zn(!0)}},"Change data"),x("button",{onClick:()=>{zn(!1)}},"Discard"))}function _i({run:e}){let t=qi(
-()=>le(e.text).tokens.some(s=>s.text==="uid"&&s.place==="body"&&s.role==="keyword"),[e.text]);if(Tt.value==="Plan")return x(go,{plan:e.plan,goToLine:ln});let{data:n,
-plan:r}=e.result;return Tt.value==="JSON"?x(en,{data:n,withUids:t}):Object.values(n).every(s=>s.length===0)?x(Gi,{result:e.result,text:e.text}):Tt.value==="Grap\
-h"?x(yo,{result:e.result,key:r}):x(ho,{data:n,withUids:t})}function Gi({result:e,text:t}){let n=co(e.plan),{unknownPredicates:r}=e;return x("div",{class:"empty"},
-x("h2",null,"Nothing found"),r.length>0&&x("p",null,"No predicate has the name ",r.join(", "),"."),po(t,T.value).map(s=>x("p",null,x("code",null,s)," searches o\
-nly values without a language. Write ",x("code",null,s,"@en")," for English, or ",x("code",null,s,"@.")," ","for any language.")),n&&x("p",{class:"dim"},x("code",
-null,n.name)," is the first step without a result: ",n.operation,n.filter&&`, filter ${n.filter}`,"."),n?.line&&x("button",{class:"framed",onClick:()=>ln(n.line)},
-"Go to line ",n.line))}function zi(){let e=Lr(T.value);if(!Te.value)return null;let t=n=>{ne(n),$e()};return x("div",{class:"empty"},x("h2",null,e.length>0?"Ask\
+Request less: add (first: 100) to the edge with the most results.`),t>0&&x("button",{onClick:()=>Sn(t)},"Go to line ",t),x("button",{onClick:o},"Copy report"))}
+function Nl({change:e}){let n=Object.keys(e.uids).length;return x("div",{class:"notice",role:"status"},x("p",null,"This changes ",x("b",null,e.edges.toLocaleString(
+"en"))," ",e.edges===1?"value or edge":"values and edges",e.predicates.length>0&&` of ${e.predicates.join(", ")}`,n>0&&`, and adds ${n} ${n===1?"node":"nodes"}`,
+". Nothing is saved yet."),x("button",{class:"run",onClick:()=>{ir(!0)}},"Change data"),x("button",{onClick:()=>{ir(!1)}},"Discard"))}function Pl({run:e}){let n=kl(
+()=>he(e.text).tokens.some(o=>o.text==="uid"&&o.place==="body"&&o.role==="keyword"),[e.text]);if(qt.value==="Plan")return x(Uo,{plan:e.plan,goToLine:Sn});let{data:t,
+plan:r}=e.result;return qt.value==="JSON"?x(bn,{data:t,withUids:n}):Object.values(t).every(o=>o.length===0)?x(Cl,{result:e.result,text:e.text}):qt.value==="Grap\
+h"?x(Vo,{result:e.result,key:r}):x(Ho,{data:t,withUids:n})}function Cl({result:e,text:n}){let t=Io(e.plan),{unknownPredicates:r}=e;return x("div",{class:"empty"},
+x("h2",null,"Nothing found"),r.length>0&&x("p",null,"No predicate has the name ",r.join(", "),"."),zo(n,N.value).map(o=>x("p",null,x("code",null,o)," searches o\
+nly values without a language. Write ",x("code",null,o,"@en")," for English, or ",x("code",null,o,"@.")," ","for any language.")),t&&x("p",{class:"dim"},x("code",
+null,t.name)," is the first step without a result: ",t.operation,t.filter&&`, filter ${t.filter}`,"."),t?.line&&x("button",{class:"framed",onClick:()=>Sn(t.line)},
+"Go to line ",t.line))}function Ol(){let e=es(N.value);if(!je.value)return null;let n=t=>{pe(t),Le()};return x("div",{class:"empty"},x("h2",null,e.length>0?"Ask\
  the database":"The database is empty"),x("p",{class:"dim"},e.length>0?"Write a query, or begin with one of these.":"Import a file in Data, write a mutation, or\
- take the tour with an example."),e.map(({title:n,text:r})=>x("button",{class:"framed",onClick:()=>t(r)},n)),(e.length===0||G.value.has("director.film"))&&x("a",
-{class:"button",href:"#tour"},"Take the tour, five minutes"))}var Bi=Wi(()=>Q.value.text),So;function ln(e){let t=Q.value.text.split(`
-`),n=t.slice(0,e-1).reduce((s,o)=>s+o.length+1,0),r=/^\s*/.exec(t[e-1]??"")[0].length;So?.select(n+r,n+(t[e-1]?.length??0))}function To(){let e=Q.value,{error:t,
-text:n,result:r}=te.value,s=gt(e.text),o=n===e.text,a=tr(()=>{let c=Te.value&&!s?uo(e.text,T.value):[];return t instanceof J&&o?[...c,...Ki(t,n)]:c},[t,e.text,T.
-value]),i=tr(()=>o&&r&&!t?lo(r.plan,r.data):new Map,[r,o,t]);return W("section",{class:"panel","aria-label":"Query"},W(Zt,{text:Bi,label:"DQL",marks:a,counts:i,
-onChange:c=>Ut({text:c}),onRun:()=>{$e()},suggest:(c,u)=>fr(c,u,T.value),explain:(c,u)=>vr(c,u,T.value),onReady:c=>So=c}),W(Qi,null),W("div",{class:"bar"},W("bu\
-tton",{class:"run",onClick:()=>{$e()}},s?"Preview":"Run"," ",W("kbd",null,"Ctrl \u21B5")),!s&&W("button",{onClick:()=>{an.value="Plan",$e(!0)}},"Explain"),W("sp\
-an",{class:"fill"}),W(Vi,null),W(Hi,null)),W(fo,{current:e.text,open:c=>ne(c.text,c.values)}))}function Qi(){let{text:e,values:t}=Q.value,n=tr(()=>Et(e),[e]);return W(
-"div",{class:"parameters"},n.map(({name:r,type:s,initial:o,required:a})=>W("label",{key:r},W("code",null,r),W("input",{value:t[r]??"",placeholder:o,required:a,spellcheck:!1,
-inputMode:s==="int"||s==="float"?"decimal":void 0,onInput:i=>Ut({values:{...Q.value.values,[r]:i.currentTarget.value}}),onKeyDown:i=>i.key==="Enter"&&!i.ctrlKey&&
-!i.metaKey&&void $e()}),W("span",{class:"small dim"},s))))}function Vi(){let{text:e,values:t}=Q.value,n=ie.value.some(r=>r.text===e&&r.saved);return W("button",
-{disabled:e.trim()==="","aria-pressed":n,onClick:()=>{jt(e,t,!n)}},n?"Saved \u2605":"Save")}function Hi(){let[e,t]=Ji(""),n=Gs(Q.value);return W("button",{onClick:()=>{
-navigator.clipboard.writeText(n).then(()=>t(n))}},e===n?"Copied":"Copy link")}function Ki(e,t){if(e.line===0)return[];let r=t.split(`
-`).slice(0,e.line-1).reduce((a,i)=>a+i.length+1,0),s=Math.max(0,Math.min(r+Math.max(0,e.column-1),t.length-1)),o=le(t).tokens.find(a=>a.from<=s&&s<a.to);return[
-{from:o?.from??s,to:o?.to??s+1,severity:"error",message:e.message}]}function No(){return cn("main",{class:"query"},cn("h1",{class:"hidden"},"Query"),cn(To,null),cn($o,null))}import{h as k,signal as sl,useEffect as Ao,useMemo as ol,useState as dn}from"../lib/preact.js";var Co=["string","int","float","bigfloat","bool","datetime","geo","password","float32vector","default","uid"];function Po(e){let t=["exact","hash","term","fullt\
-ext","search","trigram","ngram","sha256"];return{string:t,default:t,datetime:["year","month","day","hour"]}[e]??(["int","float","bigfloat","bool","geo"].includes(
-e)?[e]:[])}var nr=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function rr(e){let t=[e.tokenizer?.length?`@index(${e.tokenizer.join(", ")})`:"",e.reverse&&"@reverse",e.count&&
-"@count",e.lang&&"@lang",e.unique?"@unique":e.upsert&&"@upsert",e.no_conflict&&"@noconflict"].filter(Boolean);return`${nr(e.predicate)}: ${e.list?`[${e.type}]`:
-e.type} ${t.map(n=>`${n} `).join("")}.`}var Oo=e=>`type ${nr(e.name)} {
-${e.fields.map(t=>`  ${nr(t.name)}
-`).join("")}}`;import{h as C,useEffect as jo,useRef as Yi,useState as Nt}from"../lib/preact.js";import{signal as Ui}from"../lib/preact.js";async function Eo(e,t){return(await N("/alter?dryRun=true",{type:"application/dql",body:e,signal:t})).data}async function Ro(e){await N("/alter?runInBackground=\
-true",{type:"application/dql",body:e}),await ce(),or()}async function Lo(e,t){await N("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:t}:
-{dropOp:"TYPE",dropValue:t})}),await ce()}var sr=Ui(new Map);async function or(){for(;;){let[e]=await N("/health").catch(()=>[]),t=new Map((e?.indexing??[]).map(
-n=>[n,0]));for(let n of e?.builds??[])t.set(n.predicate,n.done);if(sr.value=t,t.size===0)return;await new Promise(n=>setTimeout(n,500))}}async function Mo(e){let t=new Map;
-for(let n=0;n<e.length;n+=50){let r=e.slice(n,n+50),s=r.map((a,i)=>`p${i}(func: has(${E(a.predicate)}${a.lang?"@.":""})) { count(uid) }`),o=await U(`{ ${s.join(
+ take the tour with an example."),e.map(({title:t,text:r})=>x("button",{class:"framed",onClick:()=>n(r)},t)),(e.length===0||B.value.has("director.film"))&&x("a",
+{class:"button",href:"#tour"},"Take the tour, five minutes"))}var Ll=El(()=>Y.value.text),ea;function Sn(e){let n=Y.value.text.split(`
+`),t=n.slice(0,e-1).reduce((o,s)=>o+s.length+1,0),r=/^\s*/.exec(n[e-1]??"")[0].length;ea?.select(t+r,t+(n[e-1]?.length??0))}function ta(){let e=Y.value,{error:n,
+text:t,result:r}=ue.value,o=Pt(e.text),s=t===e.text,a=xr(()=>{let c=je.value&&!o?Go(e.text,N.value):[];return n instanceof J&&s?[...c,...Al(n,t)]:c},[n,e.text,N.
+value]),i=xr(()=>s&&r&&!n?qo(r.plan,r.data):new Map,[r,s,n]);return Q("section",{class:"panel","aria-label":"Query"},Q(fn,{text:Ll,label:"DQL",marks:a,counts:i,
+onChange:c=>pn({text:c}),onRun:()=>{Le()},suggest:(c,d)=>Ar(c,d,N.value),explain:(c,d)=>qr(c,d,N.value),onReady:c=>ea=c}),Q(Ml,null),Q("div",{class:"bar"},Q("bu\
+tton",{class:"run",onClick:()=>{Le()}},o?"Preview":"Run"," ",Q("kbd",null,"Ctrl \u21B5")),!o&&Q("button",{onClick:()=>{$n.value="Plan",Le(!0)}},"Explain"),Q("sp\
+an",{class:"fill"}),Q(jl,null),Q(_l,null)),Q(Bo,{current:e.text,open:c=>pe(c.text,c.values)}))}function Ml(){let{text:e,values:n}=Y.value,t=xr(()=>Ut(e),[e]);return Q(
+"div",{class:"parameters"},t.map(({name:r,type:o,initial:s,required:a})=>Q("label",{key:r},Q("code",null,r),Q("input",{value:n[r]??"",placeholder:s,required:a,spellcheck:!1,
+inputMode:o==="int"||o==="float"?"decimal":void 0,onInput:i=>pn({values:{...Y.value.values,[r]:i.currentTarget.value}}),onKeyDown:i=>i.key==="Enter"&&!i.ctrlKey&&
+!i.metaKey&&void Le()}),Q("span",{class:"small dim"},o))))}function jl(){let{text:e,values:n}=Y.value,t=ye.value.some(r=>r.text===e&&r.saved);return Q("button",
+{disabled:e.trim()==="","aria-pressed":t,onClick:()=>{Ht(e,n,!t)}},t?"Saved \u2605":"Save")}function _l(){let[e,n]=Rl(""),t=po(Y.value);return Q("button",{onClick:()=>{
+navigator.clipboard.writeText(t).then(()=>n(t))}},e===t?"Copied":"Copy link")}function Al(e,n){if(e.line===0)return[];let r=n.split(`
+`).slice(0,e.line-1).reduce((a,i)=>a+i.length+1,0),o=Math.max(0,Math.min(r+Math.max(0,e.column-1),n.length-1)),s=he(n).tokens.find(a=>a.from<=o&&o<a.to);return[
+{from:s?.from??o,to:s?.to??o+1,severity:"error",message:e.message}]}function na(){return Tn("main",{class:"query"},Tn("h1",{class:"hidden"},"Query"),Tn(ta,null),Tn(Xo,null))}import{h as k,signal as Ul,useEffect as ma,useMemo as Ql,useState as Nn}from"../lib/preact.js";var ra=["string","int","float","bigfloat","bool","datetime","geo","password","float32vector","default","uid"];function sa(e){let n=["exact","hash","term","fullt\
+ext","search","trigram","ngram","sha256"];return{string:n,default:n,datetime:["year","month","day","hour"]}[e]??(["int","float","bigfloat","bool","geo"].includes(
+e)?[e]:[])}var kr=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function $r(e){let n=[e.tokenizer?.length?`@index(${e.tokenizer.join(", ")})`:"",e.reverse&&"@reverse",e.count&&
+"@count",e.lang&&"@lang",e.unique?"@unique":e.upsert&&"@upsert",e.no_conflict&&"@noconflict"].filter(Boolean);return`${kr(e.predicate)}: ${e.list?`[${e.type}]`:
+e.type} ${n.map(t=>`${t} `).join("")}.`}var oa=e=>`type ${kr(e.name)} {
+${e.fields.map(n=>`  ${kr(n.name)}
+`).join("")}}`;import{h as P,useEffect as da,useRef as Fl,useState as It}from"../lib/preact.js";import{signal as Dl}from"../lib/preact.js";async function aa(e,n){return(await $("/alter?dryRun=true",{type:"application/dql",body:e,signal:n})).data}async function ia(e){await $("/alter?runInBackground=\
+true",{type:"application/dql",body:e}),await we(),Tr()}async function la(e,n){await $("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:n}:
+{dropOp:"TYPE",dropValue:n})}),await we()}var Sr=Dl(new Map);async function Tr(){for(;;){let[e]=await $("/health").catch(()=>[]),n=new Map((e?.indexing??[]).map(
+t=>[t,0]));for(let t of e?.builds??[])n.set(t.predicate,t.done);if(Sr.value=n,n.size===0)return;await new Promise(t=>setTimeout(t,500))}}async function ca(e){let n=new Map;
+for(let t=0;t<e.length;t+=50){let r=e.slice(t,t+50),o=r.map((a,i)=>`p${i}(func: has(${E(a.predicate)}${a.lang?"@.":""})) { count(uid) }`),s=await H(`{ ${o.join(
 `
-`)} }`,{timeout:"2s"}).catch(()=>{});o&&r.forEach((a,i)=>t.set(a.predicate,Number(o.data[`p${i}`]?.[0]?.count??0)))}return t}function qo({edited:e,close:t}){let[n,r]=Nt("predicate"in e?e.predicate:void 0),s="text"in e?e.text:rr(e.predicate),[o,a]=Nt(s),[i,l]=Nt(),[c,u]=Nt(""),d="predi\
-cate"in e&&e.isNew,p="title"in e?e.title:d?"New predicate":`Change ${e.predicate.predicate}`,v="predicate"in e&&!d?Pe(On,e.predicate.predicate):Pe(On);jo(()=>{if(l(
-void 0),u(""),!v||o===s||n?.predicate==="")return;let w=new AbortController,S=setTimeout(()=>{Eo(o,w.signal).then(Se=>{l(Se),Y.value={kind:"previewed",subject:o}},
-Se=>!w.signal.aborted&&u(Se.message))},150);return()=>{clearTimeout(S),w.abort()}},[o]);let R=w=>{let S={...n,...w};w.type&&Object.assign(S,{tokenizer:[],lang:S.
-lang&&S.type==="string",reverse:S.reverse&&S.type==="uid",list:S.list&&S.type!=="bool"&&S.type!=="password"}),r(S),a(rr(S))},g=()=>{Ro(o).then(()=>t(e),w=>u(w.message))},
-P=Yi(null);jo(()=>{P.current?.scrollIntoView({block:"nearest"}),P.current?.contains(document.activeElement)||P.current?.focus()},[]);let f=i?.predicates.find(w=>w.
-refusal);return C("section",{class:"panel change",ref:P,tabIndex:-1,"aria-label":p},C("div",{class:"head"},C("h2",null,p),C("span",{class:"fill"}),!d&&v&&C(el,{
-edited:e,close:()=>t(e),fail:u}),C("button",{"aria-label":"Close",onClick:()=>t(e)},"\xD7")),C("div",{class:"form"},n&&C(Xi,{predicate:n,isNew:d,change:R}),C("t\
-extarea",{class:"mono","aria-label":"Schema text",rows:n?1:8,value:o,spellcheck:!1,onInput:w=>{a(w.currentTarget.value),r(void 0)}}),C("div",{class:"row wrap",role:"\
-status"},c&&C("p",{class:"bad"},c),f&&C("p",{class:"bad"},f.refusal," ",f.node&&C("a",{href:`#explore?node=${f.node}`},"Show the node")),!v&&C("p",{class:"dim"},
-"You may read this definition, but not change it."),i&&!f&&C("p",{class:"dim"},Zi(i))),C("div",{class:"row"},C("button",{class:"run",disabled:!i||f!==void 0||!v,
-onClick:g},"Apply"),C("button",{onClick:()=>{navigator.clipboard.writeText(o)}},"Copy text"))))}function Zi({predicates:e,types:t,seconds:n}){let r=e.reduce((o,a)=>o+
-a.values,0);if(e.length===0&&t.length===0)return"This changes nothing.";let s=e.flatMap(o=>o.builds??[]);return r===0?"This takes effect immediately.":`Reads ${r.
-toLocaleString("en")} values${s.length>0?` to build ${s.join(", ")}`:""}, in ${It(n)}. Queries and changes continue.`}function Xi({predicate:e,isNew:t,change:n}){
-let r=Bt(),s=Po(e.type),o=e.tokenizer??[],a=c=>e.type==="datetime"?[]:o.filter(u=>u!==c),i=c=>n({tokenizer:o.includes(c)?a(c):[...a(c),c]}),l=(c,u)=>C("label",{
-class:"row"},C("input",{type:"checkbox",checked:!!e[c],onChange:()=>n({[c]:!e[c]})}),u);return C("div",{class:"row wrap choices-row"},t&&C("label",{class:"row"},
-"Name ",C("input",{class:"mono",ref:r,value:e.predicate,onInput:c=>n({predicate:c.currentTarget.value})})),C("label",{class:"row"},"Type"," ",C("select",{value:e.
-type,onChange:c=>n({type:c.currentTarget.value})},Co.map(c=>C("option",null,c)))),!["bool","password"].includes(e.type)&&l("list","list"),e.type==="string"&&!e.
-list&&l("lang","languages"),e.type==="uid"?[l("reverse","reverse"),l("count","count")]:null,s.length>0&&C("fieldset",{class:"row wrap"},C("legend",null,"Index"),
-s.map(c=>C("label",{class:"row"},C("input",{type:"checkbox",checked:o.includes(c),onChange:()=>i(c)}),c))),o.length>0&&l("unique","unique"))}function el({edited:e,
-close:t,fail:n}){let[r,s]=Nt(),o="predicate"in e?e.predicate.predicate:/^type <?([^>\s{]+)/.exec(e.text)?.[1]??"",a="text"in e;if(o===""||"title"in e&&e.title===
-"New type")return null;if(r===void 0)return C("button",{class:"danger",onClick:()=>s("")},"Drop\u2026");let i=()=>{Lo(a?"dropType":"dropAttr",o).then(t,l=>n(l.message))};
-return C("span",{class:"row"},C("input",{"aria-label":`Type ${o} to delete it${a?"":" with all its data"}`,placeholder:`Type ${o}`,value:r,onInput:l=>s(l.currentTarget.
-value)}),C("button",{class:"danger",disabled:r!==o,onClick:i},"Drop ",a?"the type":"it with all data"))}import{h as Le,useEffect as tl,useState as ar}from"../lib/preact.js";var nl="no type";async function rl(e){let t=e.flatMap(a=>a.fields.filter(i=>G.value.get(i.name)?.type==="uid").map(i=>[a.name,i.name])),n=t.map(([a,i],l)=>{let[
-c,u]=[E(i),G.value.get(i).list?"(first: 5)":""];return`e${l}(func: type(${E(a)}), first: 50) @filter(has(${c})) { to: ${c} ${u} { uid dgraph.type } }`}),r=n.length>
-0?(await U(`{ ${n.join(`
-`)} }`,{timeout:"10s"})).data:{},s=new Map;for(let[a,[i,l]]of t.entries()){let c=(r[`e${a}`]??[]).flatMap(u=>Oe(u.to));for(let u of new Set(c.flatMap(d=>d["dgra\
-ph.type"]??[nl]))){let d=s.get(`${i} ${u}`);s.set(`${i} ${u}`,{from:i,to:u,name:d?`${d.name}, ${l}`:l})}}let o=[...e.map(a=>a.name),...[...s.values()].map(a=>a.
-to)];return{nodes:new Map(o.map(a=>[a,{uid:a,label:a,type:a,edge:""}])),edges:s}}function Io({edit:e}){let{types:t}=T.value,[n,r]=ar(),[s,o]=ar(""),[a,i]=ar();if(tl(
-()=>{rl(t).then(r,u=>o(u.message))},[t]),!n||t.length===0)return Le("p",{class:"empty dim"},s||(n?"The schema has no types to draw.":"Loading\u2026"));let l=t.find(
-u=>u.name===a),c=l&&Le("aside",{class:"node","aria-label":"Selected type"},Le("h2",{class:"cut"},l.name),Le("dl",null,l.fields.map(({name:u})=>Le("div",null,Le(
-"dt",null,u),Le("dd",null,[...n.edges.values()].filter(d=>d.from===l.name&&d.name.split(", ").includes(u)).map(d=>`\u2192 ${d.to}`).join(" ")||G.value.get(u)?.type)))));
-return Le(lt,{graph:n,selected:a?[a]:[],select:i,expand:()=>l&&e(l),panel:c})}var se=sl(void 0),al={predicate:{predicate:"",type:"string"},isNew:!0},Do=e=>se.value={title:`Type ${e.name}`,text:Oo(e)},il=e=>{se.value===e&&(se.value=void 0)};
-function Fo(){let[e,t]=dn(""),[n,r]=dn("List"),[s,o]=dn(new Map),[a,i]=dn(new Map),{predicates:l,types:c}=T.value;Ao(()=>{or()},[]),Ao(()=>{Mo(l).then(o,()=>{}),
-Pn().then(d=>i(new Map(d.map(p=>[p.predicate,p.bytes??0]))),()=>{})},[l]);let u=ol(()=>l.filter(d=>d.predicate.toLowerCase().includes(e.toLowerCase())),[l,e]);return k(
-"main",{class:`schema ${se.value?"editing":""}`},k("section",{class:"panel","aria-label":"Predicates"},k("div",{class:"head"},k("h1",null,"Schema"),k("div",{class:"\
-views",role:"tablist","aria-label":"View"},["List","Graph"].map(d=>k("button",{role:"tab","aria-selected":n===d,onClick:()=>r(d)},d))),k("input",{type:"search",
-hidden:n!=="List","aria-label":"Find a predicate",placeholder:"Find a predicate",value:e,onInput:d=>t(d.currentTarget.value)}),k("span",{class:"dim"},l.length,"\
- predicates"),k("span",{class:"fill"}),k("button",{class:"framed",onClick:()=>se.value=al},"New predicate")),n==="Graph"&&k(Io,{edit:Do}),k("div",{class:"scroll",
-hidden:n!=="List",tabIndex:0,role:"region","aria-label":"List of predicates"},k("table",{class:"list"},k("thead",null,k("tr",null,k("th",null,"Predicate"),k("th",
-null,"Type"),k("th",null,"Index"),k("th",null,"Other"),k("th",{class:"number"},"Nodes"),k("th",{class:"number"},"Size"))),k("tbody",null,u.map(d=>k(ll,{key:d.predicate,
-predicate:d,count:s.get(d.predicate),bytes:a.get(d.predicate)})))),l.length===0&&k("p",{class:"empty dim"},"The database has no predicates yet. The first write \
+`)} }`,{timeout:"2s"}).catch(()=>{});s&&r.forEach((a,i)=>n.set(a.predicate,Number(s.data[`p${i}`]?.[0]?.count??0)))}return n}function ua({edited:e,close:n}){let[t,r]=It("predicate"in e?e.predicate:void 0),o="text"in e?e.text:$r(e.predicate),[s,a]=It(o),[i,l]=It(),[c,d]=It(""),u="predi\
+cate"in e&&e.isNew,p="title"in e?e.title:u?"New predicate":`Change ${e.predicate.predicate}`,v="predicate"in e&&!u?Fe(Vn,e.predicate.predicate):Fe(Vn);da(()=>{if(l(
+void 0),d(""),!v||s===o||t?.predicate==="")return;let w=new AbortController,T=setTimeout(()=>{aa(s,w.signal).then(Me=>{l(Me),ae.value={kind:"previewed",subject:s}},
+Me=>!w.signal.aborted&&d(Me.message))},150);return()=>{clearTimeout(T),w.abort()}},[s]);let R=w=>{let T={...t,...w};w.type&&Object.assign(T,{tokenizer:[],lang:T.
+lang&&T.type==="string",reverse:T.reverse&&T.type==="uid",list:T.list&&T.type!=="bool"&&T.type!=="password"}),r(T),a($r(T))},f=()=>{ia(s).then(()=>n(e),w=>d(w.message))},
+C=Fl(null);da(()=>{C.current?.scrollIntoView({block:"nearest"}),C.current?.contains(document.activeElement)||C.current?.focus()},[]);let m=i?.predicates.find(w=>w.
+refusal);return P("section",{class:"panel change",ref:C,tabIndex:-1,"aria-label":p},P("div",{class:"head"},P("h2",null,p),P("span",{class:"fill"}),!u&&v&&P(Gl,{
+edited:e,close:()=>n(e),fail:d}),P("button",{"aria-label":"Close",onClick:()=>n(e)},"\xD7")),P("div",{class:"form"},t&&P(Il,{predicate:t,isNew:u,change:R}),P("t\
+extarea",{class:"mono","aria-label":"Schema text",rows:t?1:8,value:s,spellcheck:!1,onInput:w=>{a(w.currentTarget.value),r(void 0)}}),P("div",{class:"row wrap",role:"\
+status"},c&&P("p",{class:"bad"},c),m&&P("p",{class:"bad"},m.refusal," ",m.node&&P("a",{href:`#explore?node=${m.node}`},"Show the node")),!v&&P("p",{class:"dim"},
+"You may read this definition, but not change it."),i&&!m&&P("p",{class:"dim"},ql(i))),P("div",{class:"row"},P("button",{class:"run",disabled:!i||m!==void 0||!v,
+onClick:f},"Apply"),P("button",{onClick:()=>{navigator.clipboard.writeText(s)}},"Copy text"))))}function ql({predicates:e,types:n,seconds:t}){let r=e.reduce((s,a)=>s+
+a.values,0);if(e.length===0&&n.length===0)return"This changes nothing.";let o=e.flatMap(s=>s.builds??[]);return r===0?"This takes effect immediately.":`Reads ${r.
+toLocaleString("en")} values${o.length>0?` to build ${o.join(", ")}`:""}, in ${Rt(t)}. Queries and changes continue.`}function Il({predicate:e,isNew:n,change:t}){
+let r=hn(),o=sa(e.type),s=e.tokenizer??[],a=c=>e.type==="datetime"?[]:s.filter(d=>d!==c),i=c=>t({tokenizer:s.includes(c)?a(c):[...a(c),c]}),l=(c,d)=>P("label",{
+class:"row"},P("input",{type:"checkbox",checked:!!e[c],onChange:()=>t({[c]:!e[c]})}),d);return P("div",{class:"row wrap choices-row"},n&&P("label",{class:"row"},
+"Name ",P("input",{class:"mono",ref:r,value:e.predicate,onInput:c=>t({predicate:c.currentTarget.value})})),P("label",{class:"row"},"Type"," ",P("select",{value:e.
+type,onChange:c=>t({type:c.currentTarget.value})},ra.map(c=>P("option",null,c)))),!["bool","password"].includes(e.type)&&l("list","list"),e.type==="string"&&!e.
+list&&l("lang","languages"),e.type==="uid"?[l("reverse","reverse"),l("count","count")]:null,o.length>0&&P("fieldset",{class:"row wrap"},P("legend",null,"Index"),
+o.map(c=>P("label",{class:"row"},P("input",{type:"checkbox",checked:s.includes(c),onChange:()=>i(c)}),c))),s.length>0&&l("unique","unique"))}function Gl({edited:e,
+close:n,fail:t}){let[r,o]=It(),s="predicate"in e?e.predicate.predicate:/^type <?([^>\s{]+)/.exec(e.text)?.[1]??"",a="text"in e;if(s===""||"title"in e&&e.title===
+"New type")return null;if(r===void 0)return P("button",{class:"danger",onClick:()=>o("")},"Drop\u2026");let i=()=>{la(a?"dropType":"dropAttr",s).then(n,l=>t(l.message))};
+return P("span",{class:"row"},P("input",{"aria-label":`Type ${s} to delete it${a?"":" with all its data"}`,placeholder:`Type ${s}`,value:r,onInput:l=>o(l.currentTarget.
+value)}),P("button",{class:"danger",disabled:r!==s,onClick:i},"Drop ",a?"the type":"it with all data"))}import{h as ze,useEffect as zl,useState as Nr}from"../lib/preact.js";var Wl="no type";async function Bl(e){let n=e.flatMap(a=>a.fields.filter(i=>B.value.get(i.name)?.type==="uid").map(i=>[a.name,i.name])),t=n.map(([a,i],l)=>{let[
+c,d]=[E(i),B.value.get(i).list?"(first: 5)":""];return`e${l}(func: type(${E(a)}), first: 50) @filter(has(${c})) { to: ${c} ${d} { uid dgraph.type } }`}),r=t.length>
+0?(await H(`{ ${t.join(`
+`)} }`,{timeout:"10s"})).data:{},o=new Map;for(let[a,[i,l]]of n.entries()){let c=(r[`e${a}`]??[]).flatMap(d=>qe(d.to));for(let d of new Set(c.flatMap(u=>u["dgra\
+ph.type"]??[Wl]))){let u=o.get(`${i} ${d}`);o.set(`${i} ${d}`,{from:i,to:d,name:u?`${u.name}, ${l}`:l})}}let s=[...e.map(a=>a.name),...[...o.values()].map(a=>a.
+to)];return{nodes:new Map(s.map(a=>[a,{uid:a,label:a,type:a,edge:""}])),edges:o}}function pa({edit:e}){let{types:n}=N.value,[t,r]=Nr(),[o,s]=Nr(""),[a,i]=Nr();if(zl(
+()=>{Bl(n).then(r,d=>s(d.message))},[n]),!t||n.length===0)return ze("p",{class:"empty dim"},o||(t?"The schema has no types to draw.":"Loading\u2026"));let l=n.find(
+d=>d.name===a),c=l&&ze("aside",{class:"node","aria-label":"Selected type"},ze("h2",{class:"cut"},l.name),ze("dl",null,l.fields.map(({name:d})=>ze("div",null,ze(
+"dt",null,d),ze("dd",null,[...t.edges.values()].filter(u=>u.from===l.name&&u.name.split(", ").includes(d)).map(u=>`\u2192 ${u.to}`).join(" ")||B.value.get(d)?.type)))));
+return ze(yt,{graph:t,selected:a?[a]:[],select:i,expand:()=>l&&e(l),panel:c})}var ge=Ul(void 0),Jl={predicate:{predicate:"",type:"string"},isNew:!0},fa=e=>ge.value={title:`Type ${e.name}`,text:oa(e)},Vl=e=>{ge.value===e&&(ge.value=void 0)};
+function ga(){let[e,n]=Nn(""),[t,r]=Nn("List"),[o,s]=Nn(new Map),[a,i]=Nn(new Map),{predicates:l,types:c}=N.value;ma(()=>{Tr()},[]),ma(()=>{ca(l).then(s,()=>{}),
+Jn().then(u=>i(new Map(u.map(p=>[p.predicate,p.bytes??0]))),()=>{})},[l]);let d=Ql(()=>l.filter(u=>u.predicate.toLowerCase().includes(e.toLowerCase())),[l,e]);return k(
+"main",{class:`schema ${ge.value?"editing":""}`},k("section",{class:"panel","aria-label":"Predicates"},k("div",{class:"head"},k("h1",null,"Schema"),k("div",{class:"\
+views",role:"tablist","aria-label":"View"},["List","Graph"].map(u=>k("button",{role:"tab","aria-selected":t===u,onClick:()=>r(u)},u))),k("input",{type:"search",
+hidden:t!=="List","aria-label":"Find a predicate",placeholder:"Find a predicate",value:e,onInput:u=>n(u.currentTarget.value)}),k("span",{class:"dim"},l.length,"\
+ predicates"),k("span",{class:"fill"}),k("button",{class:"framed",onClick:()=>ge.value=Jl},"New predicate")),t==="Graph"&&k(pa,{edit:fa}),k("div",{class:"scroll",
+hidden:t!=="List",tabIndex:0,role:"region","aria-label":"List of predicates"},k("table",{class:"list"},k("thead",null,k("tr",null,k("th",null,"Predicate"),k("th",
+null,"Type"),k("th",null,"Index"),k("th",null,"Other"),k("th",{class:"number"},"Nodes"),k("th",{class:"number"},"Size"))),k("tbody",null,d.map(u=>k(Hl,{key:u.predicate,
+predicate:u,count:o.get(u.predicate),bytes:a.get(u.predicate)})))),l.length===0&&k("p",{class:"empty dim"},"The database has no predicates yet. The first write \
 defines them, or a new one here."))),k("section",{class:"panel types","aria-label":"Types"},k("div",{class:"head"},k("h2",null,"Types"),k("span",{class:"fill"}),
-k("button",{onClick:()=>se.value={title:"New type",text:`type Name {
+k("button",{onClick:()=>ge.value={title:"New type",text:`type Name {
   
-}`}},"New type")),k("ul",{class:"scroll"},c.map(d=>k("li",{key:d.name},k("button",{onClick:()=>Do(d)},d.name),k("ul",null,d.fields.map(p=>k("li",{class:"mono"},
-p.name))))),c.length===0&&k("li",{class:"dim"},"A type is a list of predicates. It gives nodes a colour, and expand(_all_) its meaning."))),se.value&&k(qo,{key:JSON.
-stringify(se.value),edited:se.value,close:il}))}function ll({predicate:e,count:t,bytes:n}){let r=sr.value.get(e.predicate),s=se.value&&"predicate"in se.value&&se.
-value.predicate===e,o=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict"].filter(Boolean);return k("tr",{class:s?
-"on":""},k("td",null,k("button",{class:"mono",onClick:()=>se.value={predicate:e,isNew:!1}},e.predicate)),k("td",null,e.list?`[${e.type}]`:e.type,e.lang&&"@"),k(
-"td",null,e.tokenizer?.join(" "),r!==void 0&&k("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),k("td",{class:"dim"},o.join(" ")),k("td",{class:"nu\
-mber"},t?.toLocaleString("en")),k("td",{class:"number"},n?ue(n):""))}import{h as oe,useState as pl}from"../lib/preact.js";async function _o(){await N("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await ce()}import{computed as cl,effect as dl,signal as ul}from"../lib/preact.js";var un=e=>()=>{ne(e),Z.value="editor",q("query")},ir=e=>te.value.result?.data[e]??[],pn=(e,t)=>Y.value?.kind===e&&Y.value.subject.includes(t),we=[{title:"Ask",text:"\
-A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:un(`# Who directed the most films?
+}`}},"New type")),k("ul",{class:"scroll"},c.map(u=>k("li",{key:u.name},k("button",{onClick:()=>fa(u)},u.name),k("ul",null,u.fields.map(p=>k("li",{class:"mono"},
+p.name))))),c.length===0&&k("li",{class:"dim"},"A type is a list of predicates. It gives nodes a colour, and expand(_all_) its meaning."))),ge.value&&k(ua,{key:JSON.
+stringify(ge.value),edited:ge.value,close:Vl}))}function Hl({predicate:e,count:n,bytes:t}){let r=Sr.value.get(e.predicate),o=ge.value&&"predicate"in ge.value&&ge.
+value.predicate===e,s=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict"].filter(Boolean);return k("tr",{class:o?
+"on":""},k("td",null,k("button",{class:"mono",onClick:()=>ge.value={predicate:e,isNew:!1}},e.predicate)),k("td",null,e.list?`[${e.type}]`:e.type,e.lang&&"@"),k(
+"td",null,e.tokenizer?.join(" "),r!==void 0&&k("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),k("td",{class:"dim"},s.join(" ")),k("td",{class:"nu\
+mber"},n?.toLocaleString("en")),k("td",{class:"number"},t?K(t):""))}import{h as be,useState as Xl}from"../lib/preact.js";async function ba(){await $("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await we()}import{computed as Kl,effect as Yl,signal as Zl}from"../lib/preact.js";var Pn=e=>()=>{pe(e),ie.value="editor",F("query")},Pr=e=>ue.value.result?.data[e]??[],Cn=(e,n)=>ae.value?.kind===e&&ae.value.subject.includes(n),Ce=[{title:"Ask",
+text:"A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:Pn(`# Who directed the most films?
 {
   var(func: has(director.film)) { n as count(director.film) }
   prolific(func: uid(n), orderdesc: val(n), first: 3) {
@@ -676,9 +733,9 @@ A query names the fields that you want. The result has the same shape.",action:{
     films: val(n)
   }
 }
-`)},tasks:[{text:"Run it with Ctrl Enter, and open Table.",isDone:()=>ir("prolific").length>0},{text:"Change first: 3 to 5, and run it again.",isDone:()=>ir("pr\
+`)},tasks:[{text:"Run it with Ctrl Enter, and open Table.",isDone:()=>Pr("prolific").length>0},{text:"Change first: 3 to 5, and run it again.",isDone:()=>Pr("pr\
 olific").length>=5}]},{title:"See",text:"Edges lead from node to node. Nested braces follow them, and a tilde follows an edge backwards.",action:{label:"Write t\
-he next query",run:un(`# What became of Kurosawa's films?
+he next query",run:Pn(`# What became of Kurosawa's films?
 {
   kurosawa(func: eq(name@en, "Akira Kurosawa")) {
     name@en
@@ -691,12 +748,12 @@ he next query",run:un(`# What became of Kurosawa's films?
     }
   }
 }
-`)},tasks:[{text:"Run it, and open Graph.",isDone:()=>ir("kurosawa").length>0},{text:"Click on a node, or go to the graph with Tab and press an arrow key. The p\
-anel shows everything about the node.",isDone:()=>Y.value?.kind==="selected"}]},{title:"Walk",text:"You need no query to look around. Explore begins with one no\
-de, and each click adds neighbours.",action:{label:"Open Explore",run:()=>q("explore")},tasks:[{text:"Find \u201CJohn Sturges\u201D, and show his films: press E, or click\
- on director.film.",isDone:()=>pn("expanded","John Sturges")},{text:"Which actors played for him and for Sergio Leone? Find \u201CSergio Leone\u201D, and ask how he is co\
-nnected to John Sturges.",isDone:()=>pn("connected","Sergio Leone")&&pn("connected","John Sturges")}]},{title:"Change",text:"A change is written as facts: subje\
-ct, predicate, object. This one adds you as a critic with a rating for a film.",action:{label:"Write the change",run:un(`# Rate a film
+`)},tasks:[{text:"Run it, and open Graph.",isDone:()=>Pr("kurosawa").length>0},{text:"Click on a node, or go to the graph with Tab and press an arrow key. The p\
+anel shows everything about the node.",isDone:()=>ae.value?.kind==="selected"}]},{title:"Walk",text:"You need no query to look around. Explore begins with one n\
+ode, and each click adds neighbours.",action:{label:"Open Explore",run:()=>F("explore")},tasks:[{text:"Find \u201CJohn Sturges\u201D, and show his films: press E, or clic\
+k on director.film.",isDone:()=>Cn("expanded","John Sturges")},{text:"Which actors played for him and for Sergio Leone? Find \u201CSergio Leone\u201D, and ask how he is c\
+onnected to John Sturges.",isDone:()=>Cn("connected","Sergio Leone")&&Cn("connected","John Sturges")}]},{title:"Change",text:"A change is written as facts: subj\
+ect, predicate, object. This one adds you as a critic with a rating for a film.",action:{label:"Write the change",run:Pn(`# Rate a film
 upsert {
   query { film as var(func: eq(name@en, "Yojimbo")) }
   mutation {
@@ -707,64 +764,81 @@ upsert {
     }
   }
 }
-`)},tasks:[{text:"Preview it with Ctrl Enter. Nothing is saved until you press Change data.",isDone:()=>/^Saved/.test(te.value.message??"")},{text:"Press Ctrl K\
-, and find \u201CYou\u201D in the graph.",isDone:()=>pn("selected","You")}]},{title:"Look inside",text:"The plan shows what a query costs, and which index it us\
-es.",action:{label:"Write a search",run:un(`# Films with both words
+`)},tasks:[{text:"Preview it with Ctrl Enter. Nothing is saved until you press Change data.",isDone:()=>/^Saved/.test(ue.value.message??"")},{text:"Press Ctrl K\
+, and find \u201CYou\u201D in the graph.",isDone:()=>Cn("selected","You")}]},{title:"Look inside",text:"The plan shows what a query costs, and which index it us\
+es.",action:{label:"Write a search",run:Pn(`# Films with both words
 {
   q(func: allofterms(name@en, "apollo men")) {
     name@en
     directed_by { name@en }
   }
 }
-`)},tasks:[{text:"Run it, and open Plan. The first step searches \u201Cby index\u201D.",isDone:()=>te.value.text.includes("allofterms")&&te.value.result!==void 0},
-{text:"In Schema, choose name, and remove the index term. Do not apply it: without this index, the server would refuse the query.",isDone:()=>Y.value?.kind==="p\
-reviewed"&&Y.value.subject.startsWith("name:")&&!Y.value.subject.includes("term")}]}],Go="dragg.tour",Ve=ul(JSON.parse(localStorage.getItem(Go)??"null")??{chapter:-1,
-done:[]});Ve.subscribe(e=>localStorage.setItem(Go,JSON.stringify(e)));var lr=cl(()=>we[Ve.value.chapter]);function Ct(e){Y.value=void 0,Ve.value={chapter:e<we.length?
-e:-1,done:[]}}dl(()=>{let e=lr.value,{chapter:t,done:n}=Ve.value,r=e?.tasks.map((s,o)=>n[o]===!0||(o===0||n[o-1]===!0)&&s.isDone())??[];r.some((s,o)=>s!==(n[o]??
-!1))&&(Ve.value={chapter:t,done:r})});function zo(){let[e,t]=pl(""),n=G.value.has("director.film"),r=o=>{Ct(o);let{action:a}=we[o];a?a.run():q("query")},s=()=>{t("Loading\u2026"),_o().then(()=>r(0),
-o=>t(o.message))};return oe("main",null,oe("section",{class:"panel","aria-label":"Tour"},oe("div",{class:"empty"},oe("h1",null,"From zero to your own query in f\
-ive minutes"),n?oe("p",null,"Each step happens on the real pages. You can leave at any time."):oe("p",null,"The tour uses an example with about 1,150 films, the\
-ir directors and some actors."," ",T.value.predicates.length>0&&"It adds them to your database, with the predicates that the page Schema then shows."),oe("ol",{
-class:"chapters"},we.map((o,a)=>oe("li",null,oe("button",{disabled:!n,onClick:()=>r(a)},a+1,". ",o.title),oe("span",{class:"dim"},o.text)))),n?oe("button",{class:"\
-run",onClick:()=>r(0)},"Start"):oe("button",{class:"run",onClick:s},"Load the example and start"),e&&oe("p",{role:"status"},e))))}import{Fragment as Qo,h as j}from"../lib/preact.js";import{h as He}from"../lib/preact.js";var ml={query:"M4 5l4 5-4 5M10 15h6",graphql:"M10 3l6 3.5v7L10 17l-6-3.5v-7zM10 3L4 13.5h12z",explore:"M5 6a2 2 0 1 0 .01 \
+`)},tasks:[{text:"Run it, and open Plan. The first step searches \u201Cby index\u201D.",isDone:()=>ue.value.text.includes("allofterms")&&ue.value.result!==void 0},
+{text:"In Schema, choose name, and remove the index term. Do not apply it: without this index, the server would refuse the query.",isDone:()=>ae.value?.kind==="\
+previewed"&&ae.value.subject.startsWith("name:")&&!ae.value.subject.includes("term")}]}],va="dragg.tour",rt=Zl(JSON.parse(localStorage.getItem(va)??"null")??{chapter:-1,
+done:[]});rt.subscribe(e=>localStorage.setItem(va,JSON.stringify(e)));var Cr=Kl(()=>Ce[rt.value.chapter]);function Gt(e){ae.value=void 0,rt.value={chapter:e<Ce.
+length?e:-1,done:[]}}Yl(()=>{let e=Cr.value,{chapter:n,done:t}=rt.value,r=e?.tasks.map((o,s)=>t[s]===!0||(s===0||t[s-1]===!0)&&o.isDone())??[];r.some((o,s)=>o!==
+(t[s]??!1))&&(rt.value={chapter:n,done:r})});function ya(){let[e,n]=Xl(""),t=B.value.has("director.film"),r=s=>{Gt(s);let{action:a}=Ce[s];a?a.run():F("query")},o=()=>{n("Loading\u2026"),ba().then(()=>r(0),
+s=>n(s.message))};return be("main",null,be("section",{class:"panel","aria-label":"Tour"},be("div",{class:"empty"},be("h1",null,"From zero to your own query in f\
+ive minutes"),t?be("p",null,"Each step happens on the real pages. You can leave at any time."):be("p",null,"The tour uses an example with about 1,150 films, the\
+ir directors and some actors."," ",N.value.predicates.length>0&&"It adds them to your database, with the predicates that the page Schema then shows."),be("ol",{
+class:"chapters"},Ce.map((s,a)=>be("li",null,be("button",{disabled:!t,onClick:()=>r(a)},a+1,". ",s.title),be("span",{class:"dim"},s.text)))),t?be("button",{class:"\
+run",onClick:()=>r(0)},"Start"):be("button",{class:"run",onClick:o},"Load the example and start"),e&&be("p",{role:"status"},e))))}import{h as ce}from"../lib/preact.js";var On=async(e,n={})=>(await $("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:n})})).data,ha=async()=>D.value?On("{ users: queryUser {\
+ name groups { name } } groups: queryGroup { name rules { predicate permission } } }"):null,Or=(e,n)=>On(`mutation ($input: [Add${e}Input!]!) { add${e}(input: $\
+input) { __typename } }`,{input:[n]}),xt=(e,n,t)=>On(`mutation ($input: Update${e}Input!) { update${e}(input: $input) { __typename } }`,{input:{filter:{name:{eq:n}},
+...t}}),wa=(e,n)=>On(`mutation ($name: String!) { delete${e}(filter: { name: { eq: $name } }) { msg } }`,{name:n});var Er=["none","alter","write","write, alter","read","read, alter","read, write","read, write, alter"];function xa(){let e=ee(ha,10),{value:n,act:t}=e,[r,o]=[n?.
+users.map(d=>d.name)??[],n?.groups.map(d=>d.name)??[]],s=(d,u,p)=>ce("span",{class:"item"},d,De.value&&ce("button",{"aria-label":`Remove ${d} from ${u}`,onClick:()=>confirm(
+`Remove ${d} from ${u}?`)&&t(p)},"\xD7")),a=(d,u)=>r.includes(d)?xt("User",d,{set:{password:u}}):Promise.reject(new Error(`There is no user ${d}.`)),i=(d,u)=>De.
+value&&u!==(d==="User"?"groot":"guardians")&&ce(He,{name:u,effect:"This cannot be undone.",remove:()=>t(()=>wa(d,u))}),l=n?.users.map(({name:d,groups:u})=>[d,u?.
+map(p=>s(p.name,d,()=>xt("User",d,{remove:{groups:[p]}}))),i("User",d)]),c=n?.groups.map(({name:d,rules:u})=>[d,d==="guardians"?"everything":u?.map(p=>s(`${p.predicate}\
+: ${Er[p.permission]}`,d,()=>xt("Group",d,{remove:{rules:[p.predicate]}}))),i("Group",d)]);return n===null?ce(oe,{title:"Users",live:e},ce("p",{class:"panel not\
+ice"},"The database has no access control, and so no users. The flag --access turns it on.")):ce(oe,{title:"Users",live:e},ce(xe,{title:"Users",columns:["Name",
+"Groups","Action"],rows:l,empty:"None."},De.value?[ce(Re,{action:"Add user",act:t,fields:[["Name",""],["Password",""]],change:(d,u)=>Or("User",{name:d,password:u})}),
+ce(Re,{action:"Add to group",act:t,fields:[["User",["",...r]],["Group",["",...o]]],change:(d,u)=>xt("User",d,{set:{groups:[{name:u}]}})}),ce(Re,{action:"Set pas\
+sword",act:t,fields:[["User",""],["Password",""]],change:a})]:ce("p",{class:"notice dim"},"Only guardians see and change other users.")),ce(xe,{title:"Groups",columns:[
+"Name","Permissions","Action"],rows:c,empty:"None."},De.value&&[ce(Re,{action:"Add group",act:t,fields:[["Name",""]],change:d=>Or("Group",{name:d})}),ce(Re,{action:"\
+Set permission",act:t,fields:[["Group",["",...o]],["Predicate","name, or dgraph.all"],["Permission",["",...Er.slice(1)]]],change:(d,u,p)=>xt("Group",d,{set:{rules:[
+{predicate:u,permission:Er.indexOf(p)}]}})})]))}import{Fragment as Ta,h as A}from"../lib/preact.js";import{h as st}from"../lib/preact.js";var ec={query:"M4 5l4 5-4 5M10 15h6",graphql:"M10 3l6 3.5v7L10 17l-6-3.5v-7zM10 3L4 13.5h12z",explore:"M5 6a2 2 0 1 0 .01 \
 0M15 5a2 2 0 1 0 .01 0M11 15a2 2 0 1 0 .01 0M7 8h6M6 10l4 5M14 9l-2 6",schema:"M3 5h14M3 10h14M3 15h9",data:"M4 5c0-2.7 12-2.7 12 0s-12 2.7-12 0v10c0 2.7 12 2.7\
- 12 0V5M4 10c0 2.7 12 2.7 12 0",cluster:"M4 4h12v5H4zM4 11h12v5H4zM7 6.5h.1M7 13.5h.1",tour:"M10 3l2 5 5 2-5 2-2 5-2-5-5-2 5-2z"},Wo=({name:e})=>He("svg",{viewBox:"\
-0 0 20 20","aria-hidden":"true"},He("path",{d:ml[e]})),Jo=()=>He("svg",{viewBox:"0 0 24 24","aria-hidden":"true"},He("path",{d:"M5 4h6.5a8 8 0 0 1 0 16H5z"}),He(
-"circle",{cx:"5",cy:"4",r:"2.4"}),He("circle",{cx:"5",cy:"20",r:"2.4"}),He("circle",{cx:"19.5",cy:"12",r:"2.4"}));import{h as Ke,signal as fl,useEffect as cr,useMemo as gl,useRef as bl,useState as dr}from"../lib/preact.js";var dt=fl(!1);function Bo({entries:e,find:t}){let n=bl(
-null),[r,s]=dr(""),[o,a]=dr([]),[i,l]=dr(0),c=gl(e,[]),u=r.trim().toLowerCase(),p=[...c.filter(g=>`${g.label} ${g.detail}`.toLowerCase().includes(u)).slice(0,o.
-length>0?8:50),...o];cr(()=>n.current?.showModal(),[]),cr(()=>{l(0);let g=setTimeout(()=>{(u.length>1?t(r).catch(()=>[]):Promise.resolve([])).then(a)},80);return()=>clearTimeout(
-g)},[r]),cr(()=>document.getElementById(`found-${i}`)?.scrollIntoView({block:"nearest"}),[i]);let v=g=>{g&&(n.current?.close(),g.open())},R=g=>{let P={ArrowDown:1,
-ArrowUp:-1}[g.key];if(P)l((i+P+p.length)%Math.max(p.length,1));else if(g.key==="Enter")v(p[i]);else return;g.preventDefault()};return Ke("dialog",{class:"palett\
-e",ref:n,"aria-label":"Find",onClose:()=>dt.value=!1,onClick:g=>g.target===g.currentTarget&&n.current?.close()},Ke("input",{role:"combobox","aria-expanded":"tru\
-e","aria-controls":"found","aria-activedescendant":`found-${i}`,"aria-label":"Find a node, page or command",placeholder:"Find a node, page or command",value:r,onInput:g=>s(
-g.currentTarget.value),onKeyDown:R}),Ke("ul",{id:"found",role:"listbox","aria-label":"Found"},p.map((g,P)=>Ke("li",{id:`found-${P}`,role:"option","aria-selected":P===
-i,onClick:()=>v(g)},Ke("b",{class:"cut"},g.label),Ke("span",null,g.detail))),p.length===0&&Ke("li",{role:"option","aria-selected":"false"},"Nothing found")))}function Vo({pages:e,tabs:t,addTab:n,children:r}){return j(Qo,null,ke.value?null:j("div",{class:"strip",role:"alert"},j("b",null,"No response from ",location.host,
-".")," Your text is kept. Trying again every second."),j("nav",{class:"pages","aria-label":"Pages"},j("a",{class:"logo",href:"#query","aria-label":"Dragg"},j(Jo,
-null)),e.map(({name:s,title:o})=>j(Qo,{key:s},s==="tour"&&j("span",{class:"fill"}),j("a",{href:`#${s}`,"aria-current":fe.value.page===s?"page":void 0},j(Wo,{name:s}),
-o)))),j("header",{class:"top"},j("ul",{class:"tabs","aria-label":"Open queries"},t.map(s=>j("li",{class:s.isCurrent?"on":""},j("button",{class:"cut","aria-curre\
-nt":s.isCurrent?"true":void 0,onClick:s.open},s.name),t.length>1&&j("button",{class:"close","aria-label":`Close ${s.name}`,onClick:s.close},"\xD7")))),j("button",
-{"aria-label":"New query",onClick:n},"+"),j("span",{class:"fill"}),j("button",{class:"find",onClick:()=>dt.value=!0},"Find a node, page or command ",j("kbd",null,
-"Ctrl K")),A.value&&j("button",{onClick:xr},"Log out ",A.value.user),j("span",{class:`status ${ke.value?"":"lost"}`},j("i",null),j("span",null,location.hostname,
-", ",ke.value?"connected":"no response"))),r)}import{h as Me,signal as vl,useEffect as yl,useRef as hl}from"../lib/preact.js";var Pt=vl(!1),wl=[["Ctrl K","Find a node, page, predicate, saved query or comman\
+ 12 0V5M4 10c0 2.7 12 2.7 12 0",cluster:"M4 4h12v5H4zM4 11h12v5H4zM7 6.5h.1M7 13.5h.1",tour:"M10 3l2 5 5 2-5 2-2 5-2-5-5-2 5-2z"},ka=({name:e})=>st("svg",{viewBox:"\
+0 0 20 20","aria-hidden":"true"},st("path",{d:ec[e]})),$a=()=>st("svg",{viewBox:"0 0 24 24","aria-hidden":"true"},st("path",{d:"M5 4h6.5a8 8 0 0 1 0 16H5z"}),st(
+"circle",{cx:"5",cy:"4",r:"2.4"}),st("circle",{cx:"5",cy:"20",r:"2.4"}),st("circle",{cx:"19.5",cy:"12",r:"2.4"}));import{h as ot,signal as tc,useEffect as Rr,useMemo as nc,useRef as rc,useState as Lr}from"../lib/preact.js";var kt=tc(!1);function Sa({entries:e,find:n}){let t=rc(
+null),[r,o]=Lr(""),[s,a]=Lr([]),[i,l]=Lr(0),c=nc(e,[]),d=r.trim().toLowerCase(),p=[...c.filter(f=>`${f.label} ${f.detail}`.toLowerCase().includes(d)).slice(0,s.
+length>0?8:50),...s];Rr(()=>t.current?.showModal(),[]),Rr(()=>{l(0);let f=setTimeout(()=>{(d.length>1?n(r).catch(()=>[]):Promise.resolve([])).then(a)},80);return()=>clearTimeout(
+f)},[r]),Rr(()=>document.getElementById(`found-${i}`)?.scrollIntoView({block:"nearest"}),[i]);let v=f=>{f&&(t.current?.close(),f.open())},R=f=>{let C={ArrowDown:1,
+ArrowUp:-1}[f.key];if(C)l((i+C+p.length)%Math.max(p.length,1));else if(f.key==="Enter")v(p[i]);else return;f.preventDefault()};return ot("dialog",{class:"palett\
+e",ref:t,"aria-label":"Find",onClose:()=>kt.value=!1,onClick:f=>f.target===f.currentTarget&&t.current?.close()},ot("input",{role:"combobox","aria-expanded":"tru\
+e","aria-controls":"found","aria-activedescendant":`found-${i}`,"aria-label":"Find a node, page or command",placeholder:"Find a node, page or command",value:r,onInput:f=>o(
+f.currentTarget.value),onKeyDown:R}),ot("ul",{id:"found",role:"listbox","aria-label":"Found"},p.map((f,C)=>ot("li",{id:`found-${C}`,role:"option","aria-selected":C===
+i,onClick:()=>v(f)},ot("b",{class:"cut"},f.label),ot("span",null,f.detail))),p.length===0&&ot("li",{role:"option","aria-selected":"false"},"Nothing found")))}function Na({pages:e,current:n,tabs:t,addTab:r,children:o}){return A(Ta,null,Ee.value?null:A("div",{class:"strip",role:"alert"},A("b",null,"No response from ",location.
+host,".")," Your text is kept. Trying again every second."),A("nav",{class:"pages","aria-label":"Pages"},A("a",{class:"logo",href:"#query","aria-label":"Dragg"},
+A($a,null)),e.map(({name:s,title:a})=>A(Ta,{key:s},s==="tour"&&A("span",{class:"fill"}),A("a",{href:`#${s}`,"aria-current":n===s?"page":void 0},A(ka,{name:s}),a)))),
+A("header",{class:"top"},A("ul",{class:"tabs","aria-label":"Open queries"},t.map(s=>A("li",{class:s.isCurrent?"on":""},A("button",{class:"cut","aria-current":s.
+isCurrent?"true":void 0,onClick:s.open},s.name),t.length>1&&A("button",{class:"close","aria-label":`Close ${s.name}`,onClick:s.close},"\xD7")))),A("button",{"ar\
+ia-label":"New query",onClick:r},"+"),A("span",{class:"fill"}),A("button",{class:"find",onClick:()=>kt.value=!0},"Find a node, page or command ",A("kbd",null,"C\
+trl K")),D.value&&A("button",{onClick:Wr},"Log out ",D.value.user),A("span",{class:`status ${Ee.value?"":"lost"}`},A("i",null),A("span",null,location.hostname,"\
+, ",Ee.value?"connected":"no response"))),o)}import{h as We,signal as sc,useEffect as oc,useRef as ac}from"../lib/preact.js";var zt=sc(!1),ic=[["Ctrl K","Find a node, page, predicate, saved query or comman\
 d"],["Ctrl Enter","Run the query"],["Ctrl Space","Suggest words"],["Ctrl /","Turn lines into comments"],["Arrows","In a graph: follow an edge in that direction"],
 ["E or Enter","In a graph: show the neighbours of the selected node"],["H","In a graph: hide the selected node"],["+ \u2212 F","In a graph: zoom, and show every\
-thing"],["Esc","Close, or select nothing"]];function Ho(){let e=hl(null);return yl(()=>e.current?.showModal(),[]),Me("dialog",{ref:e,"aria-label":"Keys",onClose:()=>Pt.
-value=!1},Me("div",{class:"body"},Me("h2",null,"Keys"),Me("dl",{class:"keys"},wl.map(([t,n])=>[Me("dt",null,t),Me("dd",null,n)])),Me("form",{method:"dialog",class:"\
-row"},Me("button",{class:"framed"},"Close"))))}import{h as ee,useRef as xl}from"../lib/preact.js";function Ko(){let e=xl(null),t=lr.value;if(!t)return null;let{chapter:n,done:r}=Ve.value,s=t.tasks.every((i,l)=>r[l]),o=n===we.length-1,a=()=>{Ct(n+1),e.current?.
-focus()};return ee("aside",{class:"tour panel","aria-label":"Tour"},ee("div",{class:"head"},ee("span",{class:"dim"},n+1," of ",we.length),ee("span",{class:"fill"}),
-ee("button",{"aria-label":"Leave the tour",onClick:()=>Ct(we.length)},"\xD7")),ee("div",{class:"steps",role:"status"},ee("h2",null,t.title),ee("p",null,t.text),
-t.action&&ee("button",{class:"framed",ref:e,onClick:t.action.run},t.action.label),ee("ol",null,t.tasks.map((i,l)=>ee("li",{class:r[l]?"done":""},ee("i",{"aria-l\
-abel":r[l]?"Done":"To do",role:"img"},r[l]?"\u2713":l+1),ee("span",null,i.text)))),ee("button",{class:s?"run":"",onClick:a},o?"Finish":s?`Next: ${we[n+1].title}`:
-"Skip this step")))}var mn=[{name:"query",title:"Query",page:No},{name:"graphql",title:"GraphQL",page:ao},{name:"explore",title:"Explore",page:Js},{name:"schema",title:"Schema",page:Fo},
-{name:"data",title:"Data",page:Es},{name:"cluster",title:"Cluster",page:ns},{name:"tour",title:"Tour",page:zo}];function Tl(){let e=mn.find(n=>n.name===fe.value.
-page)??mn[0];Sl(()=>{document.title=`${e.name==="query"?Gn(Q.value):e.title} \xB7 Dragg`});let t=z.value.map(n=>({name:Gn(n),isCurrent:e.name==="query"&&n.id===
-Q.value.id,open:()=>{Ee.value=n.id,q("query")},close:()=>Fs(n.id)}));return Ue(Vo,{pages:mn,tabs:t,addTab:Uo},De.value?Ue(io,null):Ue(e.page,null),Ue(Ko,null),Pt.
-value&&Ue(Ho,null),dt.value&&Ue(Bo,{entries:Nl,find:Cl}))}function Uo(){ne(""),q("query")}function Nl(){let e=[["Run the query","Ctrl \u21B5",()=>{$e()}],["New \
-query","",Uo],["Show all keys","?",()=>Pt.value=!0],["Light theme","",()=>Fe.value="light"],["Dark theme","",()=>Fe.value="dark"],["Theme of the system","",()=>Fe.
-value="system"]],t=ie.value.filter(r=>r.saved).map(r=>({label:xe(r.text),detail:"saved query",open:()=>(ne(r.text,r.values),q("query"))})),n=T.value.predicates.
-map(r=>({label:r.predicate,detail:Rt(r),open:()=>(ne(Tn(r.predicate)),q("query"))}));return[...mn.map(({name:r,title:s})=>({label:s,detail:"page",open:()=>q(r)})),
-...e.map(([r,s,o])=>({label:r,detail:s||"command",open:o})),...t,...n]}async function Cl(e){return(await Mt(e)).map(({uid:n,label:r,type:s})=>({label:r,detail:s||
-n,open:()=>(Z.value="graph",q("explore",{node:n}))}))}addEventListener("keydown",e=>{(e.ctrlKey||e.metaKey)&&e.key.toLowerCase()==="k"&&(e.preventDefault(),dt.value=
-!0);let t=e.composedPath()[0];e.key==="?"&&!t.isContentEditable&&!/^(INPUT|TEXTAREA|SELECT)$/.test(t.tagName)&&(Pt.value=!0)});function Yo(){let{page:e,parameters:t}=fe.
-value,n=t.get("text");e!=="query"||n===null||(ne(n,JSON.parse(t.get("values")??"{}")),Jt("query"))}Yo();addEventListener("hashchange",Yo);$l(Ue(Tl,null),document.
-body);jr();kl(()=>{!ke.value||De.value&&!A.value||(ce().catch(()=>{}),Yr().catch(()=>{}))});Pr();
+thing"],["Esc","Close, or select nothing"]];function Pa(){let e=ac(null);return oc(()=>e.current?.showModal(),[]),We("dialog",{ref:e,"aria-label":"Keys",onClose:()=>zt.
+value=!1},We("div",{class:"body"},We("h2",null,"Keys"),We("dl",{class:"keys"},ic.map(([n,t])=>[We("dt",null,n),We("dd",null,t)])),We("form",{method:"dialog",class:"\
+row"},We("button",{class:"framed"},"Close"))))}import{h as de,useRef as lc}from"../lib/preact.js";function Ca(){let e=lc(null),n=Cr.value;if(!n)return null;let{chapter:t,done:r}=rt.value,o=n.tasks.every((i,l)=>r[l]),s=t===Ce.length-1,a=()=>{Gt(t+1),e.current?.
+focus()};return de("aside",{class:"tour panel","aria-label":"Tour"},de("div",{class:"head"},de("span",{class:"dim"},t+1," of ",Ce.length),de("span",{class:"fill"}),
+de("button",{"aria-label":"Leave the tour",onClick:()=>Gt(Ce.length)},"\xD7")),de("div",{class:"steps",role:"status"},de("h2",null,n.title),de("p",null,n.text),
+n.action&&de("button",{class:"framed",ref:e,onClick:n.action.run},n.action.label),de("ol",null,n.tasks.map((i,l)=>de("li",{class:r[l]?"done":""},de("i",{"aria-l\
+abel":r[l]?"Done":"To do",role:"img"},r[l]?"\u2713":l+1),de("span",null,i.text)))),de("button",{class:o?"run":"",onClick:a},s?"Finish":o?`Next: ${Ce[t+1].title}`:
+"Skip this step")))}var Wt=[{name:"query",title:"Query",page:na},{name:"graphql",title:"GraphQL",page:_o},{name:"explore",title:"Explore",page:go},{name:"schema",title:"Schema",page:ga},
+{name:"data",title:"Data",page:eo},{name:"cluster",title:"Cluster",page:Cs},{name:"tour",title:"Tour",page:ya}],Oa=[{name:"queries",title:"Queries",page:Fo},{name:"\
+backups",title:"Backups",page:yo},{name:"feeds",title:"Feeds",page:ho},{name:"adapters",title:"Adapters",page:is},{name:"users",title:"Users",page:xa}];function pc(){
+let e=[...Wt,...Oa,{name:"node",title:"Node",page:Do}].find(t=>t.name===se.value.page)??Wt[0];uc(()=>{document.title=`${e.name==="query"?ar(Y.value):e.title} \xB7 \
+Dragg`});let n=U.value.map(t=>({name:ar(t),isCurrent:e.name==="query"&&t.id===Y.value.id,open:()=>{Ie.value=t.id,F("query")},close:()=>co(t.id)}));return at(Na,
+{pages:Wt,current:Wt.includes(e)?e.name:"cluster",tabs:n,addTab:Ea},Ve.value?at(Ao,null):at(e.page,null),at(Ca,null),zt.value&&at(Pa,null),kt.value&&at(Sa,{entries:mc,
+find:fc}))}function Ea(){pe(""),F("query")}function mc(){let e=[["Run the query","Ctrl \u21B5",()=>{Le()}],["New query","",Ea],["Show all keys","?",()=>zt.value=
+!0],["Light theme","",()=>Ke.value="light"],["Dark theme","",()=>Ke.value="dark"],["Theme of the system","",()=>Ke.value="system"]],n=ye.value.filter(r=>r.saved).
+map(r=>({label:Oe(r.text),detail:"saved query",open:()=>(pe(r.text,r.values),F("query"))})),t=N.value.predicates.map(r=>({label:r.predicate,detail:Qt(r),open:()=>(pe(
+Gn(r.predicate)),F("query"))}));return[...[...Wt,...Oa].map(({name:r,title:o})=>({label:o,detail:"page",open:()=>F(r)})),...e.map(([r,o,s])=>({label:r,detail:o||
+"command",open:s})),...n,...t]}async function fc(e){return(await Vt(e)).map(({uid:t,label:r,type:o})=>({label:r,detail:o||t,open:()=>(ie.value="graph",F("explor\
+e",{node:t}))}))}addEventListener("keydown",e=>{(e.ctrlKey||e.metaKey)&&e.key.toLowerCase()==="k"&&(e.preventDefault(),kt.value=!0);let n=e.composedPath()[0];e.
+key==="?"&&!n.isContentEditable&&!/^(INPUT|TEXTAREA|SELECT)$/.test(n.tagName)&&(zt.value=!0)});function Ra(){let{page:e,parameters:n}=se.value,t=n.get("text");e!==
+"query"||t===null||(pe(t,JSON.parse(n.get("values")??"{}")),Kt("query"))}Ra();addEventListener("hashchange",Ra);dc(at(pc,null),document.body);ns();cc(()=>{!Ee.value||
+Ve.value&&!D.value||(we().catch(()=>{}),Ts().catch(()=>{}))});Kr();

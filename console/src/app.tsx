@@ -3,15 +3,20 @@ import { describe } from "./dql/complete.ts";
 import { titleOf } from "./dql/read.ts";
 import { sampleOf } from "./state/examples.ts";
 import { entries as history, loadHistory } from "./state/history.ts";
+import { AdaptersPage } from "./pages/adapters.tsx";
 import { ClusterPage } from "./pages/cluster.tsx";
 import { DataPage } from "./pages/data.tsx";
 import { ExplorePage } from "./pages/explore.tsx";
+import { BackupsPage, FeedsPage } from "./pages/followers.tsx";
 import { GraphQLPage } from "./pages/graphql.tsx";
 import { LoginPage } from "./pages/login.tsx";
+import { NodePage } from "./pages/node.tsx";
+import { QueriesPage } from "./pages/queries.tsx";
 import { QueryPage } from "./pages/query.tsx";
 import { SchemaPage } from "./pages/schema.tsx";
 import { TourPage } from "./pages/tour.tsx";
-import { wantedFocus } from "./parts/focus.ts";
+import { UsersPage } from "./pages/users.tsx";
+import { wantedFocus } from "./state/focus.ts";
 import { Frame } from "./parts/frame.tsx";
 import { Keys, keysOpen } from "./parts/keys.tsx";
 import { type Entry, Palette, paletteOpen } from "./parts/palette.tsx";
@@ -35,8 +40,18 @@ const pages = [
   { name: "tour", title: "Tour", page: TourPage },
 ];
 
+/** sections are the pages below Cluster. */
+const sections = [
+  { name: "queries", title: "Queries", page: QueriesPage },
+  { name: "backups", title: "Backups", page: BackupsPage },
+  { name: "feeds", title: "Feeds", page: FeedsPage },
+  { name: "adapters", title: "Adapters", page: AdaptersPage },
+  { name: "users", title: "Users", page: UsersPage },
+];
+
 function App() {
-  const found = pages.find((p) => p.name === route.value.page) ?? pages[0]!;
+  const found =
+    [...pages, ...sections, { name: "node", title: "Node", page: NodePage }].find((p) => p.name === route.value.page) ?? pages[0]!;
   useEffect(() => {
     document.title = `${found.name === "query" ? nameOf(current.value) : found.title} · Dragg`;
   });
@@ -50,7 +65,7 @@ function App() {
     close: () => closeQuery(query.id),
   }));
   return (
-    <Frame pages={pages} tabs={tabs} addTab={newQuery}>
+    <Frame pages={pages} current={pages.includes(found) ? found.name : "cluster"} tabs={tabs} addTab={newQuery}>
       {mustLogIn.value ? <LoginPage /> : <found.page />}
       <TourStrip />
       {keysOpen.value && <Keys />}
@@ -83,7 +98,7 @@ function entries(): Entry[] {
     open: () => (openText(sampleOf(p.predicate)), goTo("query")),
   }));
   return [
-    ...pages.map(({ name, title }) => ({ label: title, detail: "page", open: () => goTo(name) })),
+    ...[...pages, ...sections].map(({ name, title }) => ({ label: title, detail: "page", open: () => goTo(name) })),
     ...commands.map(([label, detail, open]) => ({ label, detail: detail || "command", open })),
     ...saved,
     ...found,

@@ -1,6 +1,7 @@
-import { h, useEffect, useRef, useState } from "../../lib/preact.js";
-import { ChartView } from "../parts/chart_view.tsx";
-import { formatBytes } from "../parts/format.ts";
+import { h, useState } from "../../lib/preact.js";
+import { formatBytes, formatTime } from "../parts/format.ts";
+import { HistoryCharts } from "../parts/history_charts.tsx";
+import { type Act, OperationsPage, useLive } from "../parts/operations.tsx";
 import { TabletList } from "../parts/tablet_list.tsx";
 import {
   type ClusterNode,
@@ -15,81 +16,37 @@ import {
   fetchCluster,
   makeLeader,
   rebalance,
+  rolesOf,
 } from "../server/cluster.ts";
-import { ServerError } from "../server/http.ts";
+import { fetchMeasurements, type Measurements, reportOf } from "../server/measurements.ts";
 import { operatorRefusal } from "../server/permissions.ts";
-import { samples, watchMetrics } from "../server/metrics.ts";
-
-/** Act runs a change of the cluster, and shows why it was refused. */
-export type Act = (change: () => Promise<object>) => void;
 
 /** ClusterPage shows the nodes, groups, tablets and sites, and changes them. */
 export function ClusterPage() {
-  const [state, setState] = useState<ClusterState>();
-  const [message, setMessage] = useState("");
-  const [refusal, setRefusal] = useState("");
-  const refused = useRef("");
-  refused.current = refusal;
-  const load = () =>
-    fetchCluster().then(
-      (s) => (setState(s), setRefusal("")),
-      (e: Error) => setRefusal(e instanceof ServerError && e.class === "denied" ? "denied" : e.message),
-    );
-  useEffect(() => {
-    void load();
-    const timer = setInterval(() => !document.hidden && refused.current !== "denied" && void load(), 2000);
-    const stop = watchMetrics();
-    return () => {
-      clearInterval(timer);
-      stop();
-    };
-  }, []);
-  const act: Act = (change) => {
-    setMessage("");
-    void change().then(load, (e: Error) => setMessage(e.message));
-  };
-  if (refusal === "denied") {
-    return (
-      <main>
-        <section class="panel">
-          <div class="empty">
-            <h1>Cluster</h1>
-            <p>Only operators see the state of the cluster. Log in as a guardian of namespace 0.</p>
-          </div>
-        </section>
-      </main>
-    );
-  }
-  const times = samples.value.map((s) => s.at);
+  const live = useLive(fetchCluster);
+  const measured = useLive(fetchMeasurements, 5);
+  const { value: state, act } = live;
   return (
-    <main class="cluster">
-      <section class="panel charts" aria-label="Charts">
-        <h1 class="hidden">Cluster</h1>
-        <ChartView title="Queries" unit="a second" colourName="n1" times={times} values={samples.value.map((s) => s.queries)} />
-        <ChartView title="99 % of queries take at most" unit="ms" colourName="n2" times={times} values={samples.value.map((s) => s.p99)} />
-        <ChartView title="Changes" unit="a second" colourName="n3" times={times} values={samples.value.map((s) => s.changes)} />
-        <p class="small dim">of the node that serves this page, {location.host}</p>
-      </section>
+    <OperationsPage title="Cluster" live={live}>
       {operatorRefusal.value && <p class="panel notice dim">{operatorRefusal.value}</p>}
-      {message && (
-        <p class="panel notice error" role="alert">
-          {message}
-        </p>
-      )}
-      {refusal && (
-        <p class="panel notice error" role="alert">
-          {refusal}
-        </p>
-      )}
-      {state && <GroupPanel state={state} act={act} />}
+      {state && <GroupPanel state={state} measured={measured.value} act={act} />}
+      <HistoryCharts
+        live={measured}
+        note="Up to the last hour of the whole cluster. Lag, processor and memory are those of the node with the highest value."
+      />
       {state && state.queries.length > 0 && <RunningQueries queries={state.queries} act={act} />}
       {state && state.sites.topology.sites?.length ? <SitePanel sites={state.sites} /> : null}
       {state && <TabletList state={state} act={act} />}
-    </main>
+    </OperationsPage>
   );
 }
 
-function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
+interface Shared {
+  measured?: Measurements;
+  act: Act;
+}
+
+function GroupPanel({ state, measured, act }: { state: ClusterState } & Shared) {
   const { nodes, groups, moves, operations, plan } = state;
   const silent = nodes.filter((n) => n.unresponsive).length;
   const drains = operations.filter((o) => o.kind === "drain" && o.state === "running");
@@ -97,7 +54,7 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
   const notes = groups.length > 2 ? [...plan.notes, ...plan.waiting] : [];
   return (
     <section class="panel" aria-label="Groups">
-      <div class="head">
+      <div class="head wrap">
         <h2>
           {silent === 0 ? (
             "All nodes respond"
@@ -108,34 +65,38 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
           )}
         </h2>
         <span class="fill" />
-        {nodes.length <= 2 ? (
-          <AddNode />
-        ) : (
-          plan.moves.length > 0 && (
-            <span class="row">
-              <span class="dim" title={plan.moves.map((m) => `${m.predicate}: ${m.reason}`).join("\n")}>
-                Planned moves:{" "}
-                {plan.moves
-                  .map((m) => `${m.predicate} → group ${m.to}`)
-                  .slice(0, 2)
-                  .join(", ")}
-                {plan.moves.length > 2 && " …"}
-              </span>
-              <button
-                class="framed"
-                disabled={plan.blocked.length > 0 || operatorRefusal.value !== ""}
-                title={plan.blocked.join("\n")}
-                onClick={() => act(() => rebalance())}
-              >
-                Rebalance
-              </button>
+        <AddNode />
+        {nodes.length > 2 && plan.moves.length > 0 && (
+          <span class="row">
+            <span class="dim" title={plan.moves.map((m) => `${m.predicate}: ${m.reason}`).join("\n")}>
+              Planned moves:{" "}
+              {plan.moves
+                .map((m) => `${m.predicate} → group ${m.to}`)
+                .slice(0, 2)
+                .join(", ")}
+              {plan.moves.length > 2 && " …"}
             </span>
-          )
+            <button
+              class="framed"
+              disabled={plan.blocked.length > 0 || operatorRefusal.value !== ""}
+              title={plan.blocked.join("\n")}
+              onClick={() => act(() => rebalance())}
+            >
+              Rebalance
+            </button>
+          </span>
         )}
       </div>
       <ul class="groups">
         {groups.map((group) => (
-          <GroupRow key={group.id} group={group} nodes={nodes.filter((n) => n.group === group.id)} isOnly={groups.length <= 2} act={act} />
+          <GroupRow
+            key={group.id}
+            group={group}
+            nodes={nodes.filter((n) => n.group === group.id)}
+            isOnly={groups.length <= 2}
+            measured={measured}
+            act={act}
+          />
         ))}
         {moves.map((m) => (
           <li class="row" key={m.id}>
@@ -167,7 +128,7 @@ function GroupPanel({ state, act }: { state: ClusterState; act: Act }) {
   );
 }
 
-function GroupRow({ group, nodes, isOnly, act }: { group: Group; nodes: ClusterNode[]; isOnly: boolean; act: Act }) {
+function GroupRow({ group, nodes, isOnly, measured, act }: { group: Group; nodes: ClusterNode[]; isOnly: boolean } & Shared) {
   return (
     <li class="group">
       <b>{group.id === 0 ? "Zeros" : `Group ${group.id}`}</b>
@@ -176,6 +137,7 @@ function GroupRow({ group, nodes, isOnly, act }: { group: Group; nodes: ClusterN
           <NodeRow
             key={node.address}
             node={node}
+            measured={measured}
             canDrain={node.kind === "alpha" && !(isOnly && nodes.length === 1)}
             canLead={nodes.length > 1 && node.kind === "alpha"}
             act={act}
@@ -191,23 +153,31 @@ function GroupRow({ group, nodes, isOnly, act }: { group: Group; nodes: ClusterN
   );
 }
 
-function NodeRow({ node, canDrain, canLead, act }: { node: ClusterNode; canDrain: boolean; canLead: boolean; act: Act }) {
-  const state = [node.leader && "leads", node.learner && "learner", node.draining && "draining", node.unresponsive && "does not respond"]
-    .filter(Boolean)
-    .join(", ");
+function NodeRow({ node, canDrain, canLead, measured, act }: { node: ClusterNode; canDrain: boolean; canLead: boolean } & Shared) {
+  const page = `#node?kind=${node.kind}&id=${node.id}`;
+  const report = reportOf(measured, node);
   return (
-    <li class="row">
+    <li class="row wrap">
       <i class={`dot ${node.unresponsive ? "off" : ""}`} />
-      <span>
+      <a class="button" href={page}>
         {node.kind} {node.id}
-      </span>{" "}
-      <span class={node.unresponsive ? "bad" : "dim"}>{state}</span> <span class="small dim">{node.address}</span>
+      </a>
+      <span class="dim">{rolesOf(node)}</span>
+      {node.unresponsive && (
+        <span class="bad">does not respond{report && `; last report ${formatTime(report.reported_at, measured!.time)}`}</span>
+      )}
+      <span class="small dim">{node.address}</span>
       {canLead && !node.leader && !node.learner && !node.unresponsive && (
         <button disabled={operatorRefusal.value !== ""} onClick={() => act(() => makeLeader(node.group, node.id))}>
           Let lead
         </button>
       )}
-      {canDrain && (
+      {node.unresponsive && (
+        <a class="button" href={page}>
+          Replace…
+        </a>
+      )}
+      {canDrain && (!node.unresponsive || node.draining) && (
         <button disabled={operatorRefusal.value !== ""} onClick={() => act(() => drain(node.id, !node.draining))}>
           {node.draining ? "End draining" : "Drain"}
         </button>
@@ -216,7 +186,7 @@ function NodeRow({ node, canDrain, canLead, act }: { node: ClusterNode; canDrain
   );
 }
 
-/** AddNode shows the command that makes a single node a cluster. */
+/** AddNode shows the command that starts another Alpha. */
 function AddNode() {
   const [text, setText] = useState("");
   if (text === "")
@@ -225,7 +195,7 @@ function AddNode() {
         class="framed"
         onClick={() =>
           void commandToAdd().then(
-            (c) => setText(c.command),
+            (c) => setText(`${c.command}\n# ${c.note}`),
             (e: Error) => setText(e.message),
           )
         }

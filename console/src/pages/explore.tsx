@@ -1,6 +1,6 @@
 import { h, useEffect, useState } from "../../lib/preact.js";
 import { Exploration } from "../state/exploration.ts";
-import { wantedFocus } from "../parts/focus.ts";
+import { wantedFocus } from "../state/focus.ts";
 import { GraphView } from "../parts/graph_view.tsx";
 import { NodePanel } from "../parts/node_panel.tsx";
 import { NodeSearch } from "../parts/node_search.tsx";

@@ -30,7 +30,7 @@ export function ChartView({ title, unit, colourName, times, values }: Properties
     };
   }, [dark.value]);
   useEffect(() => chart.current?.set(...data.current), [times]);
-  const latest = values.findLast((v) => !isNaN(v));
+  const latest = values.slice(-2).findLast((v) => !isNaN(v));
   return (
     <figure>
       <figcaption>

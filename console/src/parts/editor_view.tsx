@@ -1,6 +1,6 @@
 import { effect, h, type ReadonlySignal, useEffect, useLayoutEffect, useRef } from "../../lib/preact.js";
 import type { Editor, EditorOptions, Mark } from "../widgets/editor.ts";
-import { wantedFocus } from "./focus.ts";
+import { wantedFocus } from "../state/focus.ts";
 
 interface Properties extends Omit<EditorOptions, "text"> {
   text: ReadonlySignal<string>; // a signal, because a later update could replace what was typed since

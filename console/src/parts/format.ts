@@ -12,3 +12,12 @@ export function formatSeconds(seconds: number): string {
   if (seconds < 100) return `${Math.round(seconds)} s`;
   return seconds < 6000 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
 }
+
+/** formatTime returns a time with its age, such as 14:03:10, 3 min ago. now is the time of the server, if that is known. */
+export function formatTime(time?: string, now?: string): string {
+  if (!time) return "";
+  const date = new Date(time);
+  const seconds = ((now ? Date.parse(now) : Date.now()) - date.getTime()) / 1000;
+  const text = date.toLocaleString("sv"); // the order of ISO 8601, in local time
+  return seconds > 86_400 ? text : `${text.slice(11)}, ${formatSeconds(Math.max(1, seconds))} ago`;
+}

@@ -1,5 +1,4 @@
 import { type ComponentChildren, Fragment, h } from "../../lib/preact.js";
-import { route } from "../state/route.ts";
 import { connected } from "../server/http.ts";
 import { logOut, session } from "../server/session.ts";
 import { Icon, Logo } from "./icons.tsx";
@@ -14,13 +13,14 @@ export interface Tab {
 
 interface Properties {
   pages: { name: string; title: string }[];
+  current: string; // name of the marked page
   tabs: Tab[];
   addTab: () => void;
   children: ComponentChildren;
 }
 
 /** Frame is the menu of pages at the left, and the open queries, the search and the state of the connection above the page. */
-export function Frame({ pages, tabs, addTab, children }: Properties) {
+export function Frame({ pages, current, tabs, addTab, children }: Properties) {
   return (
     <>
       {connected.value ? null : (
@@ -35,7 +35,7 @@ export function Frame({ pages, tabs, addTab, children }: Properties) {
         {pages.map(({ name, title }) => (
           <Fragment key={name}>
             {name === "tour" && <span class="fill" />}
-            <a href={`#${name}`} aria-current={route.value.page === name ? "page" : undefined}>
+            <a href={`#${name}`} aria-current={current === name ? "page" : undefined}>
               <Icon name={name} />
               {title}
             </a>

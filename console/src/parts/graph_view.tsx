@@ -2,7 +2,7 @@ import { type ComponentChildren, h, useEffect, useLayoutEffect, useMemo, useRef,
 import { type Graph, groupOf, groupsOf } from "../answer/graph.ts";
 import type { Box, FromWorker, ToWorker } from "../graph/messages.ts";
 import { coloursOf, groupColours } from "../state/colours.ts";
-import { wantedFocus } from "./focus.ts";
+import { wantedFocus } from "../state/focus.ts";
 import { followPointer } from "./pointer.ts";
 import { colour, dark } from "./theme.ts";
 

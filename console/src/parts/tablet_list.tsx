@@ -47,7 +47,7 @@ export function TabletList({ state, act }: Properties) {
   );
   return (
     <section class="panel tablets" aria-label="Tablets">
-      <div class="head">
+      <div class="head wrap">
         <h2>Tablets</h2>
         <input
           type="search"
@@ -56,7 +56,9 @@ export function TabletList({ state, act }: Properties) {
           value={wanted}
           onInput={(e) => setWanted(e.currentTarget.value)}
         />
-        <span class="dim">{shown.length}</span>
+        <span class="dim">
+          {shown.length}, without {state.tablets.filter((t) => isReserved(t.predicate)).length} of the system
+        </span>
       </div>
       <Rows
         label="Tablets"

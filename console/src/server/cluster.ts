@@ -10,7 +10,18 @@ export interface ClusterNode {
   learner: boolean;
   unresponsive: boolean;
   draining: boolean;
+  joining: boolean;
 }
+
+export interface NodeList {
+  nodes: ClusterNode[];
+  removed: ClusterNode[];
+}
+
+export const rolesOf = (node: ClusterNode) =>
+  [node.leader && "leads", node.joining ? "receiving the data" : node.learner && "learner", node.draining && "draining"]
+    .filter(Boolean)
+    .join(", ");
 
 export interface Group {
   id: number;
@@ -102,12 +113,13 @@ export interface ClusterState {
   sites: Sites;
 }
 
+export const fetchNodeList = () => send<NodeList>("/v1/nodes");
 export const fetchTablets = async () => (await send<{ tablets: Tablet[] }>("/v1/tablets")).tablets;
 
 export async function fetchCluster(): Promise<ClusterState> {
   const running = send<{ queries: RunningQuery[] }>("/v1/queries").catch(() => ({ queries: [] }));
   const [nodes, groups, tablets, moves, operations, plan, sites] = await Promise.all([
-    send<{ nodes: ClusterNode[] }>("/v1/nodes"),
+    fetchNodeList(),
     send<{ groups: Group[] }>("/v1/groups"),
     fetchTablets(),
     send<{ moves: Move[] }>("/v1/moves"),
@@ -127,7 +139,7 @@ export async function fetchCluster(): Promise<ClusterState> {
   };
 }
 
-const change = (method: string, path: string, body: object = {}) =>
+export const change = (method: string, path: string, body: object = {}) =>
   send<object>(`/v1/${path}`, { method, type: "application/json", body: JSON.stringify(body) });
 
 export const drain = (node: number, on: boolean) => change("POST", `nodes/${node}/${on ? "drain" : "undrain"}`);
@@ -139,7 +151,8 @@ export function pinTablet(t: Tablet, on: boolean) {
   return on ? change("PUT", path, { group: t.group, namespace: t.namespace }) : change("DELETE", `${path}?namespace=${t.namespace}`);
 }
 export const joinParts = (t: Tablet) => change("POST", `tablets/${encodeURIComponent(t.predicate)}/join`, { namespace: t.namespace });
+export const removeNode = (node: ClusterNode) => change("DELETE", `nodes/${node.id}?kind=${node.kind}`);
 export const cancelMove = (id: number) => change("DELETE", `moves/${id}`);
 export const cancelQuery = (id: number) => change("DELETE", `queries/${id}`);
 export const rebalance = () => change("POST", "rebalance/run");
-export const commandToAdd = async () => (await change("POST", "nodes")) as { command: string; note: string };
+export const commandToAdd = async (node = {}) => (await change("POST", "nodes", node)) as { command: string; note: string };

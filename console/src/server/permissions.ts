@@ -10,11 +10,15 @@ export const canAlter = 1;
 /** rules contains the permissions of the user by predicate. It is undefined if everything is permitted. */
 const rules = signal<ReadonlyMap<string, number> | undefined>(undefined);
 
+/** isGuardian reports whether the user may change users and groups. */
+export const isGuardian = signal(false);
+
 interface Groups {
   data?: { getCurrentUser?: { groups?: { name: string; rules?: { predicate: string; permission: number }[] }[] } };
 }
 
 export async function loadPermissions(): Promise<void> {
+  isGuardian.value = false;
   if (!session.value) {
     rules.value = undefined;
     return;
@@ -24,7 +28,8 @@ export async function loadPermissions(): Promise<void> {
   const groups = data?.getCurrentUser?.groups ?? [];
   const sums = new Map<string, number>();
   for (const rule of groups.flatMap((g) => g.rules ?? [])) sums.set(rule.predicate, (sums.get(rule.predicate) ?? 0) | rule.permission);
-  rules.value = groups.some((g) => g.name === "guardians") ? undefined : sums;
+  isGuardian.value = groups.some((g) => g.name === "guardians");
+  rules.value = isGuardian.peek() ? undefined : sums;
 }
 
 /** may reports whether the user has a permission for a predicate, or for at least one if there is no name. */

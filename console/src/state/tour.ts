@@ -1,7 +1,7 @@
 // The steps of the tour, on the film example.
 import { computed, effect, signal } from "../../lib/preact.js";
 import { activity } from "./activity.ts";
-import { wantedFocus } from "../parts/focus.ts";
+import { wantedFocus } from "./focus.ts";
 import { goTo } from "./route.ts";
 import type { Node } from "../server/query.ts";
 import { currentRun, openText } from "./workspace.ts";

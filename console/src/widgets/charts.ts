@@ -17,15 +17,15 @@ export function createChart(host: HTMLElement, line: string, text: string, grid:
   const plot = new uPlot(
     {
       width: host.clientWidth,
-      height: 110,
+      height: 90,
       legend: { show: false },
       cursor: { y: false, drag: { x: false, y: false } },
-      padding: [8, 8, 0, 0],
+      padding: [8, 26, 0, 0],
       scales: {
         x: { range: (_, first, last) => rangeOf(first, last) },
         y: { range: (_, __, max) => [0, Math.max(1, max * 1.15 || 1)] },
       },
-      series: [{}, { stroke: line, width: 1.5, fill: `${line}22`, points: { show: false } }],
+      series: [{}, { stroke: line, width: 1.5, fill: `${line}22`, points: { size: 3 } }],
       axes: [
         {
           ...axis,
@@ -33,13 +33,13 @@ export function createChart(host: HTMLElement, line: string, text: string, grid:
           size: 24,
           values: (_, times) => times.map((t) => new Date(t * 1000).toLocaleTimeString("en", { hour12: false })),
         },
-        { ...axis, size: 40, space: 28 },
+        { ...axis, size: 46, space: 28 },
       ],
     },
     emptyMinute(),
     host,
   );
-  const observer = new ResizeObserver(() => plot.setSize({ width: host.clientWidth, height: 110 }));
+  const observer = new ResizeObserver(() => plot.setSize({ width: host.clientWidth, height: 90 }));
   observer.observe(host);
   return {
     set: (times, values) => plot.setData(times.length > 0 ? [times, values] : emptyMinute()),
