@@ -29,7 +29,7 @@ type ladybug struct {
 func openLadybug(b *testing.B, dir string, from *source) database {
 	b.Helper()
 	must(b, os.MkdirAll(dir, 0o700))
-	cmd := exec.Command("node", "testdata/ladybug.js", filepath.Join(servers.Dir("ladybug"), "node_modules", "@ladybugdb", "core"),
+	cmd := exec.Command("node", "testdata/ladybug.mjs", filepath.Join(servers.Dir("ladybug"), "node_modules", "@ladybugdb", "core"),
 		filepath.Join(dir, "social"), strconv.Itoa(memoryMiB<<20))
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()

@@ -1,7 +1,10 @@
 // Executes statements in an embedded Ladybug database. The arguments are the module, the database file and the bytes of the buffer pool.
 // Each line of the input is a request, and each line of the output a response. Only the call of the library is measured.
+import { createRequire } from "node:module";
+import { createInterface } from "node:readline";
+
 const [modulePath, file, bytes] = process.argv.slice(2);
-const { Database, Connection } = require(modulePath);
+const { Database, Connection } = createRequire(import.meta.url)(modulePath);
 
 const database = new Database(file, Number(bytes));
 const connection = new Connection(database);
@@ -19,8 +22,7 @@ function execute({ text, parameters }) {
   return { rows: rows.map(Object.values), elapsed, used: 1000 * (user + system) };
 }
 
-require("readline")
-  .createInterface({ input: process.stdin })
+createInterface({ input: process.stdin })
   .on("line", (line) => {
     let response;
     try {
