@@ -412,22 +412,22 @@ type));return ro(u.map(([w])=>w),m,p.current)},[e]),Gi(()=>{ie.value==="graph"&&
 current?.postMessage(m,w);ln(()=>{let m=document.createElement("canvas");m.setAttribute("aria-hidden","true"),a.current.prepend(m);let w=new Worker("/ui/dist/wo\
 rker.js",{type:"module"});i.current=w;let T=m.transferControlToOffscreen();v({kind:"canvas",canvas:T,font:new URL("/ui/lib/inter.woff2",location.href).href},[T]),
 w.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?m.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
-"report",{detail:h}))},so(m,v);let Me=new ResizeObserver(()=>{let{clientWidth:h,clientHeight:X}=a.current;h===0||X===0||(v({kind:"panels",...ao(a.current,h)}),v(
-{kind:"size",width:h,height:X,ratio:devicePixelRatio}))});Me.observe(a.current);let En=()=>v({kind:"report"});return a.current.addEventListener("askreport",En),
-()=>{Me.disconnect(),w.terminate(),m.remove()}},[]),ln(()=>{let m=Array.from({length:8},(w,T)=>ke(`n${T+1}`));v({kind:"colours",colours:{panel:ke("panel"),ink:ke(
-"ink"),dim:ke("dim"),edge:ke("edge"),go:ke("go"),groups:m}})},[dt.value]),ln(()=>{let m=[...e.nodes.values()].filter(T=>!c.has($e(T))),w=new Set(m.map(T=>T.uid));
-v({kind:"graph",nodes:m.map(T=>({id:T.uid,label:T.label,group:p.current.get($e(T))})),edges:[...e.edges.values()].filter(T=>w.has(T.from)&&w.has(T.to))})},[e,c]),
-ln(()=>{v({kind:"select",ids:n}),v({kind:"panels",...ao(a.current,a.current.clientWidth)})},[n.join()]);let R=n.at(-1),f=m=>{if(m.target!==m.currentTarget||m.ctrlKey||
-m.metaKey||m.altKey)return;let w=Wi[m.key],T=m.key.toLowerCase();if(w)v({kind:"walk",x:w[0],y:w[1]});else if((T==="enter"||T==="e")&&R)r(R);else if(T==="h"&&R)o?.(
-R);else if(T==="escape")t(void 0,!1);else if(T==="+"||T==="-")v({kind:"zoom",factor:T==="+"?1.3:1/1.3});else if(T==="f")v({kind:"fit"});else return;m.preventDefault()},
-C=m=>{let w=new Set(c);w.delete(m)||w.add(m),d(w)};return Se("div",{class:"graph",ref:a},Se("div",{class:"twin",role:"listbox",tabIndex:0,"aria-label":`Graph of\
- ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${o?"E expands, H hides":"E edits"}.`,"aria-activedescendant":R&&`node-${R}`,onKeyDown:f},
-[...e.nodes.values()].filter((m,w)=>w<100||m.uid===R).map(m=>Se("span",{role:"option",id:`node-${m.uid}`,key:m.uid,"aria-selected":m.uid===R},m.label,", ",$e(m)))),
-Se("div",{class:"legend"},u.slice(0,10).map(([m,w])=>Se("button",{"aria-pressed":!c.has(m),onClick:()=>C(m)},Se("i",{class:"dot",style:{background:`var(--n${p.current.
-get(m)+1})`}}),m," ",Se("span",null,w.toLocaleString("en"))))),Se("div",{class:"zoom"},Se("button",{"aria-label":"Zoom out",onClick:()=>v({kind:"zoom",factor:1/
-1.3})},"\u2212"),Se("button",{onClick:()=>v({kind:"fit"})},"Fit"),Se("button",{"aria-label":"Zoom in",onClick:()=>v({kind:"zoom",factor:1.3})},"+")),s)}function ao(e,n){
-let{left:t,top:r}=e.getBoundingClientRect(),o=[...e.querySelectorAll(".legend, .zoom, .node")].map(s=>{let a=s.getBoundingClientRect();return{left:a.left-t-8,right:a.
-right-t+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:o,reserved:n<600?o:[...o,{left:n-286,right:n,top:0,bottom:290}]}}import{h as I}from"../lib/preact.js";function dn({exploration:e}){let n=e.selected.value.at(-1),t=n?e.graph.value.nodes.get(n):void 0;if(!t)return null;let r=e.details.value?.node.uid===n?e.details.
+"report",{detail:h}))},so(m,v);let Me=new ResizeObserver(()=>{if(!a.current)return;let{clientWidth:h,clientHeight:X}=a.current;h===0||X===0||(v({kind:"panels",...ao(
+a.current,h)}),v({kind:"size",width:h,height:X,ratio:devicePixelRatio}))});Me.observe(a.current);let En=()=>v({kind:"report"});return a.current.addEventListener(
+"askreport",En),()=>{Me.disconnect(),w.terminate(),m.remove()}},[]),ln(()=>{let m=Array.from({length:8},(w,T)=>ke(`n${T+1}`));v({kind:"colours",colours:{panel:ke(
+"panel"),ink:ke("ink"),dim:ke("dim"),edge:ke("edge"),go:ke("go"),groups:m}})},[dt.value]),ln(()=>{let m=[...e.nodes.values()].filter(T=>!c.has($e(T))),w=new Set(
+m.map(T=>T.uid));v({kind:"graph",nodes:m.map(T=>({id:T.uid,label:T.label,group:p.current.get($e(T))})),edges:[...e.edges.values()].filter(T=>w.has(T.from)&&w.has(
+T.to))})},[e,c]),ln(()=>{v({kind:"select",ids:n}),v({kind:"panels",...ao(a.current,a.current.clientWidth)})},[n.join()]);let R=n.at(-1),f=m=>{if(m.target!==m.currentTarget||
+m.ctrlKey||m.metaKey||m.altKey)return;let w=Wi[m.key],T=m.key.toLowerCase();if(w)v({kind:"walk",x:w[0],y:w[1]});else if((T==="enter"||T==="e")&&R)r(R);else if(T===
+"h"&&R)o?.(R);else if(T==="escape")t(void 0,!1);else if(T==="+"||T==="-")v({kind:"zoom",factor:T==="+"?1.3:1/1.3});else if(T==="f")v({kind:"fit"});else return;m.
+preventDefault()},C=m=>{let w=new Set(c);w.delete(m)||w.add(m),d(w)};return Se("div",{class:"graph",ref:a},Se("div",{class:"twin",role:"listbox",tabIndex:0,"ari\
+a-label":`Graph of ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${o?"E expands, H hides":"E edits"}.`,"aria-activedescendant":R&&`node-${R}`,
+onKeyDown:f},[...e.nodes.values()].filter((m,w)=>w<100||m.uid===R).map(m=>Se("span",{role:"option",id:`node-${m.uid}`,key:m.uid,"aria-selected":m.uid===R},m.label,
+", ",$e(m)))),Se("div",{class:"legend"},u.slice(0,10).map(([m,w])=>Se("button",{"aria-pressed":!c.has(m),onClick:()=>C(m)},Se("i",{class:"dot",style:{background:`\
+var(--n${p.current.get(m)+1})`}}),m," ",Se("span",null,w.toLocaleString("en"))))),Se("div",{class:"zoom"},Se("button",{"aria-label":"Zoom out",onClick:()=>v({kind:"\
+zoom",factor:1/1.3})},"\u2212"),Se("button",{onClick:()=>v({kind:"fit"})},"Fit"),Se("button",{"aria-label":"Zoom in",onClick:()=>v({kind:"zoom",factor:1.3})},"+")),
+s)}function ao(e,n){let{left:t,top:r}=e.getBoundingClientRect(),o=[...e.querySelectorAll(".legend, .zoom, .node")].map(s=>{let a=s.getBoundingClientRect();return{
+left:a.left-t-8,right:a.right-t+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:o,reserved:n<600?o:[...o,{left:n-286,right:n,top:0,bottom:290}]}}import{h as I}from"../lib/preact.js";function dn({exploration:e}){let n=e.selected.value.at(-1),t=n?e.graph.value.nodes.get(n):void 0;if(!t)return null;let r=e.details.value?.node.uid===n?e.details.
 value:void 0,o=e.selected.value.length>1?e.graph.value.nodes.get(e.selected.value[0]):void 0,s=a=>{a.catch(i=>e.notice.value=i.message)};return I("aside",{class:"\
 node","aria-label":"Selected node"},I("header",null,I("h2",{class:"cut",title:t.label},t.label),I("button",{"aria-label":"Close",onClick:()=>s(e.select())},"\xD7")),
 I("p",{class:"dim"},r?.types.join(", ")||$e(t)," ",I("code",null,t.uid)),I("dl",null,r?.values.filter(([,a])=>W(a)!==t.label).map(([a,i])=>I("div",null,I("dt",null,

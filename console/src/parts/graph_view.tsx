@@ -56,9 +56,10 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
     };
     followPointer(canvas, tell);
     const observer = new ResizeObserver(() => {
-      const { clientWidth: width, clientHeight: height } = box.current!;
+      if (!box.current) return; // the graph was removed, and this effect is not cleaned up yet
+      const { clientWidth: width, clientHeight: height } = box.current;
       if (width === 0 || height === 0) return;
-      tell({ kind: "panels", ...panelsIn(box.current!, width) });
+      tell({ kind: "panels", ...panelsIn(box.current, width) });
       tell({ kind: "size", width, height, ratio: devicePixelRatio });
     });
     observer.observe(box.current!);
