@@ -150,9 +150,11 @@ func TestPromptOnATerminal(t *testing.T) {
 	s.awaitText(t, "...")
 	s.press(t, "one\ttwo }\r")
 	s.awaitText(t, `"text": "{ one two }"`)
-	s.awaitText(t, "s)\r\ndragg> ") // Ctrl-C discards a line only after the prompt has been displayed
+	s.awaitText(t, "s)\r\ndragg> ")
 
-	s.press(t, "{ dropped"+ctrlC)
+	s.press(t, "{ dropped")
+	s.awaitText(t, "{ dropped") // until the line editor reads keys, the terminal turns Ctrl-C into a signal
+	s.press(t, ctrlC)
 	s.awaitText(t, "^C")
 	s.press(t, "\r{\r bad() }\r")
 	s.awaitText(t, "line 2 column 4: bad\r\n   bad() }\r\n     ^\r\n")
