@@ -117,7 +117,7 @@ func (g typedGraph) liveRate(b *testing.B) float64 {
 			case "<handle>":
 				f[2] = fmt.Sprintf(`"new%d"`, rand.Uint64())
 			}
-			w.WriteString(strings.Join(f, " "))
+			fmt.Fprint(w, strings.Join(f, " "))
 		}
 	}))
 }
