@@ -52,7 +52,7 @@ func (s *Server) Routes() []admin.Route {
 		{Pattern: "/assign", Handler: http.HandlerFunc(api.assign)},
 		{Pattern: "/removeNode", Handler: api.changing(api.removeNode)},
 		{Pattern: "/moveTablet", Handler: api.changing(api.moveTablet)},
-	}, admin.NewV1(admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool}, a, api.auditor, nil).Routes()...)
+	}, admin.NewV1(admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool, Monitor: s}, a, api.auditor, nil).Routes()...)
 }
 
 // httpAPI serves the administrative requests of Dgraph's HTTP API.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"dragg/cluster"
+	"dragg/cluster/vitals"
 	"dragg/internal/fault"
 	"dragg/internal/rpc"
 	"dragg/protos/pb"
@@ -13,6 +14,8 @@ import (
 type LeadingZero struct {
 	Zero func() cluster.Zero // returns the leading Zero, or a client that finds it
 	Pool *rpc.Pool           // connections to other nodes; nil if the cluster is in one process
+	// Monitor has the measurements of the nodes. If it is nil, Zero is asked for them.
+	Monitor vitals.Monitor
 }
 
 var _ Operator = LeadingZero{}

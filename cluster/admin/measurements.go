@@ -58,6 +58,9 @@ func errNoMeasurements() error {
 
 // History returns the measurements of the nodes. It needs no leading Zero.
 func (z LeadingZero) History(ctx context.Context, r *pb.HistoryRequest) (*pb.HistoryReply, error) {
+	if z.Monitor != nil {
+		return z.Monitor.History(ctx, r)
+	}
 	if m, ok := z.Zero().(vitals.Monitor); ok {
 		return m.History(ctx, r)
 	}
