@@ -360,7 +360,11 @@ func runDragg(t testing.TB, args ...string) (string, error) {
 // startS3 starts an S3 service that holds its data in memory, and sets the environment for its clients.
 func startS3(t *testing.T) {
 	t.Helper()
-	service := httptest.NewServer(gofakes3.New(s3mem.New(), gofakes3.WithAutoBucket(true)).Server())
+	buckets := s3mem.New()
+	if err := buckets.CreateBucket("backups"); err != nil { // concurrent first requests would fail to create it
+		t.Fatal(err)
+	}
+	service := httptest.NewServer(gofakes3.New(buckets, gofakes3.WithAutoBucket(true)).Server())
 	t.Cleanup(service.Close)
 	for name, value := range map[string]string{
 		"AWS_ENDPOINT_URL": service.URL, "AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_REGION": "eu-central-1",

@@ -14,16 +14,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/status"
 
-	"dragg/protos/pb"
-
-	"github.com/dgraph-io/dgo/v250/protos/api"
-
 	"dragg/internal/await"
+	"dragg/protos/pb"
 )
 
 // The ten commands of docs/security.md close an open database. Afterwards, a client on another machine can do nothing without
@@ -85,7 +83,7 @@ func TestGuideClosesDatabase(t *testing.T) {
 			t.Fatalf("%v\n%s", err, out)
 		}
 	}
-	run(blocks[1][1], `"name": "Ann"`, "1 Alphas")
+	run(blocks[1][1], `"name": "Ann"`, "1 Alpha,")
 	tryAllPorts(t, n)
 	const asRoot = `export DRAGG_CERTS=certs DRAGG_CREDS="user=groot;password=$(cat data/alpha/groot-password)"` + "\n"
 	run(asRoot+`dragg query '{ q(func: has(salary)) { salary } }'`, `"salary": "5"`) // the calls without credentials have changed nothing
