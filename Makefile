@@ -4,10 +4,11 @@ GO ?= go
 TOOL := $(GO) tool -modfile=tools/go.mod
 DATA ?= ./data
 OLD ?=
+STAMP = -ldflags "-X dragg/cmd/internal/cli.commit=$(shell git rev-parse --short=12 HEAD 2>/dev/null)"
 PEOPLE ?= 500000
 
 .DEFAULT_GOAL := help
-.PHONY: help build install run bench beside compare proto proto-check dist docs commands openapi manifests
+.PHONY: help build install run bench beside large compare proto proto-check dist docs commands openapi manifests
 .PHONY: console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk
@@ -17,10 +18,10 @@ help: ## what can be made
 
 build: ## build bin/dragg, bin/zero and bin/alpha
 	@mkdir -p bin
-	$(GO) build -o bin/ ./cmd/dragg ./cmd/zero ./cmd/alpha
+	$(GO) build $(STAMP) -o bin/ ./cmd/dragg ./cmd/zero ./cmd/alpha
 
 install: ## install dragg, zero and alpha in Go's directory for programs, or in GOBIN=DIR
-	$(GO) install ./cmd/...
+	$(GO) install $(STAMP) ./cmd/...
 
 run: build ## start a database in ./data with the film example, and stay up until Ctrl-C
 	@exec bin/dragg up --data $(DATA) --example film --log-level warn
@@ -32,6 +33,9 @@ beside: build ## speed next to Neo4j, FalkorDB and Ladybug, PEOPLE=500000; KEEP=
 	tools/install-servers --counterparts
 	$(GO) test -tags systest -timeout 2h -run '^$$' -bench Beside -benchtime 1x ./systest/beside \
 	  -args -people $(PEOPLE) -keep "$(abspath $(KEEP))"
+
+large: build ## the life of a database with 100 million N-Quads, in an hour; KEEP=dir keeps the loaded database
+	$(GO) test -tags systest -timeout 0 -run '^$$' -bench Large -benchtime 1x -v ./systest/bench -args -large-data "$(abspath $(KEEP))"
 
 compare: build ## speed and memory relative to an older program, OLD=dragg
 	$(GO) test -tags systest -timeout 30m -run '^$$' -bench Compare -benchtime 1x ./systest/bench -args -old "$(abspath $(OLD))" -people 20000
