@@ -8,7 +8,7 @@ import (
 const release = "0.1.0"
 
 // commit is set by the Makefile, because the settings of Go can disable its own record of the commit.
-var commit string
+var commit = ""
 
 // Version returns the release, with the commit if the build recorded it.
 func Version() string {
