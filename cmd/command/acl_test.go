@@ -21,14 +21,7 @@ func TestACL(t *testing.T) {
 		t.Fatal(err)
 	}
 	d := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password})
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	server := grpc.NewServer(d.Server().ServerOptions()...)
-	d.Server().Register(server)
-	go func() { _ = server.Serve(listener) }() // ends with Stop
-	defer server.Stop()
+	address := listenOn(t, d)
 	const ops, zoe = "Group: ops\nUID  : UID\nID   : ops\nUsers: zoe\n", "User  : zoe\nUID   : UID\n"
 	const modified = "Successfully modified groups for user zoe.\nThe latest info is:\n" + zoe
 	for _, c := range []struct{ args, want string }{
@@ -47,10 +40,24 @@ func TestACL(t *testing.T) {
 		{"del -u zoe", "Successfully deleted \"zoe\"\n"},
 		{"info -u zoe", `Unable to show info: the user "zoe" does not exist`},
 	} {
-		args := append(strings.Fields(c.args), "--alpha", listener.Addr().String(), "--guardian-creds", "user=groot;password=password")
+		args := append(strings.Fields(c.args), "--alpha", address, "--guardian-creds", "user=groot;password=password")
 		out, failure := run(t, ACL(), "", args...)
 		if got := regexp.MustCompile(`0x\w+`).ReplaceAllString(out+failure, "UID"); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.args, got, c.want)
 		}
 	}
+}
+
+// listenOn serves a database over TCP until the test ends, and returns its address.
+func listenOn(t *testing.T, d *embedded.Database) string {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := grpc.NewServer(d.Server().ServerOptions()...)
+	d.Server().Register(server)
+	go func() { _ = server.Serve(listener) }() // ends with Stop
+	t.Cleanup(server.Stop)
+	return listener.Addr().String()
 }

@@ -3,7 +3,6 @@ package command
 import (
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,7 +12,6 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
-	"google.golang.org/grpc"
 
 	"dragg/internal/await"
 	"dragg/systest/embedded"
@@ -188,16 +186,9 @@ func TestPromptOnATerminal(t *testing.T) {
 // The prompt changes the schema and data of a real database.
 func TestPromptChanges(t *testing.T) {
 	d := embedded.ForTest(t)
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	server := grpc.NewServer(d.Server().ServerOptions()...)
-	d.Server().Register(server)
-	go func() { _ = server.Serve(listener) }() // ends with Stop
-	defer server.Stop()
+	address := listenOn(t, d)
 	cmd := exec.Command(os.Args[0], "-test.run=^TestPromptProcess$")
-	cmd.Env = append(os.Environ(), askAt+"="+listener.Addr().String(), "XDG_STATE_HOME="+t.TempDir(), "TERM=xterm")
+	cmd.Env = append(os.Environ(), askAt+"="+address, "XDG_STATE_HOME="+t.TempDir(), "TERM=xterm")
 	s := openScreen(t, cmd)
 	s.awaitText(t, "dragg> ")
 	for _, step := range [][2]string{
