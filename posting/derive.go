@@ -223,13 +223,13 @@ func (d *Deriver) newTokens(dst []string, t tok.Tokenizer, e *graph.Edge) ([]str
 	return dst, nil
 }
 
-// longValueBytes is the length from which on a value may have a token that is too long for an index key. The normalization of a text
+// LongValueBytes is the length from which on a value may have a token that is too long for an index key. The normalization of a text
 // makes it up to 11 times longer.
-const longValueBytes = 3 << 10
+const LongValueBytes = 3 << 10
 
 // CheckIndexed returns an error that wraps tok.ErrTooLarge if a value is too long for an index of p.
 func CheckIndexed(p *schema.Predicate, value record.Posting) error {
-	if t := value.Value.Type(); t != types.String && t != types.Default || len(value.Value.Str()) < longValueBytes {
+	if t := value.Value.Type(); t != types.String && t != types.Default || len(value.Value.Str()) < LongValueBytes {
 		return nil
 	}
 	for _, t := range p.Index {

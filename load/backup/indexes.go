@@ -21,6 +21,9 @@ func (r *restorer) deferIndexes(first *pb.BackupPart) {
 			if err != nil || len(u.Predicates) != 1 || !hasDeferrableIndex(u.Predicates[0]) { // the survey has reported errors
 				continue
 			}
+			if r.survey.unfit[definedName{namespace: c.Namespace, predicate: c.Predicate}] { // the cluster would refuse to add the index
+				continue
+			}
 			r.deferred = append(r.deferred, proto.CloneOf(c))
 			p := u.Predicates[0]
 			plain := schema.Predicate{Name: p.Name, Type: p.Type, List: p.List, Lang: p.Lang, NoConflict: p.NoConflict}

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -178,5 +179,23 @@ func TestCheckReadsTheContent(t *testing.T) {
 		if !strings.Contains(fmt.Sprint(err), "cannot be restored") {
 			t.Errorf("%v: error %v", txn, err)
 		}
+	}
+}
+
+// A cluster refuses to add an index that cannot contain a stored value, so such an index must exist before the data.
+func TestUnfitIndexIsNotDeferred(t *testing.T) {
+	first := &pb.BackupPart{Transactions: []*pb.Transaction{{CommitTs: 10, Schema: []*pb.SchemaChange{
+		{Predicate: "long", Definition: "long: string @index(exact) ."}, {Predicate: "short", Definition: "short: string @index(exact) ."},
+	}}}}
+	data := &pb.BackupPart{Transactions: []*pb.Transaction{{CommitTs: 10, Changes: []*pb.Change{
+		textChange(1, "long", strings.Repeat("x", 70_000)), textChange(1, "short", strings.Repeat("x", 60_000)),
+	}}}}
+	s := newSurvey(10)
+	if err := errors.Join(s.add(first), s.add(data)); err != nil {
+		t.Fatal(err)
+	}
+	r := &restorer{survey: s}
+	if r.deferIndexes(first); len(r.deferred) != 1 || r.deferred[0].Predicate != "short" {
+		t.Errorf("deferred are %v", r.deferred)
 	}
 }

@@ -7,15 +7,20 @@ import (
 
 	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/mutation"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
 
 // survey is what a restore must know about its backups before it writes.
 type survey struct {
-	at       graph.Timestamp // the restored moment
-	uids     graph.UIDBounds
-	defined  map[definedName]lifetime
+	at      graph.Timestamp // the restored moment
+	uids    graph.UIDBounds
+	defined map[definedName]lifetime
+	// indexes contains the latest definitions of the predicates. unfit contains the predicates with a value that an index cannot contain.
+	indexes  map[definedName]*schema.Predicate
+	unfit    map[definedName]bool
 	accesses []*pb.Access // states of access control at the end of each backup
 	// laterRules contains the changes of rules after the restored moment, in order.
 	laterRules []*pb.SchemaChange
@@ -35,9 +40,13 @@ type lifetime struct {
 	dropTs uint64 // timestamp of the last drop of its data, or 0
 }
 
+func newSurvey(at graph.Timestamp) *survey {
+	return &survey{at: at, defined: map[definedName]lifetime{}, indexes: map[definedName]*schema.Predicate{}, unfit: map[definedName]bool{}}
+}
+
 // surveyOf reads backups, and returns an error if a restore cannot write their content.
 func surveyOf(ctx context.Context, store Store, c *codec, all []*Manifest, at graph.Timestamp) (*survey, error) {
-	s := &survey{at: at, defined: map[definedName]lifetime{}}
+	s := newSurvey(at)
 	for _, m := range all {
 		for i := range m.Files {
 			parts, err := read(ctx, store, c, &m.Files[i])
@@ -88,7 +97,10 @@ func (s *survey) addDefinition(ts uint64, c *pb.SchemaChange) error {
 		s.defined[name] = lifetime{dropTs: ts}
 	default:
 		s.defined[name] = lifetime{exists: true, dropTs: s.defined[name].dropTs}
-		_, err := schema.ParseStored(c.Definition)
+		u, err := schema.ParseStored(c.Definition)
+		if err == nil && len(u.Predicates) == 1 {
+			s.indexes[name] = u.Predicates[0]
+		}
 		return err
 	}
 	return nil
@@ -102,8 +114,17 @@ func (s *survey) addChange(c *pb.Change) error {
 	if s.uids.Add(graph.UID(c.Uid)); c.Edge.Value == nil {
 		s.uids.Add(graph.UID(c.Edge.Object))
 	}
-	_, err := wire.DecodeEdge(c.Edge)
-	return err
+	e, err := wire.DecodeEdge(c.Edge)
+	if err != nil || c.Edge.Value == nil {
+		return err
+	}
+	name := definedName{namespace: c.Namespace, predicate: c.Predicate}
+	if p := s.indexes[name]; p != nil && p.Indexed() {
+		if v, err := types.Convert(e.Value, p.Type); err == nil && len(mutation.UnfitIndexes(p, v, e.Lang)) > 0 {
+			s.unfit[name] = true
+		}
+	}
+	return nil
 }
 
 // isDropped reports whether a commit precedes the last drop of a predicate or type.

@@ -22,7 +22,8 @@ import (
 type QueryFunc func(ctx context.Context, text string, maxBytes int) ([]byte, error)
 
 // Dgraph converts everything that queries return from a cluster with the API of Dgraph. Graph nodes keep their uids. The returned
-// schema is the schema of the cluster. Passwords are omitted unless query returns their hashes. Dgraph rounds floats to six decimals.
+// schema is the schema of the cluster, without the parts that would refuse a value; see Output.Notices. Passwords are omitted unless
+// query returns their hashes. Dgraph rounds floats to six decimals.
 func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string, err error) {
 	query = withRetries(query)
 	raw, err := query(ctx, "schema {}", 0)
@@ -33,7 +34,8 @@ func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string,
 	if err != nil {
 		return "", err
 	}
-	for _, p := range s.Predicates {
+	for i := range s.Predicates {
+		p := &s.Predicates[i]
 		if isSystem := strings.HasPrefix(p.Name, graph.Reserved); isSystem && p.Name != schema.TypePredicate {
 			continue
 		}
@@ -43,7 +45,11 @@ func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string,
 	}
 	s.Types = loadableTypes(s)
 	s.Predicates = slices.DeleteFunc(s.Predicates, func(p schema.JSONPredicate) bool { return strings.HasPrefix(p.Name, graph.Reserved) })
-	return s.Text(), nil
+	var comments strings.Builder
+	for _, notice := range o.Notices {
+		comments.WriteString("# " + notice + "\n")
+	}
+	return comments.String() + s.Text(), nil
 }
 
 // loadableTypes returns the types that a new database accepts. They lack the fields whose predicates were dropped.
@@ -92,7 +98,8 @@ const (
 // noUID is lower than every uid.
 const noUID = "0x0"
 
-func dgraphPredicate(ctx context.Context, query QueryFunc, p schema.JSONPredicate, o *Output) error {
+// dgraphPredicate writes the values or edges of a predicate, and fits its definition to them.
+func dgraphPredicate(ctx context.Context, query QueryFunc, p *schema.JSONPredicate, o *Output) error {
 	typ, _ := types.ParseID(p.Type)
 	if typ == types.Password {
 		if isHidden, err := hidesPasswords(ctx, query, p.Name); err != nil || isHidden {
@@ -104,7 +111,7 @@ func dgraphPredicate(ctx context.Context, query QueryFunc, p schema.JSONPredicat
 	if p.Lang {
 		has += "@."
 	}
-	r := &pageReader{query: query, p: p, typ: typ, nodes: firstPage, edges: maxPage}
+	r := &pageReader{query: query, p: *p, typ: typ, fit: newFitter(p, typ, query), nodes: firstPage, edges: maxPage}
 	for after := noUID; ; {
 		page, err := r.read(ctx, fmt.Sprintf("has(%s), after: %s", has, after), "")
 		if err != nil {
@@ -116,9 +123,15 @@ func dgraphPredicate(ctx context.Context, query QueryFunc, p schema.JSONPredicat
 			}
 		}
 		if len(page.objects) < page.maxNodes {
-			return nil
+			break
 		}
 	}
+	if r.fit == nil {
+		return nil
+	}
+	err := r.fit.searchHeld(ctx)
+	o.Notices = append(o.Notices, r.fit.notices...)
+	return err
 }
 
 // hidesPasswords reports whether a predicate has passwords whose hashes query does not return.
@@ -138,8 +151,9 @@ type pageReader struct {
 	query        QueryFunc
 	p            schema.JSONPredicate
 	typ          types.ID
-	nodes, edges int  // maximum numbers of graph nodes in the next page, and of edges or values of each
-	hasLongList  bool // the values of one graph node did not fit into a page
+	fit          *fitter // nil if the definition accepts all values
+	nodes, edges int     // maximum numbers of graph nodes in the next page, and of edges or values of each
+	hasLongList  bool    // the values of one graph node did not fit into a page
 }
 
 // page is a page with its maximum numbers of graph nodes, and of edges of each.
@@ -207,7 +221,7 @@ func (r *pageReader) write(ctx context.Context, object json.RawMessage, maxEdges
 		if err := json.Unmarshal(n["uid"], &uid); err != nil {
 			return "", err
 		}
-		if err := r.writeObject(uid, object, n, o); err != nil {
+		if err := r.writeObject(ctx, uid, object, n, o); err != nil {
 			return "", fmt.Errorf("node %s: %w", uid, err)
 		}
 		if isShort := len(n[r.p.Name]) < 2*maxEdges; isShort || !r.hasEdgePages() {
@@ -235,7 +249,9 @@ func (r *pageReader) write(ctx context.Context, object json.RawMessage, maxEdges
 }
 
 // writeObject writes the response for a graph node. Its fields are n.
-func (r *pageReader) writeObject(uid string, object json.RawMessage, n map[string]json.RawMessage, o *Output) (err error) {
+func (r *pageReader) writeObject(
+	ctx context.Context, uid string, object json.RawMessage, n map[string]json.RawMessage, o *Output,
+) (err error) {
 	if r.p.Name == schema.TypePredicate {
 		if object, err = withoutBuiltInTypes(object, n); err != nil {
 			return err
@@ -244,8 +260,18 @@ func (r *pageReader) writeObject(uid string, object json.RawMessage, n map[strin
 	if r.typ == types.Password && n[r.p.Name] == nil { // the user has lost the permission, or another server has responded
 		o.Omitted[r.p.Name] = 1
 	}
-	if !o.JSON {
-		return dgraphNode(nquad.Node{Kind: nquad.Named, Name: uid}, r.p, r.typ, n, o)
+	if !o.JSON || r.fit != nil {
+		err = dgraphNode(nquad.Node{Kind: nquad.Named, Name: uid}, r.p, r.typ, n, func(q *nquad.Quad) error {
+			if r.fit != nil {
+				if err := r.fit.add(ctx, q); err != nil || o.JSON {
+					return err
+				}
+			}
+			return o.write(q)
+		})
+	}
+	if err != nil || !o.JSON {
+		return err
 	}
 	if len(n) == 1 { // only the uid, after the last edge
 		return nil
@@ -264,7 +290,9 @@ func mayDependOnSize(err error) bool {
 }
 
 // dgraphNode writes the values or edges of one predicate and graph node.
-func dgraphNode(subject nquad.Node, p schema.JSONPredicate, typ types.ID, fields map[string]json.RawMessage, o *Output) error {
+func dgraphNode(
+	subject nquad.Node, p schema.JSONPredicate, typ types.ID, fields map[string]json.RawMessage, write func(*nquad.Quad) error,
+) error {
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		name, lang, _ := strings.Cut(key, "@")
 		if name != p.Name || strings.Contains(lang, "|") {
@@ -304,7 +332,7 @@ func dgraphNode(subject nquad.Node, p schema.JSONPredicate, typ types.ID, fields
 			if q.Facets, err = dgraphFacets(facets, key+"|", i); err != nil {
 				return err
 			}
-			if err := o.write(&q); err != nil {
+			if err := write(&q); err != nil {
 				return err
 			}
 		}

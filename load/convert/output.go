@@ -25,6 +25,8 @@ type Output struct {
 	// Omitted counts the values of each predicate that were left out, because they do not fit its type. For passwords that cannot be
 	// read, it counts one value per predicate.
 	Omitted map[string]int
+	// Notices describes the indexes and directives that Dgraph left out of the schema, because a load would otherwise refuse a value.
+	Notices []string
 	// JSON makes Dgraph write an array of JSON objects instead of N-Quads. Quads then counts the objects.
 	JSON bool
 	// Progress is called from time to time.

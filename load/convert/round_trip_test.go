@@ -1,6 +1,9 @@
 package convert_test
 
 import (
+	"bytes"
+	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -37,5 +40,52 @@ func TestUnusualData(t *testing.T) {
 		if got, _ := read(t, load(t, schemaText, m), false); got != want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
 		}
+	}
+}
+
+// A database can contain values that its schema refuses in a mutation. Its export loads nevertheless, and names what the schema lacks. The
+// test plants these values by reporting a stricter schema than the database has.
+func TestValuesThatTheSchemaRefuses(t *testing.T) {
+	long := strings.Repeat("x", 70_000)
+	var many strings.Builder // more than one search has
+	for i := range 6000 {
+		fmt.Fprintf(&many, "_:n%d <p> \"é\\\"\\n%d\" .\n", i, i)
+	}
+	two := func(a, b string) string { return fmt.Sprintf("<0x1> <p> %s .\n<0x2> <p> %s .\n", a, b) }
+	for name, c := range map[string]struct{ stored, reported, data, want string }{
+		"long text":         {"string", `"tokenizer":["exact","trigram"],"upsert":true`, two(`"a"`, `"`+long+`"`), "string @index(trigram, hash) @upsert"},
+		"text at the limit": {"string", `"tokenizer":["exact"]`, two(`"a"`, `"`+long[:64_950]+`"`), "string @index(hash)"},
+		"line": {
+			"geo", `"tokenizer":["geo"]`, `<0x1> <p> "{\"type\":\"LineString\",\"coordinates\":[[1,2],[3,4]]}" .`, "geo",
+		},
+		"vectors":         {"float32vector", `"tokenizer":["hnsw"]`, two(`"[1,2]"`, `"[1,2,3]"`), "float32vector"},
+		"duplicates":      {"int @index(int)", `"unique":true`, two(`"7"`, `"7"`), "int @index(int) @upsert"},
+		"long duplicates": {"string @index(hash)", `"unique":true`, two(`"`+long+`"`, `"`+long+`"`), "string @index(hash) @upsert"},
+		"distant duplicates": {
+			"string @index(hash)", `"unique":true`, many.String() + `<0x1> <p> "é\"\n5999" .`, "string @index(hash) @upsert",
+		},
+		"no duplicates": {
+			"string @index(hash) @lang", `"unique":true`, many.String() + two(`"a"@de`, `"a"@en`), "string @index(hash) @lang @unique",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			stored := load(t, "p: "+c.stored+" .", &api.Mutation{SetNquads: []byte(c.data)})
+			source := func(ctx context.Context, text string, maxBytes int) ([]byte, error) {
+				raw, err := stored(ctx, text, maxBytes)
+				return bytes.Replace(raw, []byte(`"predicate":"p",`), []byte(`"predicate":"p",`+c.reported+","), 1), err
+			}
+			data, defs := read(t, source, false)
+			if _, forJSON := read(t, source, true); forJSON != defs {
+				t.Errorf("the schema for JSON is\n%s", forJSON)
+			}
+			if !strings.HasSuffix(defs, "p: "+c.want+" .\n") || strings.HasPrefix(defs, "# left out") == strings.Contains(c.want, "@unique") {
+				t.Fatalf("the schema is\n%s", defs)
+			}
+			if !strings.Contains(c.data, "_:") { // the new database has not allocated the other uids
+				if got, _ := read(t, load(t, defs, &api.Mutation{SetNquads: []byte(data)}), false); got != data {
+					t.Error("the loaded data differs")
+				}
+			}
+		})
 	}
 }

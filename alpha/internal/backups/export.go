@@ -166,6 +166,9 @@ func (e *Export) writeNamespace(ctx context.Context, ns graph.Namespace, dir str
 			for name := range o.Omitted {
 				e.Logger.Warn("the export leaves out passwords, because its sender may not read them", "namespace", ns, "predicate", name)
 			}
+			for _, notice := range o.Notices {
+				e.Logger.Warn("the export changes the schema, so that it can be loaded", "namespace", ns, "change", notice)
+			}
 			return text, err
 		})
 	}

@@ -196,7 +196,11 @@ func convertTo(
 				_, _ = fmt.Fprintf(cmd.OutOrStdout(), "converted %d %s\n", o.Quads, unitOf(o))
 			}
 		}
-		return source(cmd.Context(), o)
+		text, err := source(cmd.Context(), o)
+		for _, notice := range o.Notices {
+			_, _ = fmt.Fprintln(cmd.ErrOrStderr(), notice)
+		}
+		return text, err
 	})
 }
 
