@@ -88,7 +88,7 @@ func generateTxns(n int) []*Txn {
 func BenchmarkCheckAppend(b *testing.B) {
 	txns := generateTxns(1_000_000)
 	for b.Loop() {
-		r, err := CheckAppend(txns)
+		r, err := CheckAppend(txns, Snapshot)
 		if err != nil || len(r.Violations) > 0 {
 			b.Fatal(err, r)
 		}

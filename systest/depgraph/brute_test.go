@@ -17,6 +17,7 @@ type schedule struct {
 	state         []int // by transaction: 0 pending, 1 begun, 2 committed
 	commitsBefore []int // by transaction: the number of commits at its begin
 	log           []commit
+	level         Isolation
 }
 
 // commit is the effect of one transaction.
@@ -32,9 +33,9 @@ func (s *schedule) data() map[string][]int64 {
 	return s.log[len(s.log)-1].data
 }
 
-// possible reports whether snapshot isolation allows the history. Any subset of the transactions with unknown outcomes may have
+// possible reports whether a level of isolation allows the history. Any subset of the transactions with unknown outcomes may have
 // committed.
-func possible(txns []*Txn) bool {
+func possible(txns []*Txn, level Isolation) bool {
 	var known, open []*Txn
 	for _, t := range txns {
 		switch t.Outcome {
@@ -51,7 +52,7 @@ func possible(txns []*Txn) bool {
 				chosen = append(chosen, t)
 			}
 		}
-		s := &schedule{txns: chosen, state: make([]int, len(chosen)), commitsBefore: make([]int, len(chosen))}
+		s := &schedule{txns: chosen, state: make([]int, len(chosen)), commitsBefore: make([]int, len(chosen)), level: level}
 		if s.try() {
 			return true
 		}
@@ -91,8 +92,12 @@ func (s *schedule) try() bool {
 	return done
 }
 
-// mayBegin reports whether all transactions that were acknowledged before t began are committed.
+// mayBegin reports whether all transactions that were acknowledged before t began are committed. A serial schedule also has no
+// other open transaction.
 func (s *schedule) mayBegin(t *Txn) bool {
+	if s.level == Serializable && slices.Contains(s.state, 1) {
+		return false
+	}
 	for i, u := range s.txns {
 		if u != t && u.Outcome == history.OK && s.state[i] != 2 && (u.Return < t.Invoke || u.Process == t.Process && u.Return == t.Invoke) {
 			return false
@@ -116,6 +121,10 @@ func agrees(t *Txn, data map[string][]int64) bool {
 			own[op.Key] = append(slices.Clone(at(op.Key)), op.Value)
 		case Write:
 			own[op.Key] = []int64{op.Value}
+		case Search:
+			if !slices.Equal(op.Found, search(op, at).Found) {
+				return false
+			}
 		default:
 			want := op.List
 			if op.List == nil && op.Value != 0 {
@@ -127,6 +136,23 @@ func agrees(t *Txn, data map[string][]int64) bool {
 		}
 	}
 	return true
+}
+
+// rowKeys are the keys of the generated histories. They are the rows of the table t.
+func rowKeys() []string { return []string{"t/x", "t/y", "t/z"} }
+
+// stateOf returns the state that the generated histories write with a value.
+func stateOf(value int64) int { return int(value % 3) }
+
+// search returns op with its result. at returns the value of a row.
+func search(op Op, at func(key string) []int64) Op {
+	op.Found = nil
+	for _, k := range rowKeys() {
+		if v := at(k); len(v) > 0 && op.Min <= stateOf(v[0]) && stateOf(v[0]) <= op.Max {
+			op.Found = append(op.Found, k)
+		}
+	}
+	return op
 }
 
 // commit returns the effect of transaction i. It reports false if a transaction that committed since i began wrote to one of
@@ -161,7 +187,8 @@ func (s *schedule) commit(i int) (commit, bool) {
 type faultyDatabase struct {
 	rng      *rand.Rand
 	writes   Act
-	flawRate int // each step has a flaw with probability 1/flawRate; 0 means none
+	searches bool // whether registers are rows that transactions also search
+	flawRate int  // each step has a flaw with probability 1/flawRate; 0 means none
 	log      []commit
 	value    int64
 	now      time.Duration
@@ -178,7 +205,7 @@ func (d *faultyDatabase) at(snapshot int, key string) []int64 {
 
 // run generates a history of n transactions: n-1 by three clients, then a read of all keys.
 func (d *faultyDatabase) run(n int) []*Txn {
-	keys := []string{"x", "y", "z"}[:1+d.rng.IntN(3)]
+	keys := rowKeys()[:1+d.rng.IntN(3)]
 	var out []*Txn
 	type client struct {
 		t        *Txn
@@ -195,7 +222,7 @@ func (d *faultyDatabase) run(n int) []*Txn {
 			open[p] = c
 		}
 		key := keys[d.rng.IntN(len(keys))]
-		see := func() []int64 {
+		see := func(key string) []int64 {
 			if v, ok := c.own[key]; ok && !d.flaw() {
 				return v
 			}
@@ -206,15 +233,22 @@ func (d *faultyDatabase) run(n int) []*Txn {
 		}
 		switch d.rng.IntN(5) {
 		case 0, 1:
-			c.t.Ops = append(c.t.Ops, d.read(key, see()))
+			if low := 1 + d.rng.IntN(2); d.searches && d.rng.IntN(4) > 0 {
+				c.t.Ops = append(c.t.Ops, search(Op{Does: Search, Key: "t", Min: low, Max: low + d.rng.IntN(2)}, see))
+				continue
+			}
+			c.t.Ops = append(c.t.Ops, d.read(key, see(key)))
 		case 2, 3:
-			if d.writes == Write && d.rng.IntN(3) > 0 {
-				c.t.Ops = append(c.t.Ops, d.read(key, see()))
+			if d.searches || d.writes == Write && d.rng.IntN(3) > 0 {
+				c.t.Ops = append(c.t.Ops, d.read(key, see(key)))
 			}
 			d.value++
 			c.t.Ops = append(c.t.Ops, Op{Does: d.writes, Key: key, Value: d.value})
+			if d.searches {
+				c.t.Ops[len(c.t.Ops)-1].State = stateOf(d.value)
+			}
 			if d.writes == Append {
-				c.own[key] = append(slices.Clone(see()), d.value)
+				c.own[key] = append(slices.Clone(see(key)), d.value)
 			} else {
 				c.own[key] = []int64{d.value}
 			}
@@ -294,35 +328,91 @@ func ordered(txns []*Txn) bool {
 	return true
 }
 
-// The checker must agree with an exhaustive search for a schedule, on thousands of small histories of a faulty database. It may
-// accept an invalid history only if the reads do not determine the order of the versions.
+// isAmbiguous reports whether the result of a search can have several explanations: a row has two writers that may have committed, or one
+// with an unknown outcome.
+func isAmbiguous(txns []*Txn) bool {
+	for _, k := range rowKeys() {
+		writers := 0
+		for _, t := range txns {
+			if slices.ContainsFunc(t.Ops, func(op Op) bool { return op.Does == Write && op.Key == k }) {
+				writers += map[history.Outcome]int{history.OK: 1, history.Unknown: 2}[t.Outcome]
+			}
+		}
+		if writers > 1 {
+			return true
+		}
+	}
+	return false
+}
+
+// The checker must agree with an exhaustive search for a schedule, on thousands of small histories of a faulty database, at both levels of
+// isolation. It may accept an invalid history only if the reads do not determine the order of the versions, or the versions that a search
+// has seen.
 func TestAgainstAllSchedules(t *testing.T) {
-	for _, kind := range []Act{Append, Write} {
-		rng := seed.Stream(t, uint64(len(kind)))
-		good, bad, vague := 0, 0, 0
+	for i, data := range []string{"append", "register", "rows"} {
+		rng := seed.Stream(t, uint64(i))
+		counts := map[Isolation]map[string]int{Snapshot: {}, Serializable: {}}
 		for n := range 6000 {
-			d := &faultyDatabase{rng: rng, writes: kind, flawRate: []int{0, 6, 20}[n%3]}
-			txns := d.run(3 + rng.IntN(5))
-			c := named{data: map[Act]string{Append: "append", Write: "register"}[kind], txns: txns}
-			r, err := c.check()
-			if err != nil {
-				t.Fatal(err)
-			}
-			clean, can := len(r.Violations) == 0, possible(txns)
-			switch {
-			case can && clean:
-				good++
-			case !can && !clean:
-				bad++
-			case clean && kind == Write && !ordered(txns):
-				vague++
-			default:
-				t.Fatalf("history %d of %q: a schedule exists: %v; checker: %v\n%s", n, kind, can, r, render(txns))
+			d := &faultyDatabase{rng: rng, writes: []Act{Append, Write, Write}[i], searches: data == "rows", flawRate: []int{0, 6, 20}[n%3]}
+			c := named{data: data, txns: d.run(3 + rng.IntN(5))}
+			for level, count := range counts {
+				r, err := c.check(level)
+				if err != nil {
+					t.Fatal(err)
+				}
+				clean, can := len(r.Violations) == 0, possible(c.txns, level)
+				switch {
+				case can && clean:
+					count["good"]++
+				case !can && !clean:
+					count["bad"]++
+				case clean && (data == "register" && !ordered(c.txns) || data == "rows" && isAmbiguous(c.txns)):
+					count["vague"]++
+				default:
+					t.Fatalf("history %d of %s, %s: a schedule exists: %v; checker: %v\n%s", n, data, level, can, r, render(c.txns))
+				}
 			}
 		}
-		t.Logf("%q: %d good, %d bad, %d with unknown order", kind, good, bad, vague)
-		if good < 1000 || bad < 1000 || vague > bad/3 {
-			t.Errorf("%q: %d good, %d bad, %d with unknown order: the histories cover too little", kind, good, bad, vague)
+		t.Logf("%s: %v", data, counts)
+		for level, count := range counts {
+			if count["good"] < 1000 || count["bad"] < 1000 || count["vague"] > count["bad"]/3 {
+				t.Errorf("%s, %s: %v: the histories cover too little", data, level, count)
+			}
 		}
+	}
+}
+
+// withoutSearches returns a copy of a history that lacks its searches.
+func withoutSearches(txns []*Txn) []*Txn {
+	txns = clone(txns)
+	for _, t := range txns {
+		t.Ops = slices.DeleteFunc(t.Ops, func(op Op) bool { return op.Does == Search })
+	}
+	return txns
+}
+
+// In the histories of a database with correct snapshot isolation, the checker finds only write skew and phantoms. No serial schedule exists
+// for such a history. If it has only phantoms, one exists without the searches.
+func TestSkewsAndPhantomsAgainstAllSchedules(t *testing.T) {
+	rng := seed.Rand(t)
+	skews, phantoms, missed := 0, 0, 0
+	for n := range 10000 {
+		txns := (&faultyDatabase{rng: rng, writes: Write, searches: true}).run(4 + rng.IntN(4))
+		r, err := CheckRegister(txns, Serializable)
+		if err != nil {
+			t.Fatal(err)
+		}
+		skews, phantoms = skews+r.Skews, phantoms+r.Phantoms
+		found, can := len(r.Violations) > 0, possible(txns, Serializable)
+		if !found && !can {
+			missed++
+		}
+		if found && can || len(r.Violations) != r.Skews+r.Phantoms || r.Skews == 0 && !possible(withoutSearches(txns), Serializable) {
+			t.Fatalf("history %d: a schedule exists: %v; checker: %v\n%s", n, can, r, render(txns))
+		}
+	}
+	t.Logf("%d write skews, %d phantoms, %d missed", skews, phantoms, missed)
+	if skews < 5 || phantoms < 50 || missed > phantoms/3 {
+		t.Error("the histories cover too little, or the checker misses too much")
 	}
 }

@@ -17,15 +17,15 @@ import (
 type named struct {
 	data, name string
 	want       []Kind
-	skew       bool
+	skews      []Kind // the further violations of serializability
 	txns       []*Txn
 }
 
-func (n *named) check() (*Report, error) {
+func (n *named) check(level Isolation) (*Report, error) {
 	if n.data == "append" {
-		return CheckAppend(n.txns)
+		return CheckAppend(n.txns, level)
 	}
-	return CheckRegister(n.txns)
+	return CheckRegister(n.txns, level)
 }
 
 func readCases(t *testing.T) []*named {
@@ -44,7 +44,11 @@ func readCases(t *testing.T) []*named {
 				switch k {
 				case "none":
 				case "skew":
-					c.skew = true
+					c.skews = append(c.skews, G2Item)
+				case "skew-realtime":
+					c.skews = append(c.skews, G2Item+inRealTime)
+				case "phantom":
+					c.skews = append(c.skews, G2)
 				default:
 					c.want = append(c.want, Kind(k))
 				}
@@ -101,6 +105,17 @@ func parseTxn(line string) (*Txn, error) {
 
 func parseOp(f []string) (Op, error) {
 	op := Op{Does: Act(f[0]), Key: f[1]}
+	if op.Does == Search {
+		for _, row := range f[3:] {
+			op.Found = append(op.Found, op.Key+"/"+row)
+		}
+		_, err := fmt.Sscanf(f[2], "%d-%d", &op.Min, &op.Max)
+		return op, err
+	}
+	if len(f) == 5 && f[3] == "state" {
+		_, err := fmt.Sscan(f[2]+" "+f[4], &op.Value, &op.State)
+		return op, err
+	}
 	if f[2] == "-" {
 		return op, nil
 	}
@@ -130,7 +145,7 @@ func TestNamedHistories(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.data+"_"+strings.ReplaceAll(c.name, " ", "_"), func(t *testing.T) {
-			r, err := c.check()
+			r, err := c.check(Snapshot)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -142,8 +157,14 @@ func TestNamedHistories(t *testing.T) {
 					t.Errorf("violation without transactions or details: %v", v)
 				}
 			}
-			if len(c.want) == 0 && c.skew != (r.Skews > 0) {
-				t.Errorf("write skews: %d", r.Skews)
+			if len(c.want) > 0 {
+				return
+			}
+			if r.Skews+r.Phantoms != len(c.skews) || (r.Phantoms > 0) != slices.Contains(c.skews, G2) {
+				t.Errorf("want %q, found %v", c.skews, r)
+			}
+			if r, err = c.check(Serializable); err != nil || !slices.Equal(slices.Sorted(maps.Keys(r.Kinds())), c.skews) {
+				t.Errorf("serializable: want %q, found %v, %v", c.skews, r, err)
 			}
 		})
 	}
@@ -152,13 +173,14 @@ func TestNamedHistories(t *testing.T) {
 func TestEveryKindHasACase(t *testing.T) {
 	found := map[Kind]bool{}
 	for _, c := range readCases(t) {
-		for _, k := range c.want {
+		for _, k := range slices.Concat(c.want, c.skews) {
 			found[k] = true
 		}
 	}
 	for _, k := range []Kind{
 		G0, G1a, G1b, G1c, GSingle, GNonadjacent, Internal, LostUpdate, DuplicateElements, IncompatibleOrder, CyclicVersions,
 		FutureRead, LostAppend, UnwrittenRead, G0 + inRealTime, G1c + inRealTime, GSingle + inRealTime, GSingle + inSession,
+		G2Item, G2Item + inRealTime, G2, WrongMatch,
 	} {
 		if !found[k] {
 			t.Errorf("no case for the violation %q", k)
@@ -173,8 +195,30 @@ func TestRefused(t *testing.T) {
 		"a value of 0":          {{Ops: []Op{{Does: Append, Key: "x"}}}},
 		"a write among appends": {{Ops: []Op{{Does: Write, Key: "x", Value: 1}}}},
 	} {
-		if _, err := CheckAppend(txns); err == nil {
+		if _, err := CheckAppend(txns, Snapshot); err == nil {
 			t.Errorf("no error for %s", name)
+		}
+	}
+	for name, ops := range map[string][]Op{
+		"a search for state 0":          {{Does: Search, Key: "t", Max: 1}},
+		"a write of a row without read": {{Does: Search, Key: "t", Min: 1, Max: 1}, {Does: Write, Key: "t/a", Value: 1}},
+	} {
+		if _, err := CheckRegister([]*Txn{{Outcome: history.OK, Ops: ops}}, Snapshot); err == nil {
+			t.Errorf("no error for %s", name)
+		}
+	}
+}
+
+// The witness of a phantom names the transactions, the edges between them and their steps.
+func TestWitness(t *testing.T) {
+	cases := readCases(t)
+	r, err := cases[slices.IndexFunc(cases, func(c *named) bool { return c.name == "both find nothing and insert" })].check(Serializable)
+	if err != nil || len(r.Violations) != 1 {
+		t.Fatal(r, err)
+	}
+	for _, want := range []string{"0 searched and did not see 1", "1 searched and did not see 0", "[s t 1-1 [] r t/a [] w t/a 1 state 1]"} {
+		if !strings.Contains(r.Violations[0].Detail, want) {
+			t.Errorf("%q is missing in %v", want, r)
 		}
 	}
 }
@@ -186,7 +230,7 @@ func TestManyFindings(t *testing.T) {
 		at := time.Duration(10 * i)
 		txns = append(txns, &Txn{Invoke: at, Return: at + 1, Outcome: history.OK, Ops: []Op{{Does: Read, Key: "x", List: []int64{7 + i}}}})
 	}
-	r, err := CheckAppend(txns)
+	r, err := CheckAppend(txns, Snapshot)
 	if err != nil || len(r.Violations) != history.MaxViolations || r.More < 10 {
 		t.Errorf("%v: %v", err, r)
 	}

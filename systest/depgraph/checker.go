@@ -6,8 +6,17 @@ import (
 	"dragg/systest/history"
 )
 
+// Isolation is the level of isolation that a history must satisfy.
+type Isolation string
+
+// The levels of isolation. Both include the order of real time.
+const (
+	Snapshot     Isolation = "snapshot"
+	Serializable Isolation = "serializable"
+)
+
 // CheckAppend checks a history of reads and appends. It returns an error if the history is invalid.
-func CheckAppend(txns []*Txn) (*Report, error) {
+func CheckAppend(txns []*Txn, level Isolation) (*Report, error) {
 	c, err := newChecker(txns, Append)
 	if err != nil {
 		return nil, err
@@ -15,11 +24,11 @@ func CheckAppend(txns []*Txn) (*Report, error) {
 	for i := range c.keys {
 		c.inferListEdges(&c.keys[i])
 	}
-	return c.finish(), nil
+	return c.finish(level), nil
 }
 
-// CheckRegister checks a history of reads and writes of registers. It returns an error if the history is invalid.
-func CheckRegister(txns []*Txn) (*Report, error) {
+// CheckRegister checks a history of reads, writes and searches of registers. It returns an error if the history is invalid.
+func CheckRegister(txns []*Txn, level Isolation) (*Report, error) {
 	c, err := newChecker(txns, Write)
 	if err != nil {
 		return nil, err
@@ -27,7 +36,10 @@ func CheckRegister(txns []*Txn) (*Report, error) {
 	for i := range c.keys {
 		c.inferRegisterEdges(&c.keys[i])
 	}
-	return c.finish(), nil
+	if err := c.inferSearchEdges(); err != nil {
+		return nil, err
+	}
+	return c.finish(level), nil
 }
 
 // noTxn stands for the writer of the initial version, and for writers that are not known to have committed.
@@ -101,6 +113,12 @@ func newChecker(txns []*Txn, writes Act) (*checker, error) {
 func (c *checker) index(i int, t *Txn) error {
 	last := map[string]int64{}
 	for _, op := range t.Ops {
+		if op.Does == Search && c.writes == Write {
+			if op.Min < 1 {
+				return fmt.Errorf("%v: the range must start at 1 or above, because rows in state 0 do not exist", op)
+			}
+			continue
+		}
 		id, ok := c.ids[op.Key]
 		if !ok {
 			id = int32(len(c.keys))
@@ -176,9 +194,9 @@ func (c *checker) writer(k *key, value int64) int32 {
 }
 
 // finish searches the graph for cycles and returns the report.
-func (c *checker) finish() *Report {
+func (c *checker) finish(level Isolation) *Report {
 	c.report.Edges = c.graph.dependencies()
-	broken := c.violations()
-	c.report.Skews = c.countSkews(broken)
+	p := c.graph.pack()
+	c.findSkews(c.graph.serial(p), c.violations(p), level)
 	return &c.report
 }

@@ -13,6 +13,9 @@ const (
 	session                    // the same client ran the source before the target
 	realtime                   // the source ended before the target began
 	withinTxn                  // between the two vertices of a transaction
+	missed                     // anti-dependency of a search: the target changed its result
+
+	anti = rw | missed // the edges with which an anti-dependency starts
 )
 
 // graph has the vertices 2t and 2t+1 for transaction t, followed by one vertex for the overwriters of each version. That vertex
@@ -62,14 +65,35 @@ func (g *graph) sameOverwriters(version, next int32) { g.add(replaced, version, 
 // antidepend records that a read the version.
 func (g *graph) antidepend(a, version int32) { g.add(rw, 2*a, version) }
 
+// miss records that a search of a did not see a write of b that changes its result.
+func (g *graph) miss(a, b int32) { g.add(missed, 2*a, 2*b+1) }
+
 // dependencies returns the number of edges, without those inside transactions.
 func (g *graph) dependencies() int { return len(g.targets) - g.txns }
 
-// serial adds edges that permit consecutive rw edges. The cycles of the graph are then violations of serializability.
-func (g *graph) serial() {
-	for t := range int32(g.txns) {
-		g.add(withinTxn, 2*t+1, 2*t)
+// serial returns the graph whose cycles violate serializability. p is g in packed form. Anti-dependencies leave second vertices there,
+// so they can follow each other. A transaction that replaces the version that it has read has no anti-dependency on itself.
+func (g *graph) serial(p *packed) *packed {
+	s := &graph{txns: g.txns, nodes: g.nodes}
+	var writers []int32
+	for i, kind := range g.kinds {
+		from, to := g.sources[i], g.targets[i]
+		if kind&anti != 0 {
+			from++
+		}
+		if kind == rw {
+			if writers = p.appendOverwriters(writers[:0], to); slices.Contains(writers, from) {
+				to = s.overwriters()
+				for _, w := range writers {
+					if w != from {
+						s.add(replaced, to, w)
+					}
+				}
+			}
+		}
+		s.add(kind, from, to)
 	}
+	return s.pack()
 }
 
 // packed is a graph whose edges are sorted by source: the edges of vertex n have the indexes from first[n] to first[n+1],
@@ -94,6 +118,18 @@ func (g *graph) pack() *packed {
 		free[s]++
 	}
 	return p
+}
+
+// appendOverwriters appends the second vertices of the transactions that replaced a version.
+func (p *packed) appendOverwriters(out []int32, version int32) []int32 {
+	for e := p.first[version]; e < p.first[version+1]; e++ {
+		if to := p.to[e]; to > version { // the vertex of the next version; those of transactions come first
+			out = p.appendOverwriters(out, to)
+		} else {
+			out = append(out, to)
+		}
+	}
+	return out
 }
 
 // part returns the subgraph of the given vertices and edge kinds. Its vertex i is nodes[i].

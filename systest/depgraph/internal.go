@@ -12,6 +12,9 @@ func (c *checker) summarize(i int32, t *Txn) {
 	indexOf := map[int32]int{} // by key: the index of the use for this key
 	for o := range t.Ops {
 		op := &t.Ops[o]
+		if op.Does == Search {
+			continue
+		}
 		id := c.ids[op.Key]
 		k := &c.keys[id]
 		at, ok := indexOf[id]

@@ -139,7 +139,7 @@ func TestMutations(t *testing.T) {
 			good := d.run(20 + rng.IntN(200))
 			check := func(txns []*Txn) *Report {
 				c := named{data: map[Act]string{Append: "append", Write: "register"}[act], txns: txns}
-				r, err := c.check()
+				r, err := c.check(Snapshot)
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -24,6 +24,12 @@ const (
 	GSingle Kind = "G-single"
 	// GNonadjacent is a cycle with several anti-dependencies, none of them adjacent (long fork).
 	GNonadjacent Kind = "G-nonadjacent"
+	// G2Item is a cycle with adjacent anti-dependencies, none of them of a search (write skew). Snapshot isolation permits it.
+	G2Item Kind = "G2-item"
+	// G2 is a cycle with adjacent anti-dependencies that needs the anti-dependency of a search (phantom). Snapshot isolation permits it.
+	G2 Kind = "G2"
+	// WrongMatch is a search whose result for a row agrees with no version that it can have seen.
+	WrongMatch Kind = "wrong-match"
 	// Internal is a read that contradicts earlier reads or writes of the same transaction.
 	Internal Kind = "internal"
 	// LostUpdate is a pair of transactions that read the same version and both replaced it.
@@ -59,13 +65,14 @@ type Report struct {
 	Committed, Seen int
 	// Edges is the number of inferred dependencies.
 	Edges int
-	// Skews is the number of groups of transactions that are not serializable, but permitted by snapshot isolation. If a long
-	// history has none, the workload does not test enough.
-	Skews int
+	// Skews and Phantoms are the numbers of groups of transactions that are not serializable, but permitted by snapshot isolation. A group
+	// counts as a phantom only if it has no write skew. If a long history under snapshot isolation has neither, the workload does not test
+	// enough.
+	Skews, Phantoms int
 }
 
 // String formats the report.
 func (r *Report) String() string {
-	return fmt.Sprintf("%d committed (%d with an unknown outcome), %d edges, %d write skews: %s",
-		r.Committed, r.Seen, r.Edges, r.Skews, &r.Findings)
+	return fmt.Sprintf("%d committed (%d with an unknown outcome), %d edges, %d write skews, %d phantoms: %s",
+		r.Committed, r.Seen, r.Edges, r.Skews, r.Phantoms, &r.Findings)
 }

@@ -8,12 +8,15 @@ import (
 	"dragg/systest/history"
 )
 
-// searches returns the sets of edge kinds in which witness searches for a cycle. The first set with a cycle identifies the most
+// itemEdges are all edges except the anti-dependencies of searches.
+const itemEdges = ^missed
+
+// edgeSets returns the sets of edge kinds in which witness searches for a cycle. The first set with a cycle identifies the most
 // severe violation.
-func searches() []edge {
+func edgeSets() []edge {
 	var out []edge
 	for _, more := range []edge{0, session, session | realtime} {
-		out = append(out, withinTxn|ww|more, withinTxn|ww|wr|more, withinTxn|ww|wr|rw|replaced|more)
+		out = append(out, withinTxn|ww|more, withinTxn|ww|wr|more, withinTxn|ww|wr|anti|replaced|more)
 	}
 	return out
 }
@@ -21,33 +24,52 @@ func searches() []edge {
 // maxStarts is the maximum number of vertices per component from which the search for a witness starts.
 const maxStarts = 64
 
-// violations reports one witness, which is a short cycle, for each strongly connected component. It returns for each vertex whether
-// it is part of a violation.
-func (c *checker) violations() (inViolation []bool) {
-	p := c.graph.pack()
-	inViolation = make([]bool, c.graph.nodes)
+// violations reports one witness, which is a short cycle, for each strongly connected component. It returns the transactions in these
+// components.
+func (c *checker) violations(p *packed) (inViolation map[int32]bool) {
+	inViolation = map[int32]bool{}
 	for _, nodes := range p.components() {
 		for _, n := range nodes {
-			inViolation[n] = true
+			if int(n) < 2*c.graph.txns {
+				inViolation[n/2] = true
+			}
 		}
-		if len(c.report.Violations) == history.MaxViolations {
-			c.report.More++
-			continue
-		}
-		c.witness(p, nodes)
+		c.witness(p, nodes, ^edge(0), GNonadjacent)
 	}
 	return inViolation
 }
 
-// witness reports a short cycle in a component.
-func (c *checker) witness(p *packed, nodes []int32) {
-	for _, kinds := range searches() {
-		part := p.part(nodes, kinds)
+// findSkews counts the components that violate serializability but not snapshot isolation, and reports them if the level forbids them. p
+// is the result of graph.serial.
+func (c *checker) findSkews(p *packed, inViolation map[int32]bool, level Isolation) {
+	for _, nodes := range p.components() {
+		if slices.ContainsFunc(nodes, func(n int32) bool { return inViolation[n/2] }) {
+			continue
+		}
+		kind, edges, count := G2Item, itemEdges, &c.report.Skews
+		if len(p.part(nodes, itemEdges).components()) == 0 {
+			kind, edges, count = G2, ^edge(0), &c.report.Phantoms
+		}
+		*count++
+		if level == Serializable {
+			c.witness(p, nodes, edges, kind)
+		}
+	}
+}
+
+// witness reports a short cycle of the given edges in a component. several is its kind if it has more than one anti-dependency.
+func (c *checker) witness(p *packed, nodes []int32, edges edge, several Kind) {
+	if len(c.report.Violations) == history.MaxViolations {
+		c.report.More++
+		return
+	}
+	for _, kinds := range edgeSets() {
+		part := p.part(nodes, kinds&edges)
 		for _, inner := range part.components() {
 			small := part.part(inner, kinds)
 			walk := small.cycle()
 			steps := c.steps(small, walk, func(n int32) int32 { return nodes[inner[n]] })
-			c.report.Add(name(steps), txnsOf(steps), "%s", c.describe(steps))
+			c.report.Add(name(steps, several), txnsOf(steps), "%s", c.describe(steps))
 			return
 		}
 	}
@@ -65,14 +87,14 @@ func (p *packed) cycle() []int32 {
 	tried := 0
 	for from := int32(0); from < n && tried < maxStarts; from++ {
 		for e := p.first[from]; e < p.first[from+1]; e++ {
-			if p.by[e] != rw {
+			if p.by[e]&anti == 0 {
 				continue
 			}
 			if tried++; tried > maxStarts {
 				break
 			}
 			// The path continues through the overwriters and returns without another rw edge.
-			if back := p.path(p.to[e], from, ^rw); back != nil {
+			if back := p.path(p.to[e], from, ^anti); back != nil {
 				better(append([]int32{e}, back...))
 			}
 		}
@@ -114,12 +136,12 @@ func (c *checker) steps(p *packed, walk []int32, node func(int32) int32) []step 
 	return slices.DeleteFunc(out, func(s step) bool { return s.from == s.to }) // omits steps within a transaction
 }
 
-// name returns the kind of violation that a cycle represents.
-func name(steps []step) Kind {
+// name returns the kind of violation that a cycle represents. several is the kind of a cycle with more than one anti-dependency.
+func name(steps []step, several Kind) Kind {
 	antis, reads, suffix := 0, 0, Kind("")
 	for _, s := range steps {
 		switch s.by {
-		case rw:
+		case rw, missed:
 			antis++
 		case wr:
 			reads++
@@ -133,7 +155,7 @@ func name(steps []step) Kind {
 	}
 	switch {
 	case antis > 1:
-		return GNonadjacent + suffix
+		return several + suffix
 	case antis == 1:
 		return GSingle + suffix
 	case reads > 0:
@@ -153,6 +175,7 @@ func txnsOf(steps []step) (txns []int) {
 func (c *checker) describe(steps []step) string {
 	words := map[edge]string{
 		ww: "was overwritten by", wr: "was read by", rw: "did not see", session: "preceded in the same session", realtime: "ended before",
+		missed: "searched and did not see",
 	}
 	var b strings.Builder
 	for i, s := range steps {
@@ -166,33 +189,4 @@ func (c *checker) describe(steps []step) string {
 		fmt.Fprintf(&b, "; %d [%v-%v] %s %v", s.from, t.Invoke, t.Return, t.Outcome, t.Ops)
 	}
 	return b.String()
-}
-
-// countSkews counts the cycles that violate serializability but not snapshot isolation.
-func (c *checker) countSkews(inViolation []bool) int {
-	c.graph.serial()
-	count := 0
-	for _, nodes := range c.graph.pack().components() {
-		if c.isCycle(nodes, inViolation) {
-			count++
-		}
-	}
-	return count
-}
-
-// isCycle reports whether the vertices belong to at least two transactions and none is part of a violation. One transaction is no
-// skew, although it has a path to itself if it reads a key and then writes it.
-func (c *checker) isCycle(nodes []int32, inViolation []bool) bool {
-	one := int32(noTxn)
-	several := false
-	for _, n := range nodes {
-		if inViolation[n] {
-			return false
-		}
-		if int(n) < 2*c.graph.txns {
-			several = several || one != noTxn && one != n/2
-			one = n / 2
-		}
-	}
-	return several
 }

@@ -197,8 +197,8 @@ func sequential(l log) Workload  { return &Sequential{log: l} }
 func register(l log) Workload    { return &Register{log: l} }
 func uidRegister(l log) Workload { return &UIDRegister{log: l} }
 func longFork(l log) Workload    { return &LongFork{log: l} }
-func readWrite(l log) Workload   { return newReadWrite(l) }
-func listAppend(l log) Workload  { return newListAppend(l, 1) }
+func readWrite(l log) Workload   { return newReadWrite(l, isolation{}) }
+func listAppend(l log) Workload  { return newListAppend(l, isolation{}, 1) }
 func types(l log) Workload       { return &Types{log: l} }
 func index(l log) Workload       { return &Index{log: l} }
 func retype(l log) Workload      { return &Retype{log: l} }
@@ -240,7 +240,7 @@ func TestOutcomes(t *testing.T) {
 // The names and predicates of all workloads are different.
 func TestDisjoint(t *testing.T) {
 	predicates, names := map[string]string{}, map[string]bool{}
-	for _, w := range All(1) {
+	for _, w := range append(All(1), Serializable(1)...) {
 		if names[w.Name()] {
 			t.Errorf("duplicate workload name %s", w.Name())
 		}

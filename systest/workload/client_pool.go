@@ -30,10 +30,12 @@ type member struct {
 	n            [3]atomic.Int64 // number of operations by outcome; see succeeded
 }
 
-// requestTime is the timeout of one operation. pauseTime is the maximum delay between two operations of a client.
+// requestTime is the timeout of one operation. pauseTime is the maximum delay between two operations of a client. lingerTime is the
+// MaxLinger of the clients.
 const (
 	requestTime = 10 * time.Second
 	pauseTime   = 20 * time.Millisecond
+	lingerTime  = 3 * time.Second
 )
 
 // NewClientPool returns a pool with the given number of clients for each workload. The seed determines their random choices.
@@ -44,7 +46,7 @@ func NewClientPool(workloads []Workload, clients int, alphas []*dgo.Dgraph, seed
 			rng := rand.New(rand.NewPCG(seed, uint64(1+i*1000+p)))
 			crowd.members = append(crowd.members, &member{
 				w: w, name: fmt.Sprintf("client %d of %s", p+1, w.Name()),
-				c: &Client{Process: p + 1, RNG: rng, Alphas: alphas, Errors: crowd.Errors},
+				c: &Client{Process: p + 1, RNG: rng, Alphas: alphas, Errors: crowd.Errors, MaxLinger: lingerTime},
 			})
 		}
 	}

@@ -2,6 +2,9 @@
 // checker for their results. Most workloads come from published analyses of databases with this API. Their predicates are
 // disjoint, so all workloads can share one cluster.
 //
+// Three workloads also run with serializable transactions: ListAppend, ReadWrite and Phantom. Then every cycle is a violation. So are an
+// aborted transaction without writes, and too few commits.
+//
 // A workload records every operation as a transaction of package depgraph, with its reads, writes, times and outcome. An
 // operation fails only if it had no effect and never will: no commit was requested, or the response confirms the failure. Any
 // other operation that does not succeed has an unknown outcome, and the checkers allow both possibilities.

@@ -16,6 +16,7 @@ import (
 // writes back, because lists in the database are unordered sets. Clients prefer one of the lists to create conflicts.
 type ListAppend struct {
 	log
+	isolation
 	keyPool
 	base uint64
 }
@@ -23,19 +24,23 @@ type ListAppend struct {
 // listPredicates is the number of predicates that contain the lists. It should exceed the number of groups.
 const listPredicates = 6
 
-func newListAppend(l log, base uint64) *ListAppend {
-	return &ListAppend{log: l, keyPool: keyPool{alive: 11, writes: 64}, base: base}
+func newListAppend(l log, i isolation, base uint64) *ListAppend {
+	return &ListAppend{log: l, isolation: i, keyPool: keyPool{alive: 11, writes: 64}, base: base}
 }
 
 // Name implements Workload.
-func (l *ListAppend) Name() string { return "list-append" }
+func (l *ListAppend) Name() string { return l.name("list-append") }
 
 // Schema implements Workload.
 func (l *ListAppend) Schema() (out []string) {
 	for i := range listPredicates {
-		out = append(out, fmt.Sprintf("list_%d: string .", i))
+		out = append(out, l.predicate(i)+": string .")
 	}
 	return out
+}
+
+func (l *ListAppend) predicate(key int) string {
+	return l.prefix(fmt.Sprint("list_", key%listPredicates))
 }
 
 func (l *ListAppend) uid(key int) string { return fmt.Sprintf("%#x", l.base+uint64(key)) }
@@ -46,12 +51,11 @@ func (l *ListAppend) Step(ctx context.Context, c *Client) history.Outcome {
 		return l.record(c, func(t *depgraph.Txn) error { return l.readSeveral(ctx, c, t) })
 	}
 	return l.record(c, func(t *depgraph.Txn) error {
-		x := c.alpha().NewTxn()
-		defer discard(ctx, x)
-		wrote := false
-		for range 1 + c.RNG.IntN(4) {
+		x := l.begin(c)
+		defer discard(ctx, x.Txn)
+		for left := c.RNG.IntN(4); left >= 0; left-- {
 			key := l.pick(c, 10)
-			list, err := l.read(ctx, x, key)
+			list, err := l.read(ctx, x.Txn, key)
 			if err != nil {
 				return err
 			}
@@ -59,28 +63,24 @@ func (l *ListAppend) Step(ctx context.Context, c *Client) history.Outcome {
 				t.Ops = append(t.Ops, depgraph.Op{Does: depgraph.Read, Key: fmt.Sprint(key), List: list})
 				continue
 			}
-			wrote = true
-			if err := l.append(ctx, x, t, key, list); err != nil {
+			if err := l.append(ctx, x.setter(left == 0), t, key, list); err != nil {
 				return err
 			}
 		}
-		if !wrote {
-			return nil
-		}
-		return x.Commit(ctx)
+		return x.end(ctx)
 	})
 }
 
 // append writes a list back with one more value. It does not record the preceding read, because later reads reveal it.
-func (l *ListAppend) append(ctx context.Context, x *dgo.Txn, t *depgraph.Txn, key int, list []int64) error {
+func (l *ListAppend) append(ctx context.Context, set setter, t *depgraph.Txn, key int, list []int64) error {
 	value := l.write(key)
 	t.Ops = append(t.Ops, depgraph.Op{Does: depgraph.Append, Key: fmt.Sprint(key), Value: value})
-	return set(ctx, x, "<%s> <list_%d> %q .", l.uid(key), key%listPredicates, encodeList(append(list, value)))
+	return set(ctx, "<%s> <%s> %q .", l.uid(key), l.predicate(key), encodeList(append(list, value)))
 }
 
 func (l *ListAppend) read(ctx context.Context, x *dgo.Txn, key int) ([]int64, error) {
 	var r struct{ Q []struct{ V string } }
-	if err := query(ctx, x, fmt.Sprintf(`{ q(func: uid(%s)) { v: list_%d } }`, l.uid(key), key%listPredicates), &r); err != nil {
+	if err := query(ctx, x, fmt.Sprintf(`{ q(func: uid(%s)) { v: %s } }`, l.uid(key), l.predicate(key)), &r); err != nil {
 		return nil, err
 	}
 	if len(r.Q) == 0 {
@@ -99,7 +99,7 @@ func (l *ListAppend) readSeveral(ctx context.Context, c *Client, t *depgraph.Txn
 	var text strings.Builder
 	text.WriteString("{")
 	for key := range keys {
-		fmt.Fprintf(&text, " k%d(func: uid(%s)) { v: list_%d }", key, l.uid(key), key%listPredicates)
+		fmt.Fprintf(&text, " k%d(func: uid(%s)) { v: %s }", key, l.uid(key), l.predicate(key))
 	}
 	var r map[string][]struct{ V string }
 	if err := query(ctx, c.alpha().NewReadOnlyTxn(), text.String()+" }", &r); err != nil {
@@ -159,5 +159,5 @@ func (l *ListAppend) Final(ctx context.Context, c *Client) (err error) {
 
 // Check implements Workload.
 func (l *ListAppend) Check() (violations []string, summary string) {
-	return convertReport(depgraph.CheckAppend(l.Txns()))
+	return l.check(l.Txns(), depgraph.CheckAppend)
 }

@@ -141,7 +141,7 @@ func (l *LongFork) Check() (violations []string, summary string) {
 			}
 		}
 	}
-	fresh, summary := convertReport(depgraph.CheckRegister(l.Txns()))
+	fresh, summary := convertReport(depgraph.CheckRegister(l.Txns(), depgraph.Snapshot))
 	return append(violations, fresh...), fmt.Sprintf("%d reads of %d groups; %s", reads, len(groups), summary)
 }
 
@@ -166,5 +166,5 @@ func convertReport(r *depgraph.Report, err error) (violations []string, summary 
 	if r.More > 0 {
 		violations = append(violations, fmt.Sprintf("and %d more", r.More))
 	}
-	return violations, fmt.Sprintf("%d committed, %d edges, %d write skews", r.Committed, r.Edges, r.Skews)
+	return violations, fmt.Sprintf("%d committed, %d edges, %d write skews, %d phantoms", r.Committed, r.Edges, r.Skews, r.Phantoms)
 }

@@ -60,6 +60,15 @@ func (e *Errors) Unexpected() []string {
 	return out
 }
 
+// addUnexpected records an unexpected error.
+func (e *Errors) addUnexpected(text string) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if len(e.unexpected) < 50 {
+		e.unexpected[text]++
+	}
+}
+
 // classify records an error and returns the outcome of the operation.
 func (e *Errors) classify(err error) history.Outcome {
 	if err == nil {
@@ -71,10 +80,10 @@ func (e *Errors) classify(err error) history.Outcome {
 	code, known := codeOf(err)
 	e.mu.Lock()
 	e.counts[code]++
-	if !known && len(e.unexpected) < 50 {
-		e.unexpected[err.Error()]++
-	}
 	e.mu.Unlock()
+	if !known {
+		e.addUnexpected(err.Error())
+	}
 	var s notCommittedError
 	if errors.As(err, &s) || code == codes.Aborted || code == codes.FailedPrecondition || code == codes.ResourceExhausted {
 		return history.Fail

@@ -15,11 +15,12 @@ import (
 // written value is unique.
 type ReadWrite struct {
 	log
+	isolation
 	keyPool
 }
 
-func newReadWrite(l log) *ReadWrite {
-	return &ReadWrite{log: l, keyPool: keyPool{alive: 4, writes: 16}}
+func newReadWrite(l log, i isolation) *ReadWrite {
+	return &ReadWrite{log: l, isolation: i, keyPool: keyPool{alive: 4, writes: 16}}
 }
 
 // keyPool provides the current keys. It replaces a key after a fixed number of writes.
@@ -74,42 +75,42 @@ func (p *keyPool) current() []int {
 }
 
 // Name implements Workload.
-func (r *ReadWrite) Name() string { return "wr" }
+func (r *ReadWrite) Name() string { return r.name("wr") }
 
 // Schema implements Workload.
-func (r *ReadWrite) Schema() []string { return keyed("wr") }
+func (r *ReadWrite) Schema() []string { return keyed(r.prefix("wr")) }
 
 // Step implements Workload.
 func (r *ReadWrite) Step(ctx context.Context, c *Client) history.Outcome {
 	return r.record(c, func(t *depgraph.Txn) error {
-		x := c.alpha().NewTxn()
-		defer discard(ctx, x)
-		wrote := false
-		for range 2 + c.RNG.IntN(3) {
+		x := r.begin(c)
+		defer discard(ctx, x.Txn)
+		for left := 1 + c.RNG.IntN(3); left >= 0; left-- {
 			key := r.pick(c, 0)
 			if c.RNG.IntN(2) == 0 {
-				if err := r.read(ctx, x, t, key); err != nil {
+				if err := r.read(ctx, x.Txn, t, key); err != nil {
 					return err
 				}
 				continue
 			}
-			wrote = true
-			if err := r.put(ctx, x, t, key); err != nil {
+			if err := r.put(ctx, x.Txn, x.setter(left == 0), t, key); err != nil {
 				return err
 			}
 		}
-		if !wrote {
-			return nil
-		}
-		return x.Commit(ctx)
+		return x.end(ctx)
 	})
+}
+
+// predicates returns the predicates that contain a key and its value.
+func (r *ReadWrite) predicates(key int) (keys, values string) {
+	return r.prefix(fmt.Sprint("wr_key", key%forkPredicates)), r.prefix(fmt.Sprint("wr_value", key%forkPredicates))
 }
 
 // find returns the graph nodes with a key.
 func (r *ReadWrite) find(ctx context.Context, x *dgo.Txn, key int) ([]row, error) {
-	i := key % forkPredicates
+	keys, values := r.predicates(key)
 	var found rows
-	err := query(ctx, x, fmt.Sprintf(`{ q(func: eq(wr_key%d, %d)) { uid v: wr_value%d } }`, i, key, i), &found)
+	err := query(ctx, x, fmt.Sprintf(`{ q(func: eq(%s, %d)) { uid v: %s } }`, keys, key, values), &found)
 	return found.Q, err
 }
 
@@ -129,17 +130,18 @@ func (r *ReadWrite) read(ctx context.Context, x *dgo.Txn, t *depgraph.Txn, key i
 }
 
 // put writes a register without reading its value.
-func (r *ReadWrite) put(ctx context.Context, x *dgo.Txn, t *depgraph.Txn, key int) error {
+func (r *ReadWrite) put(ctx context.Context, x *dgo.Txn, set setter, t *depgraph.Txn, key int) error {
 	found, err := r.find(ctx, x, key)
 	if err != nil {
 		return err
 	}
-	value, i := r.write(key), key%forkPredicates
+	value := r.write(key)
+	keys, values := r.predicates(key)
 	t.Ops = append(t.Ops, depgraph.Op{Does: depgraph.Write, Key: fmt.Sprint(key), Value: value})
 	if len(found) == 0 {
-		return set(ctx, x, "_:n <wr_key%d> \"%d\" .\n_:n <wr_value%d> \"%d\" .", i, key, i, value)
+		return set(ctx, "_:n <%s> \"%d\" .\n_:n <%s> \"%d\" .", keys, key, values, value)
 	}
-	return set(ctx, x, "<%s> <wr_value%d> \"%d\" .", found[0].UID, i, value)
+	return set(ctx, "<%s> <%s> \"%d\" .", found[0].UID, values, value)
 }
 
 // Final implements Workload.
@@ -158,5 +160,5 @@ func (r *ReadWrite) Final(ctx context.Context, c *Client) (err error) {
 
 // Check implements Workload.
 func (r *ReadWrite) Check() (violations []string, summary string) {
-	return convertReport(depgraph.CheckRegister(r.Txns()))
+	return r.check(r.Txns(), depgraph.CheckRegister)
 }

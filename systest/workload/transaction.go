@@ -9,6 +9,41 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 )
 
+// transaction is a transaction of the standard client, with its connection.
+type transaction struct {
+	*dgo.Txn
+	route       *route
+	isCommitted bool // whether a mutation has requested the commit
+}
+
+// setter writes N-Quads.
+type setter func(ctx context.Context, format string, args ...any) error
+
+// setter returns the setter for a step. In the last step of half of the serializable transactions, it also commits.
+func (x *transaction) setter(isLast bool) setter {
+	return func(ctx context.Context, format string, args ...any) error {
+		if x.isCommitted = isLast && x.route.level != "" && x.route.client.RNG.IntN(2) == 0; x.isCommitted {
+			return setNow(ctx, x.Txn, format, args...)
+		}
+		return set(ctx, x.Txn, format, args...)
+	}
+}
+
+// end commits the transaction, unless a setter has done so. Without writes, the standard client sends nothing, but other clients request a
+// commit. So do half of the serializable transactions.
+func (x *transaction) end(ctx context.Context) error {
+	switch {
+	case x.isCommitted:
+		return nil
+	case x.route.mayWrite:
+		return x.Commit(ctx)
+	case x.route.level == "" || x.route.client.RNG.IntN(2) == 0:
+		return nil
+	}
+	_, err := x.route.CommitOrAbort(ctx, x.route.last)
+	return notCommitted(err)
+}
+
 // query runs a query and decodes the response. Its errors are marked as not committed.
 func query(ctx context.Context, x *dgo.Txn, text string, result any) error {
 	resp, err := x.Query(ctx, text)

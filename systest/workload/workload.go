@@ -3,6 +3,7 @@ package workload
 import (
 	"context"
 	"math/rand/v2"
+	"time"
 
 	"github.com/dgraph-io/dgo/v250"
 
@@ -26,7 +27,8 @@ type Workload interface {
 	Txns() []*depgraph.Txn
 }
 
-// All returns every workload, before its first operation. The workloads use uids from base on, which must have been leased.
+// All returns every workload for snapshot isolation, before its first operation. The workloads use up to 1,900,000 uids from base on,
+// which must have been leased.
 func All(base uint64) []Workload {
 	r := func() log { return log{depgraph.NewRecorder()} }
 	return []Workload{
@@ -38,8 +40,9 @@ func All(base uint64) []Workload {
 		&Register{log: r()},
 		&UIDRegister{log: r(), uids: map[int]string{}},
 		&LongFork{log: r(), groups: map[int]int{}},
-		newReadWrite(r()),
-		newListAppend(r(), base+1000),
+		newReadWrite(r(), isolation{}),
+		newListAppend(r(), isolation{}, base+1000),
+		newPhantom(r(), isolation{}, base+1_100_000),
 		&Types{log: r(), uid: base + 1},
 		&Index{log: r(), uid: base + 1_000_000},
 		&Retype{log: r(), uid: base + 1_001_000},
@@ -48,12 +51,21 @@ func All(base uint64) []Workload {
 	}
 }
 
+// Serializable is like All, for the workloads with serializable transactions. They can share a cluster and base with the others.
+func Serializable(base uint64) []Workload {
+	r := func() log { return log{depgraph.NewRecorder()} }
+	i := isolation{isSerializable: true}
+	return []Workload{newReadWrite(r(), i), newListAppend(r(), i, base+1000), newPhantom(r(), i, base+1_110_000)}
+}
+
 // Client is one client of a workload. It runs one operation at a time, each on a random Alpha.
 type Client struct {
 	Process int
 	RNG     *rand.Rand
 	Alphas  []*dgo.Dgraph
 	Errors  *Errors
+	// MaxLinger is the maximum time for which the client may keep a transaction open without a request.
+	MaxLinger time.Duration
 }
 
 // alpha returns a random Alpha.
