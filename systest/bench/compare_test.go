@@ -22,9 +22,9 @@ const (
 	compareWindows = 8                      // number of measurements of each program
 )
 
-// BenchmarkCompare compares the program with an older version, given by -old. For each query shape, for commits and for the
-// memory, it reports this program's value relative to the older version's. It measures the two programs alternately, so that
-// other load on the machine affects both equally.
+// BenchmarkCompare compares the program with an older version, given by -old. For each query shape, for commits, for transfers
+// under snapshot isolation and for the memory, it reports this program's value relative to the older version's. It measures the two
+// programs alternately, so that other load on the machine affects both equally.
 func BenchmarkCompare(b *testing.B) {
 	if *old == "" {
 		b.Skip("no -old")
@@ -53,6 +53,14 @@ func BenchmarkCompare(b *testing.B) {
 	for _, n := range []int{1, 64} {
 		b.Run(fmt.Sprintf("commits_of_%d_clients", n), func(b *testing.B) { compare(b, servers, cs, n, [2]call{commitThree, commitThree}) })
 	}
+	b.Run("transfers_of_64_clients", func(b *testing.B) {
+		var calls [2]call
+		for i := range cs {
+			must(b, cs[i][0].Alter(context.Background(), &api.Operation{Schema: accountSchema}))
+			calls[i] = (&transfers{accounts: openAccounts(b, cs[i][0])}).transfer
+		}
+		compare(b, servers, cs, 64, calls)
+	})
 	b.Run("memory", func(b *testing.B) {
 		b.ReportMetric(0, "ns/op")
 		b.ReportMetric(rss(b, servers[1].PID())/rss(b, servers[0].PID()), "memory-ratio")

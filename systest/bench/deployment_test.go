@@ -20,9 +20,10 @@ type layout struct {
 }
 
 var (
-	oneProcess  = layout{name: "one_process"}
-	threeGroups = layout{"three_groups", systest.Size{Zeros: 1, Alphas: 3, Replicas: 1}}
-	replicated  = layout{"replicated", systest.Size{Zeros: 3, Alphas: 3, Replicas: 3}}
+	oneProcess          = layout{name: "one_process"}
+	threeGroups         = layout{"three_groups", systest.Size{Zeros: 1, Alphas: 3, Replicas: 1}}
+	replicated          = layout{"replicated", systest.Size{Zeros: 3, Alphas: 3, Replicas: 3}}
+	twoReplicatedGroups = layout{"two_replicated_groups", systest.Size{Zeros: 3, Alphas: 6, Replicas: 3}}
 )
 
 // deployment is a running layout.
@@ -38,10 +39,7 @@ func onLayouts(b *testing.B, schema string, layouts []layout, run func(b *testin
 	for _, l := range layouts {
 		b.Run(l.name, func(b *testing.B) {
 			d := deploy(b, l)
-			must(b, d.clients(b, 1)[0].Alter(context.Background(), &api.Operation{Schema: schema}))
-			if d.groups() > 1 {
-				d.spread(b, schema)
-			}
+			d.define(b, schema)
 			run(b, d)
 		})
 	}
@@ -49,10 +47,19 @@ func onLayouts(b *testing.B, schema string, layouts []layout, run func(b *testin
 
 func deploy(b *testing.B, l layout) deployment {
 	b.Helper()
+	bin, err := systest.Binary(2)
+	must(b, err)
+	return deployProgram(b, bin, l)
+}
+
+func deployProgram(b *testing.B, bin string, l layout) deployment {
+	b.Helper()
 	if l == oneProcess {
-		return deployment{alphas: []*systest.Dragg{start(b)}}
+		return deployment{layout: l, alphas: []*systest.Dragg{startProgram(b, bin)}}
 	}
-	return deployOn(b, l, startCluster(b, l.size.Zeros, l.size.Alphas, l.size.Replicas))
+	c, err := systest.NewCluster(bin, b.TempDir(), l.size.Zeros, l.size.Alphas, l.size.Replicas)
+	must(b, err)
+	return deployOn(b, l, runCluster(b, c))
 }
 
 // deployOnMesh is like deploy, for a cluster with a simulated network.
@@ -75,6 +82,15 @@ func deployOn(b *testing.B, l layout, c *systest.Cluster) deployment {
 		d.alphas = append(d.alphas, n.Dragg)
 	}
 	return d
+}
+
+// define sets a schema, and gives its predicates to the groups in turn.
+func (d deployment) define(b *testing.B, schema string) {
+	b.Helper()
+	must(b, d.clients(b, 1)[0].Alter(context.Background(), &api.Operation{Schema: schema}))
+	if d.groups() > 1 {
+		d.spread(b, schema)
+	}
 }
 
 // clients returns n clients that are distributed evenly among the Alphas.
