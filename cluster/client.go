@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -30,9 +31,10 @@ type ClientConfig struct {
 // Client calls the leading Zero over gRPC. It tries one Zero after the other until it finds the leader. It is safe for
 // concurrent use.
 type Client struct {
-	cfg       ClientConfig
-	picker    NodePicker
-	witnesses witnesses
+	cfg          ClientConfig
+	picker       NodePicker
+	witnesses    witnesses
+	trackedBelow atomic.Uint64
 
 	mu        sync.Mutex
 	addresses []string // guarded by mu
@@ -89,10 +91,13 @@ func (c *Client) defaultCall() callOptions { return callOptions{timeout: c.cfg.L
 func callLeader[T any](
 	ctx context.Context, c *Client, m callOptions, call func(ctx context.Context, z pb.ZeroClient) (T, error),
 ) (T, error) {
+	return callLeaderAt(ctx, c, m, func(ctx context.Context, address string) (T, error) { return callAt(ctx, c, address, call) })
+}
+
+// callLeaderAt is like callLeader, for any service of Zero.
+func callLeaderAt[T any](ctx context.Context, c *Client, m callOptions, call func(context.Context, string) (T, error)) (T, error) {
 	how := CallPolicy{Timeout: m.timeout, InitialBackoff: minBackoff, MaxBackoff: maxBackoff}
-	r, err := CallAny(ctx, &c.picker, how, c.knownAddresses, func(ctx context.Context, address string) (T, error) {
-		return callAt(ctx, c, address, call)
-	})
+	r, err := CallAny(ctx, &c.picker, how, c.knownAddresses, call)
 	if u, ok := errors.AsType[*NoResponseError](err); ok {
 		c.discoverZeros(ctx)
 		err = leaderError(ctx, u.MaybeExecuted && m.reportUnknown, u.Err)
@@ -146,6 +151,7 @@ func leaderError(ctx context.Context, unknown bool, err error) error {
 // Timestamps implements Allocator.
 func (c *Client) Timestamps(ctx context.Context, n uint32) (first, maxCommitTs graph.Timestamp, err error) {
 	r, err := c.timestamps(ctx, n)
+	c.raiseTrackedBelow(r.GetTrackedBelow())
 	return graph.Timestamp(r.GetFirst()), graph.Timestamp(r.GetMaxCommitTs()), err
 }
 

@@ -35,6 +35,15 @@ type AsyncCommitter interface {
 	CommitAsync(r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool
 }
 
+// ReadKeeper is implemented by a CommitOracle that validates reads (decision 25).
+type ReadKeeper interface {
+	// KeepReads adds the reads of a request to those that the commit of its transaction validates. If they get lost, the commit fails.
+	KeepReads(ctx context.Context, r *pb.ReadSet) error
+	// TrackedBelow returns the tracking bound at the last allocation of timestamps, or a later one: no transaction that started at or above
+	// it had kept reads. It returns 0 if Zero runs a version that validates no reads.
+	TrackedBelow() graph.Timestamp
+}
+
 // Catalog holds the cluster's members, predicates and types.
 type Catalog interface {
 	JoinAlpha(ctx context.Context, j *pb.JoinRequest) (*pb.JoinReply, error)

@@ -51,7 +51,11 @@ func (q *commitQueue) makeChange(ctx context.Context, c change) {
 		r.err = fault.Wrap(fault.Unavailable, err)
 		return
 	}
-	r.result, r.err = q.propose(ctx, c.entry(uint64(ts)))
+	entry := c.entry(uint64(ts))
+	if entry.Alter != nil {
+		q.validator.RecordChange(q.marksOf(entry.Alter), ts)
+	}
+	r.result, r.err = q.propose(ctx, entry)
 }
 
 // decideAllocated proposes an empty change if a commit timestamp above decided was allocated. The entry for that timestamp may never

@@ -3,10 +3,13 @@ package zero
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 
+	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/groupcommit"
 	"dragg/protos/pb"
+	"dragg/zero/validate"
 )
 
 // maxCommitBatch is the maximum number of commit requests in a log entry, and maxCommitBytes the size of their conflict keys at
@@ -37,13 +40,17 @@ type commitQueue struct {
 	stopped     chan struct{} // closed by stop
 	instruments instruments
 
+	validator    *validate.Validator
+	trackMu      sync.Mutex    // held while trackedBelow changes
+	trackedBelow atomic.Uint64 // the replicated tracking bound, as far as this leader has seen it
+
 	mu     sync.RWMutex // commitAsync holds it for reading while it adds a request
 	closed bool         // whether requests are rejected; guarded by mu
 }
 
 func newCommitQueue(r *replica, timestamps *timestampAllocator) *commitQueue {
 	return &commitQueue{
-		replica: r, timestamps: timestamps,
+		replica: r, timestamps: timestamps, validator: validate.New(validate.DefaultLimits),
 		requests: make(chan pendingCommit, maxCommitBatch), changes: make(chan change), stopped: make(chan struct{}),
 	}
 }
@@ -72,6 +79,11 @@ func (q *commitQueue) commit(ctx context.Context, r *pb.CommitRequest) (*pb.Comm
 	if len(r.Keys) > maxCommitKeys && !r.Abort {
 		return nil, fault.New(fault.Invalid, "transaction %d has %d conflict keys, but the limit is %d; split it",
 			r.StartTs, len(r.Keys), maxCommitKeys)
+	}
+	if len(r.Reads.GetSeals()) > 0 { // so that only this request fails if Zeros lack the format
+		if err := q.track(ctx, graph.Timestamp(r.StartTs)); err != nil {
+			return nil, err
+		}
 	}
 	select {
 	case <-q.stopped: // the queue may still have space, but no goroutine would process the request
@@ -103,7 +115,7 @@ func (q *commitQueue) commit(ctx context.Context, r *pb.CommitRequest) (*pb.Comm
 
 // commitAsync queues a request if that is possible without waiting.
 func (q *commitQueue) commitAsync(r *pb.CommitRequest, callback func(*pb.CommitReply, error)) bool {
-	if r.StartTs == 0 || len(r.Keys) > maxCommitKeys || !q.timestamps.mayHaveAllocated(r.StartTs) {
+	if r.StartTs == 0 || len(r.Keys) > maxCommitKeys || len(r.Reads.GetSeals()) > 0 || !q.timestamps.mayHaveAllocated(r.StartTs) {
 		return false
 	}
 	q.mu.RLock()
@@ -168,22 +180,35 @@ func (q *commitQueue) commitBatch(ctx context.Context, batch []pendingCommit) {
 		fail(fault.Wrap(fault.Unavailable, err))
 		return
 	}
-	requests, copies := make([]*pb.CommitRequest, len(batch)), make([]pb.CommitRequest, len(batch))
+	received := make([]*pb.CommitRequest, len(batch))
 	for i, c := range batch {
-		r := &copies[i] // a copy, because the caller's message must not be changed
-		r.StartTs, r.CommitTs = c.request.StartTs, uint64(first)+uint64(i)
-		r.Keys, r.Epochs, r.Groups, r.Abort = c.request.Keys, c.request.Epochs, c.request.Groups, c.request.Abort
-		if end := c.request.LeaseEnd; end != 0 && r.CommitTs > end {
-			r.Epochs = []uint64{invalidEpoch} // unlike an abort, this keeps the response to a repeated request
-		}
-		requests[i] = r
+		received[i] = c.request
 	}
-	res, err := q.propose(ctx, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: requests}})
+	results, err := q.validate(ctx, received, first)
 	if err != nil {
 		fail(err)
 		return
 	}
-	for i, reply := range res.([]*pb.CommitReply) {
+	requests, copies := make([]*pb.CommitRequest, len(batch)), make([]pb.CommitRequest, len(batch))
+	for i, c := range batch {
+		r := &copies[i] // a copy, because the caller's message must not be changed
+		r.StartTs, r.CommitTs = c.request.StartTs, uint64(first)+uint64(i)
+		r.Keys, r.Epochs, r.Groups, r.Abort = c.request.Keys, validate.Epochs(c.request), c.request.Groups, c.request.Abort
+		if end := c.request.LeaseEnd; end != 0 && r.CommitTs > end {
+			r.Epochs = []uint64{invalidEpoch} // unlike an abort, this keeps the response to a repeated request
+		}
+		if results[i].Refusal != pb.AbortReason_NOT_ABORTED {
+			r.Keys, r.Epochs = nil, []uint64{invalidEpoch}
+		}
+		requests[i] = r
+	}
+	res, err := q.propose(ctx, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: requests}})
+	replies, _ := res.([]*pb.CommitReply)
+	if q.validator.Record(received, results, first, replies); err != nil {
+		fail(err)
+		return
+	}
+	for i, reply := range replies {
 		q.instruments.countDecision(reply)
 		batch[i].callback(reply, nil)
 	}

@@ -12,6 +12,7 @@ import (
 type leadership struct {
 	*replica
 	timestamps *timestampAllocator
+	commits    *commitQueue
 
 	mu       sync.Mutex
 	ready    chan struct{} // closed while this node is the leader and serves requests; replaced when it no longer is; guarded by mu
@@ -54,6 +55,7 @@ func (l *leadership) lead(ctx context.Context, bootstrap func() *pb.Bootstrap) e
 }
 
 func (l *leadership) beginTerm(ctx context.Context, term uint64, bootstrap *pb.Bootstrap) error {
+	l.timestamps.endTerm() // this node may also have led the previous term
 	if _, err := l.propose(ctx, &pb.ZeroEntry{Bootstrap: bootstrap}); err != nil {
 		return err
 	}
@@ -63,6 +65,7 @@ func (l *leadership) beginTerm(ctx context.Context, term uint64, bootstrap *pb.B
 	if _, err := l.propose(ctx, &pb.ZeroEntry{Term: &pb.Term{TsBound: leaseEnd}}); err != nil {
 		return err
 	}
+	l.commits.beginValidation(next)
 	l.timestamps.startTerm(term, uint64(next), leaseEnd)
 	l.setReady(true)
 	return nil

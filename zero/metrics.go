@@ -15,7 +15,7 @@ import (
 // instruments contains the counters that only a leading Zero increments.
 type instruments struct {
 	commits atomic.Int64
-	aborts  [8]atomic.Int64 // indexed by pb.AbortReason
+	aborts  [16]atomic.Int64 // indexed by pb.AbortReason
 }
 
 // countDecision counts the commit or abort in a reply.
@@ -60,6 +60,9 @@ func (s *Server) addDecisionMetrics(m *metrics.Set) {
 				}
 			}
 		})
+	m.Gauge("dragg_zero_read_sets_bytes", "Memory of the reads that the leader keeps for open transactions.", func() float64 {
+		return float64(s.commits.validator.OpenBytes())
+	})
 	m.Gauge("dragg_zero_commits_queued", "Commit requests that wait for a log entry.", func() float64 {
 		return float64(len(s.commits.requests))
 	})

@@ -124,6 +124,7 @@ type Server struct {
 
 var (
 	_ cluster.Zero           = (*Server)(nil)
+	_ cluster.ReadKeeper     = (*Server)(nil)
 	_ cluster.AsyncCommitter = (*Server)(nil)
 )
 
@@ -158,7 +159,7 @@ func Open(ctx context.Context, cfg Config) (*Server, error) {
 	}
 	timestamps := &timestampAllocator{replica: r, clock: clock.now}
 	commits := newCommitQueue(r, timestamps)
-	lead := &leadership{replica: r, timestamps: timestamps, ready: make(chan struct{})}
+	lead := &leadership{replica: r, timestamps: timestamps, commits: commits, ready: make(chan struct{})}
 	view := &overview{replica: r, reports: newReports(), interval: cfg.RebalanceInterval}
 	s := &Server{
 		replica: r, cfg: cfg, keys: keys, clock: clock, authorizer: &admin.Authorizer{Access: machine.Access, Secret: secret},
@@ -228,6 +229,7 @@ func (s *Server) runHousekeeping(ctx context.Context) error {
 		s.renewKey(ctx, now)
 		past.delay = s.reports.conflictRetention(s.cfg.ConflictRetention)
 		b := &pb.CommitBatch{Acks: s.reports.takeAcks(), DiscardBelow: past.record(now, uint64(decided))}
+		s.commits.validator.DiscardBelow(graph.Timestamp(b.DiscardBelow))
 		if len(b.Acks) == 0 && b.DiscardBelow == 0 {
 			continue
 		}

@@ -22,7 +22,8 @@ type service struct {
 
 // Register adds the services to a gRPC server.
 func (s *Server) Register(r grpc.ServiceRegistrar) {
-	r = rpc.WithCallStreams(r, s.lg, pb.Zero_Timestamps_FullMethodName, pb.Zero_Commit_FullMethodName, pb.ZeroReads_Witness_FullMethodName)
+	r = rpc.WithCallStreams(r, s.lg, pb.Zero_Timestamps_FullMethodName, pb.Zero_Commit_FullMethodName, pb.ZeroReads_Witness_FullMethodName,
+		pb.ZeroReads_KeepReads_FullMethodName)
 	v := &service{s: s}
 	pb.RegisterZeroServer(r, v)
 	pb.RegisterZeroReadsServer(r, v)
@@ -63,6 +64,10 @@ func (v *service) Witness(_ context.Context, r *pb.WitnessRequest) (*pb.AckReply
 func (v *service) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitReply, error) {
 	reply, err := v.s.Commit(ctx, r)
 	return reply, fault.ToPeer(err)
+}
+
+func (v *service) KeepReads(ctx context.Context, r *pb.ReadSet) (*pb.AckReply, error) {
+	return &pb.AckReply{}, fault.ToPeer(v.s.KeepReads(ctx, r))
 }
 
 func (v *service) Outcome(ctx context.Context, r *pb.OutcomeRequest) (*pb.OutcomeReply, error) {

@@ -83,6 +83,13 @@ func (c *timestampAllocator) mayHaveAllocated(ts uint64) bool {
 	return c.next == 0 || ts < c.next
 }
 
+// hasAllocated reports whether this node leads in the given term, and ts is from this term or an earlier one.
+func (c *timestampAllocator) hasAllocated(term, ts uint64) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.term == term && ts < c.next
+}
+
 // allocatedAbove reports whether a commit timestamp above ts was allocated in this term.
 func (c *timestampAllocator) allocatedAbove(ts uint64) bool {
 	c.mu.Lock()

@@ -20,7 +20,7 @@ func (s *Server) timestampsWith(ctx context.Context, r *pb.TimestampsRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	reply := &pb.TimestampsReply{First: uint64(first), MaxCommitTs: uint64(maxCommitTs)}
+	reply := &pb.TimestampsReply{First: uint64(first), MaxCommitTs: uint64(maxCommitTs), TrackedBelow: uint64(s.TrackedBelow())}
 	if reply.NeedsWitnesses = r.Term == term && s.isQuorum(term, r.ClusterId, r.Witnesses); reply.NeedsWitnesses {
 		return reply, nil
 	}

@@ -21,6 +21,7 @@ type database struct {
 	watchers  *watchers
 	identity  access.Identity
 	namespace graph.Namespace
+	isolation txn.Isolation
 }
 
 // Begin implements gql.Database.
@@ -29,7 +30,13 @@ func (d database) Begin(ctx context.Context) (gql.Txn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &transaction{database: d, start: s}, nil
+	return d.begin(s), nil
+}
+
+// begin returns a transaction that reads a snapshot.
+func (d database) begin(s txn.Snapshot) *transaction {
+	d.txns.Isolate(&s, d.isolation)
+	return &transaction{database: d, start: s}
 }
 
 // Watch implements gql.Database.

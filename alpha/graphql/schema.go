@@ -36,7 +36,7 @@ func (s *Service) upload(ctx context.Context, identity access.Identity, text str
 		if len(errs) > 0 {
 			return schema.Update{}, fault.New(fault.Invalid, "the schema is invalid: %w", errs)
 		}
-		db = database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns}
+		db = database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns, txn.SnapshotIsolation}
 		before := s.apis.of(current, ns)
 		old := idFields(before)
 		for _, f := range idFields(api) {
@@ -87,14 +87,21 @@ func (s *Service) SchemaChanges() int {
 
 // Open returns a session for the sender of a request to /graphql.
 func (s *Service) Open(ctx context.Context, identity access.Identity, header func(string) string) (*gql.Session, error) {
+	return s.OpenIsolated(ctx, identity, header, txn.DefaultIsolation)
+}
+
+// OpenIsolated is like Open, with an isolation level for the mutations of the session.
+func (s *Service) OpenIsolated(
+	ctx context.Context, identity access.Identity, header func(string) string, isolation txn.Isolation,
+) (*gql.Session, error) {
 	start, err := s.txns.NewSnapshot(ctx, identity)
 	if err != nil {
 		return nil, err
 	}
-	db := database{s.txns, &s.watchers, identity, start.Namespace}
+	db := database{s.txns, &s.watchers, identity, start.Namespace, isolation}
 	api := s.API(start)
 	return &gql.Session{
-		API: api, Database: db, Txn: &transaction{database: db, start: start}, Header: header, Remote: s.remote, Context: ctx,
+		API: api, Database: db, Txn: db.begin(start), Header: header, Remote: s.remote, Context: ctx,
 		Lambda: s.lambda, Sender: remote.Sender{AccessToken: identity.Token(), Namespace: start.Namespace},
 		Key: keyOf(start, identity), HideSchema: s.options.HideSchema, HideExtensions: s.options.HideExtensions,
 		IsCurrent: func() bool { return s.apis.of(s.definitions(), start.Namespace) == api }, Logger: s.apis.lg,

@@ -48,7 +48,7 @@ func (s *peerService) Prewrite(ctx context.Context, r *pb.WriteRequest) (*pb.Wri
 	if err != nil {
 		return nil, fault.ToPeer(err)
 	}
-	reply = &pb.WriteReply{Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups}
+	reply = &pb.WriteReply{Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups, Marks: w.Marks, HasMarks: true}
 	for i := range w.Lost {
 		l := &w.Lost[i]
 		reply.Lost = append(reply.Lost, &pb.LostWrite{
@@ -76,7 +76,7 @@ func (s *peerService) Close(ctx context.Context, r *pb.CloseTxnRequest) (*pb.Wri
 	if err != nil {
 		return nil, fault.ToPeer(err)
 	}
-	return &pb.WriteReply{Empty: !ok, Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups}, nil
+	return &pb.WriteReply{Empty: !ok, Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups, Marks: w.Marks, HasMarks: true}, nil
 }
 
 // checkLeader returns an error unless this member leads the given group.

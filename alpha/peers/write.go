@@ -9,6 +9,7 @@ import (
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/graph/mark"
 	"dragg/internal/fault"
 	"dragg/posting"
 	"dragg/protos/pb"
@@ -28,6 +29,7 @@ func NewWriteSet(part shard.WriteSet, group graph.GroupID) WriteSet {
 // Add adds the write set of the transaction in other groups.
 func (w *WriteSet) Add(other WriteSet) {
 	w.Epochs, w.Keys, w.Groups = append(w.Epochs, other.Epochs...), append(w.Keys, other.Keys...), append(w.Groups, other.Groups...)
+	w.Marks.AddAll(other.Marks)
 }
 
 // merge adds the write set of one group, and the other groups to which, according to this group, the transaction has written.
@@ -39,7 +41,7 @@ func (w *WriteSet) merge(part shard.WriteSet, group uint32) {
 
 // CommitRequest returns the commit request of the transaction with the given start timestamp.
 func (w WriteSet) CommitRequest(startTs graph.Timestamp) *pb.CommitRequest {
-	return &pb.CommitRequest{StartTs: uint64(startTs), Keys: w.Keys, Epochs: w.Epochs, Groups: w.Groups}
+	return &pb.CommitRequest{StartTs: uint64(startTs), Keys: w.Keys, Epochs: w.Epochs, Groups: w.Groups, Marks: w.Marks, HasMarks: true}
 }
 
 // Write prewrites the edges in the groups that serve their predicates, concurrently. After an error, the caller must abort the
@@ -159,7 +161,7 @@ func (p *Peers) closeTxnInGroup(ctx context.Context, group graph.GroupID, startT
 }
 
 func decodeWriteSet(r *pb.WriteReply) shard.WriteSet {
-	w := shard.WriteSet{Epochs: r.GetEpochs(), Keys: r.GetKeys(), KnownGroups: r.GetGroups()}
+	w := shard.WriteSet{Epochs: r.GetEpochs(), Keys: r.GetKeys(), KnownGroups: r.GetGroups(), Marks: DecodeMarks(r)}
 	for _, l := range r.GetLost() {
 		if e, err := wire.DecodeEdge(l.GetEdge()); err == nil { // a write that cannot be decoded is not reported
 			w.Lost = append(w.Lost, posting.LostWrite{
@@ -169,6 +171,21 @@ func decodeWriteSet(r *pb.WriteReply) shard.WriteSet {
 		}
 	}
 	return w
+}
+
+// MarkedReply is a response of another Alpha with the marks of its writes.
+type MarkedReply interface {
+	GetEpochs() []uint64
+	GetMarks() []uint64
+	GetHasMarks() bool
+}
+
+// DecodeMarks returns the marks of a response. An Alpha of an earlier version sends none, and may have written everything.
+func DecodeMarks(r MarkedReply) mark.Set {
+	if !r.GetHasMarks() && len(r.GetEpochs()) > 0 {
+		return mark.Set{uint64(mark.Everything)}
+	}
+	return r.GetMarks()
 }
 
 // Subtract returns the groups of a that are not in b.

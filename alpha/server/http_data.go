@@ -153,7 +153,8 @@ func (s *Server) httpQuery(w http.ResponseWriter, r *http.Request) {
 func (s *Server) httpMutate(w http.ResponseWriter, r *http.Request) {
 	p := &urlParams{r: r}
 	commitNow, startTs, timeout := p.flag("commitNow"), p.number("startTs"), p.duration("timeout")
-	opts := txn.Options{Limits: p.options(s).Limits, ReturnPredicates: true}
+	given := p.options(s)
+	opts := txn.Options{Limits: given.Limits, Isolation: given.Isolation, ReturnPredicates: true}
 	body, memory, err := s.readRequest(r)
 	defer memory.Release()
 	if err := errors.Join(p.err, err); err != nil {

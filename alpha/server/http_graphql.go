@@ -11,6 +11,7 @@ import (
 
 	"dragg/alpha/internal/adminapi"
 	"dragg/alpha/internal/admission"
+	"dragg/alpha/txn"
 	gql "dragg/graphql"
 	"dragg/graphql/reply"
 	"dragg/graphql/request"
@@ -29,7 +30,11 @@ func (s *Server) graphQLHandler() http.Handler {
 				authorization = "" // the token is for the rules of the schema
 			}
 			identity := clientOf(header("X-Dgraph-AccessToken"), authorization).WithHost(rpc.HostOf(r.RemoteAddr)).On(r.TLS)
-			return s.graphql.Open(r.Context(), identity, header)
+			isolation, err := txn.ParseIsolation(r.URL.Query().Get(txn.IsolationWord))
+			if err != nil {
+				return nil, fault.Wrap(fault.Invalid, err)
+			}
+			return s.graphql.OpenIsolated(r.Context(), identity, header, isolation)
 		},
 		Subscribe: s.graphql.Subscribe,
 		Settings:  s.graphql.Settings,

@@ -29,8 +29,13 @@ func (p *urlParams) options(s *Server) txn.Options {
 	if err != nil && p.err == nil {
 		p.err = err
 	}
+	isolation, err := txn.ParseIsolation(p.text(txn.IsolationWord))
+	if err != nil && p.err == nil {
+		p.err = err
+	}
 	return txn.Options{
 		AsOf: asOf, Debug: p.flag("debug"), Explain: p.flag(txn.ExplainWord), Profile: p.flag(txn.ProfileWord), Limits: limits,
+		Isolation: isolation,
 	}
 }
 

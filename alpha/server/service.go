@@ -89,6 +89,9 @@ func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {
 		return opts, fault.Wrap(fault.Invalid, err)
 	}
+	if opts.Isolation, err = txn.ParseIsolation(first(txn.IsolationWord)); err != nil {
+		return opts, fault.Wrap(fault.Invalid, err)
+	}
 	opts.Limits, err = s.readQueryLimits(first)
 	return opts, fault.Wrap(fault.Invalid, err)
 }

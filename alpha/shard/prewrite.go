@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"dragg/graph"
+	"dragg/graph/mark"
 	"dragg/internal/fault"
 	"dragg/posting"
 	"dragg/protos/pb"
@@ -29,10 +30,14 @@ type WriteSet struct {
 	Epochs      []uint64 // epochs of the tablets, as known to the writer
 	Keys        []uint64 // conflict keys
 	KnownGroups []uint32 // all groups that the transaction is known to write to; empty if only this one
+	// Marks names the written data, for the validation of other transactions' reads.
+	Marks mark.Set
 	// Lost contains the writes that lost against a concurrent write of another site.
 	Lost []posting.LostWrite
 	// Decision is set if PrewriteRequest.CommitAsync has requested the decision.
 	Decision *Decision
+
+	changes *posting.Pending // only in the result of Apply, which leaves the work of Marks to the leader; see withMarks
 }
 
 // Decision is Zero's reply to a commit request, or the error of the request.
@@ -46,8 +51,9 @@ type Decision struct {
 type CommitAsync func(w WriteSet, callback func(*pb.CommitReply, error)) bool
 
 // requestDecision requests the decision on a transaction, given the result of its last prewrite. It is a continuation for Proposer.
-func (c CommitAsync) requestDecision(result any, complete func(result any)) bool {
+func (c CommitAsync) requestDecision(st *State, result any, complete func(result any)) bool {
 	w, ok := result.(WriteSet)
+	w = st.withMarks(w)
 	return ok && c(w, func(reply *pb.CommitReply, err error) {
 		w.Decision = &Decision{Reply: reply, Err: err}
 		complete(w)
@@ -155,6 +161,10 @@ func (s *Writer) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, err
 			writeSet = all
 		}
 	}
+	if !w.Final {
+		writeSet.changes = changes
+	}
+	writeSet = s.State().withMarks(writeSet)
 	if writeSet.Decision == nil { // otherwise the transaction has ended
 		end := time.Now()
 		if w.isMerge() {
@@ -308,7 +318,9 @@ func (s *Shard) deriveStep(
 func (s *Writer) proposePrewrite(ctx context.Context, e *pb.GroupEntry, requestCommit CommitAsync) (WriteSet, error) {
 	var continuation func(result any, complete func(result any)) bool
 	if requestCommit != nil {
-		continuation = requestCommit.requestDecision
+		continuation = func(result any, complete func(any)) bool {
+			return requestCommit.requestDecision(s.State(), result, complete)
+		}
 	}
 	res, err := s.proposeWithContinuation(ctx, e, continuation)
 	if err != nil {

@@ -18,7 +18,7 @@ type txn struct {
 
 // writeSet returns the part of t that Zero needs for the decision.
 func (t *txn) writeSet() WriteSet {
-	return WriteSet{Epochs: t.epochs, Keys: t.keys, KnownGroups: t.groups}
+	return WriteSet{Epochs: t.epochs, Keys: t.keys, KnownGroups: t.groups, changes: t.pending}
 }
 
 // bytes returns the memory that t needs.
@@ -33,7 +33,7 @@ func (s *Shard) PendingWrites(startTs graph.Timestamp) (WriteSet, bool) {
 	if t == nil {
 		return WriteSet{}, false
 	}
-	return t.writeSet(), true
+	return s.State().withMarks(t.writeSet()), true
 }
 
 // IdleTxns returns the pending transactions that were not used for longer than idle, oldest first. If many changes are pending,

@@ -96,5 +96,5 @@ func (s *Writer) CloseTxn(ctx context.Context, startTs, minTs graph.Timestamp) (
 	}
 	res, err := s.propose(ctx, &pb.GroupEntry{CloseTxn: uint64(startTs)})
 	w, ok := res.(WriteSet)
-	return w, ok, err
+	return s.State().withMarks(w), ok, err
 }

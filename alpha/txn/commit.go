@@ -18,29 +18,11 @@ import (
 	"dragg/protos/pb"
 )
 
-// ErrAborted reports an aborted transaction. Clients recognize it by this text.
-var ErrAborted = fault.New(fault.Aborted, "Transaction has been aborted. Please retry")
-
-// abortError returns ErrAborted with a prefix for the reason, which clients read.
-func abortError(reason pb.AbortReason) error {
-	category := ""
-	switch reason {
-	case pb.AbortReason_CONFLICT:
-		category = "conflict"
-	case pb.AbortReason_STALE_TABLET:
-		category = "predicate-move"
-	case pb.AbortReason_TOO_OLD:
-		category = "stale-startts"
-	default:
-		return ErrAborted
-	}
-	return fault.New(fault.Aborted, "%s: %w", category, ErrAborted)
-}
-
 // committer ends transactions. Zero makes each decision.
 type committer struct {
 	*replica
 	sites         siteRules
+	conflicts     conflicts
 	runCtx        context.Context //nolint:containedctx // ends when the node stops
 	abortWarnings rate.Sometimes  // limits the number of warnings about failed aborts
 }
@@ -114,7 +96,7 @@ func (c *committer) commit(ctx context.Context, user *access.User, t *api.TxnCon
 	case ended && reply.Reason == pb.AbortReason_TOO_OLD:
 		return 0, fault.New(fault.Unknown, "transaction %d ended so long ago that its outcome is no longer known", startTs)
 	}
-	return 0, abortError(reply.Reason)
+	return 0, c.conflicts.explain(user, reply)
 }
 
 // checkPending returns an error if the user may no longer make the pending changes of a transaction. Each mutation has checked its own
@@ -155,26 +137,38 @@ func (c *committer) checkRepeated(ctx context.Context, r *pb.CommitRequest, comm
 }
 
 // decision returns the decision on a transaction. It requests the decision from Zero, unless the prewrite has already done so.
-func (c *committer) decision(ctx context.Context, startTs, leaseEnd graph.Timestamp, w *peers.WriteSet) (*pb.CommitReply, error) {
+func (c *committer) decision(ctx context.Context, terms commitTerms, w *peers.WriteSet) (*pb.CommitReply, error) {
 	if v := w.Decision; v != nil {
-		return c.resolveOutcome(ctx, startTs, v.Reply, v.Err)
+		return c.resolveOutcome(ctx, terms.startTs, v.Reply, v.Err)
 	}
-	commit := w.CommitRequest(startTs)
-	commit.LeaseEnd = uint64(leaseEnd)
-	return c.requestDecision(ctx, commit)
+	return c.requestDecision(ctx, terms.request(w))
+}
+
+// commitTerms are the parts of a commit request that the groups do not know.
+type commitTerms struct {
+	startTs, leaseEnd graph.Timestamp
+	reads             *pb.ReadSet // reads of the request that commits; may be nil
+}
+
+func (t commitTerms) request(w *peers.WriteSet) *pb.CommitRequest {
+	r := w.CommitRequest(t.startTs)
+	r.LeaseEnd = uint64(t.leaseEnd)
+	if t.reads != nil && len(r.Epochs) > 0 {
+		r.Reads, t.reads.Epochs, r.Epochs = t.reads, r.Epochs, []uint64{endedEpoch}
+	}
+	return r
 }
 
 // asyncCommit returns a function that requests the decision on a transaction, and does not wait for it. The transaction must
 // have written to this group only. asyncCommit returns nil if Zero runs in another process.
-func (c *committer) asyncCommit(startTs, leaseEnd graph.Timestamp) shard.CommitAsync {
+func (c *committer) asyncCommit(terms commitTerms) shard.CommitAsync {
 	zero, ok := c.zero.(cluster.AsyncCommitter)
 	if !ok {
 		return nil
 	}
 	return func(all shard.WriteSet, callback func(*pb.CommitReply, error)) bool {
-		commit := peers.NewWriteSet(all, c.group).CommitRequest(startTs)
-		commit.LeaseEnd = uint64(leaseEnd)
-		return zero.CommitAsync(commit, callback)
+		w := peers.NewWriteSet(all, c.group)
+		return zero.CommitAsync(terms.request(&w), callback)
 	}
 }
 

@@ -184,5 +184,5 @@ func (x *requestRunner) executeAdmitted(ctx context.Context, ns graph.Namespace,
 	if err != nil {
 		return nil, err
 	}
-	return x.retry(ctx, req, Options{session: session}, time.Now())
+	return x.retry(ctx, req, Options{session: session, Isolation: SnapshotIsolation}, time.Now())
 }

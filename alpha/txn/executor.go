@@ -76,7 +76,7 @@ func New(c Config) *Executor {
 	e.staleness = &staleness{replica: r, limit: c.MaxStaleness, base: time.Now()}
 	e.commits = &committer{
 		replica: r, sites: siteRules{shard: c.Shard, timestamps: c.Timestamps, lease: c.HomeLease}, runCtx: c.Context,
-		abortWarnings: rate.Sometimes{First: 1, Interval: time.Second},
+		conflicts: conflicts{shard: c.Shard}, abortWarnings: rate.Sometimes{First: 1, Interval: time.Second},
 	}
 	e.requests = &requestRunner{
 		admitter: e.admitter, commits: e.commits, staleness: e.staleness, limits: c.Limits, running: &e.Running,

@@ -21,7 +21,7 @@ func TestTxnToken(t *testing.T) {
 	other := &txnTokens{secret: []byte("of another cluster, of 32 bytes.")}
 	for _, user := range []*access.User{nil, {Name: "ann"}} {
 		for _, groups := range [][]uint32{nil, {1}, {1, 2, 1024}, {1, 2, 3, 4, 5, 6, 7}} {
-			token := e.token(user, 77, groups)
+			token := e.token(user, 77, groups, false)
 			w, err := e.verify(user, 77, token)
 			got, known := w.groups, w.isKnown
 			if err != nil || !known || !slices.Equal(got, groups) || len(token) != 64 {
@@ -31,8 +31,8 @@ func TestTxnToken(t *testing.T) {
 				token     string
 				malformed bool
 			}{
-				"of another transaction": {e.token(user, 78, groups), false},
-				"of another cluster":     {other.token(user, 77, groups), false},
+				"of another transaction": {e.token(user, 78, groups, false), false},
+				"of another cluster":     {other.token(user, 77, groups, false), false},
 				"changed":                {"ff" + token[2:], false},
 				"cut off":                {token[:62], true},
 				"no number":              {strings.Repeat("x", 64), true},
@@ -46,7 +46,7 @@ func TestTxnToken(t *testing.T) {
 			}
 		}
 	}
-	if w, err := e.verify(nil, 77, e.token(nil, 77, []uint32{1, 2, 3, 4, 5, 6, 7, 8})); w.isKnown || err != nil {
+	if w, err := e.verify(nil, 77, e.token(nil, 77, []uint32{1, 2, 3, 4, 5, 6, 7, 8}, false)); w.isKnown || err != nil {
 		t.Errorf("token of eight groups: %v %v", w, err)
 	}
 }

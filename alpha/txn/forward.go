@@ -66,7 +66,8 @@ func (r *request) destination() graph.GroupID {
 func (r *request) isForwardable() bool {
 	o := &r.opts
 	limitsPending := len(r.quads) > 0 && !r.req.CommitNow && r.user != nil && r.user.Limits.PendingBytes != 0
-	return o.Program == nil && o.predicates == nil && !o.PasswordHashes && !o.Explain && !o.session.IsSystem() && !limitsPending
+	return r.reads.all == nil && o.Program == nil && o.predicates == nil && !o.PasswordHashes && !o.Explain &&
+		!o.session.IsSystem() && !limitsPending
 }
 
 // forward lets another group execute the request, and sets r.forwarded unless that group declines.
@@ -119,7 +120,7 @@ func (r *request) encodeForwarded(group graph.GroupID) (*pb.ForwardedRequest, bo
 func (r *request) commitForwarded(ctx context.Context) error {
 	m := r.forwarded
 	w := write{request: r, leaseEnd: graph.Timestamp(m.LeaseEnd), written: peers.WriteSet{
-		WriteSet: shard.WriteSet{Epochs: m.Epochs, Keys: m.Keys, KnownGroups: m.KnownGroups}, Groups: m.Groups,
+		WriteSet: shard.WriteSet{Epochs: m.Epochs, Keys: m.Keys, KnownGroups: m.KnownGroups, Marks: peers.DecodeMarks(m)}, Groups: m.Groups,
 	}}
 	if err := w.commit(ctx); err != nil {
 		return err

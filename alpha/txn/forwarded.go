@@ -80,6 +80,9 @@ func (r *request) runForwarded(ctx context.Context, f *forwardedRequest) error {
 	if w.changedUsers != "" || int64(w.built.Edges) > f.MutationEdges || int64(w.built.Bytes) > f.MutationBytes {
 		return errors.New("the client's Alpha must audit or refuse this mutation")
 	}
+	if len(r.reads.checks.Marks()) > 0 {
+		return errors.New("the client's Alpha must send the checks of this mutation to Zero")
+	}
 	if err := w.expand(ctx); err != nil {
 		return err
 	}
@@ -90,7 +93,7 @@ func (r *request) runForwarded(ctx context.Context, f *forwardedRequest) error {
 	w.respond()
 	m, written := f.reply, &w.written
 	m.Epochs, m.Keys, m.Groups, m.KnownGroups = written.Epochs, written.Keys, written.Groups, written.KnownGroups
-	m.LeaseEnd = uint64(w.leaseEnd)
+	m.LeaseEnd, m.Marks, m.HasMarks = uint64(w.leaseEnd), written.Marks, true
 	return nil
 }
 

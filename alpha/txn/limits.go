@@ -28,6 +28,8 @@ type Limits struct {
 	// SlowQuery is the duration from which a query is logged with its plan; 0 for none. Unless it is 0, the costs of all queries
 	// are recorded.
 	SlowQuery time.Duration
+	// Isolation is the isolation level of the transactions that choose none. Default SnapshotIsolation.
+	Isolation Isolation
 }
 
 // SetDefaults sets the limits that are 0, for a process with memoryBytes of memory.
@@ -37,6 +39,7 @@ func (l *Limits) SetDefaults(memoryBytes int64) {
 	l.MutationBytes = cmp.Or(l.MutationBytes, int(min(memoryBytes/16, 64<<20)))
 	l.RequestBytes = cmp.Or(l.RequestBytes, 64<<20)
 	l.InFlight = cmp.Or(l.InFlight, 10_000)
+	l.Isolation = cmp.Or(l.Isolation, SnapshotIsolation)
 }
 
 // QueryLimits limits the cost of one query. In a request, zero means that the server's limit applies; in a Config, it means the

@@ -115,6 +115,8 @@ func (e *Executor) AddMetrics(s *metrics.Set) {
 			emit(float64(e.instruments.forwarded.Load()), "executed")
 			emit(float64(e.instruments.declined.Load()), "declined")
 		})
+	s.Counters("dragg_conflicts_total", "Transactions that were aborted because of another one, by kind of conflict and predicate.",
+		[]string{"kind", "predicate"}, e.commits.conflicts.emit)
 	s.Gauge("dragg_query_memory_bytes", "Memory of running queries.", func() float64 { return float64(e.QueryMemory()) })
 	s.Add(e.instruments.requests)
 }

@@ -32,8 +32,17 @@ func (r *request) mutate(ctx context.Context) (err error) {
 	if w.changedUsers != "" {
 		defer func() { w.auditUsers(err) }()
 	}
+	if w.reads.all != nil {
+		w.reads.all.AddDeletions(w.exec.shard.State().Schema(), w.built.Steps)
+	}
 	if err := w.expand(ctx); err != nil {
 		return err
+	}
+	// Another request may commit the pending changes, so Zero must have their reads first.
+	if r.req.StartTs != 0 {
+		if err := r.keepReads(ctx); err != nil {
+			return err
+		}
 	}
 	if err := w.prewrite(ctx); err != nil {
 		return err
@@ -72,7 +81,7 @@ func (w *write) build(ctx context.Context) error {
 	memory, reserved := w.opts.Memory, w.opts.Memory.Bytes()
 	b := &mutation.Builder{
 		Resolver: builderSource{w.request}, MaxEdges: w.exec.limits.MutationEdges, MaxBytes: w.exec.limits.MutationBytes,
-		Vars: w.variables(), Skipped: skipped,
+		Vars: w.variables(), Skipped: skipped, Validator: validator{w.request},
 		Reserve: func(bytes int) error {
 			if total := reserved + int64(bytes); bytes > admission.SmallRequest && total > memory.Bytes() {
 				return memory.GrowTo(total)
@@ -165,7 +174,11 @@ func (w *write) prewrite(ctx context.Context) (err error) {
 	// CommitAsync commits only the changes of this request, so the transaction must have no earlier changes. It leaves no time
 	// to check the changes against rules for graph nodes.
 	if w.req.CommitNow && w.req.StartTs == 0 && w.nodes == nil && w.opts.forwarded == nil {
-		request.CommitAsync = w.exec.commits.asyncCommit(w.start.Ts, w.leaseEnd)
+		terms, err := w.terms()
+		if err != nil {
+			return err
+		}
+		request.CommitAsync = w.exec.commits.asyncCommit(terms)
 	}
 	if !w.req.CommitNow {
 		if err := w.exec.usage.AddPending(w.user, w.start.Ts, int64(w.built.Bytes+w.built.Edges*edgeBytes), time.Now()); err != nil {
@@ -217,7 +230,15 @@ func (w *write) commit(ctx context.Context) error {
 			w.written.Epochs = append(w.written.Epochs, endedEpoch) // see committer.commit
 		}
 	}
-	reply, err := c.decision(ctx, w.start.Ts, w.leaseEnd, &w.written)
+	terms, err := w.terms()
+	if err != nil {
+		w.abort()
+		return err
+	}
+	reply, err := c.decision(ctx, terms, &w.written)
+	if fault.ClassOf(err) == fault.Disabled { // Zero cannot validate the transaction
+		w.abort()
+	}
 	switch {
 	case err != nil:
 		return err
@@ -226,14 +247,21 @@ func (w *write) commit(ctx context.Context) error {
 	case reply.CommitTs == 0:
 		// Clients do not expect that a merge of another site's changes aborts a transaction of a single request, so the request is
 		// repeated.
-		isRepeatable := reply.Reason == pb.AbortReason_STALE_TABLET || reply.Reason == pb.AbortReason_CONFLICT && c.shard.State().Site() != nil
+		isRepeatable := reply.Reason == pb.AbortReason_STALE_TABLET || reply.Reason == pb.AbortReason_UNTRACKED ||
+			reply.Reason == pb.AbortReason_CONFLICT && c.shard.State().Site() != nil
 		w.retryable = w.allocatesStartTs() && isRepeatable
-		return abortError(reply.Reason)
+		return c.conflicts.explain(w.user, reply)
 	case reply.Repeated: // also if the first request was executed, but its response was lost
 		err = c.checkRepeated(ctx, w.written.CommitRequest(w.start.Ts), graph.Timestamp(reply.CommitTs))
 	}
 	w.resp.Txn.CommitTs = reply.CommitTs
 	return err
+}
+
+// terms returns the terms of the commit.
+func (w *write) terms() (commitTerms, error) {
+	reads, err := w.readSet()
+	return commitTerms{startTs: w.start.Ts, leaseEnd: w.leaseEnd, reads: reads}, err
 }
 
 // respond adds the new uids and the state of the transaction to the response.

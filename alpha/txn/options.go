@@ -23,6 +23,8 @@ type Options struct {
 	Explain, Profile bool
 	// AsOf is the timestamp of the past snapshot that a query reads; 0 for the newest one.
 	AsOf graph.Timestamp
+	// Isolation is the isolation level of the transaction that the request begins.
+	Isolation Isolation
 	// Limits are the limits that the client has set. They cannot exceed the server's limits.
 	Limits QueryLimits
 	// ReturnPredicates adds the written predicates to the response of a commit.

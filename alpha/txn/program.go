@@ -1,10 +1,12 @@
 package txn
 
 import (
+	"cmp"
 	"context"
 	"math"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/readset"
 	"dragg/cluster"
 	"dragg/dql"
 	"dragg/graph"
@@ -37,6 +39,14 @@ type Snapshot struct {
 	// Schema is the schema of all namespaces.
 	Schema schema.Snapshot
 	start  cluster.StartTimestamp
+	reads  *readset.Recorder // reads of the programs that have used the snapshot; nil unless its transaction is serializable
+}
+
+// Isolate sets the isolation level of the transaction that begins with a snapshot. No program may have used the snapshot.
+func (e *Executor) Isolate(s *Snapshot, level Isolation) {
+	if s.reads = nil; cmp.Or(level, e.requests.limits.Isolation) == Serializable {
+		s.reads = &readset.Recorder{}
+	}
 }
 
 // use sets the syntax trees of the request.

@@ -17,7 +17,6 @@ import (
 	"dragg/query"
 	"dragg/query/output"
 	"dragg/query/plan"
-	"dragg/query/task"
 )
 
 func (r *request) query(ctx context.Context) error {
@@ -113,7 +112,8 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 			return err
 		}
 	}
-	visible := r.user.View(r.exec.shard.State().Schema(), access.Read)
+	all := r.exec.shard.State().Schema()
+	visible := r.user.View(all, access.Read)
 	plan, err := plan.Build(r.doc, visible)
 	if err != nil {
 		return err
@@ -125,6 +125,7 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 			}
 		}
 		r.addHeader(UnknownPredicatesKey, unknown...)
+		r.recordMissing(all, visible, unknown)
 	}
 	if r.opts.PasswordHashes && len(r.quads) == 0 && (r.opts.session.IsSystem() || r.user.RequireSecrets() == nil) {
 		if err := r.exec.audit.recordHashes(r.opts.session.Sender(), plan.ShowPasswordHashes()); err != nil {
@@ -141,7 +142,7 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 	if r.opts.Program != nil {
 		opts.MaxSortedRows = unlimitedRows
 	}
-	var runner task.Runner = &r.reader
+	runner := r.recording(&r.reader, r.reads.all)
 	if r.nodes = r.visibleNodes(&r.reader); r.nodes != nil {
 		runner = r.nodes
 	}
@@ -179,7 +180,7 @@ func (r *request) visibleNodes(reader *peers.Reader) *access.Nodes {
 		present = &access.Present{Runner: &now, Ts: r.newest.Ts, Past: &past}
 	}
 	return r.user.Nodes(access.NodesConfig{
-		Runner: reader, Present: present, Schema: r.exec.shard.State().Schema(),
+		Runner: r.recording(reader, r.reads.all), Present: present, Schema: r.exec.shard.State().Schema(),
 		Options: r.exec.limits.Query.queryOptions(r.exec.queryMemory), Logger: r.exec.lg,
 	})
 }

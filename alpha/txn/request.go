@@ -26,10 +26,9 @@ type request struct {
 	startTime time.Time
 	resp      *reply
 
-	doc    *dql.Document    // nil without a query
-	quads  []parsedMutation // statements of the mutations
-	start  cluster.StartTimestamp
-	newest cluster.StartTimestamp // newest timestamp when the request began; start belongs to the transaction, and may be older
+	doc   *dql.Document    // nil without a query
+	quads []parsedMutation // statements of the mutations
+	timestamps
 	user   *access.User
 	reader peers.Reader
 	nodes  *access.Nodes // limits the snapshot to the graph nodes that the user may see; nil if there is no limit
@@ -41,11 +40,18 @@ type request struct {
 	running   admission.Query
 	forwarded *pb.ForwardedReply // set if another group has executed the query and the prewrite
 
+	reads   trackedReads
 	earlier writtenGroups  // groups to which earlier requests of the transaction have written
 	memory  lookup.Scratch // memory for the results of the local group
 	// retryable reports that the request failed because of a concurrent change, such as the move of a tablet, and that the whole request
 	// can be repeated. This is possible if the request began its transaction, because the client does not know the transaction yet.
 	retryable bool
+}
+
+// timestamps are the timestamps of a request.
+type timestamps struct {
+	start  cluster.StartTimestamp // start of the transaction
+	newest cluster.StartTimestamp // newest timestamp when the request began; start may be older
 }
 
 // reply is a response and its parts in one allocation. It outlives the request.
@@ -88,6 +94,11 @@ func (r *request) run(ctx context.Context) error {
 		defer end()
 		r.limits = r.limits.cappedBy(QueryLimits{Timeout: r.user.Limits.QueryTimeout, Edges: r.user.Limits.QueryEdges})
 	}
+	return r.keepLastReads(ctx, r.execute(ctx))
+}
+
+// execute runs the query, and then the mutations.
+func (r *request) execute(ctx context.Context) error {
 	if r.doc != nil {
 		if err := r.query(ctx); err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/protos/pb"
 )
 
 // assignStartTs sets the start timestamp of the request and then the fields that depend on it: the user, the reader and the
@@ -72,13 +73,16 @@ func (r *request) assignStartTs(ctx context.Context) error {
 	r.resp.Txn = &r.resp.txn
 	r.resp.Txn.StartTs = uint64(r.start.Ts)
 	if r.req.ReadOnly || r.opts.AsOf != 0 || r.req.CommitNow && r.req.StartTs == 0 { // a single request needs no token
-		return nil
+		return r.chooseIsolation()
 	}
 	r.earlier.isKnown = true
 	if r.req.StartTs != 0 {
 		if r.earlier, err = r.exec.tokens.verify(r.user, r.start.Ts, r.req.Hash); err != nil {
 			return err
 		}
+	}
+	if err := r.chooseIsolation(); err != nil {
+		return err
 	}
 	r.setToken(r.earlier.groups)
 	return nil
@@ -94,7 +98,7 @@ func (r *request) allocatesStartTs() bool {
 // are unknown. groups are all groups to which the transaction has written.
 func (r *request) setToken(groups []uint32) {
 	if r.earlier.isKnown && !r.req.CommitNow {
-		r.resp.Txn.Hash = r.exec.tokens.token(r.user, r.start.Ts, groups)
+		r.resp.Txn.Hash = r.exec.tokens.token(r.user, r.start.Ts, groups, r.reads.isolation != pb.Isolation_UNSTATED)
 		if r.req.StartTs == 0 {
 			r.exec.tokens.owners.add(r.user, r.start.Ts, r.startTime)
 		}

@@ -14,18 +14,22 @@ import (
 
 // A transaction token proves that a client began a transaction. The client returns it with each further request of the
 // transaction, in the field "hash" of the API. It also contains the groups to which the transaction has written, so that a
-// commit need not call all groups.
+// commit need not call all groups. Its signature shows the isolation level.
 //
 // The token is optional. But with access control, only the user who began a transaction can continue it, and without a token
 // only on the same node.
 //
 //	number of groups (1) ‖ groups, ascending (7 × 2, big endian) ‖ first 17 bytes of SHA-256(secret ‖ start timestamp ‖ number ‖ groups)
+//
+// For a serializable transaction, the signature has the highest bit of the start timestamp set, so that earlier versions refuse it.
 const (
 	maxTokenGroups = 7
 	tokenGroupsLen = 1 + 2*maxTokenGroups
 	tokenLen       = sha256.Size
 
 	tooManyGroups = 0xFF // replaces the number of groups if they do not fit
+
+	serializableBit = 1 << 63
 )
 
 // txnSecretLen is the length of Config.TxnSecret.
@@ -41,12 +45,13 @@ type txnTokens struct {
 
 // writtenGroups are the groups to which a transaction has written.
 type writtenGroups struct {
-	groups  []uint32
-	isKnown bool // false if the client sent no token, or one that had no space for all groups
+	groups    []uint32
+	isKnown   bool      // false if the client sent no token, or one that had no space for all groups
+	isolation Isolation // DefaultIsolation if the client sent no token
 }
 
 // token returns the token of a transaction that has written to the given groups. The groups must be ascending.
-func (k *txnTokens) token(u *access.User, startTs graph.Timestamp, groups []uint32) string {
+func (k *txnTokens) token(u *access.User, startTs graph.Timestamp, groups []uint32, isSerializable bool) string {
 	var t [tokenLen]byte
 	t[0] = tooManyGroups
 	if len(groups) <= maxTokenGroups {
@@ -54,6 +59,9 @@ func (k *txnTokens) token(u *access.User, startTs graph.Timestamp, groups []uint
 		for i, g := range groups {
 			binary.BigEndian.PutUint16(t[1+2*i:], uint16(g))
 		}
+	}
+	if isSerializable {
+		startTs |= serializableBit
 	}
 	k.sign(u, startTs, &t)
 	return hex.EncodeToString(t[:])
@@ -69,6 +77,12 @@ func (k *txnTokens) sign(u *access.User, startTs graph.Timestamp, t *[tokenLen]b
 	copy(t[tokenGroupsLen:], sum[:])
 }
 
+func (k *txnTokens) isSigned(u *access.User, startTs graph.Timestamp, t [tokenLen]byte) bool {
+	want := t
+	k.sign(u, startTs, &want)
+	return subtle.ConstantTimeCompare(t[:], want[:]) == 1
+}
+
 // verify verifies a transaction token and returns its groups. Without access control, malformed tokens are ignored.
 func (k *txnTokens) verify(u *access.User, startTs graph.Timestamp, token string) (w writtenGroups, err error) {
 	t, ok := decodeToken(token)
@@ -78,9 +92,12 @@ func (k *txnTokens) verify(u *access.User, startTs graph.Timestamp, token string
 	if !ok {
 		return w, errForeignToken
 	}
-	want := t
-	k.sign(u, startTs, &want)
-	if subtle.ConstantTimeCompare(t[:], want[:]) == 0 {
+	switch {
+	case k.isSigned(u, startTs, t):
+		w.isolation = SnapshotIsolation
+	case k.isSigned(u, startTs|serializableBit, t):
+		w.isolation = Serializable
+	default:
 		return w, errForeignToken
 	}
 	if t[0] == tooManyGroups {

@@ -24,14 +24,68 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Isolation is the isolation level that a request states for its transaction.
+type Isolation int32
+
+const (
+	Isolation_UNSTATED            Isolation = 0
+	Isolation_BEGINS_SERIALIZABLE Isolation = 1 // the request is the first of a serializable transaction
+	Isolation_SERIALIZABLE        Isolation = 2 // the transaction must have begun as serializable
+)
+
+// Enum value maps for Isolation.
+var (
+	Isolation_name = map[int32]string{
+		0: "UNSTATED",
+		1: "BEGINS_SERIALIZABLE",
+		2: "SERIALIZABLE",
+	}
+	Isolation_value = map[string]int32{
+		"UNSTATED":            0,
+		"BEGINS_SERIALIZABLE": 1,
+		"SERIALIZABLE":        2,
+	}
+)
+
+func (x Isolation) Enum() *Isolation {
+	p := new(Isolation)
+	*p = x
+	return p
+}
+
+func (x Isolation) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Isolation) Descriptor() protoreflect.EnumDescriptor {
+	return file_protos_pb_dragg_proto_enumTypes[0].Descriptor()
+}
+
+func (Isolation) Type() protoreflect.EnumType {
+	return &file_protos_pb_dragg_proto_enumTypes[0]
+}
+
+func (x Isolation) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Isolation.Descriptor instead.
+func (Isolation) EnumDescriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{0}
+}
+
 type AbortReason int32
 
 const (
-	AbortReason_NOT_ABORTED  AbortReason = 0
-	AbortReason_CONFLICT     AbortReason = 1
-	AbortReason_STALE_TABLET AbortReason = 2 // the schema or the group of a predicate changed after the transaction had written to it
-	AbortReason_TOO_OLD      AbortReason = 3 // Zero has deleted conflict keys of commits after the transaction's start
-	AbortReason_DISCARDED    AbortReason = 4 // the client discarded the transaction, or the transaction was idle for too long
+	AbortReason_NOT_ABORTED      AbortReason = 0
+	AbortReason_CONFLICT         AbortReason = 1
+	AbortReason_STALE_TABLET     AbortReason = 2 // the schema or the group of a predicate changed after the transaction had written to it
+	AbortReason_TOO_OLD          AbortReason = 3 // Zero has deleted conflict keys of commits after the transaction's start
+	AbortReason_DISCARDED        AbortReason = 4 // the client discarded the transaction, or the transaction was idle for too long
+	AbortReason_READ_CONFLICT    AbortReason = 5 // a concurrent transaction has changed data that the transaction has read
+	AbortReason_SEALED           AbortReason = 6 // a concurrent transaction has sealed data that the transaction has written
+	AbortReason_UNTRACKED        AbortReason = 7 // the leading Zero lacks reads, writes or seals that the validation needs
+	AbortReason_NOT_SERIALIZABLE AbortReason = 8 // a later request has asked for serializability, but the first one has not
 )
 
 // Enum value maps for AbortReason.
@@ -42,13 +96,21 @@ var (
 		2: "STALE_TABLET",
 		3: "TOO_OLD",
 		4: "DISCARDED",
+		5: "READ_CONFLICT",
+		6: "SEALED",
+		7: "UNTRACKED",
+		8: "NOT_SERIALIZABLE",
 	}
 	AbortReason_value = map[string]int32{
-		"NOT_ABORTED":  0,
-		"CONFLICT":     1,
-		"STALE_TABLET": 2,
-		"TOO_OLD":      3,
-		"DISCARDED":    4,
+		"NOT_ABORTED":      0,
+		"CONFLICT":         1,
+		"STALE_TABLET":     2,
+		"TOO_OLD":          3,
+		"DISCARDED":        4,
+		"READ_CONFLICT":    5,
+		"SEALED":           6,
+		"UNTRACKED":        7,
+		"NOT_SERIALIZABLE": 8,
 	}
 )
 
@@ -63,11 +125,11 @@ func (x AbortReason) String() string {
 }
 
 func (AbortReason) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[0].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[1].Descriptor()
 }
 
 func (AbortReason) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[0]
+	return &file_protos_pb_dragg_proto_enumTypes[1]
 }
 
 func (x AbortReason) Number() protoreflect.EnumNumber {
@@ -76,7 +138,7 @@ func (x AbortReason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AbortReason.Descriptor instead.
 func (AbortReason) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{0}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{1}
 }
 
 // MoveOutcome is how a move ended.
@@ -128,11 +190,11 @@ func (x MoveOutcome) String() string {
 }
 
 func (MoveOutcome) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[1].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[2].Descriptor()
 }
 
 func (MoveOutcome) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[1]
+	return &file_protos_pb_dragg_proto_enumTypes[2]
 }
 
 func (x MoveOutcome) Number() protoreflect.EnumNumber {
@@ -141,7 +203,7 @@ func (x MoveOutcome) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MoveOutcome.Descriptor instead.
 func (MoveOutcome) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{1}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{2}
 }
 
 type MoveKind int32
@@ -195,11 +257,11 @@ func (x MoveKind) String() string {
 }
 
 func (MoveKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[2].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[3].Descriptor()
 }
 
 func (MoveKind) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[2]
+	return &file_protos_pb_dragg_proto_enumTypes[3]
 }
 
 func (x MoveKind) Number() protoreflect.EnumNumber {
@@ -208,7 +270,7 @@ func (x MoveKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MoveKind.Descriptor instead.
 func (MoveKind) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{2}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{3}
 }
 
 // ZeroEntry is one entry of Zero's Raft log. It sets exactly one field besides format.
@@ -897,8 +959,9 @@ func (x *Term) GetTsBound() uint64 {
 // Lease extends the leases of timestamps and uids. They never shrink.
 type Lease struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	TsBound       uint64                 `protobuf:"varint,1,opt,name=ts_bound,json=tsBound,proto3" json:"ts_bound,omitempty"`    // new end of the leased timestamps, exclusive; 0 keeps the current one
-	UidCount      uint64                 `protobuf:"varint,2,opt,name=uid_count,json=uidCount,proto3" json:"uid_count,omitempty"` // number of uids to lease; the result contains the first one
+	TsBound       uint64                 `protobuf:"varint,1,opt,name=ts_bound,json=tsBound,proto3" json:"ts_bound,omitempty"`                // new end of the leased timestamps, exclusive; 0 keeps the current one
+	UidCount      uint64                 `protobuf:"varint,2,opt,name=uid_count,json=uidCount,proto3" json:"uid_count,omitempty"`             // number of uids to lease; the result contains the first one
+	TrackedBelow  uint64                 `protobuf:"varint,3,opt,name=tracked_below,json=trackedBelow,proto3" json:"tracked_below,omitempty"` // raises the tracking bound; see ZeroState
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -943,6 +1006,13 @@ func (x *Lease) GetTsBound() uint64 {
 func (x *Lease) GetUidCount() uint64 {
 	if x != nil {
 		return x.UidCount
+	}
+	return 0
+}
+
+func (x *Lease) GetTrackedBelow() uint64 {
+	if x != nil {
+		return x.TrackedBelow
 	}
 	return 0
 }
@@ -1072,14 +1142,20 @@ func (x *StreamAck) GetLeader() uint64 {
 
 // CommitRequest requests the decision on one transaction.
 type CommitRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	StartTs       uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
-	CommitTs      uint64                 `protobuf:"varint,2,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"` // allocated by the leading Zero; ascending in its log
-	Keys          []uint64               `protobuf:"fixed64,3,rep,packed,name=keys,proto3" json:"keys,omitempty"`                 // conflict keys
-	Epochs        []uint64               `protobuf:"varint,4,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`              // epochs of the tablets to which the transaction wrote, at the time of the writes
-	Abort         bool                   `protobuf:"varint,5,opt,name=abort,proto3" json:"abort,omitempty"`                       // the client discards the transaction
-	Groups        []uint32               `protobuf:"varint,6,rep,packed,name=groups,proto3" json:"groups,omitempty"`              // groups that may have pending changes of the transaction; they receive the decision
-	LeaseEnd      uint64                 `protobuf:"varint,7,opt,name=lease_end,json=leaseEnd,proto3" json:"lease_end,omitempty"` // if set, the leading Zero refuses a commit at a later timestamp; never in the log
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	StartTs  uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
+	CommitTs uint64                 `protobuf:"varint,2,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"` // allocated by the leading Zero; ascending in its log
+	Keys     []uint64               `protobuf:"fixed64,3,rep,packed,name=keys,proto3" json:"keys,omitempty"`                 // conflict keys
+	Epochs   []uint64               `protobuf:"varint,4,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`              // epochs of the tablets to which the transaction wrote, at the time of the writes
+	Abort    bool                   `protobuf:"varint,5,opt,name=abort,proto3" json:"abort,omitempty"`                       // the client discards the transaction
+	Groups   []uint32               `protobuf:"varint,6,rep,packed,name=groups,proto3" json:"groups,omitempty"`              // groups that may have pending changes of the transaction; they receive the decision
+	LeaseEnd uint64                 `protobuf:"varint,7,opt,name=lease_end,json=leaseEnd,proto3" json:"lease_end,omitempty"` // if set, the leading Zero refuses a commit at a later timestamp; never in the log
+	// These fields are never in the log either; see decision 25.
+	Marks    []uint64 `protobuf:"fixed64,8,rep,packed,name=marks,proto3" json:"marks,omitempty"`               // marks of the written data
+	HasMarks bool     `protobuf:"varint,9,opt,name=has_marks,json=hasMarks,proto3" json:"has_marks,omitempty"` // false if the sender does not know marks; the transaction may then have written everything
+	// Reads of the request that commits. If it is set, epochs contains only an invalid epoch, so that a Zero that does not know this field
+	// refuses the commit.
+	Reads         *ReadSet `protobuf:"bytes,10,opt,name=reads,proto3" json:"reads,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1163,19 +1239,126 @@ func (x *CommitRequest) GetLeaseEnd() uint64 {
 	return 0
 }
 
+func (x *CommitRequest) GetMarks() []uint64 {
+	if x != nil {
+		return x.Marks
+	}
+	return nil
+}
+
+func (x *CommitRequest) GetHasMarks() bool {
+	if x != nil {
+		return x.HasMarks
+	}
+	return false
+}
+
+func (x *CommitRequest) GetReads() *ReadSet {
+	if x != nil {
+		return x.Reads
+	}
+	return nil
+}
+
+// ReadSet contains the marks of the data that one request of a transaction has read.
+type ReadSet struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	StartTs       uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
+	Isolation     Isolation              `protobuf:"varint,2,opt,name=isolation,proto3,enum=dragg.Isolation" json:"isolation,omitempty"`
+	Reads         []uint64               `protobuf:"fixed64,3,rep,packed,name=reads,proto3" json:"reads,omitempty"`   // validated if the transaction is serializable
+	Checks        []uint64               `protobuf:"fixed64,4,rep,packed,name=checks,proto3" json:"checks,omitempty"` // validated at every isolation level
+	Seals         []uint64               `protobuf:"fixed64,5,rep,packed,name=seals,proto3" json:"seals,omitempty"`   // after the commit, transactions that started before it may not write this data
+	Epochs        []uint64               `protobuf:"varint,6,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`  // only in a CommitRequest: the epochs of its tablets
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadSet) Reset() {
+	*x = ReadSet{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadSet) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadSet) ProtoMessage() {}
+
+func (x *ReadSet) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadSet.ProtoReflect.Descriptor instead.
+func (*ReadSet) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *ReadSet) GetStartTs() uint64 {
+	if x != nil {
+		return x.StartTs
+	}
+	return 0
+}
+
+func (x *ReadSet) GetIsolation() Isolation {
+	if x != nil {
+		return x.Isolation
+	}
+	return Isolation_UNSTATED
+}
+
+func (x *ReadSet) GetReads() []uint64 {
+	if x != nil {
+		return x.Reads
+	}
+	return nil
+}
+
+func (x *ReadSet) GetChecks() []uint64 {
+	if x != nil {
+		return x.Checks
+	}
+	return nil
+}
+
+func (x *ReadSet) GetSeals() []uint64 {
+	if x != nil {
+		return x.Seals
+	}
+	return nil
+}
+
+func (x *ReadSet) GetEpochs() []uint64 {
+	if x != nil {
+		return x.Epochs
+	}
+	return nil
+}
+
 // CommitReply is the decision on one transaction.
 type CommitReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	CommitTs      uint64                 `protobuf:"varint,1,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"` // 0 if aborted
 	Reason        AbortReason            `protobuf:"varint,2,opt,name=reason,proto3,enum=dragg.AbortReason" json:"reason,omitempty"`
-	Repeated      bool                   `protobuf:"varint,3,opt,name=repeated,proto3" json:"repeated,omitempty"` // the transaction was committed by an earlier request
+	Repeated      bool                   `protobuf:"varint,3,opt,name=repeated,proto3" json:"repeated,omitempty"`           // the transaction was committed by an earlier request
+	Conflicts     []uint64               `protobuf:"fixed64,4,rep,packed,name=conflicts,proto3" json:"conflicts,omitempty"` // marks of the data that has caused the abort, as far as the leader knows them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CommitReply) Reset() {
 	*x = CommitReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	mi := &file_protos_pb_dragg_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1187,7 +1370,7 @@ func (x *CommitReply) String() string {
 func (*CommitReply) ProtoMessage() {}
 
 func (x *CommitReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	mi := &file_protos_pb_dragg_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1200,7 +1383,7 @@ func (x *CommitReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommitReply.ProtoReflect.Descriptor instead.
 func (*CommitReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{12}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CommitReply) GetCommitTs() uint64 {
@@ -1224,6 +1407,13 @@ func (x *CommitReply) GetRepeated() bool {
 	return false
 }
 
+func (x *CommitReply) GetConflicts() []uint64 {
+	if x != nil {
+		return x.Conflicts
+	}
+	return nil
+}
+
 // AlterRequest changes predicates and types. Zero applies either all changes or none.
 type AlterRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1245,7 +1435,7 @@ type AlterRequest struct {
 
 func (x *AlterRequest) Reset() {
 	*x = AlterRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[13]
+	mi := &file_protos_pb_dragg_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1257,7 +1447,7 @@ func (x *AlterRequest) String() string {
 func (*AlterRequest) ProtoMessage() {}
 
 func (x *AlterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[13]
+	mi := &file_protos_pb_dragg_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1270,7 +1460,7 @@ func (x *AlterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterRequest.ProtoReflect.Descriptor instead.
 func (*AlterRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{13}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *AlterRequest) GetPredicates() []*PredicateChange {
@@ -1373,7 +1563,7 @@ type OwnSite struct {
 
 func (x *OwnSite) Reset() {
 	*x = OwnSite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[14]
+	mi := &file_protos_pb_dragg_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1385,7 +1575,7 @@ func (x *OwnSite) String() string {
 func (*OwnSite) ProtoMessage() {}
 
 func (x *OwnSite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[14]
+	mi := &file_protos_pb_dragg_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1398,7 +1588,7 @@ func (x *OwnSite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnSite.ProtoReflect.Descriptor instead.
 func (*OwnSite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{14}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *OwnSite) GetId() uint32 {
@@ -1447,7 +1637,7 @@ type Topology struct {
 
 func (x *Topology) Reset() {
 	*x = Topology{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[15]
+	mi := &file_protos_pb_dragg_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1459,7 +1649,7 @@ func (x *Topology) String() string {
 func (*Topology) ProtoMessage() {}
 
 func (x *Topology) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[15]
+	mi := &file_protos_pb_dragg_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1472,7 +1662,7 @@ func (x *Topology) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Topology.ProtoReflect.Descriptor instead.
 func (*Topology) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{15}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Topology) GetVersion() uint64 {
@@ -1551,7 +1741,7 @@ type Site struct {
 
 func (x *Site) Reset() {
 	*x = Site{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[16]
+	mi := &file_protos_pb_dragg_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1563,7 +1753,7 @@ func (x *Site) String() string {
 func (*Site) ProtoMessage() {}
 
 func (x *Site) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[16]
+	mi := &file_protos_pb_dragg_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1576,7 +1766,7 @@ func (x *Site) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Site.ProtoReflect.Descriptor instead.
 func (*Site) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{16}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Site) GetId() uint32 {
@@ -1624,7 +1814,7 @@ type SiteLink struct {
 
 func (x *SiteLink) Reset() {
 	*x = SiteLink{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	mi := &file_protos_pb_dragg_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1636,7 +1826,7 @@ func (x *SiteLink) String() string {
 func (*SiteLink) ProtoMessage() {}
 
 func (x *SiteLink) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	mi := &file_protos_pb_dragg_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1649,7 +1839,7 @@ func (x *SiteLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteLink.ProtoReflect.Descriptor instead.
 func (*SiteLink) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{17}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *SiteLink) GetA() uint32 {
@@ -1685,7 +1875,7 @@ type Access struct {
 
 func (x *Access) Reset() {
 	*x = Access{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[18]
+	mi := &file_protos_pb_dragg_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1697,7 +1887,7 @@ func (x *Access) String() string {
 func (*Access) ProtoMessage() {}
 
 func (x *Access) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[18]
+	mi := &file_protos_pb_dragg_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1710,7 +1900,7 @@ func (x *Access) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Access.ProtoReflect.Descriptor instead.
 func (*Access) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{18}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Access) GetEnabled() bool {
@@ -1798,7 +1988,7 @@ type NodeRule struct {
 
 func (x *NodeRule) Reset() {
 	*x = NodeRule{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[19]
+	mi := &file_protos_pb_dragg_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1810,7 +2000,7 @@ func (x *NodeRule) String() string {
 func (*NodeRule) ProtoMessage() {}
 
 func (x *NodeRule) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[19]
+	mi := &file_protos_pb_dragg_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1823,7 +2013,7 @@ func (x *NodeRule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeRule.ProtoReflect.Descriptor instead.
 func (*NodeRule) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{19}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *NodeRule) GetNamespace() uint64 {
@@ -1876,7 +2066,7 @@ type GroupLimits struct {
 
 func (x *GroupLimits) Reset() {
 	*x = GroupLimits{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[20]
+	mi := &file_protos_pb_dragg_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1888,7 +2078,7 @@ func (x *GroupLimits) String() string {
 func (*GroupLimits) ProtoMessage() {}
 
 func (x *GroupLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[20]
+	mi := &file_protos_pb_dragg_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1901,7 +2091,7 @@ func (x *GroupLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupLimits.ProtoReflect.Descriptor instead.
 func (*GroupLimits) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{20}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *GroupLimits) GetNamespace() uint64 {
@@ -1961,7 +2151,7 @@ type ProgramToken struct {
 
 func (x *ProgramToken) Reset() {
 	*x = ProgramToken{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[21]
+	mi := &file_protos_pb_dragg_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1973,7 +2163,7 @@ func (x *ProgramToken) String() string {
 func (*ProgramToken) ProtoMessage() {}
 
 func (x *ProgramToken) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[21]
+	mi := &file_protos_pb_dragg_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1986,7 +2176,7 @@ func (x *ProgramToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProgramToken.ProtoReflect.Descriptor instead.
 func (*ProgramToken) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{21}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ProgramToken) GetName() string {
@@ -2043,7 +2233,7 @@ type SigningKey struct {
 
 func (x *SigningKey) Reset() {
 	*x = SigningKey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[22]
+	mi := &file_protos_pb_dragg_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2055,7 +2245,7 @@ func (x *SigningKey) String() string {
 func (*SigningKey) ProtoMessage() {}
 
 func (x *SigningKey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[22]
+	mi := &file_protos_pb_dragg_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2068,7 +2258,7 @@ func (x *SigningKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SigningKey.ProtoReflect.Descriptor instead.
 func (*SigningKey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{22}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *SigningKey) GetId() uint64 {
@@ -2103,7 +2293,7 @@ type AccessNamespace struct {
 
 func (x *AccessNamespace) Reset() {
 	*x = AccessNamespace{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[23]
+	mi := &file_protos_pb_dragg_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2115,7 +2305,7 @@ func (x *AccessNamespace) String() string {
 func (*AccessNamespace) ProtoMessage() {}
 
 func (x *AccessNamespace) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[23]
+	mi := &file_protos_pb_dragg_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2128,7 +2318,7 @@ func (x *AccessNamespace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessNamespace.ProtoReflect.Descriptor instead.
 func (*AccessNamespace) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{23}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AccessNamespace) GetId() uint64 {
@@ -2165,7 +2355,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[24]
+	mi := &file_protos_pb_dragg_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2177,7 +2367,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[24]
+	mi := &file_protos_pb_dragg_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2190,7 +2380,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{24}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Revocation) GetNamespace() uint64 {
@@ -2244,7 +2434,7 @@ type AccessChange struct {
 
 func (x *AccessChange) Reset() {
 	*x = AccessChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[25]
+	mi := &file_protos_pb_dragg_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2256,7 +2446,7 @@ func (x *AccessChange) String() string {
 func (*AccessChange) ProtoMessage() {}
 
 func (x *AccessChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[25]
+	mi := &file_protos_pb_dragg_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2269,7 +2459,7 @@ func (x *AccessChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChange.ProtoReflect.Descriptor instead.
 func (*AccessChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{25}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AccessChange) GetEnable() bool {
@@ -2382,7 +2572,7 @@ type CompletedAlter struct {
 
 func (x *CompletedAlter) Reset() {
 	*x = CompletedAlter{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[26]
+	mi := &file_protos_pb_dragg_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2394,7 +2584,7 @@ func (x *CompletedAlter) String() string {
 func (*CompletedAlter) ProtoMessage() {}
 
 func (x *CompletedAlter) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[26]
+	mi := &file_protos_pb_dragg_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2407,7 +2597,7 @@ func (x *CompletedAlter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompletedAlter.ProtoReflect.Descriptor instead.
 func (*CompletedAlter) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{26}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *CompletedAlter) GetRequestId() uint64 {
@@ -2449,7 +2639,7 @@ type PredicateChange struct {
 
 func (x *PredicateChange) Reset() {
 	*x = PredicateChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[27]
+	mi := &file_protos_pb_dragg_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2461,7 +2651,7 @@ func (x *PredicateChange) String() string {
 func (*PredicateChange) ProtoMessage() {}
 
 func (x *PredicateChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[27]
+	mi := &file_protos_pb_dragg_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2474,7 +2664,7 @@ func (x *PredicateChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateChange.ProtoReflect.Descriptor instead.
 func (*PredicateChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{27}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *PredicateChange) GetNamespace() uint64 {
@@ -2551,7 +2741,7 @@ type TypeChange struct {
 
 func (x *TypeChange) Reset() {
 	*x = TypeChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[28]
+	mi := &file_protos_pb_dragg_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2563,7 +2753,7 @@ func (x *TypeChange) String() string {
 func (*TypeChange) ProtoMessage() {}
 
 func (x *TypeChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[28]
+	mi := &file_protos_pb_dragg_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2576,7 +2766,7 @@ func (x *TypeChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypeChange.ProtoReflect.Descriptor instead.
 func (*TypeChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{28}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *TypeChange) GetName() string {
@@ -2612,7 +2802,7 @@ type AlterReply struct {
 
 func (x *AlterReply) Reset() {
 	*x = AlterReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[29]
+	mi := &file_protos_pb_dragg_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2624,7 +2814,7 @@ func (x *AlterReply) String() string {
 func (*AlterReply) ProtoMessage() {}
 
 func (x *AlterReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[29]
+	mi := &file_protos_pb_dragg_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2637,7 +2827,7 @@ func (x *AlterReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterReply.ProtoReflect.Descriptor instead.
 func (*AlterReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{29}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *AlterReply) GetStale() bool {
@@ -2693,7 +2883,7 @@ type Tablet struct {
 
 func (x *Tablet) Reset() {
 	*x = Tablet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[30]
+	mi := &file_protos_pb_dragg_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2705,7 +2895,7 @@ func (x *Tablet) String() string {
 func (*Tablet) ProtoMessage() {}
 
 func (x *Tablet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[30]
+	mi := &file_protos_pb_dragg_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2718,7 +2908,7 @@ func (x *Tablet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tablet.ProtoReflect.Descriptor instead.
 func (*Tablet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{30}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Tablet) GetNamespace() uint64 {
@@ -2838,7 +3028,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[31]
+	mi := &file_protos_pb_dragg_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2850,7 +3040,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[31]
+	mi := &file_protos_pb_dragg_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2863,7 +3053,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{31}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Move) GetId() uint64 {
@@ -2941,7 +3131,7 @@ type EndedMove struct {
 
 func (x *EndedMove) Reset() {
 	*x = EndedMove{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[32]
+	mi := &file_protos_pb_dragg_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2953,7 +3143,7 @@ func (x *EndedMove) String() string {
 func (*EndedMove) ProtoMessage() {}
 
 func (x *EndedMove) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[32]
+	mi := &file_protos_pb_dragg_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2966,7 +3156,7 @@ func (x *EndedMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndedMove.ProtoReflect.Descriptor instead.
 func (*EndedMove) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{32}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *EndedMove) GetId() uint64 {
@@ -3052,7 +3242,7 @@ type PreviousCopy struct {
 
 func (x *PreviousCopy) Reset() {
 	*x = PreviousCopy{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[33]
+	mi := &file_protos_pb_dragg_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3064,7 +3254,7 @@ func (x *PreviousCopy) String() string {
 func (*PreviousCopy) ProtoMessage() {}
 
 func (x *PreviousCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[33]
+	mi := &file_protos_pb_dragg_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3077,7 +3267,7 @@ func (x *PreviousCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousCopy.ProtoReflect.Descriptor instead.
 func (*PreviousCopy) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{33}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *PreviousCopy) GetGroup() uint32 {
@@ -3126,7 +3316,7 @@ type MoveStep struct {
 
 func (x *MoveStep) Reset() {
 	*x = MoveStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[34]
+	mi := &file_protos_pb_dragg_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3138,7 +3328,7 @@ func (x *MoveStep) String() string {
 func (*MoveStep) ProtoMessage() {}
 
 func (x *MoveStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[34]
+	mi := &file_protos_pb_dragg_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3151,7 +3341,7 @@ func (x *MoveStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveStep.ProtoReflect.Descriptor instead.
 func (*MoveStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{34}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *MoveStep) GetTs() uint64 {
@@ -3263,7 +3453,7 @@ type MoveReply struct {
 
 func (x *MoveReply) Reset() {
 	*x = MoveReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[35]
+	mi := &file_protos_pb_dragg_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3275,7 +3465,7 @@ func (x *MoveReply) String() string {
 func (*MoveReply) ProtoMessage() {}
 
 func (x *MoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[35]
+	mi := &file_protos_pb_dragg_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3288,7 +3478,7 @@ func (x *MoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveReply.ProtoReflect.Descriptor instead.
 func (*MoveReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{35}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *MoveReply) GetTablet() *Tablet {
@@ -3317,7 +3507,7 @@ type Digest struct {
 
 func (x *Digest) Reset() {
 	*x = Digest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[36]
+	mi := &file_protos_pb_dragg_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3329,7 +3519,7 @@ func (x *Digest) String() string {
 func (*Digest) ProtoMessage() {}
 
 func (x *Digest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[36]
+	mi := &file_protos_pb_dragg_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3342,7 +3532,7 @@ func (x *Digest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Digest.ProtoReflect.Descriptor instead.
 func (*Digest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{36}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Digest) GetChanges() uint64 {
@@ -3387,7 +3577,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[37]
+	mi := &file_protos_pb_dragg_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3399,7 +3589,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[37]
+	mi := &file_protos_pb_dragg_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3412,7 +3602,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{37}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Event) GetSeq() uint64 {
@@ -3495,7 +3685,7 @@ type Decision struct {
 
 func (x *Decision) Reset() {
 	*x = Decision{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[38]
+	mi := &file_protos_pb_dragg_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3507,7 +3697,7 @@ func (x *Decision) String() string {
 func (*Decision) ProtoMessage() {}
 
 func (x *Decision) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[38]
+	mi := &file_protos_pb_dragg_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3520,7 +3710,7 @@ func (x *Decision) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decision.ProtoReflect.Descriptor instead.
 func (*Decision) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{38}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Decision) GetStartTs() uint64 {
@@ -3554,7 +3744,7 @@ type TabletSet struct {
 
 func (x *TabletSet) Reset() {
 	*x = TabletSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[39]
+	mi := &file_protos_pb_dragg_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3566,7 +3756,7 @@ func (x *TabletSet) String() string {
 func (*TabletSet) ProtoMessage() {}
 
 func (x *TabletSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[39]
+	mi := &file_protos_pb_dragg_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3579,7 +3769,7 @@ func (x *TabletSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletSet.ProtoReflect.Descriptor instead.
 func (*TabletSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{39}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *TabletSet) GetTablet() *Tablet {
@@ -3622,7 +3812,7 @@ type TabletDrop struct {
 
 func (x *TabletDrop) Reset() {
 	*x = TabletDrop{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[40]
+	mi := &file_protos_pb_dragg_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3634,7 +3824,7 @@ func (x *TabletDrop) String() string {
 func (*TabletDrop) ProtoMessage() {}
 
 func (x *TabletDrop) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[40]
+	mi := &file_protos_pb_dragg_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3647,7 +3837,7 @@ func (x *TabletDrop) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletDrop.ProtoReflect.Descriptor instead.
 func (*TabletDrop) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{40}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *TabletDrop) GetNamespace() uint64 {
@@ -3693,7 +3883,7 @@ type StreamBatch struct {
 
 func (x *StreamBatch) Reset() {
 	*x = StreamBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[41]
+	mi := &file_protos_pb_dragg_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3705,7 +3895,7 @@ func (x *StreamBatch) String() string {
 func (*StreamBatch) ProtoMessage() {}
 
 func (x *StreamBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[41]
+	mi := &file_protos_pb_dragg_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3718,7 +3908,7 @@ func (x *StreamBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamBatch.ProtoReflect.Descriptor instead.
 func (*StreamBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{41}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *StreamBatch) GetEvents() []*Event {
@@ -3777,7 +3967,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[42]
+	mi := &file_protos_pb_dragg_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3789,7 +3979,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[42]
+	mi := &file_protos_pb_dragg_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3802,7 +3992,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{42}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *JoinRequest) GetAddress() string {
@@ -3860,7 +4050,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[43]
+	mi := &file_protos_pb_dragg_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3872,7 +4062,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[43]
+	mi := &file_protos_pb_dragg_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3885,7 +4075,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{43}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *JoinReply) GetClusterId() string {
@@ -3941,7 +4131,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[44]
+	mi := &file_protos_pb_dragg_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3953,7 +4143,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[44]
+	mi := &file_protos_pb_dragg_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3966,7 +4156,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{44}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Member) GetId() uint64 {
@@ -4044,7 +4234,7 @@ type DrainRequest struct {
 
 func (x *DrainRequest) Reset() {
 	*x = DrainRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[45]
+	mi := &file_protos_pb_dragg_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4056,7 +4246,7 @@ func (x *DrainRequest) String() string {
 func (*DrainRequest) ProtoMessage() {}
 
 func (x *DrainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[45]
+	mi := &file_protos_pb_dragg_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4069,7 +4259,7 @@ func (x *DrainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainRequest.ProtoReflect.Descriptor instead.
 func (*DrainRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{45}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *DrainRequest) GetId() uint64 {
@@ -4109,7 +4299,7 @@ type RebalancePolicy struct {
 
 func (x *RebalancePolicy) Reset() {
 	*x = RebalancePolicy{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[46]
+	mi := &file_protos_pb_dragg_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4121,7 +4311,7 @@ func (x *RebalancePolicy) String() string {
 func (*RebalancePolicy) ProtoMessage() {}
 
 func (x *RebalancePolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[46]
+	mi := &file_protos_pb_dragg_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4134,7 +4324,7 @@ func (x *RebalancePolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RebalancePolicy.ProtoReflect.Descriptor instead.
 func (*RebalancePolicy) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{46}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *RebalancePolicy) GetOff() bool {
@@ -4197,7 +4387,7 @@ type RemoveNodeRequest struct {
 
 func (x *RemoveNodeRequest) Reset() {
 	*x = RemoveNodeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[47]
+	mi := &file_protos_pb_dragg_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4209,7 +4399,7 @@ func (x *RemoveNodeRequest) String() string {
 func (*RemoveNodeRequest) ProtoMessage() {}
 
 func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[47]
+	mi := &file_protos_pb_dragg_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4222,7 +4412,7 @@ func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveNodeRequest.ProtoReflect.Descriptor instead.
 func (*RemoveNodeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{47}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *RemoveNodeRequest) GetId() uint64 {
@@ -4248,7 +4438,7 @@ type RemoveReply struct {
 
 func (x *RemoveReply) Reset() {
 	*x = RemoveReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[48]
+	mi := &file_protos_pb_dragg_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4260,7 +4450,7 @@ func (x *RemoveReply) String() string {
 func (*RemoveReply) ProtoMessage() {}
 
 func (x *RemoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[48]
+	mi := &file_protos_pb_dragg_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4273,7 +4463,7 @@ func (x *RemoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveReply.ProtoReflect.Descriptor instead.
 func (*RemoveReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{48}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *RemoveReply) GetSeqs() map[uint32]uint64 {
@@ -4319,6 +4509,7 @@ type ZeroState struct {
 	LogFormat       uint32                 `protobuf:"varint,31,opt,name=log_format,json=logFormat,proto3" json:"log_format,omitempty"`                                                                            // newest format of log entries that all nodes can apply; see fsm.LogFormat; not replicated
 	LastDrops       map[uint32]uint64      `protobuf:"bytes,32,rep,name=last_drops,json=lastDrops,proto3" json:"last_drops,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // by group: the newest commit that may have changed data that was dropped since
 	UidBounds       []uint64               `protobuf:"varint,36,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"`                                                                     // uids of restored or loaded data, and of the cluster before it became a site; see graph.UIDBounds
+	TrackedBelow    uint64                 `protobuf:"varint,37,opt,name=tracked_below,json=trackedBelow,proto3" json:"tracked_below,omitempty"`                                                                   // tracking bound: no leader has kept a read set or a seal for a timestamp at or above it
 	Joining         []*Member              `protobuf:"bytes,50,rep,name=joining,proto3" json:"joining,omitempty"`                                                                                                  // members that will be voters, but do not have the data of their group yet; not replicated
 	UsedTogether    []*PredicateSet        `protobuf:"bytes,51,rep,name=used_together,json=usedTogether,proto3" json:"used_together,omitempty"`                                                                    // not replicated
 	Busy            map[uint32]float64     `protobuf:"bytes,52,rep,name=busy,proto3" json:"busy,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"`                           // by group: see GroupReport.busy; not replicated
@@ -4329,7 +4520,7 @@ type ZeroState struct {
 
 func (x *ZeroState) Reset() {
 	*x = ZeroState{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[49]
+	mi := &file_protos_pb_dragg_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4341,7 +4532,7 @@ func (x *ZeroState) String() string {
 func (*ZeroState) ProtoMessage() {}
 
 func (x *ZeroState) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[49]
+	mi := &file_protos_pb_dragg_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4354,7 +4545,7 @@ func (x *ZeroState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ZeroState.ProtoReflect.Descriptor instead.
 func (*ZeroState) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{49}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ZeroState) GetVersion() uint32 {
@@ -4588,6 +4779,13 @@ func (x *ZeroState) GetUidBounds() []uint64 {
 	return nil
 }
 
+func (x *ZeroState) GetTrackedBelow() uint64 {
+	if x != nil {
+		return x.TrackedBelow
+	}
+	return 0
+}
+
 func (x *ZeroState) GetJoining() []*Member {
 	if x != nil {
 		return x.Joining
@@ -4627,7 +4825,7 @@ type GroupStream struct {
 
 func (x *GroupStream) Reset() {
 	*x = GroupStream{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[50]
+	mi := &file_protos_pb_dragg_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4639,7 +4837,7 @@ func (x *GroupStream) String() string {
 func (*GroupStream) ProtoMessage() {}
 
 func (x *GroupStream) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[50]
+	mi := &file_protos_pb_dragg_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4652,7 +4850,7 @@ func (x *GroupStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupStream.ProtoReflect.Descriptor instead.
 func (*GroupStream) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{50}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *GroupStream) GetGroup() uint32 {
@@ -4690,7 +4888,7 @@ type OracleState struct {
 
 func (x *OracleState) Reset() {
 	*x = OracleState{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[51]
+	mi := &file_protos_pb_dragg_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4702,7 +4900,7 @@ func (x *OracleState) String() string {
 func (*OracleState) ProtoMessage() {}
 
 func (x *OracleState) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[51]
+	mi := &file_protos_pb_dragg_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4715,7 +4913,7 @@ func (x *OracleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OracleState.ProtoReflect.Descriptor instead.
 func (*OracleState) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{51}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *OracleState) GetFloor() uint64 {
@@ -4768,7 +4966,7 @@ type GroupEntry struct {
 
 func (x *GroupEntry) Reset() {
 	*x = GroupEntry{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[52]
+	mi := &file_protos_pb_dragg_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4780,7 +4978,7 @@ func (x *GroupEntry) String() string {
 func (*GroupEntry) ProtoMessage() {}
 
 func (x *GroupEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[52]
+	mi := &file_protos_pb_dragg_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4793,7 +4991,7 @@ func (x *GroupEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupEntry.ProtoReflect.Descriptor instead.
 func (*GroupEntry) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{52}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *GroupEntry) GetFormat() uint32 {
@@ -4856,7 +5054,7 @@ type TabletChunk struct {
 
 func (x *TabletChunk) Reset() {
 	*x = TabletChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[53]
+	mi := &file_protos_pb_dragg_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4868,7 +5066,7 @@ func (x *TabletChunk) String() string {
 func (*TabletChunk) ProtoMessage() {}
 
 func (x *TabletChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[53]
+	mi := &file_protos_pb_dragg_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4881,7 +5079,7 @@ func (x *TabletChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletChunk.ProtoReflect.Descriptor instead.
 func (*TabletChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{53}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *TabletChunk) GetNamespace() uint64 {
@@ -4962,7 +5160,7 @@ type Prewrite struct {
 
 func (x *Prewrite) Reset() {
 	*x = Prewrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[54]
+	mi := &file_protos_pb_dragg_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4974,7 +5172,7 @@ func (x *Prewrite) String() string {
 func (*Prewrite) ProtoMessage() {}
 
 func (x *Prewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[54]
+	mi := &file_protos_pb_dragg_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4987,7 +5185,7 @@ func (x *Prewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prewrite.ProtoReflect.Descriptor instead.
 func (*Prewrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{54}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Prewrite) GetStartTs() uint64 {
@@ -5064,7 +5262,7 @@ type ShardMeta struct {
 
 func (x *ShardMeta) Reset() {
 	*x = ShardMeta{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[55]
+	mi := &file_protos_pb_dragg_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5076,7 +5274,7 @@ func (x *ShardMeta) String() string {
 func (*ShardMeta) ProtoMessage() {}
 
 func (x *ShardMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[55]
+	mi := &file_protos_pb_dragg_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5089,7 +5287,7 @@ func (x *ShardMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShardMeta.ProtoReflect.Descriptor instead.
 func (*ShardMeta) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{55}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *ShardMeta) GetVersion() uint32 {
@@ -5267,7 +5465,7 @@ type IncomingTablet struct {
 
 func (x *IncomingTablet) Reset() {
 	*x = IncomingTablet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[56]
+	mi := &file_protos_pb_dragg_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5279,7 +5477,7 @@ func (x *IncomingTablet) String() string {
 func (*IncomingTablet) ProtoMessage() {}
 
 func (x *IncomingTablet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[56]
+	mi := &file_protos_pb_dragg_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5292,7 +5490,7 @@ func (x *IncomingTablet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingTablet.ProtoReflect.Descriptor instead.
 func (*IncomingTablet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{56}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *IncomingTablet) GetNamespace() uint64 {
@@ -5343,7 +5541,7 @@ type LocalBuild struct {
 
 func (x *LocalBuild) Reset() {
 	*x = LocalBuild{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[57]
+	mi := &file_protos_pb_dragg_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5355,7 +5553,7 @@ func (x *LocalBuild) String() string {
 func (*LocalBuild) ProtoMessage() {}
 
 func (x *LocalBuild) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[57]
+	mi := &file_protos_pb_dragg_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5368,7 +5566,7 @@ func (x *LocalBuild) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalBuild.ProtoReflect.Descriptor instead.
 func (*LocalBuild) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{57}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *LocalBuild) GetIncarnation() uint64 {
@@ -5410,7 +5608,7 @@ type PendingBuild struct {
 
 func (x *PendingBuild) Reset() {
 	*x = PendingBuild{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[58]
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5422,7 +5620,7 @@ func (x *PendingBuild) String() string {
 func (*PendingBuild) ProtoMessage() {}
 
 func (x *PendingBuild) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[58]
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5435,7 +5633,7 @@ func (x *PendingBuild) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PendingBuild.ProtoReflect.Descriptor instead.
 func (*PendingBuild) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{58}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *PendingBuild) GetNames() []string {
@@ -5477,7 +5675,7 @@ type NodeSample struct {
 
 func (x *NodeSample) Reset() {
 	*x = NodeSample{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5489,7 +5687,7 @@ func (x *NodeSample) String() string {
 func (*NodeSample) ProtoMessage() {}
 
 func (x *NodeSample) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5502,7 +5700,7 @@ func (x *NodeSample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeSample.ProtoReflect.Descriptor instead.
 func (*NodeSample) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *NodeSample) GetClusterId() string {
@@ -5629,7 +5827,7 @@ type RequestCounts struct {
 
 func (x *RequestCounts) Reset() {
 	*x = RequestCounts{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5641,7 +5839,7 @@ func (x *RequestCounts) String() string {
 func (*RequestCounts) ProtoMessage() {}
 
 func (x *RequestCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5654,7 +5852,7 @@ func (x *RequestCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestCounts.ProtoReflect.Descriptor instead.
 func (*RequestCounts) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *RequestCounts) GetQueries() []uint64 {
@@ -5688,7 +5886,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5700,7 +5898,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5713,7 +5911,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *HistoryRequest) GetId() uint64 {
@@ -5740,7 +5938,7 @@ type HistoryReply struct {
 
 func (x *HistoryReply) Reset() {
 	*x = HistoryReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5752,7 +5950,7 @@ func (x *HistoryReply) String() string {
 func (*HistoryReply) ProtoMessage() {}
 
 func (x *HistoryReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5765,7 +5963,7 @@ func (x *HistoryReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryReply.ProtoReflect.Descriptor instead.
 func (*HistoryReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *HistoryReply) GetNodes() []*NodeSample {
@@ -5800,7 +5998,7 @@ type HistoryPoint struct {
 
 func (x *HistoryPoint) Reset() {
 	*x = HistoryPoint{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5812,7 +6010,7 @@ func (x *HistoryPoint) String() string {
 func (*HistoryPoint) ProtoMessage() {}
 
 func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5825,7 +6023,7 @@ func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryPoint.ProtoReflect.Descriptor instead.
 func (*HistoryPoint) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HistoryPoint) GetTimeMs() int64 {
@@ -5912,7 +6110,7 @@ type GroupReport struct {
 
 func (x *GroupReport) Reset() {
 	*x = GroupReport{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5924,7 +6122,7 @@ func (x *GroupReport) String() string {
 func (*GroupReport) ProtoMessage() {}
 
 func (x *GroupReport) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5937,7 +6135,7 @@ func (x *GroupReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupReport.ProtoReflect.Descriptor instead.
 func (*GroupReport) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *GroupReport) GetGroup() uint32 {
@@ -6029,7 +6227,7 @@ type PredicateSet struct {
 
 func (x *PredicateSet) Reset() {
 	*x = PredicateSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6041,7 +6239,7 @@ func (x *PredicateSet) String() string {
 func (*PredicateSet) ProtoMessage() {}
 
 func (x *PredicateSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6054,7 +6252,7 @@ func (x *PredicateSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateSet.ProtoReflect.Descriptor instead.
 func (*PredicateSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *PredicateSet) GetNamespace() uint64 {
@@ -6093,7 +6291,7 @@ type TabletLoad struct {
 
 func (x *TabletLoad) Reset() {
 	*x = TabletLoad{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6105,7 +6303,7 @@ func (x *TabletLoad) String() string {
 func (*TabletLoad) ProtoMessage() {}
 
 func (x *TabletLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6118,7 +6316,7 @@ func (x *TabletLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
 func (*TabletLoad) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *TabletLoad) GetIncarnation() uint64 {
@@ -6181,7 +6379,7 @@ type MoveProgress struct {
 
 func (x *MoveProgress) Reset() {
 	*x = MoveProgress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6193,7 +6391,7 @@ func (x *MoveProgress) String() string {
 func (*MoveProgress) ProtoMessage() {}
 
 func (x *MoveProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6206,7 +6404,7 @@ func (x *MoveProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProgress.ProtoReflect.Descriptor instead.
 func (*MoveProgress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *MoveProgress) GetId() uint64 {
@@ -6241,7 +6439,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6253,7 +6451,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6266,7 +6464,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *TransferLeaderRequest) GetGroup() uint32 {
@@ -6291,7 +6489,7 @@ type TransferLeaderReply struct {
 
 func (x *TransferLeaderReply) Reset() {
 	*x = TransferLeaderReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6303,7 +6501,7 @@ func (x *TransferLeaderReply) String() string {
 func (*TransferLeaderReply) ProtoMessage() {}
 
 func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6316,7 +6514,7 @@ func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderReply.ProtoReflect.Descriptor instead.
 func (*TransferLeaderReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
 }
 
 type IdentifyRequest struct {
@@ -6327,7 +6525,7 @@ type IdentifyRequest struct {
 
 func (x *IdentifyRequest) Reset() {
 	*x = IdentifyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6339,7 +6537,7 @@ func (x *IdentifyRequest) String() string {
 func (*IdentifyRequest) ProtoMessage() {}
 
 func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6352,7 +6550,7 @@ func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyRequest.ProtoReflect.Descriptor instead.
 func (*IdentifyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 type IdentifyReply struct {
@@ -6366,7 +6564,7 @@ type IdentifyReply struct {
 
 func (x *IdentifyReply) Reset() {
 	*x = IdentifyReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6378,7 +6576,7 @@ func (x *IdentifyReply) String() string {
 func (*IdentifyReply) ProtoMessage() {}
 
 func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6391,7 +6589,7 @@ func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyReply.ProtoReflect.Descriptor instead.
 func (*IdentifyReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *IdentifyReply) GetClusterId() string {
@@ -6428,7 +6626,7 @@ type TimestampsRequest struct {
 
 func (x *TimestampsRequest) Reset() {
 	*x = TimestampsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6440,7 +6638,7 @@ func (x *TimestampsRequest) String() string {
 func (*TimestampsRequest) ProtoMessage() {}
 
 func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6453,7 +6651,7 @@ func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsRequest.ProtoReflect.Descriptor instead.
 func (*TimestampsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TimestampsRequest) GetCount() uint32 {
@@ -6490,13 +6688,14 @@ type TimestampsReply struct {
 	MaxCommitTs    uint64                 `protobuf:"varint,2,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"`        // the highest commit timestamp allocated before first
 	NeedsWitnesses bool                   `protobuf:"varint,3,opt,name=needs_witnesses,json=needsWitnesses,proto3" json:"needs_witnesses,omitempty"` // the timestamps are only valid if all witnesses of the request agree
 	Quorum         *Quorum                `protobuf:"bytes,4,opt,name=quorum,proto3" json:"quorum,omitempty"`                                        // possible witnesses of later requests; absent with needs_witnesses
+	TrackedBelow   uint64                 `protobuf:"varint,5,opt,name=tracked_below,json=trackedBelow,proto3" json:"tracked_below,omitempty"`       // see ZeroState; at least 1 if this Zero validates reads
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TimestampsReply) Reset() {
 	*x = TimestampsReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6508,7 +6707,7 @@ func (x *TimestampsReply) String() string {
 func (*TimestampsReply) ProtoMessage() {}
 
 func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6521,7 +6720,7 @@ func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsReply.ProtoReflect.Descriptor instead.
 func (*TimestampsReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *TimestampsReply) GetFirst() uint64 {
@@ -6552,6 +6751,13 @@ func (x *TimestampsReply) GetQuorum() *Quorum {
 	return nil
 }
 
+func (x *TimestampsReply) GetTrackedBelow() uint64 {
+	if x != nil {
+		return x.TrackedBelow
+	}
+	return 0
+}
+
 // Quorum names the Zeros that can confirm the term of the leader.
 type Quorum struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6565,7 +6771,7 @@ type Quorum struct {
 
 func (x *Quorum) Reset() {
 	*x = Quorum{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6577,7 +6783,7 @@ func (x *Quorum) String() string {
 func (*Quorum) ProtoMessage() {}
 
 func (x *Quorum) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6590,7 +6796,7 @@ func (x *Quorum) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quorum.ProtoReflect.Descriptor instead.
 func (*Quorum) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Quorum) GetClusterId() string {
@@ -6632,7 +6838,7 @@ type WitnessRequest struct {
 
 func (x *WitnessRequest) Reset() {
 	*x = WitnessRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6644,7 +6850,7 @@ func (x *WitnessRequest) String() string {
 func (*WitnessRequest) ProtoMessage() {}
 
 func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6657,7 +6863,7 @@ func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
 func (*WitnessRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *WitnessRequest) GetClusterId() string {
@@ -6690,7 +6896,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6702,7 +6908,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6715,7 +6921,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -6735,7 +6941,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6747,7 +6953,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6760,7 +6966,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -6786,7 +6992,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6798,7 +7004,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6811,7 +7017,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -6831,7 +7037,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6843,7 +7049,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6856,7 +7062,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -6881,7 +7087,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6893,7 +7099,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6906,7 +7112,7 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 type StreamRequest struct {
@@ -6920,7 +7126,7 @@ type StreamRequest struct {
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6932,7 +7138,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6945,7 +7151,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -6978,7 +7184,7 @@ type DemandRequest struct {
 
 func (x *DemandRequest) Reset() {
 	*x = DemandRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6990,7 +7196,7 @@ func (x *DemandRequest) String() string {
 func (*DemandRequest) ProtoMessage() {}
 
 func (x *DemandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7003,7 +7209,7 @@ func (x *DemandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemandRequest.ProtoReflect.Descriptor instead.
 func (*DemandRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *DemandRequest) GetGroup() uint32 {
@@ -7021,7 +7227,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7033,7 +7239,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7046,7 +7252,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 // CallBatch contains the requests or replies that were waiting when it was sent.
@@ -7060,7 +7266,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7072,7 +7278,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7085,7 +7291,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *CallBatch) GetMethods() []string {
@@ -7119,7 +7325,7 @@ type CallPart struct {
 
 func (x *CallPart) Reset() {
 	*x = CallPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7131,7 +7337,7 @@ func (x *CallPart) String() string {
 func (*CallPart) ProtoMessage() {}
 
 func (x *CallPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7144,7 +7350,7 @@ func (x *CallPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
 func (*CallPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *CallPart) GetId() uint64 {
@@ -7217,7 +7423,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7229,7 +7435,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7242,7 +7448,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -7288,7 +7494,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7300,7 +7506,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7313,7 +7519,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 type SnapshotRequest struct {
@@ -7328,7 +7534,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7340,7 +7546,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7353,7 +7559,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -7393,7 +7599,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7405,7 +7611,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7418,7 +7624,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -7439,7 +7645,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7451,7 +7657,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7464,7 +7670,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -7496,7 +7702,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7508,7 +7714,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7521,7 +7727,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 type FollowRequest struct {
@@ -7541,7 +7747,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7553,7 +7759,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7566,7 +7772,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -7632,7 +7838,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7644,7 +7850,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7657,7 +7863,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -7705,7 +7911,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7717,7 +7923,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7730,7 +7936,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -7801,7 +8007,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7813,7 +8019,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7826,7 +8032,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Object) GetType() string {
@@ -7861,7 +8067,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7873,7 +8079,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7886,7 +8092,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -7923,7 +8129,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7935,7 +8141,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7948,7 +8154,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -7999,7 +8205,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8011,7 +8217,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8024,7 +8230,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -8071,7 +8277,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8083,7 +8289,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8096,7 +8302,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -8165,7 +8371,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8177,7 +8383,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8190,7 +8396,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -8208,7 +8414,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8220,7 +8426,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8233,7 +8439,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -8254,7 +8460,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8266,7 +8472,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8279,7 +8485,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -8340,7 +8546,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8352,7 +8558,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8365,7 +8571,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -8388,7 +8594,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8400,7 +8606,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8413,7 +8619,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *JobReply) GetKind() string {
@@ -8455,7 +8661,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8467,7 +8673,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8480,7 +8686,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -8520,7 +8726,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8532,7 +8738,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8545,7 +8751,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -8603,7 +8809,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8615,7 +8821,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8628,7 +8834,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -8676,7 +8882,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8688,7 +8894,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8701,7 +8907,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -8764,7 +8970,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8776,7 +8982,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8789,7 +8995,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -8822,7 +9028,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8834,7 +9040,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8847,7 +9053,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -8872,7 +9078,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8884,7 +9090,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8897,7 +9103,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -8959,7 +9165,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8971,7 +9177,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8984,7 +9190,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9014,7 +9220,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9026,7 +9232,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9039,7 +9245,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -9089,7 +9295,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9101,7 +9307,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9114,7 +9320,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -9182,7 +9388,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9194,7 +9400,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9207,7 +9413,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -9247,7 +9453,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9259,7 +9465,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9272,7 +9478,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -9422,7 +9628,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9434,7 +9640,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9447,7 +9653,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -9495,7 +9701,9 @@ type ForwardedReply struct {
 	Keys          []uint64 `protobuf:"fixed64,5,rep,packed,name=keys,proto3" json:"keys,omitempty"`
 	Groups        []uint32 `protobuf:"varint,6,rep,packed,name=groups,proto3" json:"groups,omitempty"`
 	KnownGroups   []uint32 `protobuf:"varint,7,rep,packed,name=known_groups,json=knownGroups,proto3" json:"known_groups,omitempty"`
-	LeaseEnd      uint64   `protobuf:"varint,8,opt,name=lease_end,json=leaseEnd,proto3" json:"lease_end,omitempty"`              // see CommitRequest
+	LeaseEnd      uint64   `protobuf:"varint,8,opt,name=lease_end,json=leaseEnd,proto3" json:"lease_end,omitempty"` // see CommitRequest
+	Marks         []uint64 `protobuf:"fixed64,12,rep,packed,name=marks,proto3" json:"marks,omitempty"`
+	HasMarks      bool     `protobuf:"varint,13,opt,name=has_marks,json=hasMarks,proto3" json:"has_marks,omitempty"`
 	Failure       string   `protobuf:"bytes,9,opt,name=failure,proto3" json:"failure,omitempty"`                                 // the error of the prewrite
 	FailureClass  uint32   `protobuf:"varint,10,opt,name=failure_class,json=failureClass,proto3" json:"failure_class,omitempty"` // a fault.Class
 	Retryable     bool     `protobuf:"varint,11,opt,name=retryable,proto3" json:"retryable,omitempty"`                           // a new transaction may succeed
@@ -9505,7 +9713,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9517,7 +9725,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9530,7 +9738,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -9589,6 +9797,20 @@ func (x *ForwardedReply) GetLeaseEnd() uint64 {
 	return 0
 }
 
+func (x *ForwardedReply) GetMarks() []uint64 {
+	if x != nil {
+		return x.Marks
+	}
+	return nil
+}
+
+func (x *ForwardedReply) GetHasMarks() bool {
+	if x != nil {
+		return x.HasMarks
+	}
+	return false
+}
+
 func (x *ForwardedReply) GetFailure() string {
 	if x != nil {
 		return x.Failure
@@ -9641,7 +9863,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9653,7 +9875,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9666,7 +9888,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -9833,7 +10055,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9845,7 +10067,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9858,7 +10080,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -9881,7 +10103,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9893,7 +10115,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9906,7 +10128,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -9949,7 +10171,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9961,7 +10183,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9974,7 +10196,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10009,7 +10231,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10021,7 +10243,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10034,7 +10256,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -10063,7 +10285,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10075,7 +10297,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10088,7 +10310,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -10130,7 +10352,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10142,7 +10364,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10155,7 +10377,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -10192,7 +10414,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10204,7 +10426,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10217,7 +10439,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -10277,7 +10499,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10289,7 +10511,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10302,7 +10524,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -10405,7 +10627,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10417,7 +10639,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10430,7 +10652,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -10459,7 +10681,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10471,7 +10693,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10484,7 +10706,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -10566,7 +10788,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10578,7 +10800,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10591,7 +10813,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -10625,7 +10847,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10637,7 +10859,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10650,7 +10872,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -10748,7 +10970,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10760,7 +10982,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10773,7 +10995,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Value) GetType() uint32 {
@@ -10800,7 +11022,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10812,7 +11034,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10825,7 +11047,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Facet) GetKey() string {
@@ -10849,13 +11071,15 @@ type WriteReply struct {
 	Keys          []uint64               `protobuf:"fixed64,3,rep,packed,name=keys,proto3" json:"keys,omitempty"`
 	Groups        []uint32               `protobuf:"varint,4,rep,packed,name=groups,proto3" json:"groups,omitempty"` // the groups to which the transaction wrote, as far as the group knows
 	Lost          []*LostWrite           `protobuf:"bytes,5,rep,name=lost,proto3" json:"lost,omitempty"`             // writes that lost against a concurrent write of another site
+	Marks         []uint64               `protobuf:"fixed64,6,rep,packed,name=marks,proto3" json:"marks,omitempty"`  // see CommitRequest
+	HasMarks      bool                   `protobuf:"varint,7,opt,name=has_marks,json=hasMarks,proto3" json:"has_marks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10867,7 +11091,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10880,7 +11104,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -10918,6 +11142,20 @@ func (x *WriteReply) GetLost() []*LostWrite {
 	return nil
 }
 
+func (x *WriteReply) GetMarks() []uint64 {
+	if x != nil {
+		return x.Marks
+	}
+	return nil
+}
+
+func (x *WriteReply) GetHasMarks() bool {
+	if x != nil {
+		return x.HasMarks
+	}
+	return false
+}
+
 type LostWrite struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Edge          *Edge                  `protobuf:"bytes,1,opt,name=edge,proto3" json:"edge,omitempty"`
@@ -10931,7 +11169,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10943,7 +11181,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10956,7 +11194,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -11006,7 +11244,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11018,7 +11256,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11031,7 +11269,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -11080,7 +11318,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11092,7 +11330,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11105,7 +11343,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -11190,7 +11428,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11202,7 +11440,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11215,7 +11453,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -11262,7 +11500,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11274,7 +11512,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11287,7 +11525,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -11341,7 +11579,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11353,7 +11591,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11366,7 +11604,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -11388,7 +11626,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11400,7 +11638,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11413,7 +11651,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -11458,7 +11696,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11470,7 +11708,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11483,7 +11721,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -11545,7 +11783,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11557,7 +11795,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11570,7 +11808,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -11648,7 +11886,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11660,7 +11898,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11673,7 +11911,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -11712,7 +11950,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11724,7 +11962,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11737,7 +11975,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 type HomeLease struct {
@@ -11750,7 +11988,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11762,7 +12000,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11775,7 +12013,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -11861,10 +12099,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"txn_secret\x18\x04 \x01(\fR\ttxnSecret\"!\n" +
 	"\x04Term\x12\x19\n" +
-	"\bts_bound\x18\x01 \x01(\x04R\atsBound\"?\n" +
+	"\bts_bound\x18\x01 \x01(\x04R\atsBound\"d\n" +
 	"\x05Lease\x12\x19\n" +
 	"\bts_bound\x18\x01 \x01(\x04R\atsBound\x12\x1b\n" +
-	"\tuid_count\x18\x02 \x01(\x04R\buidCount\"\x8a\x01\n" +
+	"\tuid_count\x18\x02 \x01(\x04R\buidCount\x12#\n" +
+	"\rtracked_below\x18\x03 \x01(\x04R\ftrackedBelow\"\x8a\x01\n" +
 	"\vCommitBatch\x120\n" +
 	"\brequests\x18\x01 \x03(\v2\x14.dragg.CommitRequestR\brequests\x12$\n" +
 	"\x04acks\x18\x02 \x03(\v2\x10.dragg.StreamAckR\x04acks\x12#\n" +
@@ -11872,7 +12111,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tStreamAck\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
-	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\xbe\x01\n" +
+	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\x97\x02\n" +
 	"\rCommitRequest\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x1b\n" +
 	"\tcommit_ts\x18\x02 \x01(\x04R\bcommitTs\x12\x12\n" +
@@ -11880,11 +12119,23 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06epochs\x18\x04 \x03(\x04R\x06epochs\x12\x14\n" +
 	"\x05abort\x18\x05 \x01(\bR\x05abort\x12\x16\n" +
 	"\x06groups\x18\x06 \x03(\rR\x06groups\x12\x1b\n" +
-	"\tlease_end\x18\a \x01(\x04R\bleaseEnd\"r\n" +
+	"\tlease_end\x18\a \x01(\x04R\bleaseEnd\x12\x14\n" +
+	"\x05marks\x18\b \x03(\x06R\x05marks\x12\x1b\n" +
+	"\thas_marks\x18\t \x01(\bR\bhasMarks\x12$\n" +
+	"\x05reads\x18\n" +
+	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\"\xb0\x01\n" +
+	"\aReadSet\x12\x19\n" +
+	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12.\n" +
+	"\tisolation\x18\x02 \x01(\x0e2\x10.dragg.IsolationR\tisolation\x12\x14\n" +
+	"\x05reads\x18\x03 \x03(\x06R\x05reads\x12\x16\n" +
+	"\x06checks\x18\x04 \x03(\x06R\x06checks\x12\x14\n" +
+	"\x05seals\x18\x05 \x03(\x06R\x05seals\x12\x16\n" +
+	"\x06epochs\x18\x06 \x03(\x04R\x06epochs\"\x90\x01\n" +
 	"\vCommitReply\x12\x1b\n" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12*\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x12.dragg.AbortReasonR\x06reason\x12\x1a\n" +
-	"\brepeated\x18\x03 \x01(\bR\brepeated\"\x92\x03\n" +
+	"\brepeated\x18\x03 \x01(\bR\brepeated\x12\x1c\n" +
+	"\tconflicts\x18\x04 \x03(\x06R\tconflicts\"\x92\x03\n" +
 	"\fAlterRequest\x126\n" +
 	"\n" +
 	"predicates\x18\x01 \x03(\v2\x16.dragg.PredicateChangeR\n" +
@@ -12190,7 +12441,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04seqs\x18\x01 \x03(\v2\x1c.dragg.RemoveReply.SeqsEntryR\x04seqs\x1a7\n" +
 	"\tSeqsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xfe\f\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xa3\r\n" +
 	"\tZeroState\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\aapplied\x18\x02 \x01(\x04R\aapplied\x12\x1d\n" +
@@ -12231,7 +12482,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"last_drops\x18  \x03(\v2\x1f.dragg.ZeroState.LastDropsEntryR\tlastDrops\x12\x1d\n" +
 	"\n" +
-	"uid_bounds\x18$ \x03(\x04R\tuidBounds\x12'\n" +
+	"uid_bounds\x18$ \x03(\x04R\tuidBounds\x12#\n" +
+	"\rtracked_below\x18% \x01(\x04R\ftrackedBelow\x12'\n" +
 	"\ajoining\x182 \x03(\v2\r.dragg.MemberR\ajoining\x128\n" +
 	"\rused_together\x183 \x03(\v2\x13.dragg.PredicateSetR\fusedTogether\x12.\n" +
 	"\x04busy\x184 \x03(\v2\x1a.dragg.ZeroState.BusyEntryR\x04busy\x12\x18\n" +
@@ -12415,12 +12667,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\twitnesses\x18\x02 \x03(\x04R\twitnesses\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x03 \x01(\tR\tclusterId\x12\x12\n" +
-	"\x04term\x18\x04 \x01(\x04R\x04term\"\x9b\x01\n" +
+	"\x04term\x18\x04 \x01(\x04R\x04term\"\xc0\x01\n" +
 	"\x0fTimestampsReply\x12\x14\n" +
 	"\x05first\x18\x01 \x01(\x04R\x05first\x12\"\n" +
 	"\rmax_commit_ts\x18\x02 \x01(\x04R\vmaxCommitTs\x12'\n" +
 	"\x0fneeds_witnesses\x18\x03 \x01(\bR\x0eneedsWitnesses\x12%\n" +
-	"\x06quorum\x18\x04 \x01(\v2\r.dragg.QuorumR\x06quorum\"z\n" +
+	"\x06quorum\x18\x04 \x01(\v2\r.dragg.QuorumR\x06quorum\x12#\n" +
+	"\rtracked_below\x18\x05 \x01(\x04R\ftrackedBelow\"z\n" +
 	"\x06Quorum\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x12\n" +
@@ -12660,7 +12913,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05token\x18\x02 \x01(\fR\x05token\x12\x1c\n" +
 	"\tnamespace\x18\x03 \x01(\x04R\tnamespace\x12\x18\n" +
 	"\aselects\x18\x04 \x01(\bR\aselects\x12\x12\n" +
-	"\x04host\x18\x05 \x01(\tR\x04host\"\xbd\x02\n" +
+	"\x04host\x18\x05 \x01(\tR\x04host\"\xf0\x02\n" +
 	"\x0eForwardedReply\x12\x1a\n" +
 	"\bdeclined\x18\x01 \x01(\bR\bdeclined\x12\x1a\n" +
 	"\bresponse\x18\x02 \x01(\fR\bresponse\x12\x12\n" +
@@ -12669,7 +12922,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04keys\x18\x05 \x03(\x06R\x04keys\x12\x16\n" +
 	"\x06groups\x18\x06 \x03(\rR\x06groups\x12!\n" +
 	"\fknown_groups\x18\a \x03(\rR\vknownGroups\x12\x1b\n" +
-	"\tlease_end\x18\b \x01(\x04R\bleaseEnd\x12\x18\n" +
+	"\tlease_end\x18\b \x01(\x04R\bleaseEnd\x12\x14\n" +
+	"\x05marks\x18\f \x03(\x06R\x05marks\x12\x1b\n" +
+	"\thas_marks\x18\r \x01(\bR\bhasMarks\x12\x18\n" +
 	"\afailure\x18\t \x01(\tR\afailure\x12#\n" +
 	"\rfailure_class\x18\n" +
 	" \x01(\rR\ffailureClass\x12\x1c\n" +
@@ -12786,14 +13041,16 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04data\x18\x02 \x01(\fR\x04data\"=\n" +
 	"\x05Facet\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\"\n" +
-	"\x05value\x18\x02 \x01(\v2\f.dragg.ValueR\x05value\"\x8c\x01\n" +
+	"\x05value\x18\x02 \x01(\v2\f.dragg.ValueR\x05value\"\xbf\x01\n" +
 	"\n" +
 	"WriteReply\x12\x14\n" +
 	"\x05empty\x18\x01 \x01(\bR\x05empty\x12\x16\n" +
 	"\x06epochs\x18\x02 \x03(\x04R\x06epochs\x12\x12\n" +
 	"\x04keys\x18\x03 \x03(\x06R\x04keys\x12\x16\n" +
 	"\x06groups\x18\x04 \x03(\rR\x06groups\x12$\n" +
-	"\x04lost\x18\x05 \x03(\v2\x10.dragg.LostWriteR\x04lost\"\x9f\x01\n" +
+	"\x04lost\x18\x05 \x03(\v2\x10.dragg.LostWriteR\x04lost\x12\x14\n" +
+	"\x05marks\x18\x06 \x03(\x06R\x05marks\x12\x1b\n" +
+	"\thas_marks\x18\a \x01(\bR\bhasMarks\"\x9f\x01\n" +
 	"\tLostWrite\x12\x1f\n" +
 	"\x04edge\x18\x01 \x01(\v2\v.dragg.EdgeR\x04edge\x12\x15\n" +
 	"\x06won_ts\x18\x02 \x01(\x04R\x05wonTs\x12\x19\n" +
@@ -12870,13 +13127,22 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x10HomeLeaseRequest\"9\n" +
 	"\tHomeLease\x12\x10\n" +
 	"\x03end\x18\x01 \x01(\x04R\x03end\x12\x1a\n" +
-	"\btopology\x18\x02 \x01(\x04R\btopology*Z\n" +
+	"\btopology\x18\x02 \x01(\x04R\btopology*D\n" +
+	"\tIsolation\x12\f\n" +
+	"\bUNSTATED\x10\x00\x12\x17\n" +
+	"\x13BEGINS_SERIALIZABLE\x10\x01\x12\x10\n" +
+	"\fSERIALIZABLE\x10\x02*\x9e\x01\n" +
 	"\vAbortReason\x12\x0f\n" +
 	"\vNOT_ABORTED\x10\x00\x12\f\n" +
 	"\bCONFLICT\x10\x01\x12\x10\n" +
 	"\fSTALE_TABLET\x10\x02\x12\v\n" +
 	"\aTOO_OLD\x10\x03\x12\r\n" +
-	"\tDISCARDED\x10\x04*\xbe\x01\n" +
+	"\tDISCARDED\x10\x04\x12\x11\n" +
+	"\rREAD_CONFLICT\x10\x05\x12\n" +
+	"\n" +
+	"\x06SEALED\x10\x06\x12\r\n" +
+	"\tUNTRACKED\x10\a\x12\x14\n" +
+	"\x10NOT_SERIALIZABLE\x10\b*\xbe\x01\n" +
 	"\vMoveOutcome\x12\r\n" +
 	"\tENDED_NOT\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -12919,10 +13185,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tSetPolicy\x12\x16.dragg.RebalancePolicy\x1a\x0f.dragg.AckReply\x125\n" +
 	"\vSetFollower\x12\x15.dragg.FollowerChange\x1a\x0f.dragg.Follower\x12C\n" +
 	"\aPromote\x12\x1c.dragg.TransferLeaderRequest\x1a\x1a.dragg.TransferLeaderReply\x128\n" +
-	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2o\n" +
+	"\bIdentify\x12\x16.dragg.IdentifyRequest\x1a\x14.dragg.IdentifyReply2\x9d\x01\n" +
 	"\tZeroReads\x121\n" +
 	"\aWitness\x12\x15.dragg.WitnessRequest\x1a\x0f.dragg.AckReply\x12/\n" +
-	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply2r\n" +
+	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply\x12,\n" +
+	"\tKeepReads\x12\x0e.dragg.ReadSet\x1a\x0f.dragg.AckReply2r\n" +
 	"\vZeroMonitor\x12,\n" +
 	"\x06Record\x12\x11.dragg.NodeSample\x1a\x0f.dragg.AckReply\x125\n" +
 	"\aHistory\x12\x15.dragg.HistoryRequest\x1a\x13.dragg.HistoryReply2;\n" +
@@ -12975,434 +13242,440 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 	return file_protos_pb_dragg_proto_rawDescData
 }
 
-var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 159)
+var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 160)
 var file_protos_pb_dragg_proto_goTypes = []any{
-	(AbortReason)(0),              // 0: dragg.AbortReason
-	(MoveOutcome)(0),              // 1: dragg.MoveOutcome
-	(MoveKind)(0),                 // 2: dragg.MoveKind
-	(*ZeroEntry)(nil),             // 3: dragg.ZeroEntry
-	(*Follower)(nil),              // 4: dragg.Follower
-	(*SiteProgress)(nil),          // 5: dragg.SiteProgress
-	(*BackupSchedule)(nil),        // 6: dragg.BackupSchedule
-	(*Feed)(nil),                  // 7: dragg.Feed
-	(*FollowerChange)(nil),        // 8: dragg.FollowerChange
-	(*Bootstrap)(nil),             // 9: dragg.Bootstrap
-	(*Term)(nil),                  // 10: dragg.Term
-	(*Lease)(nil),                 // 11: dragg.Lease
-	(*CommitBatch)(nil),           // 12: dragg.CommitBatch
-	(*StreamAck)(nil),             // 13: dragg.StreamAck
-	(*CommitRequest)(nil),         // 14: dragg.CommitRequest
-	(*CommitReply)(nil),           // 15: dragg.CommitReply
-	(*AlterRequest)(nil),          // 16: dragg.AlterRequest
-	(*OwnSite)(nil),               // 17: dragg.OwnSite
-	(*Topology)(nil),              // 18: dragg.Topology
-	(*Site)(nil),                  // 19: dragg.Site
-	(*SiteLink)(nil),              // 20: dragg.SiteLink
-	(*Access)(nil),                // 21: dragg.Access
-	(*NodeRule)(nil),              // 22: dragg.NodeRule
-	(*GroupLimits)(nil),           // 23: dragg.GroupLimits
-	(*ProgramToken)(nil),          // 24: dragg.ProgramToken
-	(*SigningKey)(nil),            // 25: dragg.SigningKey
-	(*AccessNamespace)(nil),       // 26: dragg.AccessNamespace
-	(*Revocation)(nil),            // 27: dragg.Revocation
-	(*AccessChange)(nil),          // 28: dragg.AccessChange
-	(*CompletedAlter)(nil),        // 29: dragg.CompletedAlter
-	(*PredicateChange)(nil),       // 30: dragg.PredicateChange
-	(*TypeChange)(nil),            // 31: dragg.TypeChange
-	(*AlterReply)(nil),            // 32: dragg.AlterReply
-	(*Tablet)(nil),                // 33: dragg.Tablet
-	(*Move)(nil),                  // 34: dragg.Move
-	(*EndedMove)(nil),             // 35: dragg.EndedMove
-	(*PreviousCopy)(nil),          // 36: dragg.PreviousCopy
-	(*MoveStep)(nil),              // 37: dragg.MoveStep
-	(*MoveReply)(nil),             // 38: dragg.MoveReply
-	(*Digest)(nil),                // 39: dragg.Digest
-	(*Event)(nil),                 // 40: dragg.Event
-	(*Decision)(nil),              // 41: dragg.Decision
-	(*TabletSet)(nil),             // 42: dragg.TabletSet
-	(*TabletDrop)(nil),            // 43: dragg.TabletDrop
-	(*StreamBatch)(nil),           // 44: dragg.StreamBatch
-	(*JoinRequest)(nil),           // 45: dragg.JoinRequest
-	(*JoinReply)(nil),             // 46: dragg.JoinReply
-	(*Member)(nil),                // 47: dragg.Member
-	(*DrainRequest)(nil),          // 48: dragg.DrainRequest
-	(*RebalancePolicy)(nil),       // 49: dragg.RebalancePolicy
-	(*RemoveNodeRequest)(nil),     // 50: dragg.RemoveNodeRequest
-	(*RemoveReply)(nil),           // 51: dragg.RemoveReply
-	(*ZeroState)(nil),             // 52: dragg.ZeroState
-	(*GroupStream)(nil),           // 53: dragg.GroupStream
-	(*OracleState)(nil),           // 54: dragg.OracleState
-	(*GroupEntry)(nil),            // 55: dragg.GroupEntry
-	(*TabletChunk)(nil),           // 56: dragg.TabletChunk
-	(*Prewrite)(nil),              // 57: dragg.Prewrite
-	(*ShardMeta)(nil),             // 58: dragg.ShardMeta
-	(*IncomingTablet)(nil),        // 59: dragg.IncomingTablet
-	(*LocalBuild)(nil),            // 60: dragg.LocalBuild
-	(*PendingBuild)(nil),          // 61: dragg.PendingBuild
-	(*NodeSample)(nil),            // 62: dragg.NodeSample
-	(*RequestCounts)(nil),         // 63: dragg.RequestCounts
-	(*HistoryRequest)(nil),        // 64: dragg.HistoryRequest
-	(*HistoryReply)(nil),          // 65: dragg.HistoryReply
-	(*HistoryPoint)(nil),          // 66: dragg.HistoryPoint
-	(*GroupReport)(nil),           // 67: dragg.GroupReport
-	(*PredicateSet)(nil),          // 68: dragg.PredicateSet
-	(*TabletLoad)(nil),            // 69: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 70: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 71: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 72: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 73: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 74: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 75: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 76: dragg.TimestampsReply
-	(*Quorum)(nil),                // 77: dragg.Quorum
-	(*WitnessRequest)(nil),        // 78: dragg.WitnessRequest
-	(*OutcomeRequest)(nil),        // 79: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 80: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 81: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 82: dragg.LeaseReply
-	(*StateRequest)(nil),          // 83: dragg.StateRequest
-	(*StreamRequest)(nil),         // 84: dragg.StreamRequest
-	(*DemandRequest)(nil),         // 85: dragg.DemandRequest
-	(*AckReply)(nil),              // 86: dragg.AckReply
-	(*CallBatch)(nil),             // 87: dragg.CallBatch
-	(*CallPart)(nil),              // 88: dragg.CallPart
-	(*RaftBatch)(nil),             // 89: dragg.RaftBatch
-	(*RaftAck)(nil),               // 90: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 91: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 92: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 93: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 94: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 95: dragg.FollowRequest
-	(*Transaction)(nil),           // 96: dragg.Transaction
-	(*Change)(nil),                // 97: dragg.Change
-	(*Object)(nil),                // 98: dragg.Object
-	(*ObjectFacet)(nil),           // 99: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 100: dragg.BackupRequest
-	(*BackupPart)(nil),            // 101: dragg.BackupPart
-	(*BackupBegin)(nil),           // 102: dragg.BackupBegin
-	(*BackupFile)(nil),            // 103: dragg.BackupFile
-	(*RestoreReply)(nil),          // 104: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 105: dragg.SchemaChange
-	(*JobRequest)(nil),            // 106: dragg.JobRequest
-	(*JobReply)(nil),              // 107: dragg.JobReply
-	(*ContentsRequest)(nil),       // 108: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 109: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 110: dragg.ChangeList
-	(*CopyRequest)(nil),           // 111: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 112: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 113: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 114: dragg.InspectRequest
-	(*InspectReply)(nil),          // 115: dragg.InspectReply
-	(*Survey)(nil),                // 116: dragg.Survey
-	(*TaskRequest)(nil),           // 117: dragg.TaskRequest
-	(*TaskReply)(nil),             // 118: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 119: dragg.ForwardedRequest
-	(*Sender)(nil),                // 120: dragg.Sender
-	(*ForwardedReply)(nil),        // 121: dragg.ForwardedReply
-	(*Task)(nil),                  // 122: dragg.Task
-	(*TextFrequencies)(nil),       // 123: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 124: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 125: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 126: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 127: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 128: dragg.FacetSelection
-	(*FacetTree)(nil),             // 129: dragg.FacetTree
-	(*TaskResult)(nil),            // 130: dragg.TaskResult
-	(*FacetRow)(nil),              // 131: dragg.FacetRow
-	(*WriteRequest)(nil),          // 132: dragg.WriteRequest
-	(*WriteStep)(nil),             // 133: dragg.WriteStep
-	(*Edge)(nil),                  // 134: dragg.Edge
-	(*Value)(nil),                 // 135: dragg.Value
-	(*Facet)(nil),                 // 136: dragg.Facet
-	(*WriteReply)(nil),            // 137: dragg.WriteReply
-	(*LostWrite)(nil),             // 138: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 139: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 140: dragg.Greeting
-	(*PullRequest)(nil),           // 141: dragg.PullRequest
-	(*Window)(nil),                // 142: dragg.Window
-	(*SiteCopyRequest)(nil),       // 143: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 144: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 145: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 146: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 147: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 148: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 149: dragg.HomeLease
-	nil,                           // 150: dragg.Topology.HomesEntry
-	nil,                           // 151: dragg.Topology.ResolversEntry
-	nil,                           // 152: dragg.AlterReply.SeqsEntry
-	nil,                           // 153: dragg.MoveReply.SeqsEntry
-	nil,                           // 154: dragg.RemoveReply.SeqsEntry
-	nil,                           // 155: dragg.ZeroState.LeadersEntry
-	nil,                           // 156: dragg.ZeroState.LastDropsEntry
-	nil,                           // 157: dragg.ZeroState.BusyEntry
-	nil,                           // 158: dragg.CallPart.TraceEntry
-	nil,                           // 159: dragg.Task.FrequenciesEntry
-	nil,                           // 160: dragg.PullRequest.HasEntry
-	nil,                           // 161: dragg.Window.HasEntry
+	(Isolation)(0),                // 0: dragg.Isolation
+	(AbortReason)(0),              // 1: dragg.AbortReason
+	(MoveOutcome)(0),              // 2: dragg.MoveOutcome
+	(MoveKind)(0),                 // 3: dragg.MoveKind
+	(*ZeroEntry)(nil),             // 4: dragg.ZeroEntry
+	(*Follower)(nil),              // 5: dragg.Follower
+	(*SiteProgress)(nil),          // 6: dragg.SiteProgress
+	(*BackupSchedule)(nil),        // 7: dragg.BackupSchedule
+	(*Feed)(nil),                  // 8: dragg.Feed
+	(*FollowerChange)(nil),        // 9: dragg.FollowerChange
+	(*Bootstrap)(nil),             // 10: dragg.Bootstrap
+	(*Term)(nil),                  // 11: dragg.Term
+	(*Lease)(nil),                 // 12: dragg.Lease
+	(*CommitBatch)(nil),           // 13: dragg.CommitBatch
+	(*StreamAck)(nil),             // 14: dragg.StreamAck
+	(*CommitRequest)(nil),         // 15: dragg.CommitRequest
+	(*ReadSet)(nil),               // 16: dragg.ReadSet
+	(*CommitReply)(nil),           // 17: dragg.CommitReply
+	(*AlterRequest)(nil),          // 18: dragg.AlterRequest
+	(*OwnSite)(nil),               // 19: dragg.OwnSite
+	(*Topology)(nil),              // 20: dragg.Topology
+	(*Site)(nil),                  // 21: dragg.Site
+	(*SiteLink)(nil),              // 22: dragg.SiteLink
+	(*Access)(nil),                // 23: dragg.Access
+	(*NodeRule)(nil),              // 24: dragg.NodeRule
+	(*GroupLimits)(nil),           // 25: dragg.GroupLimits
+	(*ProgramToken)(nil),          // 26: dragg.ProgramToken
+	(*SigningKey)(nil),            // 27: dragg.SigningKey
+	(*AccessNamespace)(nil),       // 28: dragg.AccessNamespace
+	(*Revocation)(nil),            // 29: dragg.Revocation
+	(*AccessChange)(nil),          // 30: dragg.AccessChange
+	(*CompletedAlter)(nil),        // 31: dragg.CompletedAlter
+	(*PredicateChange)(nil),       // 32: dragg.PredicateChange
+	(*TypeChange)(nil),            // 33: dragg.TypeChange
+	(*AlterReply)(nil),            // 34: dragg.AlterReply
+	(*Tablet)(nil),                // 35: dragg.Tablet
+	(*Move)(nil),                  // 36: dragg.Move
+	(*EndedMove)(nil),             // 37: dragg.EndedMove
+	(*PreviousCopy)(nil),          // 38: dragg.PreviousCopy
+	(*MoveStep)(nil),              // 39: dragg.MoveStep
+	(*MoveReply)(nil),             // 40: dragg.MoveReply
+	(*Digest)(nil),                // 41: dragg.Digest
+	(*Event)(nil),                 // 42: dragg.Event
+	(*Decision)(nil),              // 43: dragg.Decision
+	(*TabletSet)(nil),             // 44: dragg.TabletSet
+	(*TabletDrop)(nil),            // 45: dragg.TabletDrop
+	(*StreamBatch)(nil),           // 46: dragg.StreamBatch
+	(*JoinRequest)(nil),           // 47: dragg.JoinRequest
+	(*JoinReply)(nil),             // 48: dragg.JoinReply
+	(*Member)(nil),                // 49: dragg.Member
+	(*DrainRequest)(nil),          // 50: dragg.DrainRequest
+	(*RebalancePolicy)(nil),       // 51: dragg.RebalancePolicy
+	(*RemoveNodeRequest)(nil),     // 52: dragg.RemoveNodeRequest
+	(*RemoveReply)(nil),           // 53: dragg.RemoveReply
+	(*ZeroState)(nil),             // 54: dragg.ZeroState
+	(*GroupStream)(nil),           // 55: dragg.GroupStream
+	(*OracleState)(nil),           // 56: dragg.OracleState
+	(*GroupEntry)(nil),            // 57: dragg.GroupEntry
+	(*TabletChunk)(nil),           // 58: dragg.TabletChunk
+	(*Prewrite)(nil),              // 59: dragg.Prewrite
+	(*ShardMeta)(nil),             // 60: dragg.ShardMeta
+	(*IncomingTablet)(nil),        // 61: dragg.IncomingTablet
+	(*LocalBuild)(nil),            // 62: dragg.LocalBuild
+	(*PendingBuild)(nil),          // 63: dragg.PendingBuild
+	(*NodeSample)(nil),            // 64: dragg.NodeSample
+	(*RequestCounts)(nil),         // 65: dragg.RequestCounts
+	(*HistoryRequest)(nil),        // 66: dragg.HistoryRequest
+	(*HistoryReply)(nil),          // 67: dragg.HistoryReply
+	(*HistoryPoint)(nil),          // 68: dragg.HistoryPoint
+	(*GroupReport)(nil),           // 69: dragg.GroupReport
+	(*PredicateSet)(nil),          // 70: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 71: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 72: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 73: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 74: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 75: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 76: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 77: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 78: dragg.TimestampsReply
+	(*Quorum)(nil),                // 79: dragg.Quorum
+	(*WitnessRequest)(nil),        // 80: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 81: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 82: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 83: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 84: dragg.LeaseReply
+	(*StateRequest)(nil),          // 85: dragg.StateRequest
+	(*StreamRequest)(nil),         // 86: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 87: dragg.DemandRequest
+	(*AckReply)(nil),              // 88: dragg.AckReply
+	(*CallBatch)(nil),             // 89: dragg.CallBatch
+	(*CallPart)(nil),              // 90: dragg.CallPart
+	(*RaftBatch)(nil),             // 91: dragg.RaftBatch
+	(*RaftAck)(nil),               // 92: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 93: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 94: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 95: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 96: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 97: dragg.FollowRequest
+	(*Transaction)(nil),           // 98: dragg.Transaction
+	(*Change)(nil),                // 99: dragg.Change
+	(*Object)(nil),                // 100: dragg.Object
+	(*ObjectFacet)(nil),           // 101: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 102: dragg.BackupRequest
+	(*BackupPart)(nil),            // 103: dragg.BackupPart
+	(*BackupBegin)(nil),           // 104: dragg.BackupBegin
+	(*BackupFile)(nil),            // 105: dragg.BackupFile
+	(*RestoreReply)(nil),          // 106: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 107: dragg.SchemaChange
+	(*JobRequest)(nil),            // 108: dragg.JobRequest
+	(*JobReply)(nil),              // 109: dragg.JobReply
+	(*ContentsRequest)(nil),       // 110: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 111: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 112: dragg.ChangeList
+	(*CopyRequest)(nil),           // 113: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 114: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 115: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 116: dragg.InspectRequest
+	(*InspectReply)(nil),          // 117: dragg.InspectReply
+	(*Survey)(nil),                // 118: dragg.Survey
+	(*TaskRequest)(nil),           // 119: dragg.TaskRequest
+	(*TaskReply)(nil),             // 120: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 121: dragg.ForwardedRequest
+	(*Sender)(nil),                // 122: dragg.Sender
+	(*ForwardedReply)(nil),        // 123: dragg.ForwardedReply
+	(*Task)(nil),                  // 124: dragg.Task
+	(*TextFrequencies)(nil),       // 125: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 126: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 127: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 128: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 129: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 130: dragg.FacetSelection
+	(*FacetTree)(nil),             // 131: dragg.FacetTree
+	(*TaskResult)(nil),            // 132: dragg.TaskResult
+	(*FacetRow)(nil),              // 133: dragg.FacetRow
+	(*WriteRequest)(nil),          // 134: dragg.WriteRequest
+	(*WriteStep)(nil),             // 135: dragg.WriteStep
+	(*Edge)(nil),                  // 136: dragg.Edge
+	(*Value)(nil),                 // 137: dragg.Value
+	(*Facet)(nil),                 // 138: dragg.Facet
+	(*WriteReply)(nil),            // 139: dragg.WriteReply
+	(*LostWrite)(nil),             // 140: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 141: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 142: dragg.Greeting
+	(*PullRequest)(nil),           // 143: dragg.PullRequest
+	(*Window)(nil),                // 144: dragg.Window
+	(*SiteCopyRequest)(nil),       // 145: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 146: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 147: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 148: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 149: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 150: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 151: dragg.HomeLease
+	nil,                           // 152: dragg.Topology.HomesEntry
+	nil,                           // 153: dragg.Topology.ResolversEntry
+	nil,                           // 154: dragg.AlterReply.SeqsEntry
+	nil,                           // 155: dragg.MoveReply.SeqsEntry
+	nil,                           // 156: dragg.RemoveReply.SeqsEntry
+	nil,                           // 157: dragg.ZeroState.LeadersEntry
+	nil,                           // 158: dragg.ZeroState.LastDropsEntry
+	nil,                           // 159: dragg.ZeroState.BusyEntry
+	nil,                           // 160: dragg.CallPart.TraceEntry
+	nil,                           // 161: dragg.Task.FrequenciesEntry
+	nil,                           // 162: dragg.PullRequest.HasEntry
+	nil,                           // 163: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
-	9,   // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
-	10,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
-	11,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
-	12,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
-	16,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
-	45,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
-	50,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
-	37,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
-	48,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
-	49,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
-	47,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
-	8,   // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
-	7,   // 12: dragg.Follower.feed:type_name -> dragg.Feed
-	6,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
-	5,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
-	4,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
-	47,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
-	14,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
-	13,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
-	0,   // 19: dragg.CommitReply.reason:type_name -> dragg.AbortReason
-	30,  // 20: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
-	31,  // 21: dragg.AlterRequest.types:type_name -> dragg.TypeChange
-	28,  // 22: dragg.AlterRequest.access:type_name -> dragg.AccessChange
-	17,  // 23: dragg.AlterRequest.site:type_name -> dragg.OwnSite
-	18,  // 24: dragg.OwnSite.topology:type_name -> dragg.Topology
-	19,  // 25: dragg.Topology.sites:type_name -> dragg.Site
-	20,  // 26: dragg.Topology.links:type_name -> dragg.SiteLink
-	150, // 27: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	151, // 28: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
-	25,  // 29: dragg.Access.keys:type_name -> dragg.SigningKey
-	26,  // 30: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
-	27,  // 31: dragg.Access.revocations:type_name -> dragg.Revocation
-	24,  // 32: dragg.Access.programs:type_name -> dragg.ProgramToken
-	22,  // 33: dragg.Access.node_rules:type_name -> dragg.NodeRule
-	23,  // 34: dragg.Access.group_limits:type_name -> dragg.GroupLimits
-	26,  // 35: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
-	27,  // 36: dragg.AccessChange.revoke:type_name -> dragg.Revocation
-	26,  // 37: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
-	24,  // 38: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
-	22,  // 39: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
-	22,  // 40: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
-	23,  // 41: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
-	21,  // 42: dragg.AccessChange.restore:type_name -> dragg.Access
-	32,  // 43: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
-	33,  // 44: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	152, // 45: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
-	34,  // 46: dragg.Tablet.move:type_name -> dragg.Move
-	36,  // 47: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
-	33,  // 48: dragg.Tablet.former_parts:type_name -> dragg.Tablet
-	1,   // 49: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
-	2,   // 50: dragg.MoveStep.kind:type_name -> dragg.MoveKind
-	39,  // 51: dragg.MoveStep.source:type_name -> dragg.Digest
-	39,  // 52: dragg.MoveStep.destination:type_name -> dragg.Digest
-	1,   // 53: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
-	33,  // 54: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	153, // 55: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
-	41,  // 56: dragg.Event.decision:type_name -> dragg.Decision
-	42,  // 57: dragg.Event.tablet_set:type_name -> dragg.TabletSet
-	43,  // 58: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
-	31,  // 59: dragg.Event.type_change:type_name -> dragg.TypeChange
-	47,  // 60: dragg.Event.member:type_name -> dragg.Member
-	47,  // 61: dragg.Event.removed_member:type_name -> dragg.Member
-	21,  // 62: dragg.Event.access:type_name -> dragg.Access
-	17,  // 63: dragg.Event.site:type_name -> dragg.OwnSite
-	33,  // 64: dragg.TabletSet.tablet:type_name -> dragg.Tablet
-	40,  // 65: dragg.StreamBatch.events:type_name -> dragg.Event
-	154, // 66: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
-	47,  // 67: dragg.ZeroState.members:type_name -> dragg.Member
-	33,  // 68: dragg.ZeroState.tablets:type_name -> dragg.Tablet
-	31,  // 69: dragg.ZeroState.types:type_name -> dragg.TypeChange
-	53,  // 70: dragg.ZeroState.streams:type_name -> dragg.GroupStream
-	54,  // 71: dragg.ZeroState.oracle:type_name -> dragg.OracleState
-	47,  // 72: dragg.ZeroState.removed:type_name -> dragg.Member
-	155, // 73: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
-	49,  // 74: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	69,  // 75: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	70,  // 76: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
-	47,  // 77: dragg.ZeroState.unresponsive:type_name -> dragg.Member
-	35,  // 78: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
-	29,  // 79: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
-	21,  // 80: dragg.ZeroState.access:type_name -> dragg.Access
-	4,   // 81: dragg.ZeroState.followers:type_name -> dragg.Follower
-	17,  // 82: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	156, // 83: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
-	47,  // 84: dragg.ZeroState.joining:type_name -> dragg.Member
-	68,  // 85: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	157, // 86: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
-	40,  // 87: dragg.GroupStream.events:type_name -> dragg.Event
-	57,  // 88: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
-	44,  // 89: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
-	56,  // 90: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
-	42,  // 91: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
-	31,  // 92: dragg.ShardMeta.types:type_name -> dragg.TypeChange
-	57,  // 93: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
-	43,  // 94: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
-	47,  // 95: dragg.ShardMeta.members:type_name -> dragg.Member
-	60,  // 96: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
-	59,  // 97: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
-	42,  // 98: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
-	21,  // 99: dragg.ShardMeta.access:type_name -> dragg.Access
-	105, // 100: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
-	17,  // 101: dragg.ShardMeta.site:type_name -> dragg.OwnSite
-	61,  // 102: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	61,  // 103: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	63,  // 104: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
-	62,  // 105: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
-	66,  // 106: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
-	69,  // 107: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	70,  // 108: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	68,  // 109: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
-	47,  // 110: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	77,  // 111: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
-	47,  // 112: dragg.Quorum.others:type_name -> dragg.Member
-	88,  // 113: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	158, // 114: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	97,  // 115: dragg.Transaction.changes:type_name -> dragg.Change
-	105, // 116: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	98,  // 117: dragg.Change.before:type_name -> dragg.Object
-	98,  // 118: dragg.Change.after:type_name -> dragg.Object
-	134, // 119: dragg.Change.edge:type_name -> dragg.Edge
-	99,  // 120: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	96,  // 121: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	102, // 122: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	21,  // 123: dragg.BackupPart.access:type_name -> dragg.Access
-	101, // 124: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	21,  // 125: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	21,  // 126: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	97,  // 127: dragg.ChangeList.changes:type_name -> dragg.Change
-	105, // 128: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	39,  // 129: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	116, // 130: dragg.InspectReply.survey:type_name -> dragg.Survey
-	122, // 131: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	122, // 132: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	130, // 133: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	120, // 134: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	127, // 135: dragg.Task.func:type_name -> dragg.TaskFunc
-	128, // 136: dragg.Task.facets:type_name -> dragg.FacetSelection
-	126, // 137: dragg.Task.edges:type_name -> dragg.TaskQuota
-	126, // 138: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	125, // 139: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	124, // 140: dragg.Task.search:type_name -> dragg.VectorSearch
-	159, // 141: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	129, // 142: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	129, // 143: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	131, // 144: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	136, // 145: dragg.FacetRow.facets:type_name -> dragg.Facet
-	133, // 146: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	134, // 147: dragg.WriteStep.edges:type_name -> dragg.Edge
-	135, // 148: dragg.Edge.value:type_name -> dragg.Value
-	136, // 149: dragg.Edge.facets:type_name -> dragg.Facet
-	135, // 150: dragg.Facet.value:type_name -> dragg.Value
-	138, // 151: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	134, // 152: dragg.LostWrite.edge:type_name -> dragg.Edge
-	18,  // 153: dragg.Greeting.topology:type_name -> dragg.Topology
-	160, // 154: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	105, // 155: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	134, // 156: dragg.Window.edges:type_name -> dragg.Edge
-	161, // 157: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	134, // 158: dragg.SiteDigest.found:type_name -> dragg.Edge
-	123, // 159: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	45,  // 160: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	75,  // 161: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	14,  // 162: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	79,  // 163: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	81,  // 164: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	16,  // 165: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	83,  // 166: dragg.Zero.State:input_type -> dragg.StateRequest
-	84,  // 167: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	13,  // 168: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	50,  // 169: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	37,  // 170: dragg.Zero.Move:input_type -> dragg.MoveStep
-	67,  // 171: dragg.Zero.Report:input_type -> dragg.GroupReport
-	48,  // 172: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	47,  // 173: dragg.Zero.JoinZero:input_type -> dragg.Member
-	49,  // 174: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	8,   // 175: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	71,  // 176: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	73,  // 177: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	78,  // 178: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	85,  // 179: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	62,  // 180: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
-	64,  // 181: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
-	87,  // 182: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	89,  // 183: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	91,  // 184: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	95,  // 185: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	93,  // 186: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	100, // 187: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	101, // 188: dragg.Backup.Write:input_type -> dragg.BackupPart
-	132, // 189: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	139, // 190: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	117, // 191: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	114, // 192: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	111, // 193: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	111, // 194: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	71,  // 195: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	109, // 196: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	108, // 197: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	109, // 198: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	119, // 199: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	106, // 200: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	140, // 201: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	141, // 202: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	143, // 203: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	144, // 204: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	146, // 205: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	148, // 206: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	146, // 207: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	46,  // 208: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	76,  // 209: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	15,  // 210: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	80,  // 211: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	82,  // 212: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	32,  // 213: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	52,  // 214: dragg.Zero.State:output_type -> dragg.ZeroState
-	44,  // 215: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	86,  // 216: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	51,  // 217: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	38,  // 218: dragg.Zero.Move:output_type -> dragg.MoveReply
-	86,  // 219: dragg.Zero.Report:output_type -> dragg.AckReply
-	51,  // 220: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	52,  // 221: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	86,  // 222: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	4,   // 223: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	72,  // 224: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	74,  // 225: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	86,  // 226: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	86,  // 227: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	86,  // 228: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	65,  // 229: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	87,  // 230: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	90,  // 231: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	92,  // 232: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	96,  // 233: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	94,  // 234: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	101, // 235: dragg.Backup.Read:output_type -> dragg.BackupPart
-	104, // 236: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	137, // 237: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	137, // 238: dragg.Peer.Close:output_type -> dragg.WriteReply
-	118, // 239: dragg.Peer.Run:output_type -> dragg.TaskReply
-	115, // 240: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	112, // 241: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	113, // 242: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	72,  // 243: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	110, // 244: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	110, // 245: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	110, // 246: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	121, // 247: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	107, // 248: dragg.Jobs.Find:output_type -> dragg.JobReply
-	140, // 249: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	142, // 250: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	142, // 251: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	145, // 252: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	147, // 253: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	149, // 254: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	147, // 255: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	208, // [208:256] is the sub-list for method output_type
-	160, // [160:208] is the sub-list for method input_type
-	160, // [160:160] is the sub-list for extension type_name
-	160, // [160:160] is the sub-list for extension extendee
-	0,   // [0:160] is the sub-list for field type_name
+	10,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
+	11,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
+	12,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
+	13,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
+	18,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
+	47,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
+	52,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
+	39,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
+	50,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
+	51,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
+	49,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
+	9,   // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
+	8,   // 12: dragg.Follower.feed:type_name -> dragg.Feed
+	7,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
+	6,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
+	5,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
+	49,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
+	15,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
+	14,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
+	16,  // 19: dragg.CommitRequest.reads:type_name -> dragg.ReadSet
+	0,   // 20: dragg.ReadSet.isolation:type_name -> dragg.Isolation
+	1,   // 21: dragg.CommitReply.reason:type_name -> dragg.AbortReason
+	32,  // 22: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
+	33,  // 23: dragg.AlterRequest.types:type_name -> dragg.TypeChange
+	30,  // 24: dragg.AlterRequest.access:type_name -> dragg.AccessChange
+	19,  // 25: dragg.AlterRequest.site:type_name -> dragg.OwnSite
+	20,  // 26: dragg.OwnSite.topology:type_name -> dragg.Topology
+	21,  // 27: dragg.Topology.sites:type_name -> dragg.Site
+	22,  // 28: dragg.Topology.links:type_name -> dragg.SiteLink
+	152, // 29: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	153, // 30: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	27,  // 31: dragg.Access.keys:type_name -> dragg.SigningKey
+	28,  // 32: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
+	29,  // 33: dragg.Access.revocations:type_name -> dragg.Revocation
+	26,  // 34: dragg.Access.programs:type_name -> dragg.ProgramToken
+	24,  // 35: dragg.Access.node_rules:type_name -> dragg.NodeRule
+	25,  // 36: dragg.Access.group_limits:type_name -> dragg.GroupLimits
+	28,  // 37: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
+	29,  // 38: dragg.AccessChange.revoke:type_name -> dragg.Revocation
+	28,  // 39: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
+	26,  // 40: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
+	24,  // 41: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
+	24,  // 42: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
+	25,  // 43: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
+	23,  // 44: dragg.AccessChange.restore:type_name -> dragg.Access
+	34,  // 45: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
+	35,  // 46: dragg.AlterReply.tablets:type_name -> dragg.Tablet
+	154, // 47: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	36,  // 48: dragg.Tablet.move:type_name -> dragg.Move
+	38,  // 49: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
+	35,  // 50: dragg.Tablet.former_parts:type_name -> dragg.Tablet
+	2,   // 51: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
+	3,   // 52: dragg.MoveStep.kind:type_name -> dragg.MoveKind
+	41,  // 53: dragg.MoveStep.source:type_name -> dragg.Digest
+	41,  // 54: dragg.MoveStep.destination:type_name -> dragg.Digest
+	2,   // 55: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
+	35,  // 56: dragg.MoveReply.tablet:type_name -> dragg.Tablet
+	155, // 57: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	43,  // 58: dragg.Event.decision:type_name -> dragg.Decision
+	44,  // 59: dragg.Event.tablet_set:type_name -> dragg.TabletSet
+	45,  // 60: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
+	33,  // 61: dragg.Event.type_change:type_name -> dragg.TypeChange
+	49,  // 62: dragg.Event.member:type_name -> dragg.Member
+	49,  // 63: dragg.Event.removed_member:type_name -> dragg.Member
+	23,  // 64: dragg.Event.access:type_name -> dragg.Access
+	19,  // 65: dragg.Event.site:type_name -> dragg.OwnSite
+	35,  // 66: dragg.TabletSet.tablet:type_name -> dragg.Tablet
+	42,  // 67: dragg.StreamBatch.events:type_name -> dragg.Event
+	156, // 68: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	49,  // 69: dragg.ZeroState.members:type_name -> dragg.Member
+	35,  // 70: dragg.ZeroState.tablets:type_name -> dragg.Tablet
+	33,  // 71: dragg.ZeroState.types:type_name -> dragg.TypeChange
+	55,  // 72: dragg.ZeroState.streams:type_name -> dragg.GroupStream
+	56,  // 73: dragg.ZeroState.oracle:type_name -> dragg.OracleState
+	49,  // 74: dragg.ZeroState.removed:type_name -> dragg.Member
+	157, // 75: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	51,  // 76: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
+	71,  // 77: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	72,  // 78: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	49,  // 79: dragg.ZeroState.unresponsive:type_name -> dragg.Member
+	37,  // 80: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
+	31,  // 81: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
+	23,  // 82: dragg.ZeroState.access:type_name -> dragg.Access
+	5,   // 83: dragg.ZeroState.followers:type_name -> dragg.Follower
+	19,  // 84: dragg.ZeroState.site:type_name -> dragg.OwnSite
+	158, // 85: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	49,  // 86: dragg.ZeroState.joining:type_name -> dragg.Member
+	70,  // 87: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	159, // 88: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	42,  // 89: dragg.GroupStream.events:type_name -> dragg.Event
+	59,  // 90: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
+	46,  // 91: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
+	58,  // 92: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
+	44,  // 93: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
+	33,  // 94: dragg.ShardMeta.types:type_name -> dragg.TypeChange
+	59,  // 95: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
+	45,  // 96: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
+	49,  // 97: dragg.ShardMeta.members:type_name -> dragg.Member
+	62,  // 98: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
+	61,  // 99: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
+	44,  // 100: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
+	23,  // 101: dragg.ShardMeta.access:type_name -> dragg.Access
+	107, // 102: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	19,  // 103: dragg.ShardMeta.site:type_name -> dragg.OwnSite
+	63,  // 104: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
+	63,  // 105: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	65,  // 106: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
+	64,  // 107: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
+	68,  // 108: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
+	71,  // 109: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	72,  // 110: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	70,  // 111: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	49,  // 112: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	79,  // 113: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	49,  // 114: dragg.Quorum.others:type_name -> dragg.Member
+	90,  // 115: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	160, // 116: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	99,  // 117: dragg.Transaction.changes:type_name -> dragg.Change
+	107, // 118: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	100, // 119: dragg.Change.before:type_name -> dragg.Object
+	100, // 120: dragg.Change.after:type_name -> dragg.Object
+	136, // 121: dragg.Change.edge:type_name -> dragg.Edge
+	101, // 122: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	98,  // 123: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	104, // 124: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	23,  // 125: dragg.BackupPart.access:type_name -> dragg.Access
+	103, // 126: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	23,  // 127: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	23,  // 128: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	99,  // 129: dragg.ChangeList.changes:type_name -> dragg.Change
+	107, // 130: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	41,  // 131: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	118, // 132: dragg.InspectReply.survey:type_name -> dragg.Survey
+	124, // 133: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	124, // 134: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	132, // 135: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	122, // 136: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	129, // 137: dragg.Task.func:type_name -> dragg.TaskFunc
+	130, // 138: dragg.Task.facets:type_name -> dragg.FacetSelection
+	128, // 139: dragg.Task.edges:type_name -> dragg.TaskQuota
+	128, // 140: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	127, // 141: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	126, // 142: dragg.Task.search:type_name -> dragg.VectorSearch
+	161, // 143: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	131, // 144: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	131, // 145: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	133, // 146: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	138, // 147: dragg.FacetRow.facets:type_name -> dragg.Facet
+	135, // 148: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	136, // 149: dragg.WriteStep.edges:type_name -> dragg.Edge
+	137, // 150: dragg.Edge.value:type_name -> dragg.Value
+	138, // 151: dragg.Edge.facets:type_name -> dragg.Facet
+	137, // 152: dragg.Facet.value:type_name -> dragg.Value
+	140, // 153: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	136, // 154: dragg.LostWrite.edge:type_name -> dragg.Edge
+	20,  // 155: dragg.Greeting.topology:type_name -> dragg.Topology
+	162, // 156: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	107, // 157: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	136, // 158: dragg.Window.edges:type_name -> dragg.Edge
+	163, // 159: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	136, // 160: dragg.SiteDigest.found:type_name -> dragg.Edge
+	125, // 161: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	47,  // 162: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	77,  // 163: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	15,  // 164: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	81,  // 165: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	83,  // 166: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	18,  // 167: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	85,  // 168: dragg.Zero.State:input_type -> dragg.StateRequest
+	86,  // 169: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	14,  // 170: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	52,  // 171: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	39,  // 172: dragg.Zero.Move:input_type -> dragg.MoveStep
+	69,  // 173: dragg.Zero.Report:input_type -> dragg.GroupReport
+	50,  // 174: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	49,  // 175: dragg.Zero.JoinZero:input_type -> dragg.Member
+	51,  // 176: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	9,   // 177: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	73,  // 178: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	75,  // 179: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	80,  // 180: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	87,  // 181: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	16,  // 182: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
+	64,  // 183: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	66,  // 184: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	89,  // 185: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	91,  // 186: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	93,  // 187: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	97,  // 188: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	95,  // 189: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	102, // 190: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	103, // 191: dragg.Backup.Write:input_type -> dragg.BackupPart
+	134, // 192: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	141, // 193: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	119, // 194: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	116, // 195: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	113, // 196: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	113, // 197: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	73,  // 198: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	111, // 199: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	110, // 200: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	111, // 201: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	121, // 202: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	108, // 203: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	142, // 204: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	143, // 205: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	145, // 206: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	146, // 207: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	148, // 208: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	150, // 209: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	148, // 210: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	48,  // 211: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	78,  // 212: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	17,  // 213: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	82,  // 214: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	84,  // 215: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	34,  // 216: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	54,  // 217: dragg.Zero.State:output_type -> dragg.ZeroState
+	46,  // 218: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	88,  // 219: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	53,  // 220: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	40,  // 221: dragg.Zero.Move:output_type -> dragg.MoveReply
+	88,  // 222: dragg.Zero.Report:output_type -> dragg.AckReply
+	53,  // 223: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	54,  // 224: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	88,  // 225: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	5,   // 226: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	74,  // 227: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	76,  // 228: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	88,  // 229: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	88,  // 230: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	88,  // 231: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	88,  // 232: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	67,  // 233: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	89,  // 234: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	92,  // 235: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	94,  // 236: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	98,  // 237: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	96,  // 238: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	103, // 239: dragg.Backup.Read:output_type -> dragg.BackupPart
+	106, // 240: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	139, // 241: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	139, // 242: dragg.Peer.Close:output_type -> dragg.WriteReply
+	120, // 243: dragg.Peer.Run:output_type -> dragg.TaskReply
+	117, // 244: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	114, // 245: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	115, // 246: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	74,  // 247: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	112, // 248: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	112, // 249: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	112, // 250: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	123, // 251: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	109, // 252: dragg.Jobs.Find:output_type -> dragg.JobReply
+	142, // 253: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	144, // 254: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	144, // 255: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	147, // 256: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	149, // 257: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	151, // 258: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	149, // 259: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	211, // [211:260] is the sub-list for method output_type
+	162, // [162:211] is the sub-list for method input_type
+	162, // [162:162] is the sub-list for extension type_name
+	162, // [162:162] is the sub-list for extension extendee
+	0,   // [0:162] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -13415,8 +13688,8 @@ func file_protos_pb_dragg_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
-			NumEnums:      3,
-			NumMessages:   159,
+			NumEnums:      4,
+			NumMessages:   160,
 			NumExtensions: 0,
 			NumServices:   13,
 		},

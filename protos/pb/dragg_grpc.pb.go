@@ -778,8 +778,9 @@ var Zero_ServiceDesc = grpc.ServiceDesc{
 }
 
 const (
-	ZeroReads_Witness_FullMethodName = "/dragg.ZeroReads/Witness"
-	ZeroReads_Demand_FullMethodName  = "/dragg.ZeroReads/Demand"
+	ZeroReads_Witness_FullMethodName   = "/dragg.ZeroReads/Witness"
+	ZeroReads_Demand_FullMethodName    = "/dragg.ZeroReads/Demand"
+	ZeroReads_KeepReads_FullMethodName = "/dragg.ZeroReads/KeepReads"
 )
 
 // ZeroReadsClient is the client API for ZeroReads service.
@@ -792,6 +793,8 @@ type ZeroReadsClient interface {
 	Witness(ctx context.Context, in *WitnessRequest, opts ...grpc.CallOption) (*AckReply, error)
 	// Demand makes Zero send every change to a group at once, for a second.
 	Demand(ctx context.Context, in *DemandRequest, opts ...grpc.CallOption) (*AckReply, error)
+	// KeepReads makes the leading Zero keep the reads of a transaction until its commit.
+	KeepReads(ctx context.Context, in *ReadSet, opts ...grpc.CallOption) (*AckReply, error)
 }
 
 type zeroReadsClient struct {
@@ -822,6 +825,16 @@ func (c *zeroReadsClient) Demand(ctx context.Context, in *DemandRequest, opts ..
 	return out, nil
 }
 
+func (c *zeroReadsClient) KeepReads(ctx context.Context, in *ReadSet, opts ...grpc.CallOption) (*AckReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AckReply)
+	err := c.cc.Invoke(ctx, ZeroReads_KeepReads_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // ZeroReadsServer is the server API for ZeroReads service.
 // All implementations must embed UnimplementedZeroReadsServer
 // for forward compatibility.
@@ -832,6 +845,8 @@ type ZeroReadsServer interface {
 	Witness(context.Context, *WitnessRequest) (*AckReply, error)
 	// Demand makes Zero send every change to a group at once, for a second.
 	Demand(context.Context, *DemandRequest) (*AckReply, error)
+	// KeepReads makes the leading Zero keep the reads of a transaction until its commit.
+	KeepReads(context.Context, *ReadSet) (*AckReply, error)
 	mustEmbedUnimplementedZeroReadsServer()
 }
 
@@ -847,6 +862,9 @@ func (UnimplementedZeroReadsServer) Witness(context.Context, *WitnessRequest) (*
 }
 func (UnimplementedZeroReadsServer) Demand(context.Context, *DemandRequest) (*AckReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Demand not implemented")
+}
+func (UnimplementedZeroReadsServer) KeepReads(context.Context, *ReadSet) (*AckReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method KeepReads not implemented")
 }
 func (UnimplementedZeroReadsServer) mustEmbedUnimplementedZeroReadsServer() {}
 func (UnimplementedZeroReadsServer) testEmbeddedByValue()                   {}
@@ -905,6 +923,24 @@ func _ZeroReads_Demand_Handler(srv interface{}, ctx context.Context, dec func(in
 	return interceptor(ctx, in, info, handler)
 }
 
+func _ZeroReads_KeepReads_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ReadSet)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroReadsServer).KeepReads(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroReads_KeepReads_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroReadsServer).KeepReads(ctx, req.(*ReadSet))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // ZeroReads_ServiceDesc is the grpc.ServiceDesc for ZeroReads service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -919,6 +955,10 @@ var ZeroReads_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Demand",
 			Handler:    _ZeroReads_Demand_Handler,
+		},
+		{
+			MethodName: "KeepReads",
+			Handler:    _ZeroReads_KeepReads_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},

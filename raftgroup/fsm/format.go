@@ -54,6 +54,10 @@ const JoinFormat = 8
 // every node supports them.
 const PreciseIndexFormat = 8
 
+// TrackingFormat is the format of Zero's entries that raise the tracking bound. Such entries are written only for transactions whose reads
+// are validated, and only if every Zero supports them.
+const TrackingFormat = 8
+
 // HasPreciseIndex reports whether the stored definition of a predicate needs PreciseIndexFormat.
 func HasPreciseIndex(definition []byte) bool {
 	if len(definition) == 0 {

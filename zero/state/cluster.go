@@ -23,6 +23,7 @@ type clusterState struct {
 	decided   uint64 // every commit timestamp up to it is decided
 	// oldestSnapshot is the timestamp below which Alphas no longer serve snapshots.
 	oldestSnapshot uint64
+	trackedBelow   uint64 // see pb.ZeroState
 
 	oracle    *oracle.Oracle
 	uids      uidLeases
@@ -47,7 +48,7 @@ type stream struct {
 func newCluster(p *pb.ZeroState, limits oracle.Limits) *clusterState {
 	c := &clusterState{
 		applied: p.GetApplied(), clusterID: p.GetClusterId(), txnSecret: p.GetTxnSecret(),
-		tsBound: max(p.GetTsBound(), 1), decided: p.GetDecided(), oldestSnapshot: p.GetOldestSnapshot(),
+		tsBound: max(p.GetTsBound(), 1), decided: p.GetDecided(), oldestSnapshot: p.GetOldestSnapshot(), trackedBelow: p.GetTrackedBelow(),
 		uids:    uidLeases{next: max(p.GetUidBound(), 1), lowest: p.GetMinUid(), used: p.GetUidBounds()},
 		members: newMemberList(p), tablets: newTabletMap(p), followers: p.GetFollowers(), alters: p.GetCompletedAlters(),
 		types: map[graph.Predicate]*pb.TypeChange{}, streams: map[graph.GroupID]*stream{},
@@ -74,7 +75,7 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 		c.decided = max(c.decided, c.tsBound-1)
 		c.tsBound = max(c.tsBound, e.Term.TsBound)
 	case e.Lease != nil:
-		c.tsBound = max(c.tsBound, e.Lease.TsBound)
+		c.tsBound, c.trackedBelow = max(c.tsBound, e.Lease.TsBound), max(c.trackedBelow, e.Lease.TrackedBelow)
 		return c.uids.lease(e.Lease.UidCount)
 	case e.Commits != nil:
 		return c.applyCommits(e.Commits)

@@ -216,6 +216,20 @@ func (m *Machine) Bounds() (ts graph.Timestamp, uid graph.UID, decided graph.Tim
 	return graph.Timestamp(m.state.tsBound), graph.UID(m.state.uids.next), graph.Timestamp(m.state.decided)
 }
 
+// TrackedBelow returns the tracking bound; see pb.ZeroState.
+func (m *Machine) TrackedBelow() graph.Timestamp {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return graph.Timestamp(m.state.trackedBelow)
+}
+
+// Types returns the definitions of the types, in no particular order. They are immutable.
+func (m *Machine) Types() []*pb.TypeChange {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.Collect(maps.Values(m.state.types))
+}
+
 // ErrAcknowledged is returned by EventsAfter if events that the caller lacks were deleted, because another replica of the group
 // has acknowledged them.
 var ErrAcknowledged = errors.New("missing events")

@@ -31,12 +31,12 @@ const (
 	nodeRuleSnapshotVersion = 3
 	siteSnapshotVersion     = 4
 	splitSnapshotVersion    = 5
-	uidRangeSnapshotVersion = 6 // also for pins and joins
+	uidRangeSnapshotVersion = 6 // also for pins, joins and the tracking bound
 )
 
 func versionOf(s *pb.ZeroState) uint16 {
 	isPinnedOrJoined := func(t *pb.Tablet) bool { return t.Pin != 0 || t.WantsJoin || fsm.IsJoined(t) }
-	if len(s.UidBounds) > 0 || slices.ContainsFunc(s.Tablets, isPinnedOrJoined) {
+	if len(s.UidBounds) > 0 || s.TrackedBelow != 0 || slices.ContainsFunc(s.Tablets, isPinnedOrJoined) {
 		return uidRangeSnapshotVersion
 	}
 	if slices.ContainsFunc(s.Tablets, fsm.IsSplit) {
@@ -155,7 +155,7 @@ func (c *clusterState) save() *pb.ZeroState {
 func (c *clusterState) describe() *pb.ZeroState {
 	p := &pb.ZeroState{
 		Version: snapshotVersion, Applied: c.applied, ClusterId: c.clusterID,
-		TsBound: c.tsBound, Decided: c.decided, OldestSnapshot: c.oldestSnapshot,
+		TsBound: c.tsBound, Decided: c.decided, OldestSnapshot: c.oldestSnapshot, TrackedBelow: c.trackedBelow,
 		UidBound: c.uids.next, MinUid: c.uids.lowest, UidBounds: c.uids.used,
 		Followers: c.followers, Policy: c.policy, Access: withoutSecrets(c.access), Site: c.site,
 	}

@@ -171,7 +171,7 @@ func WithClient(ctx context.Context, dst *Target, wait bool, fn func(c *Client) 
 	}
 	auth := &login{userCredentials: dst.Creds}
 	conn, err := Dial(address, secure, grpc.WithUnaryInterceptor(auth.authenticate), grpc.WithStreamInterceptor(auth.authenticateStream),
-		grpc.WithPerRPCCredentials(secret(dst.token)))
+		grpc.WithPerRPCCredentials(dst.metadata()))
 	if err != nil {
 		return fmt.Errorf("--alpha: %w", err)
 	}
@@ -230,6 +230,7 @@ func Mutate() *cobra.Command {
 	}
 	dst.AddAlpha(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
+	dst.AddIsolation(cmd.Flags())
 	in.addFlags(cmd, "the document")
 	return cli.Configurable(cmd)
 }

@@ -71,6 +71,7 @@ func MCP() *cobra.Command {
 		},
 	}
 	dst.AddAlpha(cmd.Flags())
+	dst.AddIsolation(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
 	cmd.Flags().StringVar(&listen, "listen", "", "host:port to serve HTTP on, instead of standard input and output")
 	cmd.Flags().StringVar(&tokenFile, "listen-token-file", "", "file with a secret that HTTP clients must send as a bearer token")

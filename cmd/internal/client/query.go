@@ -67,6 +67,7 @@ func Query() *cobra.Command {
 		},
 	}
 	dst.AddAlpha(cmd.Flags())
+	dst.AddIsolation(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
 	in.addFlags(cmd, "the query")
 	cmd.Flags().StringArrayVar(&vars, "var", nil, "query variable as '$name=value'; may be repeated")

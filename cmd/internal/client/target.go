@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"dragg/alpha/txn"
 	"dragg/cmd/internal/cli"
 	"dragg/internal/certs"
 )
@@ -26,6 +28,8 @@ type Target struct {
 	Certs  string
 	user   string
 	token  string // the secret of the Alpha's flag --security
+
+	isolation txn.Isolation
 }
 
 // AddOffset adds the flags that all connections share: the port offset and the certificates.
@@ -40,6 +44,11 @@ func (t *Target) AddAlpha(f *pflag.FlagSet) {
 	f.StringVarP(&t.Alpha, "alpha", "a", "localhost", "host or host:port of an Alpha's gRPC service (port 9080); several with commas")
 	f.Var(&t.Creds, "creds", `login for access control: "user=NAME;password=PASSWORD;namespace=NUMBER"`)
 	f.StringVar(&t.token, "auth-token", "", "administrative token, if the Alpha has one (--security)")
+}
+
+// AddIsolation adds the flag for the isolation level of mutations.
+func (t *Target) AddIsolation(f *pflag.FlagSet) {
+	f.Var(&t.isolation, "isolation", "isolation level of mutations: snapshot or serializable (default: that of the Alpha)")
 }
 
 // AddZero adds --zero with a default value. use is the end of its help text.
@@ -118,17 +127,21 @@ func NeedsCerts(server string) string {
 	return "the server at " + server + " uses TLS: pass the directory of its ca.crt with --certs, or set DRAGG_CERTS"
 }
 
-// secret sends the token of --auth-token with every call. It implements credentials.PerRPCCredentials.
-type secret string
-
-func (s secret) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
-	if s == "" {
-		return map[string]string{}, nil
-	}
-	return map[string]string{"auth-token": string(s)}, nil
+// metadata returns the metadata that the flags add to every call.
+func (t *Target) metadata() callMetadata {
+	m := callMetadata{"auth-token": t.token, txn.IsolationWord: t.isolation.String()}
+	maps.DeleteFunc(m, func(_, value string) bool { return value == "" })
+	return m
 }
 
-func (secret) RequireTransportSecurity() bool { return false }
+// callMetadata implements credentials.PerRPCCredentials.
+type callMetadata map[string]string
+
+func (m callMetadata) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
+	return m, nil
+}
+
+func (callMetadata) RequireTransportSecurity() bool { return false }
 
 func speaksGRPC(ctx context.Context, address string) bool {
 	conn, err := Dial(address, nil)
