@@ -130,6 +130,8 @@ var steps = []stepKind{
 	{"clear", "snp", 8, (*life).clear},
 	{"delete-node", "sn", 4, (*life).deleteNode},
 	{"graphql", "snk", 2, (*life).deleteByGraphQL},
+	{"overtake", "snpkk", 8, (*life).overtake},
+	{"isolation", "", 2, (*life).toggleIsolation},
 	{"large", "s", seed.Rounds(0, 1), (*life).large},
 
 	{"type", "pk", 10, (*life).changeType},

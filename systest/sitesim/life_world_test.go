@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha"
+	"dragg/alpha/txn"
 	"dragg/internal/await"
 	"dragg/internal/fault"
 )
@@ -26,12 +27,13 @@ const (
 
 // life is the state of TestLife: the sites, and the data that they must have.
 type life struct {
-	*simulation // the present sites; a restore or a load replaces them
-	step        int
-	isSecure    bool
-	worlds      int // number of sets of sites so far
-	markers     int // number of calls of awaitExchange so far
-	baseDir     string
+	*simulation    // the present sites; a restore or a load replaces them
+	step           int
+	isSecure       bool
+	isSerializable bool // the default of the Alphas
+	worlds         int  // number of sets of sites so far
+	markers        int  // number of calls of awaitExchange so far
+	baseDir        string
 
 	model       *model           // the data after the sites have exchanged everything
 	cut         *cut             // nil if all sites are connected
@@ -92,6 +94,9 @@ func (l *life) begin(t *testing.T, hasAccessControl bool) {
 		T: t, dir: filepath.Join(l.baseDir, fmt.Sprint(l.worlds)), net: newNetwork(), hasAccessControl: hasAccessControl, hasExactClocks: true,
 		launch: l.launch, configure: func(c *alpha.Config) {
 			c.History, c.RootPasswordFile = 24*time.Hour, filepath.Join(l.baseDir, "password")
+			if l.isSerializable {
+				c.Limits.Isolation = txn.Serializable
+			}
 		},
 	}
 	l.rng = l.newRNG(0)
