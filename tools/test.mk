@@ -1,5 +1,5 @@
 # The tests. CONTRIBUTING.md explains which target to use when.
-.PHONY: test test-short test-unit test-race test-system test-long test-long-go test-fuzz test-chaos test-stress
+.PHONY: test test-short test-unit test-race test-system test-long test-long-go test-models test-fuzz test-chaos test-stress
 .PHONY: test-fast unit rest timed race race-rest calmly systest damage chaos fuzz
 
 # The tests read these variables from the environment: see internal/seed and docs/test-data.md.
@@ -46,13 +46,16 @@ test-system: build released-programs ## the tests with real processes
 
 TIMEOUT ?= 20m
 
-test-long: ## everything at length, with a random seed: also all other servers, planted bugs and fuzz targets
+test-long: ## everything at length, with a random seed: also all other servers, planted bugs, models and fuzz targets
 	@$(random-seed); $(MAKE) --no-print-directory -j1 -k lint test-long-go test-fuzz FUZZTIME=$(or $(FUZZTIME),10s)
 	@$(left-out)
 
 test-long-go:
 	TEST_LONG=1 $(MAKE) --no-print-directory -j1 -k test-unit test-system TIMEOUT=2h
 	GORACE=atexit_sleep_ms=0 $(TEST) -timeout 2h -race -short ./...
+
+test-models: ## the models of the protocols, with spin; see docs/models.md
+	TEST_LONG=1 $(TEST) -timeout $(TIMEOUT) -count 1 -parallel 2 ./systest/model
 
 test-fuzz: ## every fuzz target for FUZZTIME each, by default 10m
 	@set -e; git grep -oE '^func Fuzz\w+' -- '*_test.go' | while IFS=': ' read -r file _ name; do \

@@ -39,7 +39,7 @@ func chapters() []chapter {
 			"docs/dql-facts.md", "docs/glossary.md", "CHANGELOG.md",
 		}},
 		{"Design", []string{
-			"ARCHITECTURE.md", "CONTRIBUTING.md", "docs/test-data.md", "SECURITY.md",
+			"ARCHITECTURE.md", "docs/models.md", "CONTRIBUTING.md", "docs/test-data.md", "SECURITY.md",
 			"docs/decisions/README.md", "docs/decisions/0*.md", "docs/format/README.md", "docs/format/[a-z]*.md",
 		}},
 	}
