@@ -30,7 +30,7 @@ var (
 	chaosReplicas  = flag.Int("chaos-replicas", 3, "number of replicas in each of the two groups")
 	chaosClients   = flag.Int("chaos-clients", 3, "number of clients per workload")
 	chaosFaults    = flag.String("chaos-faults", "kill,pause,partition,replace,move", "comma-separated faults to inject; empty for none")
-	chaosWorkloads = flag.String("chaos-workload", "", "comma-separated workloads to run; empty for all")
+	chaosWorkloads = flag.String("chaos-workload", "", "comma-separated workloads to run; empty for all, serializable for those at that level")
 	chaosKeep      = flag.String("chaos-keep", "", "directory for the histories and the logs of the nodes; empty to keep none")
 )
 
@@ -53,22 +53,22 @@ type chaos struct {
 	began   time.Time
 }
 
-// A cluster loses no acknowledged write and provides strong snapshot isolation while processes crash and freeze, links fail and
-// tablets move. All workloads run on three Zeros and two groups of three Alphas, with up to three faults at a time, about half of
-// them on leaders. Afterwards every client must succeed again. The test then checks the data on every Alpha, all
+// A cluster loses no acknowledged write and provides strong snapshot isolation, or serializability on request, while processes crash and
+// freeze, links fail and tablets move and split. All workloads run on three Zeros and two groups of three Alphas, with up to three faults
+// at a time, about half of them on leaders. Afterwards every client must succeed again. The test then checks the data on every Alpha, all
 // histories and all data directories.
 func TestChaos(t *testing.T) {
 	t.Parallel()
 	c, clients := startMeshCluster(t, Size{Zeros: 3, Alphas: 2 * *chaosReplicas, Replicas: *chaosReplicas})
-	runChaos(t, c, clients, (*chaos).injectFaults)
+	runChaos(t, c, clients, append(workload.All(firstOwnUID), workload.Serializable(firstOwnUID)...), (*chaos).injectFaults)
 }
 
-// runChaos runs the selected workloads while disturb injects faults, and then checks everything. It stops the cluster.
-func runChaos(t *testing.T, c *Cluster, clients []*Client, disturb func(*chaos, context.Context)) {
+// runChaos runs the selected ones of the workloads while disturb injects faults, and then checks everything. It stops the cluster.
+func runChaos(t *testing.T, c *Cluster, clients []*Client, workloads []workload.Workload, disturb func(*chaos, context.Context)) {
 	t.Helper()
 	k := &chaos{T: t, c: c, clients: clients, seed: seed.Of(t), began: time.Now()}
 	ctx := guarded(t)
-	k.prepare(ctx)
+	k.prepare(ctx, workloads)
 	defer k.saveHistories()
 	work, stop := context.WithCancel(ctx)
 	var workers sync.WaitGroup
@@ -81,6 +81,9 @@ func runChaos(t *testing.T, c *Cluster, clients []*Client, disturb func(*chaos, 
 	if k.mover != nil {
 		workers.Go(func() { k.mover.run(work, newRNG(k.seed, 1), movePause, "") })
 		second := &mover{z: k.mover.z, groups: k.mover.groups, splitUpto: k.mover.splitUpto} // its moves overlap with those of the first
+		if *chaosWorkloads == serializable {
+			second.splitUpto = leased // divides the rows of the tables
+		}
 		workers.Go(func() { second.run(work, newRNG(k.seed, 1<<32), movePause, "") })
 	}
 	disturb(k, ctx)
@@ -103,14 +106,18 @@ func runChaos(t *testing.T, c *Cluster, clients []*Client, disturb func(*chaos, 
 // movePause is the maximum delay between two moves of tablets.
 const movePause = time.Second
 
+// serializable is the end of the names of the workloads with serializable transactions. It also selects all of them.
+const serializable = string(depgraph.Serializable)
+
 // chosen reports whether a workload is selected.
 func chosen(name string) bool {
-	return *chaosWorkloads == "" || slices.Contains(strings.Split(*chaosWorkloads, ","), name)
+	names := strings.Split(*chaosWorkloads, ",")
+	return *chaosWorkloads == "" || slices.Contains(names, name) || slices.Contains(names, serializable) && strings.HasSuffix(name, serializable)
 }
 
 // prepare creates the workloads, clients and faults. It creates the predicates one by one, so that Zero distributes them among
 // the groups.
-func (k *chaos) prepare(ctx context.Context) {
+func (k *chaos) prepare(ctx context.Context, workloads []workload.Workload) {
 	await.Until(k.T, "uids", func() error { return k.c.Zeros[0].AssignUIDs(ctx, leased) })
 	if chosen("bank") {
 		b, err := newBank(ctx, k.clients[0])
@@ -119,7 +126,7 @@ func (k *chaos) prepare(ctx context.Context) {
 		}
 		k.bank = b
 	}
-	workloads := slices.DeleteFunc(workload.All(firstOwnUID), func(w workload.Workload) bool { return !chosen(w.Name()) })
+	workloads = slices.DeleteFunc(workloads, func(w workload.Workload) bool { return !chosen(w.Name()) })
 	if len(workloads) == 0 && k.bank == nil {
 		k.Fatalf("no workload matches %q", *chaosWorkloads)
 	}
@@ -203,6 +210,9 @@ func (k *chaos) recover(ctx context.Context) {
 	k.Logf("after the faults every client succeeded within %v", time.Since(healed).Round(time.Millisecond))
 }
 
+// commitsPerMinute is the minimum number of writers that each serializable workload commits in a minute of faults.
+const commitsPerMinute = 20
+
 // checkResults reads the final data on every Alpha and checks all histories.
 func (k *chaos) checkResults(ctx context.Context) {
 	for i, n := range k.c.Alphas {
@@ -229,6 +239,10 @@ func (k *chaos) checkResults(ctx context.Context) {
 		}
 		if ok == 0 {
 			k.Errorf("%s: no operation succeeded", w.Name())
+		}
+		least := max(1, commitsPerMinute*int(*chaosTime/time.Minute))
+		if n, _ := workload.Writers(w.Txns()); n < least && strings.HasSuffix(w.Name(), serializable) {
+			k.Errorf("%s: only %d writers have committed, want at least %d", w.Name(), n, least)
 		}
 	}
 	for _, text := range k.crowd.Errors.Unexpected() {

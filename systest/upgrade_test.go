@@ -8,12 +8,14 @@ import (
 	"flag"
 	"testing"
 	"time"
+
+	"dragg/systest/workload"
 )
 
 var oldProgram = flag.String("old", "", "path of the old dragg executable to upgrade from; empty for the last release")
 
-// A cluster can be upgraded while it is in use. Nodes of two versions work together, and no data is lost. All workloads run on
-// two groups of the old version, while each node is restarted with the new version in random order.
+// A cluster can be upgraded while it is in use. Nodes of two versions work together, and no data is lost. All workloads for snapshot
+// isolation run on two groups of the old version, while each node is restarted with the new version in random order.
 func TestUpgrade(t *testing.T) {
 	if *oldProgram == "" {
 		longOnly(t, "TestRollingUpgrade is the short form")
@@ -28,7 +30,7 @@ func TestUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	runChaos(t, c, runCluster(t, c), func(k *chaos, ctx context.Context) {
+	runChaos(t, c, runCluster(t, c), workload.All(firstOwnUID), func(k *chaos, ctx context.Context) {
 		nodes := c.Nodes()
 		newRNG(k.seed, 2).Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 		for _, n := range nodes {

@@ -62,10 +62,12 @@ test-fuzz: ## every fuzz target for FUZZTIME each, by default 10m
 	  echo "== $$file $$name"; $(TEST) -run '^$$' -fuzz "^$$name$$" -fuzztime $(or $(FUZZTIME),10m) ./$$(dirname $$file); done
 
 DURATION ?= 10m
+CLIENTS ?= 3
 FAULTS ?= kill,pause,partition,replace,move
 test-chaos: build released-programs ## all workloads (or WORKLOAD=a,b) for DURATION under FAULTS; KEEP=dir keeps the histories; OLD=dragg upgrades from it
 	@$(random-seed); $(TEST) -tags systest -count 1 -timeout 0 -v -run '^Test(Chaos$(if $(OLD),|Upgrade))$$' ./systest -args \
-	  -chaos-time $(DURATION) -chaos-workload "$(WORKLOAD)" -chaos-faults "$(FAULTS)" -chaos-keep "$(abspath $(KEEP))" -old "$(abspath $(OLD))"
+	  -chaos-time $(DURATION) -chaos-workload "$(WORKLOAD)" -chaos-faults "$(FAULTS)" -chaos-clients $(CLIENTS) \
+	  -chaos-keep "$(abspath $(KEEP))" -old "$(abspath $(OLD))"
 
 COUNT ?= 50
 test-stress: build released-programs ## repeat the tests RUN of the package PKG, COUNT times with different seeds, four at a time

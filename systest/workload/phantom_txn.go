@@ -21,7 +21,7 @@ type phantomTxn struct {
 	table   *table
 	record  *depgraph.Txn
 	row     int   // the row that it may write
-	version int64 // the version of that row, after it was read; its remainder by maxState+1 is the state
+	version int64 // the version of that row, after it was read
 }
 
 // queryStep is a read or a search that was not sent yet.
@@ -137,20 +137,27 @@ func (x *phantomTxn) search() []queryStep {
 		others := x.c.RNG.Perm(tableRows - 1)
 		return []queryStep{x.read((x.row + 1 + others[0]) % tableRows), x.read((x.row + 1 + others[1]) % tableRows)}
 	}
-	op, block := x.table.newSearch(x.c)
-	return []queryStep{{op, block}}
+	low := 1 + x.c.RNG.IntN(maxState)
+	return []queryStep{x.table.searchFor(low, low+x.c.RNG.IntN(maxState-low+1))}
 }
 
-// write records a change of the row to another state, and returns its mutation.
-func (x *phantomTxn) write() *api.Mutation {
-	const states = maxState + 1
-	old := int(x.version % states)
-	next := (old + 1 + x.c.RNG.IntN(maxState)) % states
-	version := x.w.versions.Add(1)*states + int64(next)
+// state returns the state in which the transaction has read its row.
+func (x *phantomTxn) state() int { return int(x.version % (maxState + 1)) }
+
+// otherState returns a random state that the row does not have.
+func (x *phantomTxn) otherState() int {
+	return (x.state() + 1 + x.c.RNG.IntN(maxState)) % (maxState + 1)
+}
+
+// write records a change of the row to a random state, and returns its mutation.
+func (x *phantomTxn) write() *api.Mutation { return x.writeState(x.otherState()) }
+
+func (x *phantomTxn) writeState(next int) *api.Mutation {
+	version := x.w.versions.Add(1)*(maxState+1) + int64(next)
 	x.record.Ops = append(x.record.Ops, depgraph.Op{Does: depgraph.Write, Key: x.table.key(x.row), Value: version, State: next})
 	m := mutation(false, "<%s> <%s> \"%d\" .\n%s", x.table.uid(x.row, 0), x.w.versionPredicate(x.row), version,
 		strings.Join(x.table.quads(x.row, next), "\n"))
-	m.DelNquads = []byte(strings.Join(x.table.deletions(x.c, x.row, old, next), "\n"))
+	m.DelNquads = []byte(strings.Join(x.table.deletions(x.c, x.row, x.state(), next), "\n"))
 	return m
 }
 

@@ -135,17 +135,15 @@ func (t *table) deletions(c *Client, row, old, next int) []string {
 	return quads
 }
 
-// newSearch returns a random search without a result, and its query block.
-func (t *table) newSearch(c *Client) (op depgraph.Op, block string) {
-	op = depgraph.Op{Does: depgraph.Search, Key: t.name, Min: 1 + c.RNG.IntN(maxState)}
-	op.Max = op.Min
+// searchFor returns the search for the states from low to high, or the most similar one that the table has.
+func (t *table) searchFor(low, high int) queryStep {
 	switch {
 	case t.form&hasAll != 0:
-		op.Min, op.Max = 1, maxState
-	case t.form&hasRange != 0:
-		op.Max += c.RNG.IntN(maxState - op.Min + 1)
+		low, high = 1, maxState
+	case t.form&hasRange == 0:
+		high = low
 	}
-	return op, t.expand(t.search, "", op.Min, op.Max)
+	return queryStep{depgraph.Op{Does: depgraph.Search, Key: t.name, Min: low, Max: high}, t.expand(t.search, "", low, high)}
 }
 
 // found returns the keys of the rows in the result of a search. Other graph nodes get keys that no transaction writes, so that the checker
