@@ -44,7 +44,8 @@ func (w *watchers) watch(ns graph.Namespace, predicates []string) (changed <-cha
 		ctx, cancel := context.WithCancel(w.ctx)
 		f = &follower{stop: cancel, waiting: map[*watcher]bool{}}
 		w.live[ns] = f
-		go w.follow(ctx, ns, f) // ends with the last watcher, or when the node stops
+		after := max(w.source.Shard.Watermark(), 1) // the goroutine may begin after the caller's next commit
+		go w.follow(ctx, ns, f, after)              // ends with the last watcher, or when the node stops
 	}
 	f.waiting[own] = true
 	return own.changed, func() {
@@ -60,9 +61,9 @@ func (w *watchers) watch(ns graph.Namespace, predicates []string) (changed <-cha
 	}
 }
 
-// follow informs the watchers of a namespace until ctx ends. If the stream of changes fails, it closes their channels.
-func (w *watchers) follow(ctx context.Context, ns graph.Namespace, f *follower) {
-	err := w.source.Follow(ctx, changes.Interval{}, changes.Filter{Namespace: ns}, func(t *pb.Transaction) error {
+// follow informs the watchers of a namespace of the commits above after, until ctx ends. If that fails, it closes their channels.
+func (w *watchers) follow(ctx context.Context, ns graph.Namespace, f *follower, after graph.Timestamp) {
+	err := w.source.Follow(ctx, changes.Interval{After: after}, changes.Filter{Namespace: ns}, func(t *pb.Transaction) error {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		for own := range f.waiting {
