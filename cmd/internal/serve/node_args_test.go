@@ -13,6 +13,7 @@ func TestNodesHaveTheFlagsOfUp(t *testing.T) {
 	inProcess := map[string]bool{"cpu-profile": true, "report-fd": true}
 	values := map[string]string{
 		"bool": "true", "duration": "7m0s", "int": "7", "size": "7340032", "string": "x", "stringSlice": "a:1,b:2", "url": "http://a:1/b",
+		"level": "serializable",
 	}
 	set := func() (*Flags, *pflag.FlagSet) {
 		f, a, flags := &Flags{}, &AlphaFlags{}, pflag.NewFlagSet("", pflag.ContinueOnError)
