@@ -55,6 +55,9 @@ func (q *commitQueue) makeChange(ctx context.Context, c change) {
 	if entry.Alter != nil {
 		q.validator.RecordChange(q.marksOf(entry.Alter), ts)
 	}
+	if site := entry.Alter.GetSite(); site != nil && site.Topology.GetVersion() != q.machine.Site().GetTopology().GetVersion() {
+		q.leasesFrom.Store(uint64(ts))
+	}
 	r.result, r.err = q.propose(ctx, entry)
 }
 

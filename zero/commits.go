@@ -40,6 +40,10 @@ type commitQueue struct {
 	stopped     chan struct{} // closed by stop
 	instruments instruments
 
+	// leasesFrom is the lowest start timestamp with which a transaction can commit under the lease of a home. An older one may have been
+	// authorized under an earlier topology, which other sites no longer wait for.
+	leasesFrom atomic.Uint64
+
 	validator    *validate.Validator
 	trackMu      sync.Mutex    // held while trackedBelow changes
 	trackedBelow atomic.Uint64 // the replicated tracking bound, as far as this leader has seen it
@@ -194,7 +198,7 @@ func (q *commitQueue) commitBatch(ctx context.Context, batch []pendingCommit) {
 		r := &copies[i] // a copy, because the caller's message must not be changed
 		r.StartTs, r.CommitTs = c.request.StartTs, uint64(first)+uint64(i)
 		r.Keys, r.Epochs, r.Groups, r.Abort = c.request.Keys, validate.Epochs(c.request), c.request.Groups, c.request.Abort
-		if end := c.request.LeaseEnd; end != 0 && r.CommitTs > end {
+		if end := c.request.LeaseEnd; end != 0 && (r.CommitTs > end || r.StartTs < q.leasesFrom.Load()) {
 			r.Epochs = []uint64{invalidEpoch} // unlike an abort, this keeps the response to a repeated request
 		}
 		if results[i].Refusal != pb.AbortReason_NOT_ABORTED {

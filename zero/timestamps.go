@@ -87,7 +87,7 @@ func (c *timestampAllocator) mayHaveAllocated(ts uint64) bool {
 func (c *timestampAllocator) hasAllocated(term, ts uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.term == term && ts < c.next
+	return c.term == term && ts < min(c.next, c.leaseEnd) // next follows the clock even if the lease can no longer be extended
 }
 
 // allocatedAbove reports whether a commit timestamp above ts was allocated in this term.

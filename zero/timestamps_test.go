@@ -61,3 +61,12 @@ func TestTimestampsFollowTheClock(t *testing.T) {
 	clock.Store(noon)
 	run(func(next func() graph.Timestamp) { next() })
 }
+
+// A former leader that cannot extend its lease does not take the timestamps of its successor for its own.
+func TestFormerLeaderPastItsLease(t *testing.T) {
+	c := &timestampAllocator{clock: func() time.Time { return time.UnixMicro(300) }}
+	c.startTerm(1, 100, 200)
+	if _, _, ok, _ := c.tryAllocate(1, false); ok || c.hasAllocated(1, 250) || !c.hasAllocated(1, 150) {
+		t.Error("the allocator does not keep to its lease")
+	}
+}

@@ -171,10 +171,11 @@ func countInformed(t *pb.Topology, states map[graph.SiteID]*State) (informed, ot
 	return informed, others
 }
 
-// homesOf returns a fingerprint of the homes of a topology.
+// homesOf returns a fingerprint of the homes of a topology. It includes the version: between two versions with the same homes, there may
+// be one with another home, which this site has never seen.
 func homesOf(t *pb.Topology) uint64 {
 	h := fnv.New64a()
-	_, _ = h.Write(fmt.Append(nil, t.Home, t.Homes)) // never fails; maps are printed in the order of their keys
+	_, _ = h.Write(fmt.Append(nil, t.Version, t.Home, t.Homes)) // never fails; maps are printed in the order of their keys
 	return h.Sum64()
 }
 

@@ -84,15 +84,8 @@ inline replace_home(v) {
 	d_step { canCreate(v) && !isKeeper -> create(v, s) }
 }
 
-/* Assumption: an operator changes the topology only while all sites run the newest one. */
-#ifdef GAP_SAME_HOME
-#define isSettled(v) true
-#else
-#define isSettled(v) (versions >> v == 0 && sites[0].published == v - 1 && sites[1].published == v - 1 && sites[2].published == v - 1)
-#endif
-
 inline apply_topology(v, home) {
-	d_step { canCreate(v) && isSettled(v) -> create(v, home) }
+	d_step { canCreate(v) -> create(v, home) }
 }
 
 inline adopt(other) {
@@ -103,7 +96,11 @@ inline adopt(other) {
 inline publish() {
 	d_step {
 		me.published != me.topology ->
+#ifdef NO_REPEATED_HANDOVER
 		when(homeOf[me.published] != homeOf[me.topology], me.hasHomes = false);
+#else
+		me.hasHomes = false;
+#endif
 		me.published = me.topology;
 		me.informed = 1 << s; me.handoverLeft = NONE; me.probeLeft = 0; me.isConfirmed = false; me.leaseLeft = 0
 	}
@@ -128,13 +125,6 @@ inline see_majority() {
 	d_step { isKeeper && !me.hasHomes && me.handoverLeft == NONE && hasMajority -> me.handoverLeft = HANDOVER }
 }
 
-/* Assumption: when the states of all sites have arrived, no commit request of a former home is still in flight within its lease. */
-#ifdef GAP_SLOW_COMMIT
-#define isQuiet true
-#else
-#define isQuiet (sites[0].writeLeft + sites[1].writeLeft + sites[2].writeLeft + sites[SITES - 1].writeLeft == 0)
-#endif
-
 #ifdef NO_HANDOVER_DELAY
 #define hasWaited (me.handoverLeft != NONE)
 #else
@@ -143,7 +133,7 @@ inline see_majority() {
 
 inline hand_over() {
 	d_step {
-		isKeeper && !me.hasHomes && (hasWaited || informedCount == SITES && isQuiet) ->
+		isKeeper && !me.hasHomes && (hasWaited || informedCount == SITES) ->
 		if
 		:: informedCount == SITES -> when(!hasWaited, reached(early_handover))
 		:: else -> reached(handover_after_delay)
@@ -196,16 +186,22 @@ inline authorize() {
 #define isInLease (me.writeLeft > 0)
 #endif
 
+#ifdef NO_TOPOLOGY_CHECK
+#define isOfTopology true
+#else
+#define isOfTopology (me.writeVersion == me.topology)
+#endif
+
 inline commit_at_home() {
 	d_step {
 		me.isWriting ->
 		if
-		:: isInLease ->
+		:: isInLease && isOfTopology ->
 			check(SINGLE_HOME, me.writeVersion >= lastVersion || lastWriter == s);
 			when(me.writeVersion == 0, reached(commit));
 			when(lastWriter != s, reached(commit_at_new_home));
 			when(me.writeVersion >= lastVersion, lastVersion = me.writeVersion; lastWriter = s)
-		:: else -> reached(lease_ended)
+		:: else -> when(!isInLease, reached(lease_ended))
 		fi;
 		me.isWriting = false; me.writeVersion = 0; me.writeLeft = 0
 	}

@@ -57,24 +57,20 @@ var safeguards = []violation{
 	{"NO_TRACKING_BOUND", "WRITE_SKEW", "SERIALIZABILITY"},
 	{"NO_TABLE_AGE", "MIXED_ISOLATION", "SERIALIZABILITY"},
 	{"NO_TERM_CHECK", "WRITE_SKEW", "SERIALIZABILITY"},
+	{"NO_LEASE_LIMIT", "WRITE_SKEW", "SERIALIZABILITY"},
 	{"NO_EVICTION_FLOOR", "WRITE_SKEW", "SERIALIZABILITY"},
 	{"NO_READS_FOR_RETRY", "REPEATED_VALIDATION", "SERIALIZABILITY"},
 	{"NO_SEALS", "SEAL", "SEALED_MARKS"},
 	{"NO_SEAL_TRACKING", "SEAL", "SEALED_MARKS"},
 	{"NO_LEASE", "HOME_FAILOVER", "SINGLE_HOME"},
 	{"NO_LEASE_END", "HOME_FAILOVER", "SINGLE_HOME"},
+	{"NO_TOPOLOGY_CHECK", "HOME_FAILOVER", "SINGLE_HOME"},
+	{"NO_REPEATED_HANDOVER", "PLANNED_CHANGE", "SINGLE_HOME"},
 	{"NO_VERSION_CHECK", "HOME_FAILOVER", "SINGLE_HOME"},
 	{"NO_EARLY_TIMESTAMP", "HOME_FAILOVER", "SINGLE_HOME"},
 	{"NO_MAJORITY", "FOUR_SITES", "SINGLE_HOME"},
 	{"NO_HANDOVER_DELAY", "HOME_FAILOVER", "SINGLE_HOME"},
 	{"NO_MARGIN", "HOME_FAILOVER", "SINGLE_HOME"},
-}
-
-// gaps has a switch for each assumption that the code does not enforce, which removes it.
-var gaps = []violation{
-	{"GAP_CLOCK_PAST_LEASE", "WRITE_SKEW", "SERIALIZABILITY"},
-	{"GAP_SLOW_COMMIT", "HOME_FAILOVER", "SINGLE_HOME"},
-	{"GAP_SAME_HOME", "PLANNED_CHANGE", "SINGLE_HOME"},
 }
 
 // All properties hold in all states of each scenario, its goals are reachable, and the page has its number of states.
@@ -100,10 +96,10 @@ func TestPropertiesHold(t *testing.T) {
 	}
 }
 
-// Without one of its safeguards or assumptions, a model violates the expected property. The search checks no other one.
+// Without one of its safeguards, a model violates the expected property. The search checks no other one.
 func TestRemovalsViolateProperties(t *testing.T) {
 	requireSpin(t)
-	for _, v := range slices.Concat(safeguards, gaps) {
+	for _, v := range safeguards {
 		t.Run(v.name, func(t *testing.T) {
 			t.Parallel()
 			i := slices.IndexFunc(scenarios, func(s scenario) bool { return s.name == v.scenario })

@@ -122,7 +122,7 @@ func TestPageMapsEachStep(t *testing.T) {
 func TestPageListsEachSwitchAndScenario(t *testing.T) {
 	page, models := readPage(t), allModels(t)
 	var tested []string
-	for _, v := range slices.Concat(safeguards, gaps) {
+	for _, v := range safeguards {
 		tested = append(tested, v.name)
 		if row := fmt.Sprintf("(?m)^\\| `%s` \\|.* `%s` \\| `%s` \\|$", v.name, v.scenario, v.property); !regexp.MustCompile(row).MatchString(page) {
 			t.Errorf("docs/models.md has no row in which %s makes %s violate %s", v.name, v.scenario, v.property)
@@ -130,7 +130,7 @@ func TestPageListsEachSwitchAndScenario(t *testing.T) {
 	}
 	slices.Sort(tested)
 	for where, text := range map[string]string{"the models": models, "docs/models.md": page} {
-		if found := matches(`\b((?:NO|GAP)_[A-Z_]+)`, text); !slices.Equal(found, tested) {
+		if found := matches(`\b(NO_[A-Z_]+)`, text); !slices.Equal(found, tested) {
 			t.Errorf("the switches in %s are\n%v, but the tests use\n%v", where, found, tested)
 		}
 	}

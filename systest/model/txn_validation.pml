@@ -39,8 +39,8 @@ inline track_earlier() {
 	d_step { isValidating && FAILOVERS > 0 && n == leader && node.next == 1 && trackingBound == 0 -> track(n, 0) }
 }
 
-/* Assumption: the next timestamp of a former leader does not follow the clock beyond its lease. */
-#ifdef GAP_CLOCK_PAST_LEASE
+/* The next timestamp of a former leader follows the clock, but only the part within its lease counts. */
+#ifdef NO_LEASE_LIMIT
 #define nextOfClock nodes[leader].next
 #else
 #define nextOfClock node.next

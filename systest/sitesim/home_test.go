@@ -244,3 +244,40 @@ func TestLastOtherSite(t *testing.T) {
 		w.awaitEqual()
 	})
 }
+
+// A commit request of the former home that is still in flight does not commit after the new home has begun.
+func TestSlowCommitAtFormerHome(t *testing.T) {
+	withSites(t, 3, nil, func(w *simulation) {
+		former, next := w.sites[0], w.sites[1]
+		w.setHome()
+		former.delaysCommit.Store(true)
+		done, began := make(chan error, 1), time.Now()
+		go func() { done <- former.set(w.Context(), `_:n <email> "ann" .`) }()
+		time.Sleep(50 * time.Millisecond)
+		w.changeTopology(former, func(d *topology.Document) error { d.Homes["email"] = next.name(); return nil })
+		w.commit(next, `_:n <email> "bob" .`)
+		at, isOpen := time.Since(began), len(done) == 0
+		err := <-done
+		if err == nil && isOpen {
+			w.Errorf("the new home has committed after %v, and the former one after %v", at, time.Since(began))
+		}
+	})
+}
+
+// A home that was replaced while it was cut off waits for a handover, even if its own next topology has the same homes.
+func TestChangeAtReplacedHome(t *testing.T) {
+	withSites(t, 3, nil, func(w *simulation) {
+		former, next, third := w.sites[0], w.sites[1], w.sites[2]
+		w.setHome()
+		w.isolate(former)
+		w.changeTopology(next, func(d *topology.Document) error { d.Homes["email"] = next.name(); return nil })
+		w.commit(next, `_:n <email> "bob" .`)
+		w.changeTopology(former, func(d *topology.Document) error { d.Stay = []string{"ssn"}; return nil })
+		w.net.setCut(next.id, third.id, true)
+		w.net.setCut(former.id, third.id, false)
+		w.commit(former, `_:n <email> "ann" .`)
+		if next.set(w.Context(), `_:n <email> "ann" .`) == nil {
+			w.Error("both sites write")
+		}
+	})
+}

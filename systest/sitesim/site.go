@@ -45,6 +45,8 @@ type site struct {
 	addresses []string // of its Alphas for other sites, if they are other processes
 
 	mayDiffer atomic.Bool // the test has planted a difference between the sites
+	// delaysCommit delays the next commit request that has a lease, by most of the lease.
+	delaysCommit atomic.Bool
 	// hasConflicts makes Zero abort all merges of data, and other transactions that write several predicates.
 	hasConflicts atomic.Bool
 
@@ -175,7 +177,7 @@ func (s *site) startAlpha(group int) {
 	})
 }
 
-// conflictingZero implements site.hasConflicts.
+// conflictingZero implements site.hasConflicts and site.delaysCommit.
 type conflictingZero struct {
 	*zero.Server
 	site *site
@@ -185,7 +187,14 @@ func (z conflictingZero) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.C
 	if z.site.hasConflicts.Load() && len(r.Epochs) > 1 {
 		r = &pb.CommitRequest{StartTs: r.StartTs, Groups: r.Groups, Abort: true}
 	}
+	if r.LeaseEnd != 0 && z.site.delaysCommit.CompareAndSwap(true, false) {
+		time.Sleep(3500 * time.Millisecond)
+	}
 	return z.Server.Commit(ctx, r)
+}
+
+func (z conflictingZero) CommitAsync(r *pb.CommitRequest, f func(*pb.CommitReply, error)) bool {
+	return !z.site.delaysCommit.Load() && z.Server.CommitAsync(r, f)
 }
 
 // messageBytes is the maximum size of a message that a client or a node receives, as in the programs.
