@@ -18,6 +18,16 @@ import (
 // Step is one mutation of a request.
 type Step struct {
 	Set, Delete []nquad.Quad
+	// DeletesOwned makes each deletion S P * also delete the targets of P if it has @owns, as S * * does.
+	DeletesOwned bool
+	// CheckImplied receives the implied deletions of the request, and may refuse them. It may be nil.
+	CheckImplied func(*Implied) error
+}
+
+// DependsOnSchema reports whether the schema determines which predicates the step changes. Such a step must be built with a schema that
+// is at least as new as its snapshot.
+func (s Step) DependsOnSchema() bool {
+	return s.DeletesOwned || slices.ContainsFunc(s.Delete, func(q nquad.Quad) bool { return q.StarPredicate || q.Subject.Kind == nquad.Star })
 }
 
 // Variables contains the variables defined by the query of an upsert. A nil Variables defines none.
@@ -72,6 +82,10 @@ type Result struct {
 	// NewPredicates contains the definitions inferred for unknown predicates. After they are created, the request must be built
 	// again, because its passwords are not hashed yet. Blank nodes keep their uids.
 	NewPredicates []*schema.Predicate
+	// Implied describes the edges that no statement names.
+	Implied Implied
+	// Keys contains the conflict keys that the directives @unique of types need, in addition to those of the edges.
+	Keys []uint64
 }
 
 // maxNameBytes is the maximum length of a predicate name.
@@ -109,12 +123,15 @@ func (b *Builder) Build(ctx context.Context, steps []Step) (*Result, error) {
 	if err := b.checkUnique(ctx, all, e.edges); err != nil {
 		return nil, err
 	}
+	if built.Keys, err = b.checkRules(ctx, all, e.edges); err != nil {
+		return nil, err
+	}
 	if len(unknown) == 0 { // otherwise the request is built again
 		if err := e.secrets.hash(ctx, e.edges); err != nil {
 			return nil, err
 		}
 	}
-	built.Edges, built.Bytes = len(e.edges), e.bytes
+	built.Edges, built.Bytes, built.Implied = len(e.edges), e.bytes, e.implied
 	return built, nil
 }
 
@@ -153,8 +170,9 @@ func checkQuads(s Step) error {
 	}
 	for i := range s.Delete {
 		q := &s.Delete[i]
-		if q.Subject.Kind == nquad.Star || q.StarPredicate && !q.IsStar() {
-			return fmt.Errorf("Only valid wildcard delete patterns are 'S * *' and 'S P *': %s; "+
+		isIncoming := q.Subject.Kind == nquad.Star && q.Object.Kind != nquad.Absent && !q.IsStar()
+		if !isIncoming && (q.Subject.Kind == nquad.Star || q.StarPredicate && !q.IsStar()) {
+			return fmt.Errorf("Only valid wildcard delete patterns are 'S * *' and 'S P *', or '* * O' and '* P O' with a node O: %s; "+
 				"to drop a predicate use alter", describe(q))
 		}
 	}

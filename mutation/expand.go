@@ -25,18 +25,15 @@ type expansion struct {
 	secrets         secrets
 	// facetVars contains the facets of the present statement that have the values of variables.
 	facetVars []facetVar
+	implied   Implied
+	stepStart int                // index of the first edge of the present step
+	cleared   map[nodeField]bool // fields whose edges the present step deletes; set by deleteEdgesTo
 }
 
 func (e *expansion) step(ctx context.Context, s Step) error {
-	if err := e.deleteNodes(ctx, s.Delete); err != nil {
+	e.stepStart = len(e.edges)
+	if err := e.deleteQuads(ctx, s); err != nil {
 		return err
-	}
-	for i := range s.Delete {
-		if !s.Delete[i].StarPredicate {
-			if err := e.addQuad(ctx, &s.Delete[i], true); err != nil {
-				return err
-			}
-		}
 	}
 	for i := range s.Set {
 		if err := e.addQuad(ctx, &s.Set[i], false); err != nil {
@@ -242,23 +239,47 @@ func checkTokens(v types.Value, def *schema.Predicate) error {
 	return nil
 }
 
-// deleteNodes expands each deletion S * * to the fields of all types of S, and the type predicate (docs/dql-facts.md, fact 100).
-func (e *expansion) deleteNodes(ctx context.Context, quads []nquad.Quad) error {
-	var uids []graph.UID
-	for i := range quads {
-		if quads[i].StarPredicate {
-			resolved, err := e.b.resolve(ctx, quads[i].Subject, true, &e.subject)
+// deleteQuads adds the deletions of a step, and those that they imply.
+func (e *expansion) deleteQuads(ctx context.Context, s Step) error {
+	var roots []graph.UID
+	for i := range s.Delete {
+		if q := &s.Delete[i]; q.StarPredicate && q.IsStar() {
+			resolved, err := e.b.resolve(ctx, q.Subject, true, &e.subject)
 			if err != nil {
 				return err
 			}
-			uids = append(uids, resolved...)
+			roots = append(roots, resolved...)
 		}
 	}
+	roots = distinct(roots)
+	owned, err := e.findOwned(ctx, s, roots)
+	if err != nil {
+		return err
+	}
+	if err := e.deleteNodes(ctx, roots); err != nil {
+		return err
+	}
+	for i := range s.Delete {
+		if q := &s.Delete[i]; !q.StarPredicate && q.Subject.Kind != nquad.Star {
+			if err := e.addQuad(ctx, q, true); err != nil {
+				return err
+			}
+		}
+	}
+	if err := e.deleteOwned(ctx, owned); err != nil {
+		return err
+	}
+	if err := e.deleteIncoming(ctx, s.Delete); err != nil || s.CheckImplied == nil {
+		return err
+	}
+	return s.CheckImplied(&e.implied)
+}
+
+// deleteNodes deletes the fields of all types of the graph nodes, and the type predicate (docs/dql-facts.md, fact 100).
+func (e *expansion) deleteNodes(ctx context.Context, uids []graph.UID) error {
 	if len(uids) == 0 {
 		return nil
 	}
-	slices.Sort(uids)
-	uids = slices.Compact(uids)
 	res, err := e.b.Resolver.Read(ctx, []task.Task{{Kind: task.Values, Predicate: e.schema.Resolve(schema.TypePredicate), Frontier: uids}})
 	if err != nil {
 		return err

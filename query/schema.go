@@ -97,6 +97,7 @@ func appendPredicate(dst []byte, p *schema.Predicate, fields []string) []byte {
 	flag("lang", p.Lang)
 	flag("no_conflict", p.NoConflict)
 	flag("unique", p.Unique)
+	flag("owns", p.Owns)
 	if p.CRDT != schema.LastWriterWins && wanted("crdt") {
 		dst = types.AppendQuoted(append(dst, `,"crdt":`...), p.CRDT.String())
 	}
@@ -127,5 +128,16 @@ func appendType(dst []byte, t *schema.Type) []byte {
 		}
 		dst = append(types.AppendQuoted(append(dst, `{"name":`...), f), '}')
 	}
-	return append(types.AppendQuoted(append(dst, `],"name":`...), t.Name), '}')
+	dst = types.AppendQuoted(append(dst, `],"name":`...), t.Name)
+	for i, fields := range t.Unique {
+		dst = append(dst, []string{`,"unique":[`, `,`}[min(i, 1)]...)
+		for k, f := range fields {
+			dst = types.AppendQuoted(append(dst, "[,"[min(k, 1)]), f)
+		}
+		dst = append(dst, ']')
+	}
+	if len(t.Unique) > 0 {
+		dst = append(dst, ']')
+	}
+	return append(dst, '}')
 }

@@ -28,6 +28,7 @@ const (
 	flagNoConflict
 	flagVector
 	flagCRDT
+	flagOwns
 	flagsEnd
 )
 
@@ -40,7 +41,7 @@ const (
 func (p *Predicate) AppendBinary(dst []byte) []byte {
 	flags := uint64(0)
 	for i, on := range []bool{
-		p.List, p.Reverse, p.Count, p.Lang, p.Upsert, p.Unique, p.NoConflict, p.Vector != nil, p.CRDT != LastWriterWins,
+		p.List, p.Reverse, p.Count, p.Lang, p.Upsert, p.Unique, p.NoConflict, p.Vector != nil, p.CRDT != LastWriterWins, p.Owns,
 	} {
 		if on {
 			flags |= 1 << i
@@ -84,6 +85,7 @@ func DecodePredicate(b []byte) (*Predicate, error) {
 		Upsert:     flags&flagUpsert != 0,
 		Unique:     flags&flagUnique != 0,
 		NoConflict: flags&flagNoConflict != 0,
+		Owns:       flags&flagOwns != 0,
 	}
 	for range r.length() {
 		t, ok := tok.ByID(r.byte())
@@ -112,9 +114,13 @@ func DecodePredicate(b []byte) (*Predicate, error) {
 	return p, nil
 }
 
-// AppendBinary appends the stored form of t to dst: version, name, fields.
+// AppendBinary appends the stored form of t to dst: version, name, fields, and the fields of each @unique.
 func (t *Type) AppendBinary(dst []byte) []byte {
-	return appendStrings(appendString(append(dst, formVersion), t.Name), t.Fields)
+	dst = appendStrings(appendString(append(dst, formVersion), t.Name), t.Fields)
+	for _, fields := range t.Unique {
+		dst = appendStrings(dst, fields)
+	}
+	return dst
 }
 
 // DecodeType decodes a type that AppendBinary encoded. It returns ErrCorrupt if b is invalid or contains further bytes.
@@ -122,6 +128,12 @@ func DecodeType(b []byte) (*Type, error) {
 	r := reader{rest: b}
 	r.version()
 	t := &Type{Name: r.text(), Fields: r.texts()}
+	for len(r.rest) > 0 {
+		fields := r.texts()
+		if t.Unique = append(t.Unique, fields); len(fields) == 0 {
+			r.fail("@unique without fields")
+		}
+	}
 	if err := r.end(); err != nil {
 		return nil, err
 	}

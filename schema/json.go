@@ -25,12 +25,15 @@ type JSONPredicate struct {
 	Lang       bool     `json:"lang"`
 	NoConflict bool     `json:"no_conflict"`
 	CRDT       string   `json:"crdt"`
+	Owns       bool     `json:"owns,omitempty"`
 }
 
 // JSONType is a type in the result of a schema query.
 type JSONType struct {
 	Name   string      `json:"name"`
 	Fields []JSONField `json:"fields"`
+	// Unique contains the fields of each directive @unique.
+	Unique [][]string `json:"unique,omitempty"`
 }
 
 // JSONField is a predicate of a type in the result of a schema query.
@@ -68,6 +71,7 @@ func (s JSON) Text() string {
 			{p.Upsert, "upsert"},
 			{p.Unique, "unique"},
 			{p.NoConflict, "noconflict"},
+			{p.Owns, "owns"},
 		} {
 			if d.on {
 				b.WriteString(" @" + d.name)
@@ -79,7 +83,11 @@ func (s JSON) Text() string {
 		b.WriteString(" .\n")
 	}
 	for _, t := range s.Types {
-		fmt.Fprintf(&b, "type %s {\n", appendName(nil, t.Name))
+		fmt.Fprintf(&b, "type %s ", appendName(nil, t.Name))
+		for _, fields := range t.Unique {
+			fmt.Fprintf(&b, "%s ", appendUnique(nil, fields))
+		}
+		b.WriteString("{\n")
 		for _, f := range t.Fields {
 			fmt.Fprintf(&b, "  %s\n", appendName(nil, f.Name))
 		}

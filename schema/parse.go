@@ -240,6 +240,11 @@ func (p *parser) directive(def *Predicate, word string) error {
 		def.Unique = true
 	case "noconflict":
 		def.NoConflict = true
+	case "owns":
+		if !def.IsUID() {
+			return fmt.Errorf("@owns needs the type uid or [uid], but %s has the type %s", def.Name.Name, def.typeText())
+		}
+		def.Owns = true
 	case "crdt":
 		return p.crdt(def)
 	case "drop":
@@ -343,21 +348,17 @@ func (p *parser) typeDefinition() error {
 		return err
 	}
 	def := &Type{Name: named.text}
-	it, err := p.next()
-	if err != nil {
+	if err := p.typeDirectives(def); err != nil {
 		return err
-	}
-	switch {
-	case it.is("@"):
-		return fmt.Errorf(`a type has no directives; to drop it, send {"drop_op": "TYPE", "drop_value": %q}`, def.Name)
-	case !it.is("{"):
-		return fmt.Errorf("expected { after type %s, got %s", def.Name, it)
 	}
 	if err := CheckName(def.Name); err != nil {
 		return p.errorAt(named, err)
 	}
 	if err := p.fields(def); err != nil {
 		return err
+	}
+	if err := checkUniqueFields(def); err != nil {
+		return p.errorAt(named, err)
 	}
 	if p.types[def.Name] {
 		return p.errorAt(named, fmt.Errorf("type %s defined multiple times", def.Name))

@@ -29,6 +29,8 @@ type Predicate struct {
 	Unique     bool
 	NoConflict bool
 	CRDT       CRDT
+	// Owns reports whether the deletion of a graph node also deletes the targets of its edges.
+	Owns bool
 
 	// impliedUpsert reports whether @upsert was not in the text, but implied by @unique.
 	impliedUpsert bool
@@ -46,6 +48,8 @@ type Type struct {
 	Namespace graph.Namespace // not part of the encoding
 	// Fields lists predicate names in the order of the text. The name of a reverse edge starts with ~.
 	Fields []string
+	// Unique contains the fields of each directive @unique; see UniqueRule.
+	Unique [][]string
 }
 
 // IsUID reports whether p is a predicate of edges.
@@ -106,10 +110,12 @@ func (p *Predicate) Equal(q *Predicate) bool {
 func (p *Predicate) SameDefinition(q *Predicate) bool {
 	return p.Type == q.Type && p.List == q.List && p.Reverse == q.Reverse && p.Count == q.Count &&
 		p.Lang == q.Lang && p.Upsert == q.Upsert && p.Unique == q.Unique && p.NoConflict == q.NoConflict && p.CRDT == q.CRDT &&
-		slices.EqualFunc(p.Index, q.Index, sameTokenizer) && p.Vector.equal(q.Vector)
+		p.Owns == q.Owns && slices.EqualFunc(p.Index, q.Index, sameTokenizer) && p.Vector.equal(q.Vector)
 }
 
 func sameTokenizer(a, b tok.Tokenizer) bool { return a.ID() == b.ID() }
 
 // Equal reports whether t and u are the same definition.
-func (t *Type) Equal(u *Type) bool { return t.Name == u.Name && slices.Equal(t.Fields, u.Fields) }
+func (t *Type) Equal(u *Type) bool {
+	return t.Name == u.Name && slices.Equal(t.Fields, u.Fields) && slices.EqualFunc(t.Unique, u.Unique, slices.Equal)
+}

@@ -13,8 +13,10 @@ import (
 type Snapshot struct {
 	predicates map[graph.Predicate]*Predicate
 	types      map[graph.Predicate]*Type
-	crdts      int   // number of predicates with a CRDT
-	view       *View // nil for everything
+	rules      map[graph.Predicate][]UniqueRule // by the predicates on which they depend
+	owners     int                              // number of predicates with @owns
+	crdts      int                              // number of predicates with a CRDT
+	view       *View                            // nil for everything
 }
 
 // Update is a set of changes to a Snapshot. Drops are applied before definitions.
@@ -123,7 +125,7 @@ func (s Snapshot) With(u Update) Snapshot {
 		for _, p := range u.Predicates {
 			s.predicates[p.Name] = p
 		}
-		s.crdts = countCRDTs(s.predicates)
+		s.crdts, s.owners = countCRDTs(s.predicates), countOwners(s.predicates)
 	}
 	if len(u.Types)+len(u.DropTypes) > 0 {
 		s.types = cloneMap(s.types, len(u.Types))
@@ -133,8 +135,21 @@ func (s Snapshot) With(u Update) Snapshot {
 		for _, t := range u.Types {
 			s.types[graph.Predicate{Namespace: t.Namespace, Name: t.Name}] = t
 		}
+		s.rules = indexRules(s.types)
 	}
 	return s
+}
+
+// HasOwners reports whether any predicate has @owns.
+func (s Snapshot) HasOwners() bool { return s.owners > 0 }
+
+func countOwners(predicates map[graph.Predicate]*Predicate) (n int) {
+	for _, p := range predicates {
+		if p.Owns {
+			n++
+		}
+	}
+	return n
 }
 
 func cloneMap[K comparable, V any](m map[K]V, room int) map[K]V {

@@ -25,6 +25,7 @@ func (p *Predicate) AppendText(dst []byte) []byte {
 		{p.Upsert, " @upsert"},
 		{p.Unique, " @unique"},
 		{p.NoConflict, " @noconflict"},
+		{p.Owns, " @owns"},
 	} {
 		if d.on {
 			dst = append(dst, d.word...)
@@ -82,6 +83,9 @@ func (p *Predicate) typeText() string {
 func (t *Type) AppendText(dst []byte) []byte {
 	dst = append(dst, "type "...)
 	dst = appendName(dst, t.Name)
+	for _, fields := range t.Unique {
+		dst = appendUnique(append(dst, ' '), fields)
+	}
 	dst = append(dst, " {\n"...)
 	for _, f := range t.Fields {
 		dst = append(dst, '\t')

@@ -25,6 +25,9 @@ func (s Snapshot) In(v *View) Snapshot {
 	return s
 }
 
+// Unlimited returns s without its view.
+func (s Snapshot) Unlimited() Snapshot { return s.In(nil) }
+
 // Resolve returns the predicate or type that a name in a request refers to.
 func (s Snapshot) Resolve(name string) graph.Predicate {
 	if s.view == nil {
@@ -78,5 +81,8 @@ func (v *View) typeOf(t *Type) *Type {
 	if !slices.ContainsFunc(t.Fields, hidden) {
 		return t
 	}
-	return &Type{Name: t.Name, Namespace: t.Namespace, Fields: slices.DeleteFunc(slices.Clone(t.Fields), hidden)}
+	return &Type{
+		Name: t.Name, Namespace: t.Namespace, Fields: slices.DeleteFunc(slices.Clone(t.Fields), hidden),
+		Unique: slices.DeleteFunc(slices.Clone(t.Unique), func(fields []string) bool { return slices.ContainsFunc(fields, hidden) }),
+	}
 }

@@ -69,6 +69,9 @@ func formatOf(a *pb.AlterRequest) uint32 {
 	switch ch := a.Access; {
 	case slices.ContainsFunc(a.Predicates, func(ch *pb.PredicateChange) bool { return fsm.HasPreciseIndex(ch.Schema) }):
 		return fsm.PreciseIndexFormat
+	case slices.ContainsFunc(a.Predicates, func(ch *pb.PredicateChange) bool { return fsm.HasOwns(ch.Schema) }),
+		slices.ContainsFunc(a.Types, fsm.HasUniqueRule):
+		return fsm.IntegrityFormat
 	case len(a.UidBounds) > 0:
 		return fsm.UIDRangeFormat
 	case a.Site != nil:

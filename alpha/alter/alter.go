@@ -99,6 +99,9 @@ func (a *Alterer) dropPredicate(ctx context.Context, p graph.Predicate) error {
 	case schema.IsReserved(name):
 		return fmt.Errorf("predicate %s is pre-defined and is not allowed to be dropped", name)
 	}
+	if rules := a.shard.State().Schema().UniqueRulesOf(p); len(rules) > 0 {
+		return fmt.Errorf("predicate %s cannot be dropped, because %s needs it: change or drop the type first", p.Name, rules[0])
+	}
 	// The merge predicate may be left from an earlier definition, or be unknown to this Alpha yet. Dropping a missing one has no effect.
 	return a.requestChange(ctx, &pb.AlterRequest{Predicates: []*pb.PredicateChange{
 		{Namespace: uint64(p.Namespace), Predicate: p.Name, Force: true},
@@ -240,6 +243,9 @@ func (a *Alterer) requestChange(ctx context.Context, r *pb.AlterRequest) error {
 }
 
 func (a *Alterer) changeWithReply(ctx context.Context, r *pb.AlterRequest) (*pb.AlterReply, error) {
+	if err := a.checkFormat(ctx, r); err != nil {
+		return nil, err
+	}
 	reply, err := a.zero.ChangeSchema(ctx, r)
 	if err != nil {
 		return nil, fmt.Errorf("changing the schema: %w", err)

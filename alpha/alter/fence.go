@@ -15,11 +15,6 @@ const liftTimeout = 5 * time.Second
 // fence blocks writes to the tablets until their next schema change, or until lift is called. All earlier commits to the
 // tablets have timestamps up to fenceTs.
 func (a *Alterer) fence(ctx context.Context, tablets []*pb.Tablet) (fenceTs graph.Timestamp, lift func() error, err error) {
-	unchanged := func(t *pb.Tablet, fence bool) *pb.PredicateChange {
-		return &pb.PredicateChange{
-			Namespace: t.Namespace, Predicate: t.Predicate, Schema: t.Schema, IfEpoch: t.Epoch, IfSchema: t.Schema, Fence: fence,
-		}
-	}
 	fencing, lifting := &pb.AlterRequest{}, &pb.AlterRequest{}
 	for _, t := range tablets {
 		fencing.Predicates = append(fencing.Predicates, unchanged(t, true))
@@ -42,4 +37,11 @@ func (a *Alterer) fence(ctx context.Context, tablets []*pb.Tablet) (fenceTs grap
 		}
 		return nil
 	}, nil
+}
+
+// unchanged returns a change that only gives a tablet a new epoch, and sets or lifts its fence.
+func unchanged(t *pb.Tablet, fence bool) *pb.PredicateChange {
+	return &pb.PredicateChange{
+		Namespace: t.Namespace, Predicate: t.Predicate, Schema: t.Schema, IfEpoch: t.Epoch, IfSchema: t.Schema, Fence: fence,
+	}
 }

@@ -1,6 +1,7 @@
 package alter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,13 +33,26 @@ func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, maxCommitT
 	if err != nil {
 		return nil, err
 	}
+	rules, err := a.planRules(update)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(a.checkFormat(ctx, plan.change), rules.addTo(plan)); err != nil {
+		return nil, err
+	}
+	if err := rules.checkAll(ctx); err != nil {
+		return nil, err
+	}
 	if len(plan.checked) > 0 {
 		fenced, lift, err := a.fence(ctx, plan.checked)
 		if err != nil {
 			return nil, err
 		}
 		if plan, err = a.planAlter(ctx, update, a.peers.NewInspector(fenced, maxCommitTs)); err == nil {
-			err = a.checkPartVectors(ctx, update, fenced)
+			err = cmp.Or(a.checkPartVectors(ctx, update, fenced), rules.addTo(plan))
+		}
+		if err == nil {
+			_, err = rules.checkChanges(ctx)
 		}
 		if err == nil && slices.ContainsFunc(plan.checked, func(t *pb.Tablet) bool { return t.Fence == 0 }) {
 			err = ErrStale // another client created or changed this predicate before the fence, which does not include it

@@ -84,6 +84,13 @@ func (a *Alterer) Preview(ctx context.Context, ns graph.Namespace, text string) 
 	if _, err := a.planAlter(ctx, all, data); err != nil {
 		return nil, err
 	}
+	rules, err := a.planRules(all)
+	if err != nil {
+		return nil, err
+	}
+	if err := rules.checkAll(ctx); err != nil {
+		return nil, err
+	}
 	out := &Preview{Predicates: []PredicatePreview{}, Types: []string{}}
 	for _, def := range update.Predicates {
 		old, _ := current.Predicate(def.Name)

@@ -40,6 +40,7 @@ func (p *Peers) prewrite(ctx context.Context, w shard.PrewriteRequest) (shard.Wr
 		reply, err := c.Prewrite(ctx, &pb.WriteRequest{
 			Group: uint32(p.group), StartTs: uint64(w.StartTs), MaxCommitTs: uint64(w.MaxCommitTs), Steps: steps, Final: w.Final,
 			TabletTs: uint64(w.TabletTs), Groups: w.Groups, Forwarded: true, Claim: w.Claim, SeenTs: uint64(w.SeenTs),
+			SchemaTs: uint64(w.SchemaTs), Keys: w.Keys,
 		})
 		return decodeWriteSet(reply), err
 	})

@@ -44,6 +44,7 @@ func (s *peerService) Prewrite(ctx context.Context, r *pb.WriteRequest) (*pb.Wri
 	w, err := s.peers.shard.Prewrite(ctx, shard.PrewriteRequest{
 		StartTs: graph.Timestamp(r.StartTs), MaxCommitTs: graph.Timestamp(r.MaxCommitTs), Steps: steps, Final: r.Final,
 		TabletTs: graph.Timestamp(r.TabletTs), Groups: r.Groups, Claim: r.Claim, SeenTs: graph.Timestamp(r.SeenTs),
+		SchemaTs: graph.Timestamp(r.SchemaTs), Keys: r.Keys,
 	})
 	if err != nil {
 		return nil, fault.ToPeer(err)

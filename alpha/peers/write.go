@@ -91,7 +91,7 @@ func (p *Peers) writeTo(ctx context.Context, group graph.GroupID, w shard.Prewri
 	}
 	r := &pb.WriteRequest{
 		Group: uint32(group), StartTs: uint64(w.StartTs), MaxCommitTs: uint64(w.MaxCommitTs), Steps: wire.EncodeSteps(w.Steps), Final: w.Final,
-		TabletTs: uint64(w.TabletTs), Groups: w.Groups, Claim: w.Claim, SeenTs: uint64(w.SeenTs),
+		TabletTs: uint64(w.TabletTs), Groups: w.Groups, Claim: w.Claim, SeenTs: uint64(w.SeenTs), SchemaTs: uint64(w.SchemaTs), Keys: w.Keys,
 	}
 	reply, err := callGroup(ctx, p, group, true, func(ctx context.Context, c pb.PeerClient) (*pb.WriteReply, error) {
 		return c.Prewrite(ctx, r)

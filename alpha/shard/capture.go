@@ -129,12 +129,16 @@ func (s *Shard) collect() *capture {
 	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsSplit(t.Tablet) }) {
 		c.meta.Version = splitMetaVersion
 	}
-	needsNewest := func(t *pb.TabletSet) bool { return fsm.IsJoined(t.Tablet) || fsm.HasPreciseIndex(t.Tablet.Schema) }
+	needsNewest := func(t *pb.TabletSet) bool {
+		return fsm.IsJoined(t.Tablet) || fsm.HasPreciseIndex(t.Tablet.Schema) || fsm.HasOwns(t.Tablet.Schema)
+	}
 	if slices.ContainsFunc(c.meta.Tablets, needsNewest) {
 		c.meta.Version = metaVersion
 	}
 	for _, t := range s.log.types {
-		c.meta.Types = append(c.meta.Types, t)
+		if c.meta.Types = append(c.meta.Types, t); fsm.HasUniqueRule(t) {
+			c.meta.Version = metaVersion
+		}
 	}
 	c.pending = s.pending.list()
 	c.ended = s.log.ended.starts.Clone()

@@ -70,6 +70,11 @@ type PrewriteRequest struct {
 	// TabletTs is the timestamp of the newest tablet change that the writer knows. This replica first waits until it has
 	// applied that change.
 	TabletTs graph.Timestamp
+	// SchemaTs is the timestamp up to which the writer knew the schema and the data when it searched for duplicates. If it is 0, the
+	// edges need no such search.
+	SchemaTs graph.Timestamp
+	// Keys contains conflict keys in addition to those of the edges.
+	Keys []uint64
 	// Groups lists all groups that the request writes to, if there are several. Each group stores the list, because a client
 	// that misses the response does not know it.
 	Groups []uint32
@@ -228,7 +233,10 @@ func (s *Shard) derive(r *PrewriteRequest, ready func() error) (*posting.Pending
 	if err != nil {
 		return nil, WriteSet{}, err
 	}
-	changes, writeSet := (*posting.Pending)(nil), WriteSet{}
+	if err := state.checkSchemaTs(r); err != nil {
+		return nil, WriteSet{}, err
+	}
+	changes, writeSet := (*posting.Pending)(nil), WriteSet{Keys: slices.Clone(r.Keys)}
 	for _, edges := range r.Steps {
 		view := s.store.View(startTs, ownChanges)
 		view.DeferReads(ready)

@@ -81,6 +81,9 @@ func (s *Writer) ProposeEvents(ctx context.Context, b *pb.StreamBatch) error {
 		if fsm.HasPreciseIndex(event.TabletSet.GetTablet().GetSchema()) {
 			e.Format = max(e.Format, fsm.PreciseIndexFormat)
 		}
+		if fsm.HasOwns(event.TabletSet.GetTablet().GetSchema()) || fsm.HasUniqueRule(event.TypeChange) {
+			e.Format = max(e.Format, fsm.IntegrityFormat)
+		}
 	}
 	_, err := s.propose(ctx, e)
 	return err

@@ -79,8 +79,9 @@ func (x *Exchange) extendTypes(ctx context.Context, theirs []*schema.Type) error
 	defer x.merging.Release(1)
 	for _, t := range theirs {
 		own, exists := x.cfg.Shard.State().Schema().In(&schema.View{Namespace: t.Namespace}).Type(t.Name)
-		next := schema.Type{Name: t.Name, Namespace: t.Namespace, Fields: slices.Clone(t.Fields)}
+		next := schema.Type{Name: t.Name, Namespace: t.Namespace, Fields: slices.Clone(t.Fields), Unique: t.Unique}
 		if exists {
+			next.Unique = own.Unique // like an index, each site changes it separately
 			for _, f := range own.Fields {
 				if !slices.Contains(next.Fields, f) {
 					next.Fields = append(next.Fields, f)

@@ -3,6 +3,7 @@ package txn
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -58,7 +59,9 @@ func (r *request) mutate(ctx context.Context) (err error) {
 type write struct {
 	*request
 
-	built *mutation.Result // set by build
+	// Set by build.
+	built    *mutation.Result
+	schemaTs graph.Timestamp // see shard.PrewriteRequest
 
 	// Set by authorize.
 	leaseEnd     graph.Timestamp // last timestamp at which the transaction may commit, because it writes as a home; 0 for no limit
@@ -78,6 +81,11 @@ func (w *write) build(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if slices.ContainsFunc(steps, mutation.Step.DependsOnSchema) {
+		if err := w.exec.shard.WaitTimestamp(ctx, w.start.MaxCommitTs); err != nil {
+			return err
+		}
+	}
 	memory, reserved := w.opts.Memory, w.opts.Memory.Bytes()
 	b := &mutation.Builder{
 		Resolver: builderSource{w.request}, MaxEdges: w.exec.limits.MutationEdges, MaxBytes: w.exec.limits.MutationBytes,
@@ -91,7 +99,7 @@ func (w *write) build(ctx context.Context) error {
 	}
 	for range maxBuildAttempts {
 		known := w.exec.shard.State()
-		b.Schema = w.user.View(known.Schema(), access.Write)
+		b.Schema, w.schemaTs = w.user.View(known.Schema(), access.Write), min(w.start.Ts, known.Watermark())
 		w.built, err = b.Build(ctx, steps)
 		if err != nil && known.Watermark() < w.newest.MaxCommitTs {
 			// Mutations do not wait for the newest commits. One of them may have changed the schema so that this mutation is valid.
@@ -125,7 +133,7 @@ func (w *write) authorize(ctx context.Context) (err error) {
 	}
 	if w.nodes != nil {
 		if err := w.nodes.CheckWrite(ctx, w.start.Ts, edges); err != nil {
-			return err
+			return w.built.Implied.Conceal(err)
 		}
 	}
 	if w.opts.predicates != nil {
@@ -171,6 +179,7 @@ func (w *write) prewrite(ctx context.Context) (err error) {
 		return nil
 	}
 	request := shard.PrewriteRequest{StartTs: w.start.Ts, MaxCommitTs: w.start.MaxCommitTs, Steps: w.expanded, Final: w.req.CommitNow}
+	request.SchemaTs, request.Keys = w.schemaTs, w.built.Keys
 	// CommitAsync commits only the changes of this request, so the transaction must have no earlier changes. It leaves no time
 	// to check the changes against rules for graph nodes.
 	if w.req.CommitNow && w.req.StartTs == 0 && w.nodes == nil && w.opts.forwarded == nil {

@@ -88,7 +88,9 @@ func mayRevealValues(user *access.User, text string) bool {
 		return true
 	}
 	update, err := schema.Parse(text)
-	return err == nil && slices.ContainsFunc(update.Predicates, func(p *schema.Predicate) bool { return !user.MayRead(p.Name.Name) })
+	isHidden := func(name string) bool { return !user.MayRead(name) }
+	return err == nil && (slices.ContainsFunc(update.Predicates, func(p *schema.Predicate) bool { return isHidden(p.Name.Name) }) ||
+		slices.ContainsFunc(update.Types, func(t *schema.Type) bool { return slices.ContainsFunc(slices.Concat(t.Unique...), isHidden) }))
 }
 
 // PreviewAlter returns the effect of schema text, without changing anything. The user needs the same permissions as for the change.

@@ -26,7 +26,7 @@ func (r *restorer) deferIndexes(first *pb.BackupPart) {
 			}
 			r.deferred = append(r.deferred, proto.CloneOf(c))
 			p := u.Predicates[0]
-			plain := schema.Predicate{Name: p.Name, Type: p.Type, List: p.List, Lang: p.Lang, NoConflict: p.NoConflict}
+			plain := schema.Predicate{Name: p.Name, Type: p.Type, List: p.List, Lang: p.Lang, NoConflict: p.NoConflict, Owns: p.Owns}
 			c.Definition = string(plain.AppendText(nil))
 		}
 	}

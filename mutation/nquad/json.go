@@ -145,7 +145,9 @@ func (r *jsonReader) identity(o *jsonObject) (Node, error) {
 	switch v := o.values["uid"].(type) {
 	case nil:
 	case string:
-		n = nodeOfText(v)
+		if n = nodeOfText(v); v == "*" && r.deletes {
+			n = Node{Kind: Star}
+		}
 	case json.Number:
 		n = Node{Named, v.String()}
 	default:
@@ -189,7 +191,7 @@ func variableIn(text, function string) (string, bool) {
 
 // field converts one key of an object, with its facets.
 func (r *jsonReader) field(subject Node, o *jsonObject, key string) error {
-	q := Quad{Subject: subject, Predicate: key, Origin: FromObject}
+	q := Quad{Subject: subject, Predicate: key, StarPredicate: key == "*" && subject.Kind == Star, Origin: FromObject}
 	if name, lang, tagged := strings.Cut(key, "@"); tagged {
 		if !isLang(lang) {
 			return fmt.Errorf("key error: %q is not a predicate with a language tag", key)

@@ -10669,12 +10669,14 @@ type WriteRequest struct {
 	StartTs       uint64                 `protobuf:"varint,2,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
 	MaxCommitTs   uint64                 `protobuf:"varint,3,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"`
 	Steps         []*WriteStep           `protobuf:"bytes,4,rep,name=steps,proto3" json:"steps,omitempty"`
-	Final         bool                   `protobuf:"varint,5,opt,name=final,proto3" json:"final,omitempty"`                       // the transaction accepts no further prewrites
-	TabletTs      uint64                 `protobuf:"varint,6,opt,name=tablet_ts,json=tabletTs,proto3" json:"tablet_ts,omitempty"` // the leader must have applied all tablet changes up to this timestamp
-	Forwarded     bool                   `protobuf:"varint,7,opt,name=forwarded,proto3" json:"forwarded,omitempty"`               // another member has forwarded the request, so the receiver must not forward it again
-	Groups        []uint32               `protobuf:"varint,8,rep,packed,name=groups,proto3" json:"groups,omitempty"`              // the groups to which the request writes, if there are several
-	SeenTs        uint64                 `protobuf:"varint,10,opt,name=seen_ts,json=seenTs,proto3" json:"seen_ts,omitempty"`      // only for a merge: the sender of the edges has seen the commits of this site up to this timestamp
-	Claim         bool                   `protobuf:"varint,9,opt,name=claim,proto3" json:"claim,omitempty"`                       // other writes of the same data wait until the transaction has committed, or for a second
+	Final         bool                   `protobuf:"varint,5,opt,name=final,proto3" json:"final,omitempty"`                        // the transaction accepts no further prewrites
+	TabletTs      uint64                 `protobuf:"varint,6,opt,name=tablet_ts,json=tabletTs,proto3" json:"tablet_ts,omitempty"`  // the leader must have applied all tablet changes up to this timestamp
+	Forwarded     bool                   `protobuf:"varint,7,opt,name=forwarded,proto3" json:"forwarded,omitempty"`                // another member has forwarded the request, so the receiver must not forward it again
+	Groups        []uint32               `protobuf:"varint,8,rep,packed,name=groups,proto3" json:"groups,omitempty"`               // the groups to which the request writes, if there are several
+	SeenTs        uint64                 `protobuf:"varint,10,opt,name=seen_ts,json=seenTs,proto3" json:"seen_ts,omitempty"`       // only for a merge: the sender of the edges has seen the commits of this site up to this timestamp
+	Claim         bool                   `protobuf:"varint,9,opt,name=claim,proto3" json:"claim,omitempty"`                        // other writes of the same data wait until the transaction has committed, or for a second
+	SchemaTs      uint64                 `protobuf:"varint,11,opt,name=schema_ts,json=schemaTs,proto3" json:"schema_ts,omitempty"` // the edges were checked with the schema and the data up to this timestamp; 0 if they need no check
+	Keys          []uint64               `protobuf:"varint,12,rep,packed,name=keys,proto3" json:"keys,omitempty"`                  // conflict keys in addition to those of the edges
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10777,6 +10779,20 @@ func (x *WriteRequest) GetClaim() bool {
 		return x.Claim
 	}
 	return false
+}
+
+func (x *WriteRequest) GetSchemaTs() uint64 {
+	if x != nil {
+		return x.SchemaTs
+	}
+	return 0
+}
+
+func (x *WriteRequest) GetKeys() []uint64 {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
 }
 
 type WriteStep struct {
@@ -13005,7 +13021,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"cache_hits\x18\f \x01(\x03R\tcacheHits\x12#\n" +
 	"\rpacked_values\x18\r \x01(\fR\fpackedValues\"0\n" +
 	"\bFacetRow\x12$\n" +
-	"\x06facets\x18\x01 \x03(\v2\f.dragg.FacetR\x06facets\"\xa3\x02\n" +
+	"\x06facets\x18\x01 \x03(\v2\f.dragg.FacetR\x06facets\"\xd4\x02\n" +
 	"\fWriteRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x19\n" +
 	"\bstart_ts\x18\x02 \x01(\x04R\astartTs\x12\"\n" +
@@ -13017,7 +13033,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06groups\x18\b \x03(\rR\x06groups\x12\x17\n" +
 	"\aseen_ts\x18\n" +
 	" \x01(\x04R\x06seenTs\x12\x14\n" +
-	"\x05claim\x18\t \x01(\bR\x05claim\".\n" +
+	"\x05claim\x18\t \x01(\bR\x05claim\x12\x1b\n" +
+	"\tschema_ts\x18\v \x01(\x04R\bschemaTs\x12\x12\n" +
+	"\x04keys\x18\f \x03(\x04R\x04keys\".\n" +
 	"\tWriteStep\x12!\n" +
 	"\x05edges\x18\x01 \x03(\v2\v.dragg.EdgeR\x05edges\"\xda\x02\n" +
 	"\x04Edge\x12\x18\n" +

@@ -67,6 +67,28 @@ func HasPreciseIndex(definition []byte) bool {
 	return err == nil && def.HasPreciseIndex()
 }
 
+// IntegrityFormat is the format of entries that define a predicate with @owns or a type with @unique. Such entries are written only if
+// every node supports them.
+const IntegrityFormat = 8
+
+// HasOwns reports whether the stored definition of a predicate needs IntegrityFormat.
+func HasOwns(definition []byte) bool {
+	if len(definition) == 0 {
+		return false
+	}
+	def, err := schema.DecodePredicate(definition)
+	return err == nil && def.Owns
+}
+
+// HasUniqueRule reports whether the change of a type needs IntegrityFormat. c may be nil.
+func HasUniqueRule(c *pb.TypeChange) bool {
+	if len(c.GetDefinition()) == 0 {
+		return false
+	}
+	t, err := schema.DecodeType(c.Definition)
+	return err == nil && len(t.Unique) > 0
+}
+
 // IsJoined reports whether a tablet has former parts, or is being joined with another part.
 func IsJoined(t *pb.Tablet) bool { return len(t.GetFormerParts()) > 0 || t.GetMove().GetJoinAt() != 0 }
 

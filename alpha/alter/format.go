@@ -1,0 +1,36 @@
+package alter
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"dragg/graph"
+	"dragg/internal/fault"
+	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
+)
+
+// errOldNodes reports that a node would stop at a definition, because it cannot decode it.
+var errOldNodes = fault.New(fault.Disabled, "@owns and @unique of a type need a newer version than some nodes run or have reported: "+
+	"upgrade and start all nodes, and try again")
+
+// checkFormat returns an error if a change adds @owns or has a type with @unique, and not every node knows these directives.
+func (a *Alterer) checkFormat(ctx context.Context, r *pb.AlterRequest) error {
+	current := a.shard.State().Schema()
+	addsOwns := func(ch *pb.PredicateChange) bool {
+		old, exists := current.Predicate(graph.Predicate{Namespace: graph.Namespace(ch.Namespace), Name: ch.Predicate})
+		return !(exists && old.Owns) && fsm.HasOwns(ch.Schema)
+	}
+	if !slices.ContainsFunc(r.Predicates, addsOwns) && !slices.ContainsFunc(r.Types, fsm.HasUniqueRule) {
+		return nil
+	}
+	st, err := a.zero.State(ctx)
+	if err != nil {
+		return fmt.Errorf("reading the versions of the nodes: %w", err)
+	}
+	if st.LogFormat < fsm.IntegrityFormat {
+		return errOldNodes
+	}
+	return nil
+}
