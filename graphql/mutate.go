@@ -335,9 +335,12 @@ func (m *mutate) delete() error {
 	if err := m.payload(p, given); err != nil { // it shows the nodes as they were
 		return err
 	}
+	if m.args["detach"] == true {
+		r.Detach()
+	}
 	step, err := r.Step()
 	if err == nil && len(step.Delete) > 0 {
-		_, err = m.txn.Write(m.ctx, step, true)
+		err = m.writeDeletion(step)
 	}
 	if err == nil {
 		m.notify(found)

@@ -243,9 +243,19 @@ func (r *Removal) Found() (uids []graph.UID) {
 	return uids
 }
 
-// Step returns the statements of the change. They delete only the fields of the type that the mutation deletes. A node that has other
-// values keeps them.
+// Detach makes the change also delete all edges that point to its nodes. Call it after Read.
+func (r *Removal) Detach() {
+	for _, s := range r.target.found {
+		r.step.Delete = append(r.step.Delete, nquad.Quad{
+			Subject: nquad.Node{Kind: nquad.Star}, Predicate: "*", StarPredicate: true, Object: named(s.uid),
+		})
+	}
+}
+
+// Step returns the statements of the change. They delete only the fields of the type that the mutation deletes, and the nodes that these
+// fields own. A node that has other values keeps them.
 func (r *Removal) Step() (mutation.Step, error) {
+	r.step.DeletesOwned = true
 	for _, s := range r.target.found {
 		subject, isKnown := named(s.uid), false
 		for _, t := range r.t.Objects {

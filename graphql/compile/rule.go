@@ -124,9 +124,14 @@ func (c *Compiler) Check(action Action, t *model.Type, uids []graph.UID) (*dql.D
 // Hidden returns a query for the nodes of a type among uids that the guard permits neither to query nor to update. It returns nil if there
 // can be none.
 func (c *Compiler) Hidden(t *model.Type, uids []graph.UID) (*dql.Document, error) {
+	return c.Forbidden(t, uids, Query, Update)
+}
+
+// Forbidden is like Hidden, for the nodes for which the guard permits none of the actions.
+func (c *Compiler) Forbidden(t *model.Type, uids []graph.UID, actions ...Action) (*dql.Document, error) {
 	c.document = &dql.Document{}
 	hidden := typeFilter(t)
-	for _, action := range []Action{Query, Update} {
+	for _, action := range actions {
 		allowed, err := c.allowed(action, t)
 		if err != nil || allowed == nil {
 			return nil, err

@@ -87,7 +87,7 @@ func builtins() (*ast.SchemaDocument, error) {
 		return nil, err
 	}
 	own.Directives = slices.DeleteFunc(own.Directives, func(d *ast.DirectiveDefinition) bool {
-		return slices.Contains(federationDirectives[:], d.Name) || d.Name == "facet"
+		return slices.Contains(federationDirectives[:], d.Name) || model.IsAddition(d.Name)
 	})
 	for _, def := range own.Definitions {
 		def.Directives = slices.DeleteFunc(def.Directives, func(d *ast.Directive) bool { return d.Name == "specifiedBy" })
@@ -363,7 +363,11 @@ func (g *generator) addMutations(t *model.Type) {
 	operation := func(name string, args ...*ast.ArgumentDefinition) {
 		f := field(name+t.Name, named(strings.ToUpper(name[:1])+name[1:]+t.Name+"Payload"))
 		f.Arguments = args
-		if name != "delete" && !g.options.HideAdditions {
+		switch {
+		case g.options.HideAdditions:
+		case name == "delete":
+			f.Arguments = append(f.Arguments, arg("detach", named("Boolean")))
+		default:
 			f.Arguments = append(f.Arguments, arg("updateNested", named("Boolean")))
 		}
 		g.mutation.Fields = append(g.mutation.Fields, f)

@@ -48,6 +48,10 @@ func (b *builder) build(defs ast.DefinitionList) {
 		}
 	}
 	b.addFacets()
+	for _, def := range defs {
+		b.checkOwns(def)
+		b.addUnique(def)
+	}
 	b.markInputs()
 	b.checkReverse()
 	b.checkShared()

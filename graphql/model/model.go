@@ -80,6 +80,8 @@ type Type struct {
 	Customs []*Custom
 	// Facets contains the fields with @facet, also those of the interfaces.
 	Facets []*Facet
+	// Unique contains the fields of each directive @unique.
+	Unique [][]*Field
 	// Key is the field by which other services of a federation name a node; nil without @key.
 	Key *Field
 	// Generate specifies the operations of the type.

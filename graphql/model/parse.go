@@ -181,9 +181,9 @@ func validate(doc *ast.SchemaDocument) error {
 	acceptAnyText(builtins)
 	all := validator.PreludeDocument()
 	all.Merge(builtins)
-	if doc.Directives.ForName("facet") != nil { // Dgraph lacks it, so its schemas may define their own
-		all.Directives = slices.DeleteFunc(all.Directives, func(d *ast.DirectiveDefinition) bool { return d.Name == "facet" })
-	}
+	all.Directives = slices.DeleteFunc(all.Directives, func(d *ast.DirectiveDefinition) bool {
+		return IsAddition(d.Name) && doc.Directives.ForName(d.Name) != nil
+	})
 	for _, d := range doc.Directives {
 		if all.Directives.ForName(d.Name) != nil {
 			return gqlerror.ErrorPosf(d.Position, "directive @%s exists already: remove this definition", d.Name)

@@ -30,7 +30,7 @@ func SplitHeader(text string) (header, value string) {
 // same type, the predicate keeps its directives, because other programs may need them. Other predicates keep the directives that the
 // GraphQL schema in current has not caused.
 func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Update, err error) {
-	preds := map[string]*schema.Predicate{}
+	preds, stored := map[string]*schema.Predicate{}, map[*Type]*schema.Type{}
 	define := func(f *Field) error {
 		def := preds[f.Predicate]
 		if def == nil {
@@ -55,6 +55,10 @@ func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Up
 			}
 			sortIndex(def, current)
 		}
+		own := &schema.View{Namespace: ns}
+		for _, t := range u.Types {
+			keepAddedUnique(t, current.In(own), caused.In(own))
+		}
 	}()
 	for _, t := range m.Types {
 		if t.IsUnion() {
@@ -72,7 +76,10 @@ func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Up
 				typ.Fields = append(typ.Fields, f.Predicate)
 			}
 		}
-		u.Types = append(u.Types, typ)
+		u.Types, stored[t] = append(u.Types, typ), typ
+	}
+	for _, t := range m.Types { // when the predicates have the indexes of all their fields
+		defineUnique(t, stored[t], preds)
 	}
 	return u, nil
 }
@@ -96,6 +103,7 @@ func keepAdded(def, old *schema.Predicate, caused schema.Snapshot) {
 	def.Count, def.CRDT, def.Unique = old.Count, old.CRDT, old.Unique
 	def.Lang = def.Lang || old.Lang && !before.Lang
 	def.Reverse = def.Reverse || old.Reverse && !before.Reverse
+	def.Owns = def.Owns || old.Owns && !before.Owns
 	def.Upsert = def.Upsert || old.Upsert && (!before.Upsert || old.Unique)
 	def.NoConflict = old.NoConflict && !def.Upsert
 	if def.Vector == nil && before.Vector == nil {
@@ -176,6 +184,7 @@ func keepsList(old *schema.Predicate, f *Field) bool {
 func extend(def *schema.Predicate, f *Field) error {
 	def.Lang = def.Lang || len(f.Langs) > 0
 	def.Upsert = def.Upsert || f.XID
+	def.Owns = def.Owns || f.Owns()
 	if f.Reverse {
 		def.Reverse, def.Type = true, types.UID
 		return nil
