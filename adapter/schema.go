@@ -19,6 +19,7 @@ type graphSchema struct {
 	Types []struct {
 		Name   string
 		Fields []struct{ Name string }
+		Unique [][]string
 	}
 }
 
@@ -116,11 +117,16 @@ func (m *Mapping) schemaText(present *graphSchema) string {
 // typeText returns the definition of a type with its present fields and the given ones, or "" if it already has all of them.
 func (s *graphSchema) typeText(name string, fields []string) string {
 	var all []string
+	var directives strings.Builder
 	for _, t := range s.Types {
+		if t.Name != name {
+			continue
+		}
 		for _, f := range t.Fields {
-			if t.Name == name {
-				all = append(all, f.Name)
-			}
+			all = append(all, f.Name)
+		}
+		for _, unique := range t.Unique {
+			fmt.Fprintf(&directives, "@unique(<%s>) ", strings.Join(unique, ">, <"))
 		}
 	}
 	n := len(all)
@@ -132,7 +138,7 @@ func (s *graphSchema) typeText(name string, fields []string) string {
 	if len(all) == n {
 		return ""
 	}
-	return fmt.Sprintf("type <%s> {\n\t<%s>\n}\n", name, strings.Join(all, ">\n\t<"))
+	return fmt.Sprintf("type <%s> %s{\n\t<%s>\n}\n", name, &directives, strings.Join(all, ">\n\t<"))
 }
 
 // keyType returns the type of the predicate for a key column of the given type.

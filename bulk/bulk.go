@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"dragg/alpha"
-	"dragg/embedded/nodes"
 	"dragg/graph"
 	"dragg/load/live"
 	"dragg/posting"
@@ -66,6 +65,12 @@ func Run(ctx context.Context, cfg Config) (err error) {
 			return err
 		}
 	}
+	if in.rules != "" {
+		print("checking @unique of the types")
+		if err := addRules(ctx, cfg, in.rules); err != nil {
+			return err
+		}
+	}
 	elapsed := time.Since(start)
 	print("the database is complete: %d N-Quads in %s (%.0f/s)",
 		in.quads, elapsed.Round(time.Millisecond), float64(in.quads)/elapsed.Seconds())
@@ -77,16 +82,12 @@ type input struct {
 	quads  int64
 	ts     graph.Timestamp // the first of posting.MaxBulkVersions timestamps
 	groups []copies
+	rules  string // definitions of the types with @unique
 }
 
 // read runs the nodes while it reads the files.
 func read(ctx context.Context, cfg Config, loader *posting.BulkLoader) (in input, err error) {
-	var addresses []string
-	for _, a := range cfg.MoreGroups {
-		addresses = append(addresses, a.Address)
-	}
-	cfg.Zero.RebalanceInterval = -1 // a tablet must stay where its lists will be written
-	n, err := nodes.Start(ctx, cfg.Zero, cfg.Alpha, addresses...)
+	n, err := startNodes(ctx, cfg)
 	defer func() { err = errors.Join(err, n.Stop()) }()
 	if err != nil {
 		return in, err
@@ -94,6 +95,9 @@ func read(ctx context.Context, cfg Config, loader *posting.BulkLoader) (in input
 	c := &client{node: n.Alphas[0], zero: n.Zero, loader: loader}
 	sum, err := live.Run(ctx, cfg.Live, c)
 	if in.quads = sum.Quads; err != nil || cfg.Live.DryRun {
+		return in, err
+	}
+	if in.rules, err = c.removeRules(ctx); err != nil {
 		return in, err
 	}
 	for _, a := range cfg.MoreGroups {

@@ -45,6 +45,11 @@ func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string,
 	}
 	s.Types = loadableTypes(s)
 	s.Predicates = slices.DeleteFunc(s.Predicates, func(p schema.JSONPredicate) bool { return strings.HasPrefix(p.Name, graph.Reserved) })
+	notices, err := fitTypes(ctx, query, &s)
+	if err != nil {
+		return "", err
+	}
+	o.Notices = append(o.Notices, notices...)
 	var comments strings.Builder
 	for _, notice := range o.Notices {
 		comments.WriteString("# " + notice + "\n")

@@ -1,0 +1,17 @@
+package adapter
+
+import (
+	"encoding/json"
+	"testing"
+)
+
+// A type that gets a further field keeps the directives that a user has added.
+func TestTypeTextKeepsUnique(t *testing.T) {
+	var s graphSchema
+	if err := json.Unmarshal([]byte(`{"types": [{"name": "T", "fields": [{"name": "a"}, {"name": "b"}], "unique": [["a", "b"]]}]}`), &s); err != nil {
+		t.Fatal(err)
+	}
+	if got := s.typeText("T", []string{"c"}); got != "type <T> @unique(<a>, <b>) {\n\t<a>\n\t<b>\n\t<c>\n}\n" {
+		t.Errorf("got %q", got)
+	}
+}
