@@ -21,12 +21,12 @@ t that many letters."),ngram:g('ngram(p, "a b")',"Nodes whose text contains the 
 "gt(p, a)","Nodes whose p is greater than a."),le:g("le(p, a)","Nodes whose p is at most a."),lt:g("lt(p, a)","Nodes whose p is less than a."),between:g("betwee\
 n(p, a, b)","Nodes whose p is from a to b, both included."),uid_in:g("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:g(
 "near(p, [lon, lat], metres)","Nodes whose place is near a point."),within:g("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:g("contains(\
-p, [lon, lat])","Nodes whose polygon contains a point."),intersects:g("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},Rn={first:g("fir\
+p, [lon, lat])","Nodes whose polygon contains a point."),intersects:g("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},Ln={first:g("fir\
 st: 10","Only the first nodes."),offset:g("offset: 10","Skips nodes."),after:g("after: 0x2a","Only nodes with a greater uid."),orderasc:g("orderasc: p","Sorts b\
-y a predicate, the smallest first."),orderdesc:g("orderdesc: p","Sorts by a predicate, the largest first.")},Ln={"@filter":g("@filter(\u2026)","Keeps the nodes \
+y a predicate, the smallest first."),orderdesc:g("orderdesc: p","Sorts by a predicate, the largest first.")},Mn={"@filter":g("@filter(\u2026)","Keeps the nodes \
 that fulfil a condition."),"@cascade":g("@cascade","Omits nodes that lack one of the fields."),"@normalize":g("@normalize","Returns one flat object for each pat\
 h, with the fields that have another key."),"@recurse":g("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":g("@groupby(p)","Gr\
-oups nodes by a value."),"@facets":g("@facets","Returns the facets of an edge.")},Mn={uid:g("uid","The uid of the node."),count:g("count(p)","The number of valu\
+oups nodes by a value."),"@facets":g("@facets","Returns the facets of an edge.")},jn={uid:g("uid","The uid of the node."),count:g("count(p)","The number of valu\
 es or edges."),expand:g("expand(_all_)","Every field of the node's types."),val:g("val(x)","The value of a variable for the node."),score:g("score()","The score\
  that the search or algorithm of the block has computed."),math:g("math(a + b)","A value that is computed from variables.")},it=["int","float","bigfloat","exact",
 "year","month","day","hour","bool"],ja={lt:it,le:it,ge:it,gt:it,between:it,eq:[...it,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:[
@@ -56,7 +56,7 @@ map(([,t,r,o,s])=>({name:t,type:r,required:o==="!",initial:s?.startsWith('"')?JS
 test(e.replace(/#[^\n]*/g,""));function Oe(e){let n=/^\s*#\s*(\S[^\n]*)/.exec(e)?.[1];return n?n.trim():Pt(e)?"Change":/\bquery\s+(\w+)/.exec(e)?.[1]??he(e).tokens.
 find(r=>r.place==="blocks"&&r.role==="block")?.text??"Untitled"}var Ia=50;function Qt(e){let n=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${n}]`:n,...e.tokenizer??[],e.count?"count":""].filter(
 Boolean).join(" ")}function Ar(e,n,t){let r=e.slice(0,n),o=/(?:\.\.\.|[$@~]|<)?[\p{L}\p{N}_.]*$/u.exec(r)[0],s=n-o.length,a=he(r.slice(0,s)),i=a.tokens.at(-1);if(i?.
-kind==="string"&&i.to===s&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===s,d=o.startsWith("@")?c&&i.kind==="word"?Ba(e):Qe(Ln):Ga(
+kind==="string"&&i.to===s&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===s,d=o.startsWith("@")?c&&i.kind==="word"?Ba(e):Qe(Mn):Ga(
 a,e,t,o),u=o.toLowerCase(),p=d.filter(v=>v.label.toLowerCase().includes(u)||v.label.toLowerCase().startsWith(u));return p.sort((v,R)=>Number(R.label.toLowerCase().
 startsWith(u))-Number(v.label.toLowerCase().startsWith(u))),{from:s,suggestions:p.slice(0,Ia)}}function Ga({tokens:e,frames:n},t,r,o){let s=n.at(-1),a=!n.some(i=>i.
 place==="filter"||i.place==="body");if(o.startsWith("$"))return[...new Set(t.match(/\$\w+/g))].filter(i=>i!==o).map(i=>({label:i}));if(o.startsWith("..."))return _r(
@@ -66,8 +66,8 @@ t);switch(s.place){case"top":return[{label:"query",detail:"with variables",apply
   
 }`}];case"blocks":return[{label:"q(func: \u2026)",apply:"q(func: "},{label:"var(func: \u2026)",apply:"var(func: ",info:"A block that does not appear in the resu\
 lt."}];case"options":return s.key==="func"?Qe({...St,...Ue},"(").filter(i=>i.label!=="uid_in"):s.key.startsWith("order")?r.predicates.filter(i=>i.type!=="uid").
-map(Ct):s.key?[]:[...n.at(-2)?.place==="blocks"&&s.argument===0?[{label:"func",apply:"func: "}]:[],...Qe(Rn,": ")];case"filter":return e.at(-1)?.text===")"?[{label:"\
-and"},{label:"or"}]:[...Qe(St,"("),{label:"not"}];case"arguments":return za(s,a,t,r);case"group":return r.predicates.map(Ct);case"body":return[...Fr(r),...Qe(Mn),
+map(Ct):s.key?[]:[...n.at(-2)?.place==="blocks"&&s.argument===0?[{label:"func",apply:"func: "}]:[],...Qe(Ln,": ")];case"filter":return e.at(-1)?.text===")"?[{label:"\
+and"},{label:"or"}]:[...Qe(St,"("),{label:"not"}];case"arguments":return za(s,a,t,r);case"group":return r.predicates.map(Ct);case"body":return[...Fr(r),...Qe(jn),
 ..._r(t)];default:return[]}}function za(e,n,t,r){if(e.owner==="type"||e.owner==="expand")return[...e.owner==="expand"?[{label:"_all_"}]:[],...r.types.map(s=>({label:s.
 name,detail:"type"}))];if(Object.hasOwn(Ue,e.owner))return Wa(e,r);if(e.argument>0)return[];if(!Tt.has(e.owner))return[...new Set([...t.matchAll(/([\w]+)\s+as\b/g)].
 map(s=>s[1]))].map(s=>({label:s,detail:"variable"}));let o=r.predicates.filter(s=>!n||!Bt(e.owner,s.tokenizer??[]));return e.owner==="has"||e.owner==="count"?Fr(
@@ -78,20 +78,20 @@ edge backwards"}));return[...e.predicates.map(Ct),...n,{label:"dgraph.type",deta
 ...${n[1]}`,detail:"fragment"}));function Ba(e){return[...[...new Set(["en",...[...e.matchAll(/@([a-z]{2})\b/g)].map(t=>t[1])])].map(t=>({label:`@${t}`})),{label:"\
 @.",detail:"any language"},{label:"@*",detail:"all languages"}]}var Qe=(e,n="")=>Object.entries(e).map(([t,{form:r,text:o}])=>({label:t,detail:r,info:o,apply:r.
 startsWith(`${t}(`)?`${t}(`:t+(n===": "?n:"")}));function qr(e,n,t){let r=he(e).tokens.find(i=>i.from<=n&&n<i.to);if(!r)return;let o=r.text.toLowerCase(),s=r.role===
-"predicate"?void 0:Ln[o]??(r.role==="function"?St[o]??Ue[o]:void 0)??Mn[o]??Rn[o],a=t.predicates.find(i=>i.predicate===Nt(r.text));return s?{from:r.from,to:r.to,
+"predicate"?void 0:Mn[o]??(r.role==="function"?St[o]??Ue[o]:void 0)??jn[o]??Ln[o],a=t.predicates.find(i=>i.predicate===Nt(r.text));return s?{from:r.from,to:r.to,
 text:`${s.form}
-${s.text}`}:a&&r.role==="predicate"?{from:r.from,to:r.to,text:`${a.predicate}: ${Qt(a)}`}:void 0}import{signal as Qa}from"../lib/preact.js";import{signal as _n}from"../lib/preact.js";var jn="dragg.session",D=_n(JSON.parse(sessionStorage.getItem(jn)??"null")??void 0);D.subscribe(e=>{e?sessionStorage.
-setItem(jn,JSON.stringify(e)):sessionStorage.removeItem(jn)});var Ve=_n(!1);function Jt(){return D.value?{"X-Dgraph-AccessToken":D.value.access}:{}}var Je=_n(void 0),
-Ir=0,Ua=9*6e4;async function Gr(){return D.value?((Je.value===void 0||Ir<Date.now())&&(Ir=Date.now()+Ua,Je.value=await An({refresh_token:D.value.refresh},"?oper\
-ator=true").then(e=>e.access,()=>"")),Je.value?{Authorization:`Bearer ${Je.value}`}:{}):{}}async function zr(e,n,t){let r=await An({userid:e,password:n,namespace:t});
+${s.text}`}:a&&r.role==="predicate"?{from:r.from,to:r.to,text:`${a.predicate}: ${Qt(a)}`}:void 0}import{signal as Qa}from"../lib/preact.js";import{signal as An}from"../lib/preact.js";var _n="dragg.session",D=An(JSON.parse(sessionStorage.getItem(_n)??"null")??void 0);D.subscribe(e=>{e?sessionStorage.
+setItem(_n,JSON.stringify(e)):sessionStorage.removeItem(_n)});var Ve=An(!1);function Jt(){return D.value?{"X-Dgraph-AccessToken":D.value.access}:{}}var Je=An(void 0),
+Ir=0,Ua=9*6e4;async function Gr(){return D.value?((Je.value===void 0||Ir<Date.now())&&(Ir=Date.now()+Ua,Je.value=await Dn({refresh_token:D.value.refresh},"?oper\
+ator=true").then(e=>e.access,()=>"")),Je.value?{Authorization:`Bearer ${Je.value}`}:{}):{}}async function zr(e,n,t){let r=await Dn({userid:e,password:n,namespace:t});
 D.value={user:e,namespace:t,...r},Je.value=void 0,Ve.value=!1}function Wr(){D.value=void 0,Ve.value=!0}async function Br(){let e=D.value;if(!e)return!1;try{return D.
-value={...e,...await An({refresh_token:e.refresh})},!0}catch{return D.value=void 0,!1}}async function An(e,n=""){let r=await(await fetch(`/login${n}`,{method:"P\
+value={...e,...await Dn({refresh_token:e.refresh})},!0}catch{return D.value=void 0,!1}}async function Dn(e,n=""){let r=await(await fetch(`/login${n}`,{method:"P\
 OST",headers:{"Content-Type":"application/json"},body:JSON.stringify(e)})).json();if(r.errors)throw new Error(r.errors[0].message);return{access:r.data.accessJWT,
-refresh:r.data.refreshJWT}}var Ee=Qa(!0),J=class extends Error{class;line;column;constructor(n,t={}){super(n),this.class=t.class??"",this.line=t.line??0,this.column=t.column??0}},Dn=class extends Error{constructor(){
+refresh:r.data.refreshJWT}}var Ee=Qa(!0),J=class extends Error{class;line;column;constructor(n,t={}){super(n),this.class=t.class??"",this.line=t.line??0,this.column=t.column??0}},Fn=class extends Error{constructor(){
 super(`no response from ${location.host}`)}};async function $(e,n={}){let t=await Ur(e,n),r=await Qr(t);Jr(t,r)&&!e.startsWith("/v1/")&&await Br()&&(t=await Ur(
 e,n),r=await Qr(t)),Jr(t,r)&&!D.value&&(Ve.value=!0);let o=Vr(r)??Hr(t,r);if(o&&!(n.keepData&&r.data))throw o;return r}async function Ur(e,n){let t=e.startsWith(
 "/v1/")?await Gr():Jt();n.type&&(t["Content-Type"]=n.type);let r=n.method??(n.body===void 0?"GET":"POST");try{let o=await fetch(e,{method:r,headers:t,body:n.body,
-signal:n.signal});return Ee.value=!0,o}catch(o){throw n.signal?.aborted?o:(Ee.value=!1,new Dn)}}Object.defineProperty(BigInt.prototype,"toJSON",{value(){return JSON.
+signal:n.signal});return Ee.value=!0,o}catch(o){throw n.signal?.aborted?o:(Ee.value=!1,new Fn)}}Object.defineProperty(BigInt.prototype,"toJSON",{value(){return JSON.
 rawJSON(String(this))}});function Ja(e,n,{source:t=""}={}){return typeof n=="number"&&!Number.isSafeInteger(n)&&/^-?\d+$/.test(t)?BigInt(t):n}async function Qr(e){
 let n=await e.text();try{let t=/^\/(query|mutate|graphql)/.test(new URL(e.url).pathname)&&/\d{16}/.test(n);return n===""?{}:JSON.parse(n,t?Ja:void 0)}catch{return{
 errors:[{message:n.slice(0,1e3)}]}}}function Vr(e){let{errors:n}=e??{};return n?.[0]&&new J(n.map(t=>t.message).join(`
@@ -102,7 +102,7 @@ meout=${n.timeout}`:""}`,{type:"application/json",body:JSON.stringify({query:e,v
 {},milliseconds:(o.server_latency?.total_ns??0)/1e6,plan:o.profile??o.explain??[],unknownPredicates:o.unknown_predicates??[]}}async function Ot(e,n={}){let{data:t}=await H(
 e,{values:n});return Object.values(t)[0]??[]}async function Yr(e,n){let{data:t,extensions:r}=await $("/mutate",{type:e.trimStart().startsWith("[")?"application/\
 json":"application/rdf",body:e,signal:n}),o=r?.txn??{},s=o.preds??[];return{startTs:o.start_ts??0,hash:o.hash??"",keys:o.keys??[],preds:s,predicates:[...new Set(
-s.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:t.uids??{}}}async function Fn(e,n){let t=e.hash?`&hash=${encodeURIComponent(
+s.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:t.uids??{}}}async function qn(e,n){let t=e.hash?`&hash=${encodeURIComponent(
 e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await $(`/commit?startTs=${e.startTs}${t}${n?"":"&abort=true"}`,{type:"application/json",body:r})}import{computed as Zr,signal as Xr}from"../lib/preact.js";var N=Xr({predicates:[],types:[]}),je=Xr(!1),B=Zr(()=>new Map(N.value.predicates.map(e=>[e.predicate,e]))),Et=e=>e.startsWith("dgraph.");async function we(){let{
 data:e}=await $("/query",{type:"application/dql",body:"schema {}"});N.value={predicates:(e.schema??[]).filter(n=>!Et(n.predicate)),types:(e.types??[]).filter(n=>!Et(
 n.name))},je.value=!0}function E(e){let[,n,t]=/^(~?)(.*)$/s.exec(e);return/^[\w.-]+$/.test(t)?e:`${n}<${t}>`}var _e=Zr(()=>{let e=t=>{let r=t.predicate.split(/[./]/).
@@ -111,9 +111,9 @@ at(-1),o=["name","title","label"].indexOf(r);return o>=0?o+(r===t.predicate?0:3)
 r=[...navigator.languages.map(a=>a.slice(0,2)),"en"],o=t.find(a=>a===n)??t.find(a=>r.some(i=>a.includes(`@${i}`)))??t[0],s=o&&e[o];if(s)return String(Array.isArray(
 s)?s[0]:s)}return String(e.uid??"")}async function Vt(e,n=10,t){let r=e.trim();if(/^0x[0-9a-f]+$/i.test(r))return[{uid:r,label:r,type:"uid"}];let o=_e.value.slice(0,4).flatMap((l,c)=>Ha(l,r).map((d,u)=>`\
 q${c}_${u}(func: ${d}, first: ${n}) { uid dgraph.type label: ${lt(l)} }`));if(r===""||o.length===0)return[];let{data:s}=await H(`{ ${o.join(`
-`)} }`,{signal:t}),a=new Map;for(let l of Object.values(s).flat())a.set(String(l.uid),qn(l));let i=l=>l.label.toLowerCase()===r.toLowerCase()?0:l.label.toLowerCase().
-startsWith(r.toLowerCase())?1:2;return[...a.values()].sort((l,c)=>i(l)-i(c)||l.label.localeCompare(c.label)).slice(0,n)}function qn(e){let n=e.label??ve(e);return{
-uid:String(e.uid),label:String(Array.isArray(n)?n[0]:n),type:In(e)}}var In=e=>String(e["dgraph.type"]?.[0]??""),lt=e=>E(e)+(B.value.get(e)?.lang?"@en:.":"");function Ae(){
+`)} }`,{signal:t}),a=new Map;for(let l of Object.values(s).flat())a.set(String(l.uid),In(l));let i=l=>l.label.toLowerCase()===r.toLowerCase()?0:l.label.toLowerCase().
+startsWith(r.toLowerCase())?1:2;return[...a.values()].sort((l,c)=>i(l)-i(c)||l.label.localeCompare(c.label)).slice(0,n)}function In(e){let n=e.label??ve(e);return{
+uid:String(e.uid),label:String(Array.isArray(n)?n[0]:n),type:Gn(e)}}var Gn=e=>String(e["dgraph.type"]?.[0]??""),lt=e=>E(e)+(B.value.get(e)?.lang?"@en:.":"");function Ae(){
 let e=_e.value[0];return e?`name: ${lt(e)}`:"uid"}function Ha(e,n){let{lang:t,tokenizer:r=[]}=B.value.get(e),o=E(e)+(t?"@.":""),s=JSON.stringify(n),a=r.some(i=>i!==
 "trigram")?[`eq(${o}, ${s})`]:[];return r.includes("trigram")&&n.length>=3?[...a,`regexp(${o}, /${n.replace(/[^\p{L}\p{N}\s]/gu,"\\$&")}/i)`]:r.includes("term")?
 [...a,`allofterms(${o}, ${s})`]:r.includes("fulltext")?[...a,`alloftext(${o}, ${s})`]:a}function es(e){let n=Ae(),t=e.predicates.filter(l=>l.type==="uid"),r=t.findLast(l=>l.count&&l.list)??t[0],o=e.predicates.find(l=>l.type==="datetime"),s=e.predicates.
@@ -131,7 +131,7 @@ ${c}
     ${l}
   }`)}if(s){let l=E(s.predicate);i(`Search the words of ${s.predicate}`,`  found(func: anyofterms(${l}${s.lang?"@.":""}, "moon star"), first: 20) {
     ${n}
-  }`)}if(a.length===0&&e.predicates[0]){let{predicate:l}=e.predicates[0];a.push({title:`Ten nodes with ${l}`,text:Gn(l)})}return a.slice(0,3)}function Gn(e){let t=B.
+  }`)}if(a.length===0&&e.predicates[0]){let{predicate:l}=e.predicates[0];a.push({title:`Ten nodes with ${l}`,text:zn(l)})}return a.slice(0,3)}function zn(e){let t=B.
 value.get(e)?.type==="uid"?`${E(e)} (first: 10) { ${Ae()} }`:lt(e),r=_e.value[0]===e?"uid":Ae();return`# Ten nodes with ${e}
 {
   nodes(func: has(${E(e)}), first: 10) {
@@ -141,20 +141,20 @@ value.get(e)?.type==="uid"?`${E(e)} (first: 10) { ${Ae()} }`:lt(e),r=_e.value[0]
 }
 `}import{signal as Ka}from"../lib/preact.js";var Ya=500,ye=Ka([]),Za=new Promise(e=>{let n=indexedDB.open("dragg",1);n.onupgradeneeded=()=>n.result.createObjectStore(
 "queries",{keyPath:"text"}),n.onsuccess=()=>e(n.result),n.onerror=()=>e(void 0)});async function ts(){return(await Za)?.transaction("queries","readwrite").objectStore(
-"queries")}async function ns(){let e=(await ts())?.getAll();e&&(e.onsuccess=()=>ye.value=[...ye.value,...e.result].sort((n,t)=>t.at-n.at))}async function zn(e){
+"queries")}async function ns(){let e=(await ts())?.getAll();e&&(e.onsuccess=()=>ye.value=[...ye.value,...e.result].sort((n,t)=>t.at-n.at))}async function Wn(e){
 let n=ye.value.find(t=>t.text===e.text);await rs({...e,at:Date.now(),saved:n?.saved})}async function Ht(e,n,t){let r=ye.value.find(o=>o.text===e);await rs({...r??
 {text:e,values:n,at:Date.now()},saved:t})}async function rs(e){let n=[e,...ye.value.filter(o=>o.text!==e.text)].sort((o,s)=>s.at-o.at),t=n.filter(o=>!o.saved).slice(
 Ya);ye.value=n.filter(o=>!t.includes(o));let r=await ts();r?.put(e);for(let o of t)r?.delete(o.text)}import{h as ct}from"../lib/preact.js";function K(e){let n=["B","kB","MB","GB","TB"],t=0;for(;e>=1e3&&t<n.length-1;t++)e/=1e3;return`${t===0||e>=100?Math.round(e):e.toFixed(1)} ${n[t]}`}function Rt(e){
 return e<1?"less than a second":e<100?`${Math.round(e)} s`:e<6e3?`${Math.round(e/60)} min`:`${Math.round(e/3600)} h`}function re(e,n){if(!e)return"";let t=new Date(
 e),r=((n?Date.parse(n):Date.now())-t.getTime())/1e3,o=t.toLocaleString("sv");return r>86400?o:`${o.slice(11)}, ${Rt(Math.max(1,r))} ago`}import{h as L,useEffect as ei,useRef as ti,useState as as}from"../lib/preact.js";import{signal as Xa}from"../lib/preact.js";function ss(){let[e,n]=location.hash.slice(1).split("?",2);return{page:e||"query",parameters:new URLSearchParams(n)}}
 var se=Xa(ss());addEventListener("hashchange",()=>se.value=ss());function F(e,n={}){location.hash=os(e,n)}function Kt(e,n={}){history.replaceState(null,"",`#${os(
-e,n)}`)}function os(e,n){let t=new URLSearchParams(n).toString();return t?`${e}?${t}`:e}var ni=["Cluster","Queries","Backups","Feeds","Adapters","Users"],Wn=e=>e instanceof J&&e.class==="denied";function ee(e,n=2){let[t,r]=as({}),[o,s]=as(""),a=ti(
+e,n)}`)}function os(e,n){let t=new URLSearchParams(n).toString();return t?`${e}?${t}`:e}var ni=["Cluster","Queries","Backups","Feeds","Adapters","Users"],Bn=e=>e instanceof J&&e.class==="denied";function ee(e,n=2){let[t,r]=as({}),[o,s]=as(""),a=ti(
 {started:0,running:0,isDenied:!1}).current,i=async()=>{let c=++a.started;a.running++;let d=await e().then(u=>({value:u,error:void 0}),u=>({error:u}));a.running--,
-a.isDenied=Wn(d.error),c===a.started&&r(u=>({...u,...d}))};return ei(()=>{i();let c=setInterval(()=>!document.hidden&&!a.isDenied&&a.running===0&&void i(),n*1e3);
+a.isDenied=Bn(d.error),c===a.started&&r(u=>({...u,...d}))};return ei(()=>{i();let c=setInterval(()=>!document.hidden&&!a.isDenied&&a.running===0&&void i(),n*1e3);
 return()=>clearInterval(c)},[]),{...t,refusal:o,act:c=>(s(""),c().then(()=>(i(),!0),d=>(s(d.message),!1)))}}function oe({title:e,live:n,children:t}){return L("m\
 ain",{class:"cluster"},L("h1",{class:"hidden"},e),L("nav",{class:"views wrap","aria-label":"Operations"},ni.map(r=>L("a",{href:`#${r.toLowerCase()}`,"aria-curre\
-nt":se.value.page===r.toLowerCase()?"page":void 0},r==="Cluster"?"Overview":r))),[n.refusal,!Wn(n.error)&&n.error?.message].map(r=>r&&L("p",{class:"panel notice\
- error",role:"alert"},r)),Wn(n.error)?L("p",{class:"panel notice"},e==="Users"?"Only guardians see the users.":"Only operators see the state of the cluster. Log\
+nt":se.value.page===r.toLowerCase()?"page":void 0},r==="Cluster"?"Overview":r))),[n.refusal,!Bn(n.error)&&n.error?.message].map(r=>r&&L("p",{class:"panel notice\
+ error",role:"alert"},r)),Bn(n.error)?L("p",{class:"panel notice"},e==="Users"?"Only guardians see the users.":"Only operators see the state of the cluster. Log\
  in as a guardian of namespace 0."):t)}function xe({title:e,columns:n,rows:t,empty:r,tools:o,children:s}){return L("section",{class:"panel","aria-label":e},L("d\
 iv",{class:"head wrap"},L("h2",null,e),o),t?.length===0&&L("p",{class:"notice dim"},r),t?.[0]&&L("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Lis\
 t of ${e}`},L("table",{class:"list"},L("thead",null,L("tr",null,n.map(a=>L("th",null,a)))),L("tbody",null,t.map(a=>L("tr",null,a.map(i=>L("td",null,i))))))),s)}
@@ -170,33 +170,33 @@ let r=e||n&&!(Date.now()-Date.parse(t)<ri)&&"stopped";return r?ct("span",{class:
 map(t=>[t.name,oi(t),re(t.time),re(t.written),ct("code",null,t.position)]);return ct(oe,{title:"Adapters",live:e},ct(xe,{title:"Adapters",columns:["Name","State",
 "Last change received","Last write","Position"],rows:n,empty:"No adapter that you may see connects another database. Start one with dragg adapter run."}),n?.[0]&&
 ct(xe,{title:"Rows that are set aside",columns:["Adapter","Table","Key","Refused by","Since"],rows:e.value.refusals,empty:"None."},ct("p",{class:"notice small d\
-im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as b,useState as bi}from"../lib/preact.js";import{h as Un,useMemo as ai}from"../lib/preact.js";import{h as ut,useEffect as ps,useRef as Bn}from"../lib/preact.js";import{signal as ls}from"../lib/preact.js";var cs="dragg.theme",ds=matchMedia("(prefers-color-scheme: dark)"),Ke=ls(localStorage.getItem(cs)??"system"),dt=ls(!1);
+im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as b,useState as bi}from"../lib/preact.js";import{h as Qn,useMemo as ai}from"../lib/preact.js";import{h as ut,useEffect as ps,useRef as Un}from"../lib/preact.js";import{signal as ls}from"../lib/preact.js";var cs="dragg.theme",ds=matchMedia("(prefers-color-scheme: dark)"),Ke=ls(localStorage.getItem(cs)??"system"),dt=ls(!1);
 function us(){dt.value=Ke.value==="dark"||Ke.value==="system"&&ds.matches,document.documentElement.dataset.theme=dt.value?"dark":"light"}Ke.subscribe(e=>{localStorage.
-setItem(cs,e),us()});ds.addEventListener("change",us);var ke=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function ms({title:e,unit:n,colourName:t,times:r,values:o}){let s=Bn(null),a=Bn(void 0),i=Bn([[],[]]);i.current=[r,o.map(c=>isNaN(c)?null:c)],ps(()=>{let c=!0;return import("./charts.js").
+setItem(cs,e),us()});ds.addEventListener("change",us);var ke=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function ms({title:e,unit:n,colourName:t,times:r,values:o}){let s=Un(null),a=Un(void 0),i=Un([[],[]]);i.current=[r,o.map(c=>isNaN(c)?null:c)],ps(()=>{let c=!0;return import("./charts.js").
 then(({createChart:d})=>{!c||!s.current||(a.current=d(s.current,ke(t),ke("dim"),ke("line")),a.current.set(...i.current))}),()=>{c=!1,a.current?.remove(),a.current=
 void 0}},[dt.value]),ps(()=>a.current?.set(...i.current),[r]);let l=o.slice(-2).findLast(c=>!isNaN(c));return ut("figure",null,ut("figcaption",null,ut("span",{class:"\
 dim"},e)," ",ut("b",null,l===void 0?"\u2013":l<10?l.toFixed(1):Math.round(l))," ",ut("span",{class:"dim"},n)),ut("div",{ref:s,"aria-hidden":"true"}))}var ii=[["Queries","a second",e=>e.queries],["99 % of queries take at most","ms",e=>e.p99_ms||NaN],["Changes","a second",e=>e.changes],["Failed requests","a sec\
 ond",e=>e.failures],["Lag","s",e=>e.lag_ms/1e3],["Processor","% of one",e=>e.processors_used*100],["Memory","MB",e=>e.memory_bytes/1e6]];function Yt({live:e,note:n,
 isZero:t}){let{times:r,points:o}=ai(()=>{let s=new Map(e.value?.points.map(c=>[Date.parse(c.time)/1e3,c])),a=Math.floor((e.value?Date.parse(e.value.time):Date.now())/
-1e4)*10,i=Array.from({length:360},(c,d)=>a-3590+10*d),l=i.slice(Math.min(354,i.findIndex(c=>s.has(c))));return{times:l,points:l.map(c=>s.get(c))}},[e.value]);return Un(
-"section",{class:"panel charts","aria-label":"Charts"},ii.slice(t?5:0).map(([s,a,i],l)=>Un(ms,{title:s,unit:a,colourName:`n${l+1}`,times:r,values:o.map(c=>c?i(c):
-NaN)})),Un("p",{class:e.error?"bad":"small dim"},e.error?.message??n))}import{h as G,useMemo as mi,useState as Ns}from"../lib/preact.js";var Zt=e=>[e.leader&&"leads",e.joining?"receiving the data":e.learner&&"learner",e.draining&&"draining"].filter(Boolean).join(", "),Qn=()=>$("/v1/nodes"),Jn=async()=>(await $(
-"/v1/tablets")).tablets;async function fs(){let e=$("/v1/queries").catch(()=>({queries:[]})),[n,t,r,o,s,a,i]=await Promise.all([Qn(),$("/v1/groups"),Jn(),$("/v1\
+1e4)*10,i=Array.from({length:360},(c,d)=>a-3590+10*d),l=i.slice(Math.min(354,i.findIndex(c=>s.has(c))));return{times:l,points:l.map(c=>s.get(c))}},[e.value]);return Qn(
+"section",{class:"panel charts","aria-label":"Charts"},ii.slice(t?5:0).map(([s,a,i],l)=>Qn(ms,{title:s,unit:a,colourName:`n${l+1}`,times:r,values:o.map(c=>c?i(c):
+NaN)})),Qn("p",{class:e.error?"bad":"small dim"},e.error?.message??n))}import{h as G,useMemo as mi,useState as Ns}from"../lib/preact.js";var Zt=e=>[e.leader&&"leads",e.joining?"receiving the data":e.learner&&"learner",e.draining&&"draining"].filter(Boolean).join(", "),Jn=()=>$("/v1/nodes"),Vn=async()=>(await $(
+"/v1/tablets")).tablets;async function fs(){let e=$("/v1/queries").catch(()=>({queries:[]})),[n,t,r,o,s,a,i]=await Promise.all([Jn(),$("/v1/groups"),Vn(),$("/v1\
 /moves"),$("/v1/operations"),$("/v1/rebalance/plan"),$("/v1/topology")]);return{queries:(await e).queries,nodes:n.nodes,groups:t.groups,tablets:r,moves:o.moves,
 operations:s.operations,plan:a,sites:i}}var te=(e,n,t={})=>$(`/v1/${n}`,{method:e,type:"application/json",body:JSON.stringify(t)}),gs=(e,n)=>te("POST",`nodes/${e}\
 /${n?"drain":"undrain"}`),bs=(e,n)=>te("POST",`groups/${e}/leader`,{node:n}),vs=(e,n)=>te("POST",`tablets/${encodeURIComponent(e.predicate)}/move`,{group:n,namespace:e.
 namespace});function ys(e,n){let t=`tablets/${encodeURIComponent(e.predicate)}/pin`;return n?te("PUT",t,{group:e.group,namespace:e.namespace}):te("DELETE",`${t}\
 ?namespace=${e.namespace}`)}var hs=e=>te("POST",`tablets/${encodeURIComponent(e.predicate)}/join`,{namespace:e.namespace}),ws=e=>te("DELETE",`nodes/${e.id}?kind\
-=${e.kind}`),xs=e=>te("DELETE",`moves/${e}`),ks=e=>te("DELETE",`queries/${e}`),$s=()=>te("POST","rebalance/run"),Xt=async(e={})=>await te("POST","nodes",e);import{computed as li,signal as Ss}from"../lib/preact.js";var Lt=2,Vn=1,pt=Ss(void 0),De=Ss(!1);async function Ts(){if(De.value=!1,!D.value){pt.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predic\
+=${e.kind}`),xs=e=>te("DELETE",`moves/${e}`),ks=e=>te("DELETE",`queries/${e}`),$s=()=>te("POST","rebalance/run"),Xt=async(e={})=>await te("POST","nodes",e);import{computed as li,signal as Ss}from"../lib/preact.js";var Lt=2,Hn=1,pt=Ss(void 0),De=Ss(!1);async function Ts(){if(De.value=!1,!D.value){pt.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predic\
 ate permission } } } }",{data:n}=await $("/admin",{type:"application/json",body:JSON.stringify({query:e})}),t=n?.getCurrentUser?.groups??[],r=new Map;for(let o of t.
 flatMap(s=>s.rules??[]))r.set(o.predicate,(r.get(o.predicate)??0)|o.permission);De.value=t.some(o=>o.name==="guardians"),pt.value=De.peek()?void 0:r}function Fe(e,n){
 return pt.value?(n===void 0?[...pt.value.values()]:[pt.value.get(n)??0,pt.value.get("dgraph.all")??0]).some(r=>(r&e)!==0):!0}var ci=/^(localhost|.*\.localhost|127\..*|\[::1\])$/.
 test(location.hostname),q=li(()=>D.value?Je.value===""?"Only guardians of namespace 0 can change the cluster.":"":ci||location.protocol==="https:"?"":"Without a\
-ccess control, the cluster can only be changed from the machine of a node.");import{h as Hn,useLayoutEffect as di,useRef as ui,useState as pi}from"../lib/preact.js";function mt({label:e,count:n,height:t,header:r,role:o="table",render:s}){
+ccess control, the cluster can only be changed from the machine of a node.");import{h as Kn,useLayoutEffect as di,useRef as ui,useState as pi}from"../lib/preact.js";function mt({label:e,count:n,height:t,header:r,role:o="table",render:s}){
 let a=ui(null),[i,l]=pi({top:0,height:600});di(()=>{let p=()=>a.current&&l({top:a.current.scrollTop,height:a.current.clientHeight}),v=new ResizeObserver(p);return v.
 observe(a.current),()=>v.disconnect()},[]);let c=Math.max(0,Math.floor(i.top/t)-10),d=Math.min(n,Math.ceil((i.top+i.height)/t)+10),u=[];for(let p=c;p<d;p++)u.push(
-s(p));return Hn("div",{class:"grid",ref:a,role:o,"aria-label":e,"aria-rowcount":o==="table"?n:void 0,tabIndex:0,onScroll:p=>l({top:p.currentTarget.scrollTop,height:p.
-currentTarget.clientHeight})},r,Hn("div",{role:"presentation",style:{height:`${c*t}px`}}),u,Hn("div",{role:"presentation",style:{height:`${Math.max(0,n-d)*t}px`}}))}var fi=[["predicate","Tablet"],["group","Group"],["bytes","Size"],["load","Requests a second"]];function Ps({state:e,act:n}){let[t,r]=Ns(""),[o,s]=Ns("bytes"),a=e.
+s(p));return Kn("div",{class:"grid",ref:a,role:o,"aria-label":e,"aria-rowcount":o==="table"?n:void 0,tabIndex:0,onScroll:p=>l({top:p.currentTarget.scrollTop,height:p.
+currentTarget.clientHeight})},r,Kn("div",{role:"presentation",style:{height:`${c*t}px`}}),u,Kn("div",{role:"presentation",style:{height:`${Math.max(0,n-d)*t}px`}}))}var fi=[["predicate","Tablet"],["group","Group"],["bytes","Size"],["load","Requests a second"]];function Ps({state:e,act:n}){let[t,r]=Ns(""),[o,s]=Ns("bytes"),a=e.
 groups.filter(c=>c.id>0),i=mi(()=>e.tablets.filter(d=>d.predicate.toLowerCase().includes(t.toLowerCase())&&!Et(d.predicate)).sort((d,u)=>o==="predicate"?d.predicate.
 localeCompare(u.predicate):Number(u[o]??0)-Number(d[o]??0)),[e.tablets,t,o]),l=G("div",{role:"row",class:"header tablet"},fi.map(([c,d])=>G("div",{role:"columnh\
 eader",class:c==="bytes"||c==="load"?"number":"","aria-sort":o===c?c==="predicate"?"ascending":"descending":void 0},G("button",{onClick:()=>s(c)},d,o===c&&" \u2193"))));
@@ -259,9 +259,9 @@ ver may have stored some more.",r?.isDone&&!p&&v&&` ${m(v.records)} records read
 u.map(w=>O("p",{class:"warn"},w)),d.length>0&&O("p",{class:"warn"},d.length," skipped. The first: ",d[0].reason," ",O("button",{onClick:()=>ft("skipped.txt",d.map(
 w=>`# ${w.reason}
 ${w.text}
-`).join(""))},"Save them")),O("div",{class:"row"},!l&&O("button",{onClick:()=>a(!0)},"Stop"),l&&O("button",{class:"framed",onClick:t},"Import another file")))}import{h as S,useEffect as Ri,useState as At}from"../lib/preact.js";var Ti=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),nn=e=>typeof e=="number"||typeof e=="bigint";function qe(e){let n=Array.isArray(e)?e:[e];return n.every(
-t=>Ti(t)&&!("coordinates"in t))?n:[]}function Kn(e){let n=new Map,t=(r,o)=>{for(let[s,a]of Object.entries(r)){let i=a===null?[]:qe(a);if(i.length===0)continue;let l=[
-...o,s];if(n.set(JSON.stringify(l),l),l.length<20)for(let c of i)t(c,l)}};return t(e,[]),[...n.values()].sort((r,o)=>r.length-o.length)}function js(e){let n=Kn(
+`).join(""))},"Save them")),O("div",{class:"row"},!l&&O("button",{onClick:()=>a(!0)},"Stop"),l&&O("button",{class:"framed",onClick:t},"Import another file")))}import{h as T,useEffect as Ri,useState as At}from"../lib/preact.js";var Ti=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),nn=e=>typeof e=="number"||typeof e=="bigint";function qe(e){let n=Array.isArray(e)?e:[e];return n.every(
+t=>Ti(t)&&!("coordinates"in t))?n:[]}function Yn(e){let n=new Map,t=(r,o)=>{for(let[s,a]of Object.entries(r)){let i=a===null?[]:qe(a);if(i.length===0)continue;let l=[
+...o,s];if(n.set(JSON.stringify(l),l),l.length<20)for(let c of i)t(c,l)}};return t(e,[]),[...n.values()].sort((r,o)=>r.length-o.length)}function js(e){let n=Yn(
 e);return n.find(t=>_s(e,t).reduce((r,o)=>r+o.nodes.length,0)>1)??n[0]??[]}function _s(e,n){let t=[{parent:void 0,nodes:[e]}];for(let r of n)t=t.flatMap(({nodes:o})=>o.
 map(s=>({parent:s,nodes:s[r]==null?[]:qe(s[r])})));return t}function As(e,n,t,r){let o=_s(e,n),s=new Set;for(let d of o.flatMap(u=>u.nodes))for(let u of Object.
 keys(d))(u!=="uid"||t)&&s.add(u);let a=[...s],i=n.length>1&&o.filter(d=>d.nodes.length>0).length>1,l=o.flatMap(({parent:d,nodes:u})=>u.map(p=>[...i?[r(d)]:[],...a.
@@ -270,29 +270,29 @@ if(e==null||nn(e)||typeof e=="boolean")return e;let r=qe(e).map(o=>{let s=Object
 return i.length>0?`${W(a)} (${i.map(W).join("; ")})`:a});return r.length>0?r.length===1?r[0]:r.map(W).join(", "):Array.isArray(e)?e.map(W).join(", "):W(e)}function W(e){
 return e==null?"":typeof e=="object"?JSON.stringify(e):String(e).replace(/^(\d{4}-\d\d-\d\d)T00:00:00Z$/,"$1")}function Fs(e,n,t){let r=(o,s)=>{if(o==null||s==null)
 return o==null?s==null?0:1:-1;let a=nn(o)&&nn(s)?+(o>s)-+(o<s):String(o).localeCompare(String(s),void 0,{numeric:!0});return t?-a:a};return[...e].sort((o,s)=>r(
-o[n],s[n]))}function Yn(e){let n=t=>{let r=typeof t=="string"&&/^(\s*[-=+@＝＋－＠]|[\t\r])/.test(t)?`'${t}`:W(t);return/[",;\t\r\n]/.test(r)?`"${r.replaceAll(
+o[n],s[n]))}function Zn(e){let n=t=>{let r=typeof t=="string"&&/^(\s*[-=+@＝＋－＠]|[\t\r])/.test(t)?`'${t}`:W(t);return/[",;\t\r\n]/.test(r)?`"${r.replaceAll(
 '"','""')}"`:r};return[e.columns.map(t=>t.name),...e.rows].map(t=>t.map(n).join(",")).join(`
 `)}var Mt={nodes:new Map,edges:new Map},$e=e=>e.type||e.edge||"node";function rn(e,n,t){return n.startsWith("~")?{from:t,to:e,name:n.slice(1)}:{from:e,to:t,name:n}}
-function Zn(e,n,t){let r=new Map(e.nodes),o=new Map(e.edges);for(let a of n){let i=r.get(a.uid),l=a.label!==a.uid?a.label:i?.label??a.label;r.set(a.uid,{...a,label:l,
+function Xn(e,n,t){let r=new Map(e.nodes),o=new Map(e.edges);for(let a of n){let i=r.get(a.uid),l=a.label!==a.uid?a.label:i?.label??a.label;r.set(a.uid,{...a,label:l,
 type:a.type||(i?.type??""),edge:i?.edge||a.edge})}let s=new Map;for(let a of o.values())s.set(`${a.from} ${a.to}`,a);for(let a of t){let i=s.get(`${a.to} ${a.from}`);
 i&&i.name!==a.name||a.from===a.to||(o.set(`${a.from} ${a.name} ${a.to}`,a),s.set(`${a.from} ${a.to}`,a))}return{nodes:r,edges:o}}function sn(e,n){let t=new Map,
 r=[],o=(s,a)=>{let i=String(s.uid??"");if(i){let l=n(s),c=t.get(i),d=s["dgraph.type"]?.[0]??"";t.set(i,{uid:i,label:l===i&&c?c.label:l,type:d||(c?.type??""),edge:c?.
 edge||a})}for(let[l,c]of Object.entries(s))for(let d of c===null?[]:qe(c))o(d,l.replace(/^~/,"")),i&&d.uid&&r.push(rn(i,l,String(d.uid)))};for(let[s,a]of Object.
-entries(e))for(let i of qe(a))o(i,s);return Zn(Mt,[...t.values()],r)}function qs(e,n){return{nodes:new Map([...e.nodes].filter(([t])=>t!==n)),edges:new Map([...e.
+entries(e))for(let i of qe(a))o(i,s);return Xn(Mt,[...t.values()],r)}function qs(e,n){return{nodes:new Map([...e.nodes].filter(([t])=>t!==n)),edges:new Map([...e.
 edges].filter(([,t])=>t.from!==n&&t.to!==n))}}function Is(e,n,t){let r=new Map;for(let{from:i,to:l}of e.edges.values())for(let c of[i,l])r.set(c,(r.get(c)??0)+1);
 let o=[...e.nodes.values()].sort((i,l)=>(r.get(l.uid)??0)-(r.get(i.uid)??0)).slice(0,n),s=new Map(o.map(i=>[i.uid,i])),a=[...e.edges].filter(([,i])=>s.has(i.from)&&
 s.has(i.to)).slice(0,t);return{nodes:s,edges:new Map(a)}}function on(e){let n=new Map;for(let t of e.nodes.values())n.set($e(t),(n.get($e(t))??0)+1);return[...n].
-sort((t,r)=>r[1]-t[1])}var Xn=25,jt=()=>`uid dgraph.type ${_e.value.slice(0,3).map((e,n)=>`label${n}: ${lt(e)}`).join(" ")}`;function Ze(e,n=""){let t=e.label0??e.label1??e.label2??ve(
-e);return{uid:String(e.uid),label:String(Array.isArray(t)?t[0]:t),type:In(e),edge:n.replace(/^~/,"")}}function er(e){return e.filter(n=>n.type==="uid").flatMap(
-n=>n.reverse?[n.predicate,`~${n.predicate}`]:[n.predicate])}async function tr(e){let n=N.value.predicates.filter(l=>l.type!=="password"),t=n.filter(l=>l.type!==
-"uid").map(l=>`${E(l.predicate)}${l.lang?"@*":""}`),r=er(n),o=r.map((l,c)=>`e${c}: count(${E(l)})`),[s]=await Ot(`{ node(func: uid(${e})) { uid dgraph.type ${[...t,
+sort((t,r)=>r[1]-t[1])}var er=25,jt=()=>`uid dgraph.type ${_e.value.slice(0,3).map((e,n)=>`label${n}: ${lt(e)}`).join(" ")}`;function Ze(e,n=""){let t=e.label0??e.label1??e.label2??ve(
+e);return{uid:String(e.uid),label:String(Array.isArray(t)?t[0]:t),type:Gn(e),edge:n.replace(/^~/,"")}}function tr(e){return e.filter(n=>n.type==="uid").flatMap(
+n=>n.reverse?[n.predicate,`~${n.predicate}`]:[n.predicate])}async function nr(e){let n=N.value.predicates.filter(l=>l.type!=="password"),t=n.filter(l=>l.type!==
+"uid").map(l=>`${E(l.predicate)}${l.lang?"@*":""}`),r=tr(n),o=r.map((l,c)=>`e${c}: count(${E(l)})`),[s]=await Ot(`{ node(func: uid(${e})) { uid dgraph.type ${[...t,
 ...o].join(`
-`)} } }`),a=s??{uid:e},i=l=>l!=="uid"&&l!=="dgraph.type"&&!/^e\d+$/.test(l);return{node:{...Ze(a),label:qn(a).label},types:a["dgraph.type"]??[],values:Object.entries(
+`)} } }`),a=s??{uid:e},i=l=>l!=="uid"&&l!=="dgraph.type"&&!/^e\d+$/.test(l);return{node:{...Ze(a),label:In(a).label},types:a["dgraph.type"]??[],values:Object.entries(
 a).filter(([l])=>i(l)),edges:r.flatMap((l,c)=>Number(a[`e${c}`]??0)>0?[[l,Number(a[`e${c}`])]]:[])}}async function Ws(e,n,t=0){if(n.length===0)return{nodes:[],edges:[]};
-let r=n.map((a,i)=>`e${i}: ${E(a)} (first: ${Xn}, offset: ${t}) { ${jt()} }`),[o]=await Ot(`{ node(func: uid(${e})) { ${r.join(`
+let r=n.map((a,i)=>`e${i}: ${E(a)} (first: ${er}, offset: ${t}) { ${jt()} }`),[o]=await Ot(`{ node(func: uid(${e})) { ${r.join(`
 `)} } }`),s=n.flatMap((a,i)=>[o?.[`e${i}`]??[]].flat().map(l=>({name:a,node:l})));return{nodes:s.map(({name:a,node:i})=>Ze(i,a)),edges:s.map(({name:a,node:i})=>rn(
 e,a,String(i.uid)))}}async function an(e){return(await Ot(`{ nodes(func: uid(${e.join(", ")})) { ${jt()} } }`)).map(t=>Ze(t))}var Ni=200,Gs=12;function zs(e,n,t,r){
-let o=er(N.value.predicates).map(E).join(`
+let o=tr(N.value.predicates).map(E).join(`
     `);return`{
   path as shortest(from: ${e}, to: ${n}, numpaths: ${t}, depth: ${r}) {
     ${o}
@@ -302,7 +302,7 @@ let o=er(N.value.predicates).map(E).join(`
 o)).data._path_??[]).flatMap(Pi),a=[...new Set(s.flatMap(i=>[i.from,i.to]))];return{nodes:await an(a),edges:s,text:o}}function Pi(e){let n=[];for(let t=e;t;){let r=Object.
 entries(t).find(([,o])=>typeof o=="object"&&o!==null);if(!r)break;n.push(rn(String(t.uid),r[0],String(r[1].uid))),t=r[1]}return n}async function Us(){let e=N.value.
 types.map(r=>r.name);if(e.length===0)return[];let{data:n}=await H(`{ ${e.map((r,o)=>`t${o}(func: type(${E(r)})) { count(uid) }`).join(`
-`)} }`);return e.map((r,o)=>[r,Number(n[`t${o}`]?.[0]?.count??0)]).filter(([,r])=>r>0).sort((r,o)=>o[1]-r[1])}async function Qs(e){let n=er(N.value.predicates).
+`)} }`);return e.map((r,o)=>[r,Number(n[`t${o}`]?.[0]?.count??0)]).filter(([,r])=>r>0).sort((r,o)=>o[1]-r[1])}async function Qs(e){let n=tr(N.value.predicates).
 slice(0,20),t=n.map((a,i)=>`c${i} as count(${E(a)})`).join(`
 `),r=n.map((a,i)=>`c${i}`).join(" + "),o=n.length>0?"orderdesc: val(n), ":"";return(await Ot(`{
   ${n.length>0?`var(func: type(${E(e)})) { ${t} n as math(${r}) }`:""}
@@ -313,17 +313,17 @@ a=>a.type!=="password"),t=n.map((a,i)=>a.type==="uid"?`e${i}: ${E(a.predicate)} 
 `)} } }`}),s={uid:e,startTs:o.txn.start_ts,types:[],values:{},edges:{}};for(let[a,i]of Object.entries(r.node[0]??{})){let l=/^e(\d+)$/.exec(a);a==="dgraph.type"?
 s.types=i:l?s.edges[n[Number(l[1])].predicate]=[i].flat().map(c=>({uid:String(c.uid),label:Ze(c).label,type:Ze(c).type})):s.values[a]=[i].flat().map(c=>typeof c==
 "object"?JSON.stringify(c):String(c))}return s}function Vs(e){let n=new Set([...Object.keys(e.values).map(gt),...Object.keys(e.edges)]);for(let t of N.value.types)
-if(e.types.includes(t.name))for(let{name:r}of t.fields)n.add(r);return[...n].flatMap(t=>B.value.get(t)??[]).sort((t,r)=>+(t.type==="uid")-+(r.type==="uid"))}function rr(e,n){
+if(e.types.includes(t.name))for(let{name:r}of t.fields)n.add(r);return[...n].flatMap(t=>B.value.get(t)??[]).sort((t,r)=>+(t.type==="uid")-+(r.type==="uid"))}function sr(e,n){
 let t=n.uid.startsWith("_:")?n.uid:`<${n.uid}>`,r=[],o=[];for(let s of new Set([...Object.keys(e.values),...Object.keys(n.values)])){let[a,i]=[e.values[s]??[],(n.
 values[s]??[]).filter(u=>u!=="")],l=gt(s),c=s.slice(l.length),d=B.value.get(l)?.list;if(d)for(let u of a)i.includes(u)||r.push(`${t} <${l}> ${JSON.stringify(u)}\
  .`);!d&&a.length>0&&i.length===0&&r.push(`${t} <${s}> * .`);for(let u of i)a.includes(u)||o.push(`${t} <${l}> ${JSON.stringify(u)}${c} .`)}for(let s of new Set(
 [...Object.keys(e.edges),...Object.keys(n.edges)])){let[a,i]=[e.edges[s]??[],n.edges[s]??[]].map(l=>l.map(c=>c.uid));for(let l of a)i.includes(l)||r.push(`${t} \
 <${s}> <${l}> .`);for(let l of i)a.includes(l)||o.push(`${t} <${s}> <${l}> .`)}for(let s of n.types)(!e.types.includes(s)||n.uid.startsWith("_:"))&&o.push(`${t}\
  <dgraph.type> ${JSON.stringify(s)} .`);for(let s of e.types)n.types.includes(s)||r.push(`${t} <dgraph.type> ${JSON.stringify(s)} .`);return{remove:r,set:o}}function Hs(e,n,t){
-let r={...t,values:{},edges:{},types:nr(!0,String,e.types,n.types,t.types)};for(let o of Object.keys({...t.values,...n.values})){let s=B.value.get(gt(o))?.list===
-!0;r.values[o]=nr(s,String,e.values[o],n.values[o],t.values[o])}for(let o of Object.keys({...t.edges,...n.edges})){let s=B.value.get(o)?.list===!0;r.edges[o]=nr(
-s,a=>a.uid,e.edges[o],n.edges[o],t.edges[o])}return r}function nr(e,n,t=[],r=[],o=[]){let[s,a]=[new Set(t.map(n)),new Set(r.map(n))],i=r.filter(d=>!s.has(n(d)));
-if(!e&&i.length>0)return i;let l=new Set(i.map(n));return[...o.filter(d=>!l.has(n(d))&&(a.has(n(d))||!s.has(n(d)))),...i]}async function Ks(e,n){let{remove:t,set:r}=rr(
+let r={...t,values:{},edges:{},types:rr(!0,String,e.types,n.types,t.types)};for(let o of Object.keys({...t.values,...n.values})){let s=B.value.get(gt(o))?.list===
+!0;r.values[o]=rr(s,String,e.values[o],n.values[o],t.values[o])}for(let o of Object.keys({...t.edges,...n.edges})){let s=B.value.get(o)?.list===!0;r.edges[o]=rr(
+s,a=>a.uid,e.edges[o],n.edges[o],t.edges[o])}return r}function rr(e,n,t=[],r=[],o=[]){let[s,a]=[new Set(t.map(n)),new Set(r.map(n))],i=r.filter(d=>!s.has(n(d)));
+if(!e&&i.length>0)return i;let l=new Set(i.map(n));return[...o.filter(d=>!l.has(n(d))&&(a.has(n(d))||!s.has(n(d)))),...i]}async function Ks(e,n){let{remove:t,set:r}=sr(
 e,n),o=e.startTs>0?`&startTs=${e.startTs}`:"",{data:s}=await $(`/mutate?commitNow=true${o}`,{type:"application/rdf",body:`{ delete {
 ${t.join(`
 `)}
@@ -334,51 +334,51 @@ ${r.join(`
 .`);await $("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
 ${[...new Set(n)].join(`
 `)}
-} }`})}import{h as Xe,useEffect as Oi,useId as Ei,useState as sr}from"../lib/preact.js";function bt({label:e,choose:n}){let t=Ei(),[r,o]=sr(""),[s,a]=sr(),[i,l]=sr(0);Oi(()=>{if(r.trim()===""){a(void 0);return}let u=new AbortController,p=setTimeout(
+} }`})}import{h as Xe,useEffect as Oi,useId as Ei,useState as or}from"../lib/preact.js";function bt({label:e,choose:n}){let t=Ei(),[r,o]=or(""),[s,a]=or(),[i,l]=or(0);Oi(()=>{if(r.trim()===""){a(void 0);return}let u=new AbortController,p=setTimeout(
 ()=>{Vt(r,10,u.signal).then(v=>{u.signal.aborted||(a(v),l(0))},()=>{})},60);return()=>{clearTimeout(p),u.abort()}},[r]);let c=u=>{u&&(o(""),n(u))},d=u=>{let p=s?.
 length??0;if(u.key==="ArrowDown"||u.key==="ArrowUp")l((i+(u.key==="ArrowDown"?1:-1)+p)%Math.max(1,p));else if(u.key==="Enter")c(s?.[i]);else if(u.key==="Escape")
 o("");else return;u.preventDefault()};return Xe("div",{class:"search"},Xe("input",{type:"text",role:"combobox","aria-label":e,placeholder:`${e}\u2026`,"aria-exp\
 anded":s!==void 0,"aria-controls":t,"aria-activedescendant":s?.length?`${t}-${i}`:void 0,value:r,onInput:u=>o(u.currentTarget.value),onKeyDown:d}),Xe("ul",{id:t,
 role:"listbox","aria-label":"Nodes",hidden:s===void 0},s?.map((u,p)=>Xe("li",{id:`${t}-${p}`,role:"option","aria-selected":p===i,onClick:()=>c(u)},Xe("span",{class:"\
 cut"},u.label)," ",Xe("span",{class:"dim"},u.type||u.uid))),s?.length===0&&Xe("li",{role:"option","aria-selected":"false",class:"dim"},"No name contains \u201C",
-r,"\u201D")))}function Zs({initial:e,saved:n,deleted:t}){let[r,o]=At(e),[s,a]=At(e),[i,l]=At({}),[c,d]=At(""),[u,p]=At([]);Ri(()=>{o(e),a(e),l({})},[e]);let{remove:v,set:R}=rr(
+r,"\u201D")))}function Zs({initial:e,saved:n,deleted:t}){let[r,o]=At(e),[s,a]=At(e),[i,l]=At({}),[c,d]=At(""),[u,p]=At([]);Ri(()=>{o(e),a(e),l({})},[e]);let{remove:v,set:R}=sr(
 r,s),f=new Set([...v,...R].map(h=>h.split(" ")[1])).size,C=[...new Set([...Vs(s),...N.value.predicates.filter(h=>u.includes(h.predicate))])],m=N.value.predicates.
 filter(h=>!C.includes(h)&&h.type!=="password"),w=async()=>{d("");try{let h=await Ks(r,s);l({}),n(h)}catch(h){if(!(h instanceof J&&["aborted","conflict"].includes(
 h.class))||s.uid==="_:new"){d(h.message);return}let Be=await _t(s.uid),La=Object.keys({...r.values,...Be.values}).filter($t=>String(r.values[$t])!==String(Be.values[$t]));
 l(Object.fromEntries(La.map($t=>[$t,Be.values[$t]??[]]))),o(Be),a(Hs(r,s,Be)),d("Someone else has changed this node. Check the marked values, and save again.")}},
-T=(h,X)=>a({...s,values:{...s.values,[h]:X}}),Me=(h,X)=>a({...s,edges:{...s.edges,[h]:X}}),En=()=>{Ys(r).then(t,h=>d(h.message))};return S("form",{class:"node-f\
-orm",onSubmit:h=>(h.preventDefault(),void w())},S("div",{class:"scroll fields"},S("label",null,S("span",null,"type"),S("input",{value:s.types.join(" "),list:"ty\
-pes",onChange:h=>a({...s,types:h.currentTarget.value.split(/\s+/).filter(Boolean)})})),S("datalist",{id:"types"},N.value.types.map(h=>S("option",null,h.name))),
-C.map(h=>h.type==="uid"?S(_i,{key:h.predicate,name:h.predicate,nodes:s.edges[h.predicate]??[],isList:h.list===!0,change:X=>Me(h.predicate,X)}):Li(h,s).map(X=>S(
-Mi,{key:X,field:X,predicate:h,values:s.values[X]??[],theirs:i[X],change:Be=>T(X,Be)}))),m.length>0&&S("select",{"aria-label":"Add a field",value:"",onChange:h=>p(
-[...u,h.currentTarget.value])},S("option",{value:""},"Add a field\u2026"),m.map(h=>S("option",null,h.predicate)))),c&&S("p",{class:"notice bad",role:"alert"},c),
-S("div",{class:"bar"},S("button",{class:"run",disabled:f===0},"Save",f>0&&` ${f} ${f===1?"change":"changes"}`),S("button",{type:"button",disabled:f===0,onClick:()=>a(
-r)},"Undo"),S("span",{class:"fill"}),s.uid!=="_:new"&&S("button",{type:"button",class:"danger",onClick:()=>confirm(`Delete all values and edges of ${s.uid}?`)&&
-En()},"Delete\u2026")))}function Li(e,n){let t=Object.keys(n.values).filter(r=>gt(r)===e.predicate);return t.length>0?t:[e.lang?`${e.predicate}@en`:e.predicate]}
-function Mi({field:e,predicate:n,values:t,theirs:r,change:o}){let s=!Fe(Lt,n.predicate),a=s?`You may read ${n.predicate}, but not change it.`:void 0,i=(d,u)=>S(
-ji,{label:u,type:n.type,isFixed:s,value:t[d]??"",change:p=>o(Object.assign([...t],{[d]:p}))}),l=S("span",null,e," ",S("i",{class:"small dim"},n.type)),c=r&&S("e\
-m",{class:"warn"},"Now: ",r.join(", ")||"deleted");return n.list?S("div",{class:"edges",role:"group","aria-label":e,title:a},l,S("ul",null,[...t,""].map((d,u)=>S(
-"li",{key:u},i(u,u<t.length?`${e} ${u+1}`:`Add to ${e}`)))),c):S("label",{title:a},l,i(0),c)}function ji({label:e,type:n,isFixed:t,value:r,change:o}){return n===
-"bool"?S("select",{disabled:t,value:r,onChange:s=>o(s.currentTarget.value)},S("option",{value:""},"\u2013"),S("option",null,"true"),S("option",null,"false")):n===
-"string"||n==="default"?S("textarea",{"aria-label":e,disabled:t,rows:Math.min(6,r.split(`
-`).length),value:r,onInput:s=>o(s.currentTarget.value)}):S("input",{"aria-label":e,disabled:t,value:W(r),inputMode:["int","float","bigfloat"].includes(n)?"decim\
-al":void 0,onInput:s=>o(s.currentTarget.value)})}function _i({name:e,nodes:n,isList:t,change:r}){let o=!Fe(Lt,e);return S("div",{class:"edges",role:"group","ari\
-a-label":e},S("span",null,e),S("ul",null,n.map(s=>S("li",{key:s.uid},S("a",{href:`#data?node=${s.uid}`},s.label),S("button",{type:"button",disabled:o,"aria-labe\
-l":`Remove ${s.label}`,onClick:()=>r(n.filter(a=>a!==s))},"\xD7"))),!o&&S("li",null,S(bt,{label:`Add to ${e}`,choose:s=>r(t?[...n.filter(a=>a.uid!==s.uid),s]:[s])}))))}function eo(){let e=se.value.parameters.get("node"),n=se.value.parameters.get("type"),[t,r]=Xs(),[o,s]=Xs("");Ai(()=>{e&&je.value?_t(e).then(r,i=>s(i.message)):
+S=(h,X)=>a({...s,values:{...s.values,[h]:X}}),Me=(h,X)=>a({...s,edges:{...s.edges,[h]:X}}),Rn=()=>{Ys(r).then(t,h=>d(h.message))};return T("form",{class:"node-f\
+orm",onSubmit:h=>(h.preventDefault(),void w())},T("div",{class:"scroll fields"},T("label",null,T("span",null,"type"),T("input",{value:s.types.join(" "),list:"ty\
+pes",onChange:h=>a({...s,types:h.currentTarget.value.split(/\s+/).filter(Boolean)})})),T("datalist",{id:"types"},N.value.types.map(h=>T("option",null,h.name))),
+C.map(h=>h.type==="uid"?T(_i,{key:h.predicate,name:h.predicate,nodes:s.edges[h.predicate]??[],isList:h.list===!0,change:X=>Me(h.predicate,X)}):Li(h,s).map(X=>T(
+Mi,{key:X,field:X,predicate:h,values:s.values[X]??[],theirs:i[X],change:Be=>S(X,Be)}))),m.length>0&&T("select",{"aria-label":"Add a field",value:"",onChange:h=>p(
+[...u,h.currentTarget.value])},T("option",{value:""},"Add a field\u2026"),m.map(h=>T("option",null,h.predicate)))),c&&T("p",{class:"notice bad",role:"alert"},c),
+T("div",{class:"bar"},T("button",{class:"run",disabled:f===0},"Save",f>0&&` ${f} ${f===1?"change":"changes"}`),T("button",{type:"button",disabled:f===0,onClick:()=>a(
+r)},"Undo"),T("span",{class:"fill"}),s.uid!=="_:new"&&T("button",{type:"button",class:"danger",onClick:()=>confirm(`Delete all values and edges of ${s.uid}?`)&&
+Rn()},"Delete\u2026")))}function Li(e,n){let t=Object.keys(n.values).filter(r=>gt(r)===e.predicate);return t.length>0?t:[e.lang?`${e.predicate}@en`:e.predicate]}
+function Mi({field:e,predicate:n,values:t,theirs:r,change:o}){let s=!Fe(Lt,n.predicate),a=s?`You may read ${n.predicate}, but not change it.`:void 0,i=(d,u)=>T(
+ji,{label:u,type:n.type,isFixed:s,value:t[d]??"",change:p=>o(Object.assign([...t],{[d]:p}))}),l=T("span",null,e," ",T("i",{class:"small dim"},n.type)),c=r&&T("e\
+m",{class:"warn"},"Now: ",r.join(", ")||"deleted");return n.list?T("div",{class:"edges",role:"group","aria-label":e,title:a},l,T("ul",null,[...t,""].map((d,u)=>T(
+"li",{key:u},i(u,u<t.length?`${e} ${u+1}`:`Add to ${e}`)))),c):T("label",{title:a},l,i(0),c)}function ji({label:e,type:n,isFixed:t,value:r,change:o}){return n===
+"bool"?T("select",{disabled:t,value:r,onChange:s=>o(s.currentTarget.value)},T("option",{value:""},"\u2013"),T("option",null,"true"),T("option",null,"false")):n===
+"string"||n==="default"?T("textarea",{"aria-label":e,disabled:t,rows:Math.min(6,r.split(`
+`).length),value:r,onInput:s=>o(s.currentTarget.value)}):T("input",{"aria-label":e,disabled:t,value:W(r),inputMode:["int","float","bigfloat"].includes(n)?"decim\
+al":void 0,onInput:s=>o(s.currentTarget.value)})}function _i({name:e,nodes:n,isList:t,change:r}){let o=!Fe(Lt,e);return T("div",{class:"edges",role:"group","ari\
+a-label":e},T("span",null,e),T("ul",null,n.map(s=>T("li",{key:s.uid},T("a",{href:`#data?node=${s.uid}`},s.label),T("button",{type:"button",disabled:o,"aria-labe\
+l":`Remove ${s.label}`,onClick:()=>r(n.filter(a=>a!==s))},"\xD7"))),!o&&T("li",null,T(bt,{label:`Add to ${e}`,choose:s=>r(t?[...n.filter(a=>a.uid!==s.uid),s]:[s])}))))}function eo(){let e=se.value.parameters.get("node"),n=se.value.parameters.get("type"),[t,r]=Xs(),[o,s]=Xs("");Ai(()=>{e&&je.value?_t(e).then(r,i=>s(i.message)):
 r(n===null?void 0:Js(n))},[e,n,je.value]);let a=i=>{s(`Saved ${i}.`),i===e?_t(i).then(r):F("data",{node:i})};return z("main",{class:"data"},z("section",{class:"\
 panel","aria-label":"Edit"},z("div",{class:"head"},z("h1",{class:"cut"},t?e?ve({...t.values,uid:e}):"New node":"Edit a node"),z(bt,{label:"Find a node",choose:i=>(s(
 ""),F("data",{node:i.uid}))}),z("span",{class:"fill"}),e&&z("a",{href:`#explore?node=${e}`},"Explore"),z("select",{"aria-label":"New node",value:"",onChange:i=>F(
 "data",{type:i.currentTarget.value==="-"?"":i.currentTarget.value})},z("option",{value:""},"New node\u2026"),N.value.types.map(i=>z("option",null,i.name)),z("op\
 tion",{value:"-"},"without a type"))),o&&z("p",{class:"notice",role:"status"},o),t?z(Zs,{initial:t,saved:a,deleted:()=>(s(`Deleted ${e}.`),F("data"))}):z("div",
 {class:"empty"},z("h2",null,"Change values and edges"),z("p",{class:"dim"},"Find a node by its name or uid, or add a new one. Nothing is saved until you say so."))),
-z("section",{class:"panel","aria-label":"Import"},z("div",{class:"head"},z("h2",null,"Import")),z(Ms,null)))}import{h as M,useEffect as lr,useState as mo}from"../lib/preact.js";import{signal as Dt}from"../lib/preact.js";import{signal as Di}from"../lib/preact.js";var ae=Di(void 0);var vt=class{graph=Dt(Mt);selected=Dt([]);details=Dt(void 0);crumbs=Dt([]);notice=Dt("");connection="";walks=[];roots=[];offsets=new Map;constructor(n=Mt){this.
+z("section",{class:"panel","aria-label":"Import"},z("div",{class:"head"},z("h2",null,"Import")),z(Ms,null)))}import{h as M,useEffect as cr,useState as mo}from"../lib/preact.js";import{signal as Dt}from"../lib/preact.js";import{signal as Di}from"../lib/preact.js";var ae=Di(void 0);var vt=class{graph=Dt(Mt);selected=Dt([]);details=Dt(void 0);crumbs=Dt([]);notice=Dt("");connection="";walks=[];roots=[];offsets=new Map;constructor(n=Mt){this.
 graph.value=n}async complete(){let n=[...this.graph.value.nodes.values()].filter(t=>!t.type||t.label===t.uid).map(t=>t.uid);n.length>0&&n.length<=5e3&&this.add(
-await an(n),[])}add(n,t){this.graph.value=Zn(this.graph.value,n,t)}async show(n){this.graph.value.nodes.has(n)||(this.roots.push(n),this.add(await an([n]),[])),
+await an(n),[])}add(n,t){this.graph.value=Xn(this.graph.value,n,t)}async show(n){this.graph.value.nodes.has(n)||(this.roots.push(n),this.add(await an([n]),[])),
 await this.select(n)}async select(n){this.notice.value="";let t=this.selected.value.filter(s=>s!==n&&this.graph.value.nodes.has(s)).slice(-1);this.selected.value=
 n?[...t,n]:[];let r=n&&this.graph.value.nodes.get(n);if(!r){this.details.value=void 0;return}this.crumbs.value=[...this.crumbs.value.filter(s=>s.uid!==n),r].slice(
--8);let o=await tr(n);this.selected.value.at(-1)===n&&(this.details.value=o),ae.value={kind:"selected",subject:r.label}}async expand(n,t){let r=this.details.value?.
-node.uid===n?this.details.value:await tr(n),o=t?[t]:r.edges.map(([l])=>l),s=t?this.offsets.get(`${n} ${t}`)??0:0,{nodes:a,edges:i}=await Ws(n,o,s);for(let l of o)
-this.walks.some(c=>c.uid===n&&c.edge===l)||this.walks.push({uid:n,edge:l}),this.offsets.set(`${n} ${l}`,s+Xn);this.add(a,i),this.connection="",ae.value={kind:"e\
+-8);let o=await nr(n);this.selected.value.at(-1)===n&&(this.details.value=o),ae.value={kind:"selected",subject:r.label}}async expand(n,t){let r=this.details.value?.
+node.uid===n?this.details.value:await nr(n),o=t?[t]:r.edges.map(([l])=>l),s=t?this.offsets.get(`${n} ${t}`)??0:0,{nodes:a,edges:i}=await Ws(n,o,s);for(let l of o)
+this.walks.some(c=>c.uid===n&&c.edge===l)||this.walks.push({uid:n,edge:l}),this.offsets.set(`${n} ${l}`,s+er);this.add(a,i),this.connection="",ae.value={kind:"e\
 xpanded",subject:this.graph.value.nodes.get(n)?.label??n}}shown=(n,t)=>this.offsets.get(`${n} ${t}`)??0;hide(n){this.graph.value=qs(this.graph.value,n),this.select()}async connect(){
 let[n,t]=this.selected.value,{nodes:r,edges:o,text:s}=await Bs(n,t);this.add(r,o);let a=c=>this.graph.value.nodes.get(c)?.label??c;this.selected.value=[n,t],ae.
 value={kind:"connected",subject:`${a(n)}, ${a(t)}`};let i=r.filter(c=>c.uid!==n&&c.uid!==t);this.connection=`# How are ${a(n)} and ${a(t)} connected?
@@ -410,16 +410,16 @@ factor:Math.exp(-s.deltaY/(s.ctrlKey?100:400))})})}var Wi={ArrowLeft:[-1,0],Arro
 void 0),l=cn({select:t});l.current={select:t};let[c,d]=zi(new Set),u=oo(()=>on(e),[e]),p=cn(new Map);p.current=oo(()=>{let m=new Set([...e.nodes.values()].map(w=>w.
 type));return ro(u.map(([w])=>w),m,p.current)},[e]),Gi(()=>{ie.value==="graph"&&(ie.value=void 0,a.current.querySelector(".twin").focus())},[ie.value]);let v=(m,w=[])=>i.
 current?.postMessage(m,w);ln(()=>{let m=document.createElement("canvas");m.setAttribute("aria-hidden","true"),a.current.prepend(m);let w=new Worker("/ui/dist/wo\
-rker.js",{type:"module"});i.current=w;let T=m.transferControlToOffscreen();v({kind:"canvas",canvas:T,font:new URL("/ui/lib/inter.woff2",location.href).href},[T]),
+rker.js",{type:"module"});i.current=w;let S=m.transferControlToOffscreen();v({kind:"canvas",canvas:S,font:new URL("/ui/lib/inter.woff2",location.href).href},[S]),
 w.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?m.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
 "report",{detail:h}))},so(m,v);let Me=new ResizeObserver(()=>{if(!a.current)return;let{clientWidth:h,clientHeight:X}=a.current;h===0||X===0||(v({kind:"panels",...ao(
-a.current,h)}),v({kind:"size",width:h,height:X,ratio:devicePixelRatio}))});Me.observe(a.current);let En=()=>v({kind:"report"});return a.current.addEventListener(
-"askreport",En),()=>{Me.disconnect(),w.terminate(),m.remove()}},[]),ln(()=>{let m=Array.from({length:8},(w,T)=>ke(`n${T+1}`));v({kind:"colours",colours:{panel:ke(
-"panel"),ink:ke("ink"),dim:ke("dim"),edge:ke("edge"),go:ke("go"),groups:m}})},[dt.value]),ln(()=>{let m=[...e.nodes.values()].filter(T=>!c.has($e(T))),w=new Set(
-m.map(T=>T.uid));v({kind:"graph",nodes:m.map(T=>({id:T.uid,label:T.label,group:p.current.get($e(T))})),edges:[...e.edges.values()].filter(T=>w.has(T.from)&&w.has(
-T.to))})},[e,c]),ln(()=>{v({kind:"select",ids:n}),v({kind:"panels",...ao(a.current,a.current.clientWidth)})},[n.join()]);let R=n.at(-1),f=m=>{if(m.target!==m.currentTarget||
-m.ctrlKey||m.metaKey||m.altKey)return;let w=Wi[m.key],T=m.key.toLowerCase();if(w)v({kind:"walk",x:w[0],y:w[1]});else if((T==="enter"||T==="e")&&R)r(R);else if(T===
-"h"&&R)o?.(R);else if(T==="escape")t(void 0,!1);else if(T==="+"||T==="-")v({kind:"zoom",factor:T==="+"?1.3:1/1.3});else if(T==="f")v({kind:"fit"});else return;m.
+a.current,h)}),v({kind:"size",width:h,height:X,ratio:devicePixelRatio}))});Me.observe(a.current);let Rn=()=>v({kind:"report"});return a.current.addEventListener(
+"askreport",Rn),()=>{Me.disconnect(),w.terminate(),m.remove()}},[]),ln(()=>{let m=Array.from({length:8},(w,S)=>ke(`n${S+1}`));v({kind:"colours",colours:{panel:ke(
+"panel"),ink:ke("ink"),dim:ke("dim"),edge:ke("edge"),go:ke("go"),groups:m}})},[dt.value]),ln(()=>{let m=[...e.nodes.values()].filter(S=>!c.has($e(S))),w=new Set(
+m.map(S=>S.uid));v({kind:"graph",nodes:m.map(S=>({id:S.uid,label:S.label,group:p.current.get($e(S))})),edges:[...e.edges.values()].filter(S=>w.has(S.from)&&w.has(
+S.to))})},[e,c]),ln(()=>{v({kind:"select",ids:n}),v({kind:"panels",...ao(a.current,a.current.clientWidth)})},[n.join()]);let R=n.at(-1),f=m=>{if(m.target!==m.currentTarget||
+m.ctrlKey||m.metaKey||m.altKey)return;let w=Wi[m.key],S=m.key.toLowerCase();if(w)v({kind:"walk",x:w[0],y:w[1]});else if((S==="enter"||S==="e")&&R)r(R);else if(S===
+"h"&&R)o?.(R);else if(S==="escape")t(void 0,!1);else if(S==="+"||S==="-")v({kind:"zoom",factor:S==="+"?1.3:1/1.3});else if(S==="f")v({kind:"fit"});else return;m.
 preventDefault()},C=m=>{let w=new Set(c);w.delete(m)||w.add(m),d(w)};return Se("div",{class:"graph",ref:a},Se("div",{class:"twin",role:"listbox",tabIndex:0,"ari\
 a-label":`Graph of ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${o?"E expands, H hides":"E edits"}.`,"aria-activedescendant":R&&`node-${R}`,
 onKeyDown:f},[...e.nodes.values()].filter((m,w)=>w<100||m.uid===R).map(m=>Se("span",{role:"option",id:`node-${m.uid}`,key:m.uid,"aria-selected":m.uid===R},m.label,
@@ -434,29 +434,29 @@ I("p",{class:"dim"},r?.types.join(", ")||$e(t)," ",I("code",null,t.uid)),I("dl",
 a),I("dd",{title:W(i)},Array.isArray(i)?i.map(W).join(", "):W(i))))),I("ul",null,r?.edges.map(([a,i])=>{let l=e.shown(t.uid,a);return I("li",null,I("button",{class:"\
 mono",disabled:l>=i,onClick:()=>s(e.expand(t.uid,a))},a),I("span",null,l>0&&l<i?`${l} of ${i}`:i.toLocaleString("en")))})),o&&I("button",{class:"framed",onClick:()=>s(
 e.connect())},"How is it connected to ",o.label,"?"),I("footer",null,I("button",{onClick:()=>s(e.expand(t.uid))},"Expand ",I("kbd",null,"E")),I("button",{onClick:()=>e.
-hide(t.uid)},"Hide ",I("kbd",null,"H")),I("button",{onClick:()=>F("data",{node:t.uid})},"Edit")))}import{computed as lo,signal as or}from"../lib/preact.js";var un="dragg.queries",io=JSON.parse(localStorage.getItem(un)??"[]"),U=or(io.length>0?io:[{id:1,text:"",values:{}}]),Ie=or(Number(sessionStorage.getItem(un))||U.
-value[0].id),Y=lo(()=>U.value.find(e=>e.id===Ie.value)??U.value[0]),Te=or({}),ue=lo(()=>Te.value[Y.value.id]??{text:""});U.subscribe(e=>localStorage.setItem(un,
+hide(t.uid)},"Hide ",I("kbd",null,"H")),I("button",{onClick:()=>F("data",{node:t.uid})},"Edit")))}import{computed as lo,signal as ar}from"../lib/preact.js";var un="dragg.queries",io=JSON.parse(localStorage.getItem(un)??"[]"),U=ar(io.length>0?io:[{id:1,text:"",values:{}}]),Ie=ar(Number(sessionStorage.getItem(un))||U.
+value[0].id),Y=lo(()=>U.value.find(e=>e.id===Ie.value)??U.value[0]),Te=ar({}),ue=lo(()=>Te.value[Y.value.id]??{text:""});U.subscribe(e=>localStorage.setItem(un,
 JSON.stringify(e)));Ie.subscribe(e=>sessionStorage.setItem(un,String(e)));function pn(e){let{id:n}=Y.value;U.value=U.value.map(t=>t.id===n?{...t,...e}:t)}function pe(e,n={}){
 let t=U.value.find(o=>o.text===e)??(e?U.value.find(o=>o.text.trim()===""):void 0);if(t){Ie.value=t.id,pn({text:e,values:n});return}let r=1+Math.max(...U.value.map(
 o=>o.id));U.value=[...U.value,{id:r,text:e,values:n}],Ie.value=r}function co(e){Te.value[e]?.abort?.abort();let n=U.value.filter(r=>r.id!==e),t=U.value.findIndex(
-r=>r.id===e);U.value=n.length>0?n:[{id:e+1,text:"",values:{}}],Ie.value===e&&(Ie.value=(U.value[t]??U.value.at(-1)).id)}var ar=e=>Oe(e.text);async function Le(e=!1){
+r=>r.id===e);U.value=n.length>0?n:[{id:e+1,text:"",values:{}}],Ie.value===e&&(Ie.value=(U.value[t]??U.value.at(-1)).id)}var ir=e=>Oe(e.text);async function Le(e=!1){
 let{id:n,text:t}=Y.value;if(t.trim()==="")return;let r=Bi(Y.value),o=new AbortController,s=Te.value[n];s?.abort?.abort();let a=i=>{Te.value[n]?.abort===o&&(Te.value=
-{...Te.value,[n]:{...Te.value[n],abort:void 0,started:void 0,...i}})};s?.pending&&Fn(s.pending,!1).catch(()=>{}),Te.value={...Te.value,[n]:{text:t,result:s?.result,
+{...Te.value,[n]:{...Te.value[n],abort:void 0,started:void 0,...i}})};s?.pending&&qn(s.pending,!1).catch(()=>{}),Te.value={...Te.value,[n]:{text:t,result:s?.result,
 plan:s?.plan,started:Date.now(),abort:o}};try{if(Pt(t))a({pending:await Yr(t,o.signal)});else if(e)a({plan:(await H(t,{values:r,explain:e,signal:o.signal})).plan});else{
-let i=await H(t,{values:r,signal:o.signal});a({result:i,plan:i.plan}),zn({text:t,values:r,milliseconds:i.milliseconds})}}catch(i){if(o.signal.aborted){a({});return}
-a({error:i}),zn({text:t,values:r,error:i.message})}}async function ir(e){let{id:n}=Y.value,{pending:t,...r}=ue.value;if(!t)return;let o=s=>Te.value={...Te.value,
-[n]:{...r,...s}};try{await Fn(t,e);let s=Object.values(t.uids);o({message:e?s.length>0?`Saved. New nodes: ${s.slice(0,5).join(", ")}${s.length>5?" \u2026":""}`:
+let i=await H(t,{values:r,signal:o.signal});a({result:i,plan:i.plan}),Wn({text:t,values:r,milliseconds:i.milliseconds})}}catch(i){if(o.signal.aborted){a({});return}
+a({error:i}),Wn({text:t,values:r,error:i.message})}}async function lr(e){let{id:n}=Y.value,{pending:t,...r}=ue.value;if(!t)return;let o=s=>Te.value={...Te.value,
+[n]:{...r,...s}};try{await qn(t,e);let s=Object.values(t.uids);o({message:e?s.length>0?`Saved. New nodes: ${s.slice(0,5).join(", ")}${s.length>5?" \u2026":""}`:
 "Saved.":"Nothing was changed."}),e&&await we()}catch(s){o({error:s})}}var uo=()=>ue.value.abort?.abort();function Bi(e){return Object.fromEntries(Ut(e.text).flatMap(
 ({name:n})=>e.values[n]?[[n,e.values[n]]]:[]))}function po(e){let n=Object.keys(e.values).length>0?`&values=${encodeURIComponent(JSON.stringify(e.values))}`:"";
 return`${location.origin}/#query?text=${encodeURIComponent(e.text)}${n}`}var V=new vt,ht=e=>{V.notice.value=e.message};function fo(e){ie.value="graph",V.show(e).catch(ht)}function go(){let e=V.graph.value,n=se.value.parameters.get("n\
-ode")??"";lr(()=>{n.split(",").filter(s=>/^0x[0-9a-f]+$/.test(s)&&!V.graph.value.nodes.has(s)).reduce((s,a)=>s.then(()=>V.show(a)),Promise.resolve()).catch(ht)},
-[n]);let t=V.crumbs.value;lr(()=>Kt("explore",t.length>0?{node:t.map(o=>o.uid).join(",")}:{}),[t]);let r=()=>{pe(V.queryText()),F("query")};return M("main",{class:"\
+ode")??"";cr(()=>{n.split(",").filter(s=>/^0x[0-9a-f]+$/.test(s)&&!V.graph.value.nodes.has(s)).reduce((s,a)=>s.then(()=>V.show(a)),Promise.resolve()).catch(ht)},
+[n]);let t=V.crumbs.value;cr(()=>Kt("explore",t.length>0?{node:t.map(o=>o.uid).join(",")}:{}),[t]);let r=()=>{pe(V.queryText()),F("query")};return M("main",{class:"\
 explore"},M("section",{class:"panel","aria-label":"Explore"},M("div",{class:"head"},M("h1",{class:"hidden"},"Explore"),M(bt,{label:"Find a node",choose:o=>fo(o.
 uid)}),M("ol",{class:"crumbs","aria-label":"Path"},t.map(o=>M("li",null,M("button",{class:"cut",onClick:()=>{V.select(o.uid).catch(ht)}},o.label)))),M("span",{class:"\
 fill"}),e.nodes.size>0&&M("button",{onClick:()=>V.clear()},"Clear"),e.nodes.size>0&&M("button",{class:"framed",onClick:r},"Show as query")),V.notice.value&&M("p",
 {class:"notice",role:"status"},V.notice.value),e.nodes.size===0?M(Ui,null):M(yt,{graph:e,selected:V.selected.value,expand:o=>{V.expand(o).catch(ht)},select:(o,s)=>{
 (s?V.expand(o):V.select(o)).catch(ht)},hide:o=>V.hide(o),panel:M(dn,{exploration:V})})))}function Ui(){let[e,n]=mo([]),[t,r]=mo(),o=a=>{Qs(a).then(i=>r({type:a,
-nodes:i}),ht)};lr(()=>{Us().then(a=>{n(a),a[0]&&o(a[0][0])},()=>{})},[N.value]);let s=e.reduce((a,[,i])=>a+i,0);return M("div",{class:"empty"},M("h2",null,"Begi\
+nodes:i}),ht)};cr(()=>{Us().then(a=>{n(a),a[0]&&o(a[0][0])},()=>{})},[N.value]);let s=e.reduce((a,[,i])=>a+i,0);return M("div",{class:"empty"},M("h2",null,"Begi\
 n with a node"),M("p",{class:"dim"},s>0?"Search for a name, or choose one of these. A click on a node shows its neighbours.":"The database has no nodes with a t\
 ype. Search for a name or a uid."),N.value.predicates.length===0&&M("a",{class:"button",href:"#tour"},"Take the tour, with an example"),M("div",{class:"row wrap"},
 e.map(([a,i])=>M("button",{class:"framed","aria-pressed":t?.type===a,onClick:()=>o(a)},a," ",M("span",{class:"dim"},i.toLocaleString("en"))))),t&&M("ul",{class:"\
@@ -472,7 +472,7 @@ actions",[...r.predicates??[],...r.types??[]].join(", ")||"everything",re(r.time
 act(()=>te("DELETE",`feeds/${encodeURIComponent(r.name)}?namespace=${r.namespace}`))})]);return me(oe,{title:"Feeds",live:e},me(xe,{title:"Feeds",columns:["Name",
 "Destination","Format","Content","Sent until","State","Action"],rows:t,empty:"No feed sends the changes to another system."},q.value?me("p",{class:"notice dim"},
 q.value):me(Re,{action:"Add feed",act:e.act,fields:[["Name","search"],["Destination","kafka://broker:9092/topic"],["Format",["transactions","debezium","dgraph"]],
-["Predicates?","name, age"],["Types?","Film"]],change:(r,o,s,a,i)=>vo("feeds",e.value,{name:r,to:o,format:s,predicates:n(a),types:n(i)})})))}import{h as y,signal as Ft,useEffect as Lo,useMemo as Oo,useState as br}from"../lib/preact.js";var Qi=/"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu,mn=e=>e.replace(/[[\]!]/g,"");function wo(e,{types:n,roots:t}){let r=[],
+["Predicates?","name, age"],["Types?","Film"]],change:(r,o,s,a,i)=>vo("feeds",e.value,{name:r,to:o,format:s,predicates:n(a),types:n(i)})})))}import{h as y,signal as Ft,useEffect as Lo,useMemo as Oo,useState as vr}from"../lib/preact.js";var Qi=/"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu,mn=e=>e.replace(/[[\]!]/g,"");function wo(e,{types:n,roots:t}){let r=[],
 o=t.query,s,a="";for(let[i]of e.matchAll(Qi)){let l=r.at(-1),c=l?.last&&n.get(mn(l.last.type));i.startsWith("#")||(i==="{"?(l?.inputs?r.push({inputs:c?.fields??
 []}):r.push({type:s?n.get(s):l?c:n.get(o??"")}),s=void 0):i==="("?r.push({inputs:l?.last&&"args"in l.last?l.last.args:[]}):i==="}"||i===")"?r.pop():a==="on"?s=i:
 !l&&i in t?o=t[i]:l&&(l.last=(l.type?.fields??l.inputs)?.find(d=>d.name===i)??l.last),a=i)}return{frames:r,previous:a}}function xo(e,n,t){let r=e.slice(0,n),o=/[$@]?[\p{L}\p{N}_]*$/u.
@@ -485,13 +485,13 @@ i=>s(i.name));if(!e)return[...Object.keys(o.roots).filter(i=>o.roots[i]),"fragme
 name}: `})):[...(e.type?.fields??[]).map(a),{label:"__typename",detail:"String!"}]}function ko(e,n,t){let r=n-/[\p{L}\p{N}_]*$/u.exec(e.slice(0,n))[0].length,o=/^[\p{L}\p{N}_]*/u.
 exec(e.slice(r))[0],s=wo(e.slice(0,r),t).frames.at(-1),a=(s?.type?.fields??s?.inputs)?.find(i=>i.name===o);if(a)return{from:r,to:r+o.length,text:[`${a.name}: ${a.
 type}`,a.description].filter(Boolean).join(`
-`)}}import{effect as Vi,h as $o,useEffect as cr,useLayoutEffect as So,useRef as dr}from"../lib/preact.js";function fn(e){let n=dr(null),t=dr(void 0),r=dr(e);r.current=e;let{text:o,marks:s,counts:a}=e;return cr(()=>{let i=!0,l=()=>{};return import("./editor.js").
+`)}}import{effect as Vi,h as $o,useEffect as dr,useLayoutEffect as So,useRef as ur}from"../lib/preact.js";function fn(e){let n=ur(null),t=ur(void 0),r=ur(e);r.current=e;let{text:o,marks:s,counts:a}=e;return dr(()=>{let i=!0,l=()=>{};return import("./editor.js").
 then(({createEditor:c})=>{if(!i||!n.current)return;let d=n.current.querySelector("textarea"),u=document.activeElement===d;t.current=c(n.current,{...r.current,text:o.
 value,onChange:p=>r.current.onChange(p),onRun:()=>r.current.onRun(),suggest:(p,v)=>r.current.suggest(p,v),explain:(p,v)=>r.current.explain(p,v)}),t.current.setMarks(
 r.current.marks),u&&t.current.select(d.selectionStart,d.selectionEnd),l=Vi(()=>t.current.setText(o.value)),r.current.onReady?.(t.current)}),()=>{i=!1,l()}},[]),
 So(()=>{let i=l=>{l.key!=="Enter"||!(l.ctrlKey||l.metaKey)||l.defaultPrevented||document.querySelector("dialog[open]")||(l.preventDefault(),r.current.onRun())};
 return addEventListener("keydown",i),()=>removeEventListener("keydown",i)},[]),So(()=>{ie.value==="editor"&&(ie.value=void 0,(t.current??n.current.querySelector(
-"textarea")).focus())},[ie.value]),cr(()=>t.current?.setMarks(s),[s]),cr(()=>t.current?.setCounts(a),[a]),$o("div",{class:"editor",ref:n},$o("textarea",{"aria-l\
+"textarea")).focus())},[ie.value]),dr(()=>t.current?.setMarks(s),[s]),dr(()=>t.current?.setCounts(a),[a]),$o("div",{class:"editor",ref:n},$o("textarea",{"aria-l\
 abel":e.label,value:o.value,onInput:i=>e.onChange(i.currentTarget.value)}))}import{h as Pe,useMemo as No,useState as Hi}from"../lib/preact.js";function gn(e){return Array.isArray(e)?e.map(gn):typeof e!="object"||e===null?e:Object.fromEntries(Object.entries(e).flatMap(([n,t])=>n==="uid"?[]:[[n,gn(t)]]))}
 function To(e,n){let t=[],r=(o,s,a,i,l)=>{let c={path:a,depth:i,key:s,foldable:!1,folded:!1};if(typeof o!="object"||o===null){t.push({...c,text:JSON.stringify(o)+
 l,kind:typeof o=="string"?"string":"number"});return}let d=Array.isArray(o),u=d?o.map(f=>["",f]):Object.entries(o),[p,v]=d?"[]":"{}",R=n.has(a);if(u.length===0||
@@ -508,21 +508,21 @@ ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&Pe("span",{class
     inputFields { name description type { ...T } }
   }
 } }
-fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`;async function pr(){if(await fr()===""){Ne.value=null;return}
-let{data:e}=await mr(Yi),{__schema:n}=e;Ne.value={types:new Map(n.types.map(t=>[t.name,Zi(t)])),roots:{query:n.queryType.name,mutation:n.mutationType?.name,subscription:n.
-subscriptionType?.name}}}function Zi(e){let n=t=>({name:t.name,description:t.description,type:ur(t.type)});return{name:e.name,kind:e.kind,description:e.description,
+fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`;async function mr(){if(await gr()===""){Ne.value=null;return}
+let{data:e}=await fr(Yi),{__schema:n}=e;Ne.value={types:new Map(n.types.map(t=>[t.name,Zi(t)])),roots:{query:n.queryType.name,mutation:n.mutationType?.name,subscription:n.
+subscriptionType?.name}}}function Zi(e){let n=t=>({name:t.name,description:t.description,type:pr(t.type)});return{name:e.name,kind:e.kind,description:e.description,
 fields:[...e.fields??[],...e.inputFields??[]].map(t=>({...n(t),args:(t.args??[]).map(n)})),values:(e.enumValues??[]).map(t=>t.name),possible:(e.possibleTypes??[]).
-map(t=>t.name)}}function ur(e){return e.kind==="NON_NULL"?`${ur(e.ofType)}!`:e.kind==="LIST"?`[${ur(e.ofType)}]`:e.name}async function mr(e,n={}){let t=performance.
+map(t=>t.name)}}function pr(e){return e.kind==="NON_NULL"?`${pr(e.ofType)}!`:e.kind==="LIST"?`[${pr(e.ofType)}]`:e.name}async function fr(e,n={}){let t=performance.
 now(),r=JSON.stringify({query:e,variables:n}),o=await $("/graphql",{body:r,type:"application/json",keepData:!0});return{data:o.data,errors:o.errors??[],milliseconds:performance.
-now()-t}}async function fr(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:n}=await $("/admin",{body:e,type:"application/json"});return n.getGQLSchema?.
+now()-t}}async function gr(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:n}=await $("/admin",{body:e,type:"application/json"});return n.getGQLSchema?.
 schema??""}var Po=async()=>(await $("/admin/schema/proposal")).data.schema;async function Co(e){if(e.trim()==="")throw new J("The schema is empty.");await $("/a\
-dmin/schema",{body:e}),await pr()}var Mo="dragg.graphql",jo=JSON.parse(localStorage.getItem(Mo)??"{}"),tt=Ft(jo.text??""),vn=Ft(jo.variables??""),Xi=["Result","Types","Schema"],yn=Ft("Result"),gr=Ft(
-"Query"),nt=Ft({}),Eo=()=>localStorage.setItem(Mo,JSON.stringify({text:tt.value,variables:vn.value}));async function Ro(){yn.value="Result";try{nt.value={answer:await mr(
+dmin/schema",{body:e}),await mr()}var Mo="dragg.graphql",jo=JSON.parse(localStorage.getItem(Mo)??"{}"),tt=Ft(jo.text??""),vn=Ft(jo.variables??""),Xi=["Result","Types","Schema"],yn=Ft("Result"),br=Ft(
+"Query"),nt=Ft({}),Eo=()=>localStorage.setItem(Mo,JSON.stringify({text:tt.value,variables:vn.value}));async function Ro(){yn.value="Result";try{nt.value={answer:await fr(
 tt.value,JSON.parse(vn.value.trim()||"{}"))}}catch(e){nt.value={error:e,text:tt.value}}}function el(){let{error:e,text:n=""}=nt.value;if(!(e instanceof J)||e.line===
 0||n!==tt.value)return[];let t=n.split(`
 `).slice(0,e.line-1).join(`
 `).length+Math.min(e.line-1,1)+e.column-1,r=/^[\p{L}\p{N}_]+/u.exec(n.slice(t))?.[0]??" ";return[{from:t,to:t+r.length,severity:"error",message:e.message}]}function _o(){
-let[e,n]=br("");Lo(()=>{pr().catch(a=>n(a.message))},[]);let t=Ne.value===null?"Schema":yn.value,r=Oo(()=>new Map,[]),o=Oo(el,[nt.value,tt.value]),s=a=>(i,l)=>Ne.
+let[e,n]=vr("");Lo(()=>{mr().catch(a=>n(a.message))},[]);let t=Ne.value===null?"Schema":yn.value,r=Oo(()=>new Map,[]),o=Oo(el,[nt.value,tt.value]),s=a=>(i,l)=>Ne.
 value?a(i,l,Ne.value):void 0;return y("main",{class:"query"},y("h1",{class:"hidden"},"GraphQL"),y("section",{class:"panel","aria-label":"Operation"},y(fn,{text:tt,
 label:"GraphQL",marks:o,counts:r,onChange:a=>(tt.value=a,Eo()),onRun:()=>{Ro()},suggest:s(xo),explain:s(ko)}),y("div",{class:"parameters"},y("textarea",{class:"\
 mono","aria-label":"Variables",placeholder:'Variables, such as {"name": "Aurora"}',rows:3,value:vn.value,spellcheck:!1,onInput:a=>(vn.value=a.currentTarget.value,
@@ -533,12 +533,12 @@ n ",y("b",null,nt.value.answer.milliseconds.toFixed(1)," ms"))),e&&y("p",{class:
 t==="Types"&&Ne.value&&y(nl,{api:Ne.value}),t==="Schema"&&y(rl,null))))}function tl(){let{answer:e,error:n}=nt.value,t=n?[n.message]:(e?.errors??[]).map(r=>r.message);
 return!e&&!n?y("div",{class:"empty"},y("h2",null,"Ask the GraphQL API"),y("p",{class:"dim"},"Write an operation. Ctrl Space suggests what can follow, and Types \
 describes everything.")):y("div",{class:"view"},t.map(r=>y("p",{class:"notice error",role:"alert"},r)),e&&y(bn,{data:e.data,withUids:!0}))}function nl({api:e}){
-let n=e.types.get(gr.value)??e.types.get(e.roots.query),t=[...e.types.keys()].filter(o=>!o.startsWith("__")).sort(),r=o=>y("button",{class:"mono",onClick:()=>gr.
-value=mn(o)},o);return y("div",{class:"view"},y("div",{class:"tools"},y("label",{class:"row"},"Type",y("select",{value:n.name,onChange:o=>gr.value=o.currentTarget.
+let n=e.types.get(br.value)??e.types.get(e.roots.query),t=[...e.types.keys()].filter(o=>!o.startsWith("__")).sort(),r=o=>y("button",{class:"mono",onClick:()=>br.
+value=mn(o)},o);return y("div",{class:"view"},y("div",{class:"tools"},y("label",{class:"row"},"Type",y("select",{value:n.name,onChange:o=>br.value=o.currentTarget.
 value},t.map(o=>y("option",null,o)))),y("span",{class:"dim"},n.description)),y("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Type ${n.name}`},y("t\
 able",{class:"list"},y("tbody",null,n.fields.map(o=>y("tr",null,y("td",null,y("code",null,o.name),o.args.map(s=>y("div",{class:"small"},s.name,": ",r(s.type)))),
 y("td",null,r(o.type)),y("td",{class:"dim"},o.description))),[...n.values,...n.fields.length===0?n.possible:[]].map(o=>y("tr",null,y("td",null,e.types.has(o)?r(
-o):y("code",null,o))))))))}function rl(){let[e,n]=br(""),[t,r]=br({message:""});Lo(()=>{fr().then(a=>n(i=>i||a),a=>r({message:a.message,failed:!0}))},[]);let o=()=>{
+o):y("code",null,o))))))))}function rl(){let[e,n]=vr(""),[t,r]=vr({message:""});Lo(()=>{gr().then(a=>n(i=>i||a),a=>r({message:a.message,failed:!0}))},[]);let o=()=>{
 Po().then(a=>(n(a),r({message:"This is a proposal. Nothing changes until you apply it."})),a=>r({message:a.message,failed:!0}))},s=()=>{yn.value="Schema",Co(e).
 then(()=>r({message:"The API has this schema now."}),a=>r({message:a.message,failed:!0}))};return y("div",{class:"view form"},y("p",{class:"dim"},Ne.value===null&&
 "The database has no GraphQL schema yet. ","The API is generated from these types. Existing data stays as it is."),y("textarea",{class:"mono fill","aria-label":"\
@@ -549,7 +549,7 @@ s.get(i)??"");zr(a("user"),a("password"),Number(a("namespace"))).catch(i=>t(i.me
 autocomplete:"username",required:!0,ref:e})),le("label",null,"Password ",le("input",{name:"password",type:"password",autocomplete:"current-password",required:!0})),
 le("details",null,le("summary",null,"Namespace"),le("label",null,"Number ",le("input",{name:"namespace",inputMode:"numeric",value:"0"}))),n&&le("p",{class:"bad",
 role:"alert"},n),le("button",{class:"run"},"Log in"),le("p",{class:"small dim"},"Your queries stay in this browser. The login ends with this tab.")))}import{h as _,useState as il}from"../lib/preact.js";function Do(){let[e,n]=[se.value.parameters.get("kind")??"alpha",se.value.parameters.get("id")??""];return _(ll,{key:e+n,kind:e,id:n})}function ll({kind:e,id:n}){
-let t=ee(Qn),r=ee(()=>en(e,n),5),o=c=>c?.find(d=>d.kind===e&&d.id===Number(n)),s=o(t.value?.removed),a=o(t.value?.nodes)??s,i=tn(r.value,{kind:e,id:Number(n)}),
+let t=ee(Jn),r=ee(()=>en(e,n),5),o=c=>c?.find(d=>d.kind===e&&d.id===Number(n)),s=o(t.value?.removed),a=o(t.value?.nodes)??s,i=tn(r.value,{kind:e,id:Number(n)}),
 l=`${e==="zero"?"Zero":"Alpha"} ${n}`;return _(oe,{title:l,live:t},_("section",{class:"panel","aria-label":"Node"},_("div",{class:"head wrap"},_("h2",null,l),_(
 "span",{class:"dim"},a?[a.address,a.group>0&&`group ${a.group}`,Zt(a),s&&"removed"].filter(Boolean).join(", "):t.value&&"is no node of this cluster"),a?.unresponsive&&
 _("b",{class:"bad"},"does not respond")),i?_("dl",{class:"facts"},cl(i,r.value.time).map(([c,d])=>_("div",null,_("dt",{class:"dim"},c),_("dd",null,d)))):r.value&&
@@ -566,13 +566,13 @@ The node is removed. Start its successor:",`
 `,_("code",{class:"command"},o.command),`
 `,o.note):t?_("button",{class:"framed",onClick:()=>r(d)},"Show the command for its successor"):_("p",null,"If its directory is intact, just start it again, also\
  on another machine. Otherwise remove it, and you get the command for a new node. ",q.value),!o&&!t&&!q.value&&_(He,{name:`${e.kind} ${e.id}`,effect:"It can nev\
-er join again with its directory.",remove:()=>r(()=>ws(e).then(d))})))}import{h as wt,useState as ul}from"../lib/preact.js";var vr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Fo(){let e=ee(()=>$("/v1/queries/sha\
-pes"),5),[n,t]=ul("Most time"),o=e.value?.shapes.toSorted((a,i)=>vr[n](i)-vr[n](a)).slice(0,50)?.map(a=>[wt("code",{class:"shape"},a.shape),(a.estimated?"\u2248":
+er join again with its directory.",remove:()=>r(()=>ws(e).then(d))})))}import{h as wt,useState as ul}from"../lib/preact.js";var yr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Fo(){let e=ee(()=>$("/v1/queries/sha\
+pes"),5),[n,t]=ul("Most time"),o=e.value?.shapes.toSorted((a,i)=>yr[n](i)-yr[n](a)).slice(0,50)?.map(a=>[wt("code",{class:"shape"},a.shape),(a.estimated?"\u2248":
 "")+a.count.toLocaleString("en"),...[a.failures,a.total_ms,a.total_ms/a.count,a.max_ms,a.edges].map(i=>i.toLocaleString("en",{maximumFractionDigits:i<100?2:0})),
-re(a.last_at)]),s=wt("div",{class:"views wrap",role:"tablist","aria-label":"Order"},Object.keys(vr).map(a=>wt("button",{role:"tab","aria-selected":n===a,onClick:()=>t(
+re(a.last_at)]),s=wt("div",{class:"views wrap",role:"tablist","aria-label":"Order"},Object.keys(yr).map(a=>wt("button",{role:"tab","aria-selected":n===a,onClick:()=>t(
 a)},a)));return wt(oe,{title:"Queries",live:e},wt(xe,{title:"Queries by shape",columns:["Shape","Count","Failed","Total ms","Mean ms","Longest ms","Edges read",
 "Last"],rows:o,empty:"No queries yet.",tools:s},wt("p",{class:"notice small dim"},"The first 50 of the Alpha that serves this page, since its start. \u2248 marks est\
-imates from a sample.")))}import{h as Tn}from"../lib/preact.js";import{computed as El,h as Q,useMemo as xr,useState as Rl}from"../lib/preact.js";var wn=(e,n=0)=>e.flatMap(t=>[{step:t,depth:n},...wn(t.steps??[],n+1)]);function qo(e,n){let t=new Map,r=(s,a)=>{let i=a?.flatMap(p=>p[s.name]??[]),l=i&&(i.length>
+imates from a sample.")))}import{h as Tn}from"../lib/preact.js";import{computed as El,h as Q,useMemo as kr,useState as Rl}from"../lib/preact.js";var wn=(e,n=0)=>e.flatMap(t=>[{step:t,depth:n},...wn(t.steps??[],n+1)]);function qo(e,n){let t=new Map,r=(s,a)=>{let i=a?.flatMap(p=>p[s.name]??[]),l=i&&(i.length>
 0||s.filter)?i.length:s.cost?.rows,{line:c=0,column:d=0}=s,u=t.get(c);if(l===void 0||c===0)return o(s,i);!u||d<u.column?t.set(c,{column:d,count:l}):u?.column===
 d&&(u.count+=l),o(s,i)},o=(s,a)=>{let i=a?.filter(l=>typeof l=="object"&&l!==null);for(let l of s.steps??[])r(l,i?.length?i:void 0)};for(let s of e)r(s,[n]);return new Map(
 [...t].map(([s,{count:a}])=>[s,a]))}var Io=e=>wn(e).find(({step:n})=>n.cost?.rows===0)?.step;function Go(e,n){let t=new Map(n.predicates.map(o=>[o.predicate,o])),{tokens:r}=he(e);return r.flatMap((o,s)=>{let a=Nt(o.text);if(o.role!=="predicate"||a===""||
@@ -599,16 +599,16 @@ o;return j("tr",{class:l?"slowest":""},j("td",{style:{paddingLeft:`${12+a*16}px`
 s.name)),j("td",null,s.operation,s.filter&&j("span",{class:"dim"}," filter ",s.filter),s.after?.length?j("span",{class:"dim"}," after ",s.after.join(", ")):null,
 s.notes?.map(c=>j("div",{class:"dim"},c))),i&&j("td",{class:"time"},j("i",{style:{width:`${Math.max(2,60*i.time_ns/r)}px`}}),(i.time_ns/1e6).toFixed(2)," ms",l&&
 j("b",null," slowest")),i&&j("td",{class:"number"},i.rows.toLocaleString("en")),i&&j("td",{class:"number"},i.lists.toLocaleString("en")),i&&j("td",{class:"numbe\
-r"},i.rounds))}))))}import{h as Z,useEffect as Qo,useMemo as Jo,useState as gl}from"../lib/preact.js";var Ge=1e3,xn=5e3,yr=2e4;function Vo({result:e}){let n=Jo(()=>sn(e.data,ve),[e]),[t,r]=gl(Ge);return Qo(()=>r(Ge),[e]),n.nodes.size===0?Z("div",{class:"empty"},
+r"},i.rounds))}))))}import{h as Z,useEffect as Qo,useMemo as Jo,useState as gl}from"../lib/preact.js";var Ge=1e3,xn=5e3,hr=2e4;function Vo({result:e}){let n=Jo(()=>sn(e.data,ve),[e]),[t,r]=gl(Ge);return Qo(()=>r(Ge),[e]),n.nodes.size===0?Z("div",{class:"empty"},
 Z("h2",null,"No graph"),Z("p",{class:"dim"},"The result contains no nodes. The table and JSON show its values.")):n.nodes.size>Ge&&t===Ge?Z(bl,{graph:n,draw:r}):
-Z(vl,{graph:n,limit:Math.min(t,xn)})}function bl({graph:e,draw:n}){let t=e.nodes.size<=xn&&e.edges.size<=yr;return Z("div",{class:"empty"},Z("h2",null,e.nodes.size.
+Z(vl,{graph:n,limit:Math.min(t,xn)})}function bl({graph:e,draw:n}){let t=e.nodes.size<=xn&&e.edges.size<=hr;return Z("div",{class:"empty"},Z("h2",null,e.nodes.size.
 toLocaleString("en")," nodes and ",e.edges.size.toLocaleString("en")," edges"),Z("p",{class:"dim"},on(e).slice(0,8).map(([r,o])=>`${o.toLocaleString("en")} ${r}`).
 join(", ")),Z("div",{class:"row"},Z("button",{class:"framed",onClick:()=>n(Ge+1)},"Draw the ",Ge.toLocaleString("en")," with the most edges"),Z("button",{class:"\
-framed",onClick:()=>n(xn)},t?"Draw all":`Draw ${xn.toLocaleString("en")}`)))}function vl({graph:e,limit:n}){let t=Jo(()=>{let s=e.nodes.size<=n&&e.edges.size<=yr;
-return new vt(s?e:Is(e,n===Ge+1?Ge:n,yr))},[e,n]);Qo(()=>{t.complete().catch(()=>{})},[t]);let r=t.graph.value,o=e.nodes.size-r.nodes.size;return Z("div",{class:"\
+framed",onClick:()=>n(xn)},t?"Draw all":`Draw ${xn.toLocaleString("en")}`)))}function vl({graph:e,limit:n}){let t=Jo(()=>{let s=e.nodes.size<=n&&e.edges.size<=hr;
+return new vt(s?e:Is(e,n===Ge+1?Ge:n,hr))},[e,n]);Qo(()=>{t.complete().catch(()=>{})},[t]);let r=t.graph.value,o=e.nodes.size-r.nodes.size;return Z("div",{class:"\
 view"},o>0&&Z("p",{class:"notice dim"},"A sample: ",o.toLocaleString("en")," nodes with fewer edges are not drawn."),t.notice.value&&Z("p",{class:"notice",role:"\
 status"},t.notice.value),Z(yt,{graph:r,selected:t.selected.value,select:(s,a)=>{a?t.expand(s):t.select(s)},expand:s=>{t.expand(s)},hide:s=>t.hide(s),panel:Z(dn,
-{exploration:t})}))}import{h as ne,useMemo as kn,useState as hr}from"../lib/preact.js";function Ho({data:e,withUids:n}){let t=kn(()=>Kn(e),[e]),[r,o]=hr(),[s,a]=hr({column:-1,descending:!1}),[i,l]=hr(""),c=(r&&t.find(f=>f.join()===r.join()))??js(e),
+{exploration:t})}))}import{h as ne,useMemo as kn,useState as wr}from"../lib/preact.js";function Ho({data:e,withUids:n}){let t=kn(()=>Yn(e),[e]),[r,o]=wr(),[s,a]=wr({column:-1,descending:!1}),[i,l]=wr(""),c=(r&&t.find(f=>f.join()===r.join()))??js(e),
 d=kn(()=>As(e,c,n,ve),[e,c.join(),n]),u=kn(()=>{let f=i?d.rows.filter(C=>C.some(m=>W(m).toLowerCase().includes(i.toLowerCase()))):d.rows;return{columns:d.columns,
 rows:s.column<0?f:Fs(f,s.column,s.descending)}},[d,s,i]),p=kn(()=>({gridTemplateColumns:`${d.columns.map((f,C)=>yl(f.name,d.rows,C)).join(" ")} 1fr`}),[d]),v=f=>a(
 s.column===f?{column:s.descending?-1:f,descending:!0}:{column:f,descending:!1}),R=ne("div",{role:"row",class:"header",style:p},u.columns.map((f,C)=>{let m=s.column===
@@ -618,12 +618,12 @@ name,m&&(s.descending?" \u2193":" \u2191")))}));return ne("div",{class:"view"},n
 `),onChange:f=>o(f.currentTarget.value.split(`
 `))},t.map(f=>ne("option",{value:f.join(`
 `)},f.join(" \u203A ")))),ne("input",{type:"search","aria-label":"Filter rows",placeholder:"Filter",value:i,onInput:f=>l(f.currentTarget.value)}),ne("span",{class:"\
-dim"},u.rows.length.toLocaleString("en")," rows"),ne("span",{class:"fill"}),ne("button",{onClick:()=>navigator.clipboard.writeText(Yn(u))},"Copy"),ne("button",{
-onClick:()=>ft(`${c.join("-")}.csv`,`\uFEFF${Yn(u)}`,"text/csv")},"CSV")),ne(mt,{label:c.join(" \u203A "),count:u.rows.length,height:29,header:R,render:f=>ne("d\
+dim"},u.rows.length.toLocaleString("en")," rows"),ne("span",{class:"fill"}),ne("button",{onClick:()=>navigator.clipboard.writeText(Zn(u))},"Copy"),ne("button",{
+onClick:()=>ft(`${c.join("-")}.csv`,`\uFEFF${Zn(u)}`,"text/csv")},"CSV")),ne(mt,{label:c.join(" \u203A "),count:u.rows.length,height:29,header:R,render:f=>ne("d\
 iv",{role:"row",key:f,"aria-rowindex":f+1,style:p},u.rows[f].map((C,m)=>ne("div",{role:"cell",class:u.columns[m].isNumber?"number":"",title:W(C).length>40?W(C):
-void 0},W(C))))}))}function yl(e,n,t){let r=n.slice(0,200).reduce((o,s)=>Math.max(o,W(s[t]).length),e.length+2);return`${Math.min(360,Math.max(64,24+r*7.2))}px`}import{h as wr,useEffect as hl,useState as wl}from"../lib/preact.js";function Ko({started:e,cancel:n}){let[t,r]=wl(Date.now());hl(()=>{let s=setInterval(()=>r(Date.
-now()),200);return()=>clearInterval(s)},[]);let o=(t-e)/1e3;return o<.2?null:wr("div",{class:"notice",role:"status"},wr("p",{class:"dim"},"Running",o>=2?` for ${Math.
-floor(o)} s`:"","\u2026"),n&&o>=2&&wr("button",{class:"framed",onClick:n},"Cancel"))}var $l=["Graph","Table","JSON","Plan"],$n=xl(void 0),Zo=Yo(()=>sn(ue.value.result?.data??{},ve)),qt=Yo(()=>$n.value??(Zo.value.edges.size>0||!ue.value.result?"G\
+void 0},W(C))))}))}function yl(e,n,t){let r=n.slice(0,200).reduce((o,s)=>Math.max(o,W(s[t]).length),e.length+2);return`${Math.min(360,Math.max(64,24+r*7.2))}px`}import{h as xr,useEffect as hl,useState as wl}from"../lib/preact.js";function Ko({started:e,cancel:n}){let[t,r]=wl(Date.now());hl(()=>{let s=setInterval(()=>r(Date.
+now()),200);return()=>clearInterval(s)},[]);let o=(t-e)/1e3;return o<.2?null:xr("div",{class:"notice",role:"status"},xr("p",{class:"dim"},"Running",o>=2?` for ${Math.
+floor(o)} s`:"","\u2026"),n&&o>=2&&xr("button",{class:"framed",onClick:n},"Cancel"))}var $l=["Graph","Table","JSON","Plan"],$n=xl(void 0),Zo=Yo(()=>sn(ue.value.result?.data??{},ve)),qt=Yo(()=>$n.value??(Zo.value.edges.size>0||!ue.value.result?"G\
 raph":"Table"));function Xo(){let e=ue.value,{result:n,error:t,started:r,pending:o,message:s,plan:a}=e,i=qt.value==="Plan"?a!==void 0:n!==void 0;return x("secti\
 on",{class:"panel","aria-label":"Result"},x("div",{class:"head wrap"},x("div",{class:"views",role:"tablist","aria-label":"View"},$l.map(l=>x("button",{role:"tab",
 "aria-selected":qt.value===l,onClick:()=>$n.value=l},l))),x("span",{class:"fill"}),n&&x(Sl,{result:n})),r&&x(Ko,{started:r,cancel:uo}),t&&x(Tl,{error:t,text:e.text}),
@@ -638,7 +638,7 @@ ${navigator.userAgent}`)};return x("div",{class:"notice error",role:"alert"},x("
 Request less: add (first: 100) to the edge with the most results.`),t>0&&x("button",{onClick:()=>Sn(t)},"Go to line ",t),x("button",{onClick:o},"Copy report"))}
 function Nl({change:e}){let n=Object.keys(e.uids).length;return x("div",{class:"notice",role:"status"},x("p",null,"This changes ",x("b",null,e.edges.toLocaleString(
 "en"))," ",e.edges===1?"value or edge":"values and edges",e.predicates.length>0&&` of ${e.predicates.join(", ")}`,n>0&&`, and adds ${n} ${n===1?"node":"nodes"}`,
-". Nothing is saved yet."),x("button",{class:"run",onClick:()=>{ir(!0)}},"Change data"),x("button",{onClick:()=>{ir(!1)}},"Discard"))}function Pl({run:e}){let n=kl(
+". Nothing is saved yet."),x("button",{class:"run",onClick:()=>{lr(!0)}},"Change data"),x("button",{onClick:()=>{lr(!1)}},"Discard"))}function Pl({run:e}){let n=kl(
 ()=>he(e.text).tokens.some(o=>o.text==="uid"&&o.place==="body"&&o.role==="keyword"),[e.text]);if(qt.value==="Plan")return x(Uo,{plan:e.plan,goToLine:Sn});let{data:t,
 plan:r}=e.result;return qt.value==="JSON"?x(bn,{data:t,withUids:n}):Object.values(t).every(o=>o.length===0)?x(Cl,{result:e.result,text:e.text}):qt.value==="Grap\
 h"?x(Vo,{result:e.result,key:r}):x(Ho,{data:t,withUids:n})}function Cl({result:e,text:n}){let t=Io(e.plan),{unknownPredicates:r}=e;return x("div",{class:"empty"},
@@ -650,53 +650,54 @@ null,t.name)," is the first step without a result: ",t.operation,t.filter&&`, fi
  take the tour with an example."),e.map(({title:t,text:r})=>x("button",{class:"framed",onClick:()=>n(r)},t)),(e.length===0||B.value.has("director.film"))&&x("a",
 {class:"button",href:"#tour"},"Take the tour, five minutes"))}var Ll=El(()=>Y.value.text),ea;function Sn(e){let n=Y.value.text.split(`
 `),t=n.slice(0,e-1).reduce((o,s)=>o+s.length+1,0),r=/^\s*/.exec(n[e-1]??"")[0].length;ea?.select(t+r,t+(n[e-1]?.length??0))}function ta(){let e=Y.value,{error:n,
-text:t,result:r}=ue.value,o=Pt(e.text),s=t===e.text,a=xr(()=>{let c=je.value&&!o?Go(e.text,N.value):[];return n instanceof J&&s?[...c,...Al(n,t)]:c},[n,e.text,N.
-value]),i=xr(()=>s&&r&&!n?qo(r.plan,r.data):new Map,[r,s,n]);return Q("section",{class:"panel","aria-label":"Query"},Q(fn,{text:Ll,label:"DQL",marks:a,counts:i,
+text:t,result:r}=ue.value,o=Pt(e.text),s=t===e.text,a=kr(()=>{let c=je.value&&!o?Go(e.text,N.value):[];return n instanceof J&&s?[...c,...Al(n,t)]:c},[n,e.text,N.
+value]),i=kr(()=>s&&r&&!n?qo(r.plan,r.data):new Map,[r,s,n]);return Q("section",{class:"panel","aria-label":"Query"},Q(fn,{text:Ll,label:"DQL",marks:a,counts:i,
 onChange:c=>pn({text:c}),onRun:()=>{Le()},suggest:(c,d)=>Ar(c,d,N.value),explain:(c,d)=>qr(c,d,N.value),onReady:c=>ea=c}),Q(Ml,null),Q("div",{class:"bar"},Q("bu\
 tton",{class:"run",onClick:()=>{Le()}},o?"Preview":"Run"," ",Q("kbd",null,"Ctrl \u21B5")),!o&&Q("button",{onClick:()=>{$n.value="Plan",Le(!0)}},"Explain"),Q("sp\
-an",{class:"fill"}),Q(jl,null),Q(_l,null)),Q(Bo,{current:e.text,open:c=>pe(c.text,c.values)}))}function Ml(){let{text:e,values:n}=Y.value,t=xr(()=>Ut(e),[e]);return Q(
+an",{class:"fill"}),Q(jl,null),Q(_l,null)),Q(Bo,{current:e.text,open:c=>pe(c.text,c.values)}))}function Ml(){let{text:e,values:n}=Y.value,t=kr(()=>Ut(e),[e]);return Q(
 "div",{class:"parameters"},t.map(({name:r,type:o,initial:s,required:a})=>Q("label",{key:r},Q("code",null,r),Q("input",{value:n[r]??"",placeholder:s,required:a,spellcheck:!1,
 inputMode:o==="int"||o==="float"?"decimal":void 0,onInput:i=>pn({values:{...Y.value.values,[r]:i.currentTarget.value}}),onKeyDown:i=>i.key==="Enter"&&!i.ctrlKey&&
 !i.metaKey&&void Le()}),Q("span",{class:"small dim"},o))))}function jl(){let{text:e,values:n}=Y.value,t=ye.value.some(r=>r.text===e&&r.saved);return Q("button",
 {disabled:e.trim()==="","aria-pressed":t,onClick:()=>{Ht(e,n,!t)}},t?"Saved \u2605":"Save")}function _l(){let[e,n]=Rl(""),t=po(Y.value);return Q("button",{onClick:()=>{
 navigator.clipboard.writeText(t).then(()=>n(t))}},e===t?"Copied":"Copy link")}function Al(e,n){if(e.line===0)return[];let r=n.split(`
 `).slice(0,e.line-1).reduce((a,i)=>a+i.length+1,0),o=Math.max(0,Math.min(r+Math.max(0,e.column-1),n.length-1)),s=he(n).tokens.find(a=>a.from<=o&&o<a.to);return[
-{from:s?.from??o,to:s?.to??o+1,severity:"error",message:e.message}]}function na(){return Tn("main",{class:"query"},Tn("h1",{class:"hidden"},"Query"),Tn(ta,null),Tn(Xo,null))}import{h as k,signal as Ul,useEffect as ma,useMemo as Ql,useState as Nn}from"../lib/preact.js";var ra=["string","int","float","bigfloat","bool","datetime","geo","password","float32vector","default","uid"];function sa(e){let n=["exact","hash","term","fullt\
+{from:s?.from??o,to:s?.to??o+1,severity:"error",message:e.message}]}function na(){return Tn("main",{class:"query"},Tn("h1",{class:"hidden"},"Query"),Tn(ta,null),Tn(Xo,null))}import{h as k,signal as Ul,useEffect as ma,useMemo as Ql,useState as Pn}from"../lib/preact.js";var ra=["string","int","float","bigfloat","bool","datetime","geo","password","float32vector","default","uid"];function sa(e){let n=["exact","hash","term","fullt\
 ext","search","trigram","ngram","sha256"];return{string:n,default:n,datetime:["year","month","day","hour"]}[e]??(["int","float","bigfloat","bool","geo"].includes(
-e)?[e]:[])}var kr=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function $r(e){let n=[e.tokenizer?.length?`@index(${e.tokenizer.join(", ")})`:"",e.reverse&&"@reverse",e.count&&
-"@count",e.lang&&"@lang",e.unique?"@unique":e.upsert&&"@upsert",e.no_conflict&&"@noconflict"].filter(Boolean);return`${kr(e.predicate)}: ${e.list?`[${e.type}]`:
-e.type} ${n.map(t=>`${t} `).join("")}.`}var oa=e=>`type ${kr(e.name)} {
-${e.fields.map(n=>`  ${kr(n.name)}
-`).join("")}}`;import{h as P,useEffect as da,useRef as Fl,useState as It}from"../lib/preact.js";import{signal as Dl}from"../lib/preact.js";async function aa(e,n){return(await $("/alter?dryRun=true",{type:"application/dql",body:e,signal:n})).data}async function ia(e){await $("/alter?runInBackground=\
+e)?[e]:[])}var Nn=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function $r(e){let n=[e.tokenizer?.length?`@index(${e.tokenizer.join(", ")})`:"",e.reverse&&"@reverse",e.count&&
+"@count",e.lang&&"@lang",e.unique?"@unique":e.upsert&&"@upsert",e.no_conflict&&"@noconflict",e.owns&&"@owns",e.crdt&&`@crdt(${e.crdt})`].filter(Boolean);return`${Nn(
+e.predicate)}: ${e.list?`[${e.type}]`:e.type} ${n.map(t=>`${t} `).join("")}.`}function oa(e){let n=(e.unique??[]).map(t=>`@unique(${t.map(Nn).join(", ")}) `).join(
+"");return`type ${Nn(e.name)} ${n}{
+${e.fields.map(t=>`  ${Nn(t.name)}
+`).join("")}}`}import{h as P,useEffect as da,useRef as Fl,useState as It}from"../lib/preact.js";import{signal as Dl}from"../lib/preact.js";async function aa(e,n){return(await $("/alter?dryRun=true",{type:"application/dql",body:e,signal:n})).data}async function ia(e){await $("/alter?runInBackground=\
 true",{type:"application/dql",body:e}),await we(),Tr()}async function la(e,n){await $("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:n}:
 {dropOp:"TYPE",dropValue:n})}),await we()}var Sr=Dl(new Map);async function Tr(){for(;;){let[e]=await $("/health").catch(()=>[]),n=new Map((e?.indexing??[]).map(
 t=>[t,0]));for(let t of e?.builds??[])n.set(t.predicate,t.done);if(Sr.value=n,n.size===0)return;await new Promise(t=>setTimeout(t,500))}}async function ca(e){let n=new Map;
 for(let t=0;t<e.length;t+=50){let r=e.slice(t,t+50),o=r.map((a,i)=>`p${i}(func: has(${E(a.predicate)}${a.lang?"@.":""})) { count(uid) }`),s=await H(`{ ${o.join(
 `
 `)} }`,{timeout:"2s"}).catch(()=>{});s&&r.forEach((a,i)=>n.set(a.predicate,Number(s.data[`p${i}`]?.[0]?.count??0)))}return n}function ua({edited:e,close:n}){let[t,r]=It("predicate"in e?e.predicate:void 0),o="text"in e?e.text:$r(e.predicate),[s,a]=It(o),[i,l]=It(),[c,d]=It(""),u="predi\
-cate"in e&&e.isNew,p="title"in e?e.title:u?"New predicate":`Change ${e.predicate.predicate}`,v="predicate"in e&&!u?Fe(Vn,e.predicate.predicate):Fe(Vn);da(()=>{if(l(
-void 0),d(""),!v||s===o||t?.predicate==="")return;let w=new AbortController,T=setTimeout(()=>{aa(s,w.signal).then(Me=>{l(Me),ae.value={kind:"previewed",subject:s}},
-Me=>!w.signal.aborted&&d(Me.message))},150);return()=>{clearTimeout(T),w.abort()}},[s]);let R=w=>{let T={...t,...w};w.type&&Object.assign(T,{tokenizer:[],lang:T.
-lang&&T.type==="string",reverse:T.reverse&&T.type==="uid",list:T.list&&T.type!=="bool"&&T.type!=="password"}),r(T),a($r(T))},f=()=>{ia(s).then(()=>n(e),w=>d(w.message))},
-C=Fl(null);da(()=>{C.current?.scrollIntoView({block:"nearest"}),C.current?.contains(document.activeElement)||C.current?.focus()},[]);let m=i?.predicates.find(w=>w.
-refusal);return P("section",{class:"panel change",ref:C,tabIndex:-1,"aria-label":p},P("div",{class:"head"},P("h2",null,p),P("span",{class:"fill"}),!u&&v&&P(Gl,{
-edited:e,close:()=>n(e),fail:d}),P("button",{"aria-label":"Close",onClick:()=>n(e)},"\xD7")),P("div",{class:"form"},t&&P(Il,{predicate:t,isNew:u,change:R}),P("t\
-extarea",{class:"mono","aria-label":"Schema text",rows:t?1:8,value:s,spellcheck:!1,onInput:w=>{a(w.currentTarget.value),r(void 0)}}),P("div",{class:"row wrap",role:"\
-status"},c&&P("p",{class:"bad"},c),m&&P("p",{class:"bad"},m.refusal," ",m.node&&P("a",{href:`#explore?node=${m.node}`},"Show the node")),!v&&P("p",{class:"dim"},
-"You may read this definition, but not change it."),i&&!m&&P("p",{class:"dim"},ql(i))),P("div",{class:"row"},P("button",{class:"run",disabled:!i||m!==void 0||!v,
-onClick:f},"Apply"),P("button",{onClick:()=>{navigator.clipboard.writeText(s)}},"Copy text"))))}function ql({predicates:e,types:n,seconds:t}){let r=e.reduce((s,a)=>s+
-a.values,0);if(e.length===0&&n.length===0)return"This changes nothing.";let o=e.flatMap(s=>s.builds??[]);return r===0?"This takes effect immediately.":`Reads ${r.
-toLocaleString("en")} values${o.length>0?` to build ${o.join(", ")}`:""}, in ${Rt(t)}. Queries and changes continue.`}function Il({predicate:e,isNew:n,change:t}){
-let r=hn(),o=sa(e.type),s=e.tokenizer??[],a=c=>e.type==="datetime"?[]:s.filter(d=>d!==c),i=c=>t({tokenizer:s.includes(c)?a(c):[...a(c),c]}),l=(c,d)=>P("label",{
-class:"row"},P("input",{type:"checkbox",checked:!!e[c],onChange:()=>t({[c]:!e[c]})}),d);return P("div",{class:"row wrap choices-row"},n&&P("label",{class:"row"},
-"Name ",P("input",{class:"mono",ref:r,value:e.predicate,onInput:c=>t({predicate:c.currentTarget.value})})),P("label",{class:"row"},"Type"," ",P("select",{value:e.
-type,onChange:c=>t({type:c.currentTarget.value})},ra.map(c=>P("option",null,c)))),!["bool","password"].includes(e.type)&&l("list","list"),e.type==="string"&&!e.
-list&&l("lang","languages"),e.type==="uid"?[l("reverse","reverse"),l("count","count")]:null,o.length>0&&P("fieldset",{class:"row wrap"},P("legend",null,"Index"),
-o.map(c=>P("label",{class:"row"},P("input",{type:"checkbox",checked:s.includes(c),onChange:()=>i(c)}),c))),s.length>0&&l("unique","unique"))}function Gl({edited:e,
-close:n,fail:t}){let[r,o]=It(),s="predicate"in e?e.predicate.predicate:/^type <?([^>\s{]+)/.exec(e.text)?.[1]??"",a="text"in e;if(s===""||"title"in e&&e.title===
-"New type")return null;if(r===void 0)return P("button",{class:"danger",onClick:()=>o("")},"Drop\u2026");let i=()=>{la(a?"dropType":"dropAttr",s).then(n,l=>t(l.message))};
-return P("span",{class:"row"},P("input",{"aria-label":`Type ${s} to delete it${a?"":" with all its data"}`,placeholder:`Type ${s}`,value:r,onInput:l=>o(l.currentTarget.
-value)}),P("button",{class:"danger",disabled:r!==s,onClick:i},"Drop ",a?"the type":"it with all data"))}import{h as ze,useEffect as zl,useState as Nr}from"../lib/preact.js";var Wl="no type";async function Bl(e){let n=e.flatMap(a=>a.fields.filter(i=>B.value.get(i.name)?.type==="uid").map(i=>[a.name,i.name])),t=n.map(([a,i],l)=>{let[
+cate"in e&&e.isNew,p="title"in e?e.title:u?"New predicate":`Change ${e.predicate.predicate}`,v="predicate"in e&&!u?Fe(Hn,e.predicate.predicate):Fe(Hn);da(()=>{if(l(
+void 0),d(""),!v||s===o||t?.predicate==="")return;let w=new AbortController,S=setTimeout(()=>{aa(s,w.signal).then(Me=>{l(Me),ae.value={kind:"previewed",subject:s}},
+Me=>!w.signal.aborted&&d(Me.message))},150);return()=>{clearTimeout(S),w.abort()}},[s]);let R=w=>{let S={...t,...w};w.type&&Object.assign(S,{tokenizer:[],lang:S.
+lang&&S.type==="string",reverse:S.reverse&&S.type==="uid",owns:S.owns&&S.type==="uid",list:S.list&&S.type!=="bool"&&S.type!=="password"}),r(S),a($r(S))},f=()=>{
+ia(s).then(()=>n(e),w=>d(w.message))},C=Fl(null);da(()=>{C.current?.scrollIntoView({block:"nearest"}),C.current?.contains(document.activeElement)||C.current?.focus()},
+[]);let m=i?.predicates.find(w=>w.refusal);return P("section",{class:"panel change",ref:C,tabIndex:-1,"aria-label":p},P("div",{class:"head"},P("h2",null,p),P("s\
+pan",{class:"fill"}),!u&&v&&P(Gl,{edited:e,close:()=>n(e),fail:d}),P("button",{"aria-label":"Close",onClick:()=>n(e)},"\xD7")),P("div",{class:"form"},t&&P(Il,{predicate:t,
+isNew:u,change:R}),P("textarea",{class:"mono","aria-label":"Schema text",rows:t?1:8,value:s,spellcheck:!1,onInput:w=>{a(w.currentTarget.value),r(void 0)}}),P("d\
+iv",{class:"row wrap",role:"status"},c&&P("p",{class:"bad"},c),m&&P("p",{class:"bad"},m.refusal," ",m.node&&P("a",{href:`#explore?node=${m.node}`},"Show the nod\
+e")),!v&&P("p",{class:"dim"},"You may read this definition, but not change it."),i&&!m&&P("p",{class:"dim"},ql(i))),P("div",{class:"row"},P("button",{class:"run",
+disabled:!i||m!==void 0||!v,onClick:f},"Apply"),P("button",{onClick:()=>{navigator.clipboard.writeText(s)}},"Copy text"))))}function ql({predicates:e,types:n,seconds:t}){
+let r=e.reduce((s,a)=>s+a.values,0);if(e.length===0&&n.length===0)return"This changes nothing.";let o=e.flatMap(s=>s.builds??[]);return r===0?"This takes effect\
+ immediately.":`Reads ${r.toLocaleString("en")} values${o.length>0?` to build ${o.join(", ")}`:""}, in ${Rt(t)}. Queries and changes continue.`}function Il({predicate:e,
+isNew:n,change:t}){let r=hn(),o=sa(e.type),s=e.tokenizer??[],a=c=>e.type==="datetime"?[]:s.filter(d=>d!==c),i=c=>t({tokenizer:s.includes(c)?a(c):[...a(c),c]}),l=(c,d)=>P(
+"label",{class:"row"},P("input",{type:"checkbox",checked:!!e[c],onChange:()=>t({[c]:!e[c]})}),d);return P("div",{class:"row wrap choices-row"},n&&P("label",{class:"\
+row"},"Name ",P("input",{class:"mono",ref:r,value:e.predicate,onInput:c=>t({predicate:c.currentTarget.value})})),P("label",{class:"row"},"Type"," ",P("select",{
+value:e.type,onChange:c=>t({type:c.currentTarget.value})},ra.map(c=>P("option",null,c)))),!["bool","password"].includes(e.type)&&l("list","list"),e.type==="stri\
+ng"&&!e.list&&l("lang","languages"),e.type==="uid"?[l("reverse","reverse"),l("count","count")]:null,o.length>0&&P("fieldset",{class:"row wrap"},P("legend",null,
+"Index"),o.map(c=>P("label",{class:"row"},P("input",{type:"checkbox",checked:s.includes(c),onChange:()=>i(c)}),c))),s.length>0&&l("unique","unique"))}function Gl({
+edited:e,close:n,fail:t}){let[r,o]=It(),s="predicate"in e?e.predicate.predicate:/^type <?([^>\s{]+)/.exec(e.text)?.[1]??"",a="text"in e;if(s===""||"title"in e&&
+e.title==="New type")return null;if(r===void 0)return P("button",{class:"danger",onClick:()=>o("")},"Drop\u2026");let i=()=>{la(a?"dropType":"dropAttr",s).then(
+n,l=>t(l.message))};return P("span",{class:"row"},P("input",{"aria-label":`Type ${s} to delete it${a?"":" with all its data"}`,placeholder:`Type ${s}`,value:r,onInput:l=>o(
+l.currentTarget.value)}),P("button",{class:"danger",disabled:r!==s,onClick:i},"Drop ",a?"the type":"it with all data"))}import{h as ze,useEffect as zl,useState as Nr}from"../lib/preact.js";var Wl="no type";async function Bl(e){let n=e.flatMap(a=>a.fields.filter(i=>B.value.get(i.name)?.type==="uid").map(i=>[a.name,i.name])),t=n.map(([a,i],l)=>{let[
 c,d]=[E(i),B.value.get(i).list?"(first: 5)":""];return`e${l}(func: type(${E(a)}), first: 50) @filter(has(${c})) { to: ${c} ${d} { uid dgraph.type } }`}),r=t.length>
 0?(await H(`{ ${t.join(`
 `)} }`,{timeout:"10s"})).data:{},o=new Map;for(let[a,[i,l]]of n.entries()){let c=(r[`e${a}`]??[]).flatMap(d=>qe(d.to));for(let d of new Set(c.flatMap(u=>u["dgra\
@@ -706,8 +707,8 @@ to)];return{nodes:new Map(s.map(a=>[a,{uid:a,label:a,type:a,edge:""}])),edges:o}
 d=>d.name===a),c=l&&ze("aside",{class:"node","aria-label":"Selected type"},ze("h2",{class:"cut"},l.name),ze("dl",null,l.fields.map(({name:d})=>ze("div",null,ze(
 "dt",null,d),ze("dd",null,[...t.edges.values()].filter(u=>u.from===l.name&&u.name.split(", ").includes(d)).map(u=>`\u2192 ${u.to}`).join(" ")||B.value.get(d)?.type)))));
 return ze(yt,{graph:t,selected:a?[a]:[],select:i,expand:()=>l&&e(l),panel:c})}var ge=Ul(void 0),Jl={predicate:{predicate:"",type:"string"},isNew:!0},fa=e=>ge.value={title:`Type ${e.name}`,text:oa(e)},Vl=e=>{ge.value===e&&(ge.value=void 0)};
-function ga(){let[e,n]=Nn(""),[t,r]=Nn("List"),[o,s]=Nn(new Map),[a,i]=Nn(new Map),{predicates:l,types:c}=N.value;ma(()=>{Tr()},[]),ma(()=>{ca(l).then(s,()=>{}),
-Jn().then(u=>i(new Map(u.map(p=>[p.predicate,p.bytes??0]))),()=>{})},[l]);let d=Ql(()=>l.filter(u=>u.predicate.toLowerCase().includes(e.toLowerCase())),[l,e]);return k(
+function ga(){let[e,n]=Pn(""),[t,r]=Pn("List"),[o,s]=Pn(new Map),[a,i]=Pn(new Map),{predicates:l,types:c}=N.value;ma(()=>{Tr()},[]),ma(()=>{ca(l).then(s,()=>{}),
+Vn().then(u=>i(new Map(u.map(p=>[p.predicate,p.bytes??0]))),()=>{})},[l]);let d=Ql(()=>l.filter(u=>u.predicate.toLowerCase().includes(e.toLowerCase())),[l,e]);return k(
 "main",{class:`schema ${ge.value?"editing":""}`},k("section",{class:"panel","aria-label":"Predicates"},k("div",{class:"head"},k("h1",null,"Schema"),k("div",{class:"\
 views",role:"tablist","aria-label":"View"},["List","Graph"].map(u=>k("button",{role:"tab","aria-selected":t===u,onClick:()=>r(u)},u))),k("input",{type:"search",
 hidden:t!=="List","aria-label":"Find a predicate",placeholder:"Find a predicate",value:e,onInput:u=>n(u.currentTarget.value)}),k("span",{class:"dim"},l.length,"\
@@ -721,11 +722,11 @@ k("button",{onClick:()=>ge.value={title:"New type",text:`type Name {
 }`}},"New type")),k("ul",{class:"scroll"},c.map(u=>k("li",{key:u.name},k("button",{onClick:()=>fa(u)},u.name),k("ul",null,u.fields.map(p=>k("li",{class:"mono"},
 p.name))))),c.length===0&&k("li",{class:"dim"},"A type is a list of predicates. It gives nodes a colour, and expand(_all_) its meaning."))),ge.value&&k(ua,{key:JSON.
 stringify(ge.value),edited:ge.value,close:Vl}))}function Hl({predicate:e,count:n,bytes:t}){let r=Sr.value.get(e.predicate),o=ge.value&&"predicate"in ge.value&&ge.
-value.predicate===e,s=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict"].filter(Boolean);return k("tr",{class:o?
-"on":""},k("td",null,k("button",{class:"mono",onClick:()=>ge.value={predicate:e,isNew:!1}},e.predicate)),k("td",null,e.list?`[${e.type}]`:e.type,e.lang&&"@"),k(
-"td",null,e.tokenizer?.join(" "),r!==void 0&&k("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),k("td",{class:"dim"},s.join(" ")),k("td",{class:"nu\
-mber"},n?.toLocaleString("en")),k("td",{class:"number"},t?K(t):""))}import{h as be,useState as Xl}from"../lib/preact.js";async function ba(){await $("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await we()}import{computed as Kl,effect as Yl,signal as Zl}from"../lib/preact.js";var Pn=e=>()=>{pe(e),ie.value="editor",F("query")},Pr=e=>ue.value.result?.data[e]??[],Cn=(e,n)=>ae.value?.kind===e&&ae.value.subject.includes(n),Ce=[{title:"Ask",
-text:"A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:Pn(`# Who directed the most films?
+value.predicate===e,s=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict",e.owns&&"owns"].filter(Boolean);return k(
+"tr",{class:o?"on":""},k("td",null,k("button",{class:"mono",onClick:()=>ge.value={predicate:e,isNew:!1}},e.predicate)),k("td",null,e.list?`[${e.type}]`:e.type,e.
+lang&&"@"),k("td",null,e.tokenizer?.join(" "),r!==void 0&&k("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),k("td",{class:"dim"},s.join(" ")),k("t\
+d",{class:"number"},n?.toLocaleString("en")),k("td",{class:"number"},t?K(t):""))}import{h as be,useState as Xl}from"../lib/preact.js";async function ba(){await $("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await we()}import{computed as Kl,effect as Yl,signal as Zl}from"../lib/preact.js";var Cn=e=>()=>{pe(e),ie.value="editor",F("query")},Pr=e=>ue.value.result?.data[e]??[],On=(e,n)=>ae.value?.kind===e&&ae.value.subject.includes(n),Ce=[{title:"Ask",
+text:"A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:Cn(`# Who directed the most films?
 {
   var(func: has(director.film)) { n as count(director.film) }
   prolific(func: uid(n), orderdesc: val(n), first: 3) {
@@ -735,7 +736,7 @@ text:"A query names the fields that you want. The result has the same shape.",ac
 }
 `)},tasks:[{text:"Run it with Ctrl Enter, and open Table.",isDone:()=>Pr("prolific").length>0},{text:"Change first: 3 to 5, and run it again.",isDone:()=>Pr("pr\
 olific").length>=5}]},{title:"See",text:"Edges lead from node to node. Nested braces follow them, and a tilde follows an edge backwards.",action:{label:"Write t\
-he next query",run:Pn(`# What became of Kurosawa's films?
+he next query",run:Cn(`# What became of Kurosawa's films?
 {
   kurosawa(func: eq(name@en, "Akira Kurosawa")) {
     name@en
@@ -751,9 +752,9 @@ he next query",run:Pn(`# What became of Kurosawa's films?
 `)},tasks:[{text:"Run it, and open Graph.",isDone:()=>Pr("kurosawa").length>0},{text:"Click on a node, or go to the graph with Tab and press an arrow key. The p\
 anel shows everything about the node.",isDone:()=>ae.value?.kind==="selected"}]},{title:"Walk",text:"You need no query to look around. Explore begins with one n\
 ode, and each click adds neighbours.",action:{label:"Open Explore",run:()=>F("explore")},tasks:[{text:"Find \u201CJohn Sturges\u201D, and show his films: press E, or clic\
-k on director.film.",isDone:()=>Cn("expanded","John Sturges")},{text:"Which actors played for him and for Sergio Leone? Find \u201CSergio Leone\u201D, and ask how he is c\
-onnected to John Sturges.",isDone:()=>Cn("connected","Sergio Leone")&&Cn("connected","John Sturges")}]},{title:"Change",text:"A change is written as facts: subj\
-ect, predicate, object. This one adds you as a critic with a rating for a film.",action:{label:"Write the change",run:Pn(`# Rate a film
+k on director.film.",isDone:()=>On("expanded","John Sturges")},{text:"Which actors played for him and for Sergio Leone? Find \u201CSergio Leone\u201D, and ask how he is c\
+onnected to John Sturges.",isDone:()=>On("connected","Sergio Leone")&&On("connected","John Sturges")}]},{title:"Change",text:"A change is written as facts: subj\
+ect, predicate, object. This one adds you as a critic with a rating for a film.",action:{label:"Write the change",run:Cn(`# Rate a film
 upsert {
   query { film as var(func: eq(name@en, "Yojimbo")) }
   mutation {
@@ -765,8 +766,8 @@ upsert {
   }
 }
 `)},tasks:[{text:"Preview it with Ctrl Enter. Nothing is saved until you press Change data.",isDone:()=>/^Saved/.test(ue.value.message??"")},{text:"Press Ctrl K\
-, and find \u201CYou\u201D in the graph.",isDone:()=>Cn("selected","You")}]},{title:"Look inside",text:"The plan shows what a query costs, and which index it us\
-es.",action:{label:"Write a search",run:Pn(`# Films with both words
+, and find \u201CYou\u201D in the graph.",isDone:()=>On("selected","You")}]},{title:"Look inside",text:"The plan shows what a query costs, and which index it us\
+es.",action:{label:"Write a search",run:Cn(`# Films with both words
 {
   q(func: allofterms(name@en, "apollo men")) {
     name@en
@@ -783,10 +784,10 @@ s=>n(s.message))};return be("main",null,be("section",{class:"panel","aria-label"
 ive minutes"),t?be("p",null,"Each step happens on the real pages. You can leave at any time."):be("p",null,"The tour uses an example with about 1,150 films, the\
 ir directors and some actors."," ",N.value.predicates.length>0&&"It adds them to your database, with the predicates that the page Schema then shows."),be("ol",{
 class:"chapters"},Ce.map((s,a)=>be("li",null,be("button",{disabled:!t,onClick:()=>r(a)},a+1,". ",s.title),be("span",{class:"dim"},s.text)))),t?be("button",{class:"\
-run",onClick:()=>r(0)},"Start"):be("button",{class:"run",onClick:o},"Load the example and start"),e&&be("p",{role:"status"},e))))}import{h as ce}from"../lib/preact.js";var On=async(e,n={})=>(await $("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:n})})).data,ha=async()=>D.value?On("{ users: queryUser {\
- name groups { name } } groups: queryGroup { name rules { predicate permission } } }"):null,Or=(e,n)=>On(`mutation ($input: [Add${e}Input!]!) { add${e}(input: $\
-input) { __typename } }`,{input:[n]}),xt=(e,n,t)=>On(`mutation ($input: Update${e}Input!) { update${e}(input: $input) { __typename } }`,{input:{filter:{name:{eq:n}},
-...t}}),wa=(e,n)=>On(`mutation ($name: String!) { delete${e}(filter: { name: { eq: $name } }) { msg } }`,{name:n});var Er=["none","alter","write","write, alter","read","read, alter","read, write","read, write, alter"];function xa(){let e=ee(ha,10),{value:n,act:t}=e,[r,o]=[n?.
+run",onClick:()=>r(0)},"Start"):be("button",{class:"run",onClick:o},"Load the example and start"),e&&be("p",{role:"status"},e))))}import{h as ce}from"../lib/preact.js";var En=async(e,n={})=>(await $("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:n})})).data,ha=async()=>D.value?En("{ users: queryUser {\
+ name groups { name } } groups: queryGroup { name rules { predicate permission } } }"):null,Or=(e,n)=>En(`mutation ($input: [Add${e}Input!]!) { add${e}(input: $\
+input) { __typename } }`,{input:[n]}),xt=(e,n,t)=>En(`mutation ($input: Update${e}Input!) { update${e}(input: $input) { __typename } }`,{input:{filter:{name:{eq:n}},
+...t}}),wa=(e,n)=>En(`mutation ($name: String!) { delete${e}(filter: { name: { eq: $name } }) { msg } }`,{name:n});var Er=["none","alter","write","write, alter","read","read, alter","read, write","read, write, alter"];function xa(){let e=ee(ha,10),{value:n,act:t}=e,[r,o]=[n?.
 users.map(d=>d.name)??[],n?.groups.map(d=>d.name)??[]],s=(d,u,p)=>ce("span",{class:"item"},d,De.value&&ce("button",{"aria-label":`Remove ${d} from ${u}`,onClick:()=>confirm(
 `Remove ${d} from ${u}?`)&&t(p)},"\xD7")),a=(d,u)=>r.includes(d)?xt("User",d,{set:{password:u}}):Promise.reject(new Error(`There is no user ${d}.`)),i=(d,u)=>De.
 value&&u!==(d==="User"?"groot":"guardians")&&ce(He,{name:u,effect:"This cannot be undone.",remove:()=>t(()=>wa(d,u))}),l=n?.users.map(({name:d,groups:u})=>[d,u?.
@@ -830,13 +831,13 @@ abel":r[l]?"Done":"To do",role:"img"},r[l]?"\u2713":l+1),de("span",null,i.text))
 "Skip this step")))}var Wt=[{name:"query",title:"Query",page:na},{name:"graphql",title:"GraphQL",page:_o},{name:"explore",title:"Explore",page:go},{name:"schema",title:"Schema",page:ga},
 {name:"data",title:"Data",page:eo},{name:"cluster",title:"Cluster",page:Cs},{name:"tour",title:"Tour",page:ya}],Oa=[{name:"queries",title:"Queries",page:Fo},{name:"\
 backups",title:"Backups",page:yo},{name:"feeds",title:"Feeds",page:ho},{name:"adapters",title:"Adapters",page:is},{name:"users",title:"Users",page:xa}];function pc(){
-let e=[...Wt,...Oa,{name:"node",title:"Node",page:Do}].find(t=>t.name===se.value.page)??Wt[0];uc(()=>{document.title=`${e.name==="query"?ar(Y.value):e.title} \xB7 \
-Dragg`});let n=U.value.map(t=>({name:ar(t),isCurrent:e.name==="query"&&t.id===Y.value.id,open:()=>{Ie.value=t.id,F("query")},close:()=>co(t.id)}));return at(Na,
+let e=[...Wt,...Oa,{name:"node",title:"Node",page:Do}].find(t=>t.name===se.value.page)??Wt[0];uc(()=>{document.title=`${e.name==="query"?ir(Y.value):e.title} \xB7 \
+Dragg`});let n=U.value.map(t=>({name:ir(t),isCurrent:e.name==="query"&&t.id===Y.value.id,open:()=>{Ie.value=t.id,F("query")},close:()=>co(t.id)}));return at(Na,
 {pages:Wt,current:Wt.includes(e)?e.name:"cluster",tabs:n,addTab:Ea},Ve.value?at(Ao,null):at(e.page,null),at(Ca,null),zt.value&&at(Pa,null),kt.value&&at(Sa,{entries:mc,
 find:fc}))}function Ea(){pe(""),F("query")}function mc(){let e=[["Run the query","Ctrl \u21B5",()=>{Le()}],["New query","",Ea],["Show all keys","?",()=>zt.value=
 !0],["Light theme","",()=>Ke.value="light"],["Dark theme","",()=>Ke.value="dark"],["Theme of the system","",()=>Ke.value="system"]],n=ye.value.filter(r=>r.saved).
 map(r=>({label:Oe(r.text),detail:"saved query",open:()=>(pe(r.text,r.values),F("query"))})),t=N.value.predicates.map(r=>({label:r.predicate,detail:Qt(r),open:()=>(pe(
-Gn(r.predicate)),F("query"))}));return[...[...Wt,...Oa].map(({name:r,title:o})=>({label:o,detail:"page",open:()=>F(r)})),...e.map(([r,o,s])=>({label:r,detail:o||
+zn(r.predicate)),F("query"))}));return[...[...Wt,...Oa].map(({name:r,title:o})=>({label:o,detail:"page",open:()=>F(r)})),...e.map(([r,o,s])=>({label:r,detail:o||
 "command",open:s})),...n,...t]}async function fc(e){return(await Vt(e)).map(({uid:t,label:r,type:o})=>({label:r,detail:o||t,open:()=>(ie.value="graph",F("explor\
 e",{node:t}))}))}addEventListener("keydown",e=>{(e.ctrlKey||e.metaKey)&&e.key.toLowerCase()==="k"&&(e.preventDefault(),kt.value=!0);let n=e.composedPath()[0];e.
 key==="?"&&!n.isContentEditable&&!/^(INPUT|TEXTAREA|SELECT)$/.test(n.tagName)&&(zt.value=!0)});function Ra(){let{page:e,parameters:n}=se.value,t=n.get("text");e!==

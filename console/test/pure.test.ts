@@ -8,6 +8,7 @@ import { csvOf, tableOf, usualPath } from "../src/answer/table.ts";
 import { countsByLine } from "../src/answer/plan.ts";
 import { check, untaggedSearches } from "../src/dql/check.ts";
 import { suggest } from "../src/dql/complete.ts";
+import { definitionOf, typeText } from "../src/dql/definition.ts";
 import { bareName, isMutation, parametersOf, read, titleOf } from "../src/dql/read.ts";
 import { Layout } from "../src/graph/layout.ts";
 import type { Schema } from "../src/server/schema.ts";
@@ -222,4 +223,10 @@ test("the separate parts of a graph do not overlap", () => {
           `parts ${a} and ${b}`,
         );
   }
+});
+
+test("a rewritten definition keeps its directives", () => {
+  assert.equal(definitionOf({ predicate: "p", type: "uid", list: true, owns: true, crdt: "orset" }), "p: [uid] @owns @crdt(orset) .");
+  const type = { name: "T", fields: [{ name: "a" }, { name: "b:c" }], unique: [["a", "b:c"], ["a"]] };
+  assert.equal(typeText(type), "type T @unique(a, <b:c>) @unique(a) {\n  a\n  <b:c>\n}");
 });

@@ -22,9 +22,14 @@ export function definitionOf(p: Predicate): string {
     p.lang && "@lang",
     p.unique ? "@unique" : p.upsert && "@upsert",
     p.no_conflict && "@noconflict",
+    p.owns && "@owns",
+    p.crdt && `@crdt(${p.crdt})`,
   ].filter(Boolean);
   return `${quoteName(p.predicate)}: ${p.list ? `[${p.type}]` : p.type} ${directives.map((d) => `${d} `).join("")}.`;
 }
 
 /** typeText returns the text that defines a type. */
-export const typeText = (t: Type) => `type ${quoteName(t.name)} {\n${t.fields.map((f) => `  ${quoteName(f.name)}\n`).join("")}}`;
+export function typeText(t: Type): string {
+  const unique = (t.unique ?? []).map((fields) => `@unique(${fields.map(quoteName).join(", ")}) `).join("");
+  return `type ${quoteName(t.name)} ${unique}{\n${t.fields.map((f) => `  ${quoteName(f.name)}\n`).join("")}}`;
+}

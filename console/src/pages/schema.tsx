@@ -119,6 +119,7 @@ function Row({ predicate: p, count, bytes }: { predicate: Predicate; count?: num
     p.count && "count",
     p.unique ? "unique" : p.upsert && "upsert",
     p.no_conflict && "noconflict",
+    p.owns && "owns",
   ].filter(Boolean);
   return (
     <tr class={isEdited ? "on" : ""}>

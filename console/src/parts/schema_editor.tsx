@@ -48,6 +48,7 @@ export function SchemaEditor({ edited, close }: { edited: Edited; close: (edited
         tokenizer: [],
         lang: p.lang && p.type === "string",
         reverse: p.reverse && p.type === "uid",
+        owns: p.owns && p.type === "uid",
         list: p.list && p.type !== "bool" && p.type !== "password",
       });
     setPredicate(p);

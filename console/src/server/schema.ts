@@ -14,11 +14,14 @@ export interface Predicate {
   upsert?: boolean;
   unique?: boolean;
   no_conflict?: boolean;
+  owns?: boolean;
+  crdt?: string;
 }
 
 export interface Type {
   name: string;
   fields: { name: string }[];
+  unique?: string[][];
 }
 
 export interface Schema {
