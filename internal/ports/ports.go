@@ -35,6 +35,9 @@ var reserved = new(reservations)
 
 // Offsets reserves n consecutive values of --port-offset, and returns the first.
 func Offsets(n int) (int, error) {
+	if n < 1 { // the search would reserve all ports
+		return 0, errors.New("a test must reserve at least one port offset")
+	}
 	r := reserved
 	r.mu.Lock()
 	defer r.mu.Unlock()
