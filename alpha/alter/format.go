@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/sleep"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 )
@@ -14,6 +16,12 @@ import (
 // errOldNodes reports that a node would stop at a definition, because it cannot decode it.
 var errOldNodes = fault.New(fault.Disabled, "@owns and @unique of a type need a newer version than some nodes run or have reported: "+
 	"upgrade and start all nodes, and try again")
+
+// Zero does not know the version of a group that has just started, nor any version just after a failover. checkFormat waits for it.
+const (
+	reportTimeout  = 10 * time.Second
+	reportInterval = 100 * time.Millisecond
+)
 
 // checkFormat returns an error if a change adds @owns or has a type with @unique, and not every node knows these directives.
 func (a *Alterer) checkFormat(ctx context.Context, r *pb.AlterRequest) error {
@@ -25,12 +33,18 @@ func (a *Alterer) checkFormat(ctx context.Context, r *pb.AlterRequest) error {
 	if !slices.ContainsFunc(r.Predicates, addsOwns) && !slices.ContainsFunc(r.Types, fsm.HasUniqueRule) {
 		return nil
 	}
-	st, err := a.zero.State(ctx)
-	if err != nil {
-		return fmt.Errorf("reading the versions of the nodes: %w", err)
+	for waited := time.Duration(0); ; waited += reportInterval {
+		st, err := a.zero.State(ctx)
+		switch {
+		case err != nil:
+			return fmt.Errorf("reading the versions of the nodes: %w", err)
+		case st.LogFormat >= fsm.IntegrityFormat:
+			return nil
+		case st.LogFormat != 0 || waited >= reportTimeout:
+			return errOldNodes
+		}
+		if err := sleep.For(ctx, reportInterval); err != nil {
+			return err
+		}
 	}
-	if st.LogFormat < fsm.IntegrityFormat {
-		return errOldNodes
-	}
-	return nil
 }

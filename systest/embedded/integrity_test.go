@@ -12,7 +12,6 @@ import (
 	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
-	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/internal/simtime"
 	"dragg/protos/pb"
@@ -52,7 +51,7 @@ func withTester(t *testing.T, cfg alpha.Config, test func(tester)) {
 		g := &watched{T: t, calls: map[string]int{}}
 		g.Groups = GroupsForTest(t, cfg, 2, g.intercept)
 		c := tester{t, g, g.Executor(), access.System(0)}
-		await.Until(t, "all nodes have reported their versions", func() error { return c.tryAlter(integritySchema) })
+		c.alter(integritySchema)
 		g.Place(t, func(p string) uint32 {
 			if slices.Contains([]string{"age", "knows", "cover", "day"}, p) {
 				return 2
@@ -354,6 +353,9 @@ func TestDirectivesNeedNewNodes(t *testing.T) {
 		c.wantError(c.tryAlter("new: [uid] @owns ."), "upgrade and start all nodes")
 		c.wantError(c.tryAlter("type T @unique(n) { n }"), "upgrade and start all nodes")
 		c.alter("old: [uid] @owns @count .\ntype T { n }")
-		await.Until(t, "the group reports its real version", func() error { return c.tryAlter("type T @unique(n) { n }") })
+		if err := d.Zero().Report(t.Context(), &pb.GroupReport{Group: 1, Leader: 1}); err != nil {
+			t.Fatal(err)
+		}
+		c.alter("type T @unique(n) { n }") // waits until the group reports a version again
 	})
 }
