@@ -12,9 +12,9 @@ import (
 // graphSchema is the part of the graph's schema that the mapping needs.
 type graphSchema struct {
 	Schema []struct {
-		Predicate, Type       string
-		List, Reverse, Unique bool
-		Tokenizer             []string
+		Predicate, Type                    string
+		List, Reverse, Unique, Owns, Count bool
+		Tokenizer                          []string
 	}
 	Types []struct {
 		Name   string
@@ -61,6 +61,22 @@ func (s *graphSchema) has(predicate, typ, directives string) bool {
 	return false
 }
 
+// edgeDirectives returns the directives that users have added to a predicate of edges, and that its new definition must keep.
+func (s *graphSchema) edgeDirectives(predicate, typ string) (text string) {
+	for _, p := range s.Schema {
+		if p.Predicate != predicate || strings.Trim(typ, "[]") != "uid" {
+			continue
+		}
+		if p.Count && typ == "[uid]" {
+			text += " @count"
+		}
+		if p.Owns {
+			text += " @owns"
+		}
+	}
+	return text
+}
+
 // schemaText returns the definitions that the present schema lacks.
 func (m *Mapping) schemaText(present *graphSchema) string {
 	var b strings.Builder
@@ -68,7 +84,7 @@ func (m *Mapping) schemaText(present *graphSchema) string {
 	predicate := func(name, typ, directives string) {
 		fields = append(fields, name)
 		if !present.has(name, typ, directives) {
-			fmt.Fprintf(&b, "<%s>: %s %s .\n", name, typ, directives)
+			fmt.Fprintf(&b, "<%s>: %s %s%s .\n", name, typ, directives, present.edgeDirectives(name, typ))
 		}
 	}
 	predicate(namePredicate, "string", "@index(exact) @unique")

@@ -15,3 +15,14 @@ func TestTypeTextKeepsUnique(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+// A predicate that needs reverse edges keeps the directives that a user has added.
+func TestRedefinitionKeepsOwns(t *testing.T) {
+	var s graphSchema
+	if err := json.Unmarshal([]byte(`{"schema": [{"predicate": "p", "type": "uid", "list": true, "owns": true, "count": true}]}`), &s); err != nil {
+		t.Fatal(err)
+	}
+	if edges, text := s.edgeDirectives("p", "[uid]"), s.edgeDirectives("p", "string"); edges != " @count @owns" || text != "" {
+		t.Errorf("got %q and %q", edges, text)
+	}
+}

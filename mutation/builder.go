@@ -54,8 +54,8 @@ type Builder struct {
 	Schema   schema.Snapshot
 	Vars     Variables
 	Resolver Resolver
-	// Validator protects checks against concurrent transactions. It may be nil.
-	Validator Validator
+	// Sealer protects deletions against concurrent transactions. It may be nil.
+	Sealer Sealer
 	// Skipped contains the mutations of the request whose conditions are false. The user needs the permissions for them, too.
 	Skipped []Step
 	// MaxEdges is the maximum number of edges of a request, including those from variables.

@@ -11,7 +11,7 @@ import (
 	"dragg/schema"
 )
 
-// Reader executes tasks on one snapshot. Resolver and Validator implement it.
+// Reader executes tasks on one snapshot. Resolver implements it.
 type Reader interface {
 	Read(ctx context.Context, batch []task.Task) ([]task.Result, error)
 }
@@ -22,25 +22,6 @@ func read(ctx context.Context, r Reader, batch []task.Task) ([]task.Result, erro
 		return nil, nil
 	}
 	return r.Read(ctx, batch)
-}
-
-// sealer is the part of Validator that deletions need.
-type sealer interface {
-	SealIncoming(ns graph.Namespace, nodes []graph.UID)
-	SealOutgoing(p graph.Predicate, nodes []graph.UID)
-}
-
-// noSeals is the sealer of a Builder without concurrent transactions.
-type noSeals struct{}
-
-func (noSeals) SealIncoming(graph.Namespace, []graph.UID) {}
-func (noSeals) SealOutgoing(graph.Predicate, []graph.UID) {}
-
-func (b *Builder) sealer() sealer {
-	if b.Validator == nil {
-		return noSeals{}
-	}
-	return b.Validator
 }
 
 // fieldTask returns the task that reads the edges of graph nodes, or their values without a language.

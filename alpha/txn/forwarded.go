@@ -80,8 +80,8 @@ func (r *request) runForwarded(ctx context.Context, f *forwardedRequest) error {
 	if w.changedUsers != "" || int64(w.built.Edges) > f.MutationEdges || int64(w.built.Bytes) > f.MutationBytes {
 		return errors.New("the client's Alpha must audit or refuse this mutation")
 	}
-	if len(r.reads.checks.Marks()) > 0 {
-		return errors.New("the client's Alpha must send the checks of this mutation to Zero")
+	if len(r.reads.seals.Marks()) > 0 {
+		return errors.New("the client's Alpha must send the seals of this mutation to Zero")
 	}
 	if err := w.expand(ctx); err != nil {
 		return err

@@ -89,7 +89,7 @@ func (w *write) build(ctx context.Context) error {
 	memory, reserved := w.opts.Memory, w.opts.Memory.Bytes()
 	b := &mutation.Builder{
 		Resolver: builderSource{w.request}, MaxEdges: w.exec.limits.MutationEdges, MaxBytes: w.exec.limits.MutationBytes,
-		Vars: w.variables(), Skipped: skipped, Validator: validator{w.request},
+		Vars: w.variables(), Skipped: skipped, Sealer: &w.reads,
 		Reserve: func(bytes int) error {
 			if total := reserved + int64(bytes); bytes > admission.SmallRequest && total > memory.Bytes() {
 				return memory.GrowTo(total)

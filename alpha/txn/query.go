@@ -142,7 +142,7 @@ func (r *request) runQuery(ctx context.Context, startTime time.Time) error {
 	if r.opts.Program != nil {
 		opts.MaxSortedRows = unlimitedRows
 	}
-	runner := r.recording(&r.reader, r.reads.all)
+	runner := r.recording(&r.reader)
 	if r.nodes = r.visibleNodes(&r.reader); r.nodes != nil {
 		runner = r.nodes
 	}
@@ -180,7 +180,7 @@ func (r *request) visibleNodes(reader *peers.Reader) *access.Nodes {
 		present = &access.Present{Runner: &now, Ts: r.newest.Ts, Past: &past}
 	}
 	return r.user.Nodes(access.NodesConfig{
-		Runner: r.recording(reader, r.reads.all), Present: present, Schema: r.exec.shard.State().Schema(),
+		Runner: r.recording(reader), Present: present, Schema: r.exec.shard.State().Schema(),
 		Options: r.exec.limits.Query.queryOptions(r.exec.queryMemory), Logger: r.exec.lg,
 	})
 }

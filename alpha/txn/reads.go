@@ -18,10 +18,10 @@ import (
 
 // trackedReads are the reads of a request that Zero validates; see pb.ReadSet.
 type trackedReads struct {
-	isolation     pb.Isolation
-	isStated      bool              // Zero has received isolation
-	all           *readset.Recorder // nil unless the transaction may be serializable
-	checks, seals readset.Recorder
+	isolation pb.Isolation
+	isStated  bool              // Zero has received isolation
+	all       *readset.Recorder // nil unless the transaction may be serializable
+	seals     readset.Recorder
 }
 
 var errLateIsolation = fault.New(fault.Invalid, "the transaction is not serializable, because its first request was read-only or did not "+
@@ -53,12 +53,12 @@ func (r *request) chooseIsolation() error {
 	return nil
 }
 
-// recording returns a runner that adds the reads of runner to a recorder, or runner itself if the recorder is nil.
-func (r *request) recording(runner task.Runner, to *readset.Recorder) task.Runner {
-	if to == nil {
+// recording returns a runner that records the reads of runner, if the request needs them.
+func (r *request) recording(runner task.Runner) task.Runner {
+	if r.reads.all == nil {
 		return runner
 	}
-	return &readset.Runner{Runner: runner, Recorder: to, Schema: func() schema.Snapshot { return r.exec.shard.State().Schema() }}
+	return &readset.Runner{Runner: runner, Recorder: r.reads.all, Schema: func() schema.Snapshot { return r.exec.shard.State().Schema() }}
 }
 
 // recordMissing records the reads of predicates that do not exist, for which a query has no tasks. Predicates that are only hidden from the
@@ -80,18 +80,16 @@ func (r *request) readSet() (*pb.ReadSet, error) {
 	if r.reads.all != nil {
 		reads = r.reads.all.Marks()
 	}
-	checks := r.reads.checks.Marks() // includes the seals
+	seals := r.reads.seals.Marks()
 	isKnown := r.reads.isolation == pb.Isolation_UNSTATED || r.earlier.isolation == Serializable || r.reads.isStated
-	if isKnown && len(reads)+len(checks) == 0 {
+	if isKnown && len(reads)+len(seals) == 0 {
 		return nil, nil
 	}
 	if r.exec.trackedBelow() == 0 {
 		return nil, fault.New(fault.Disabled, "this transaction needs the validation of its reads, which the leading Zero lacks: "+
 			"upgrade all nodes")
 	}
-	return &pb.ReadSet{
-		StartTs: uint64(r.start.Ts), Isolation: r.reads.isolation, Reads: reads, Checks: checks, Seals: r.reads.seals.Marks(),
-	}, nil
+	return &pb.ReadSet{StartTs: uint64(r.start.Ts), Isolation: r.reads.isolation, Reads: reads, Seals: seals}, nil
 }
 
 // keepReads sends the reads of the request so far to Zero, which keeps them for the commit of its transaction.
@@ -106,7 +104,6 @@ func (r *request) keepReads(ctx context.Context) error {
 	if r.reads.all != nil {
 		r.reads.all.Reset()
 	}
-	r.reads.checks.Reset()
 	r.reads.seals.Reset()
 	r.reads.isStated = true
 	return nil
@@ -137,22 +134,12 @@ func (r *replica) trackedBelow() graph.Timestamp {
 	return 0
 }
 
-// validator implements mutation.Validator for a request.
-type validator struct{ r *request }
-
-// Read implements mutation.Validator.
-func (v validator) Read(ctx context.Context, batch []task.Task) ([]task.Result, error) {
-	return v.r.recording(&v.r.reader, &v.r.reads.checks).Run(ctx, v.r.start.Ts, batch)
+// SealIncoming implements mutation.Sealer.
+func (t *trackedReads) SealIncoming(ns graph.Namespace, nodes []graph.UID) {
+	t.seals.AddNodes(mark.NewEdges(ns), mark.Mark.Reverse, nodes)
 }
 
-// SealIncoming implements mutation.Validator.
-func (v validator) SealIncoming(ns graph.Namespace, nodes []graph.UID) {
-	v.r.reads.checks.AddNodes(mark.NewEdges(ns), mark.Mark.Reverse, nodes)
-	v.r.reads.seals.AddNodes(mark.NewEdges(ns), mark.Mark.Reverse, nodes)
-}
-
-// SealOutgoing implements mutation.Validator.
-func (v validator) SealOutgoing(p graph.Predicate, nodes []graph.UID) {
-	v.r.reads.checks.AddNodes(mark.Of(p), mark.Mark.Node, nodes)
-	v.r.reads.seals.AddNodes(mark.Of(p), mark.Mark.Node, nodes)
+// SealOutgoing implements mutation.Sealer.
+func (t *trackedReads) SealOutgoing(p graph.Predicate, nodes []graph.UID) {
+	t.seals.AddNodes(mark.Of(p), mark.Mark.Node, nodes)
 }

@@ -25,7 +25,7 @@ func (s builderSource) CheckUID(ctx context.Context, u graph.UID) error {
 
 // Read implements mutation.Resolver.
 func (s builderSource) Read(ctx context.Context, batch []task.Task) ([]task.Result, error) {
-	return s.r.recording(&s.r.reader, s.r.reads.all).Run(ctx, s.r.start.Ts, batch)
+	return s.r.recording(&s.r.reader).Run(ctx, s.r.start.Ts, batch)
 }
 
 // variables implements mutation.Variables for the result of a query.

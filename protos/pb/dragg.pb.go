@@ -1262,13 +1262,13 @@ func (x *CommitRequest) GetReads() *ReadSet {
 
 // ReadSet contains the marks of the data that one request of a transaction has read.
 type ReadSet struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	StartTs       uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
-	Isolation     Isolation              `protobuf:"varint,2,opt,name=isolation,proto3,enum=dragg.Isolation" json:"isolation,omitempty"`
-	Reads         []uint64               `protobuf:"fixed64,3,rep,packed,name=reads,proto3" json:"reads,omitempty"`   // validated if the transaction is serializable
-	Checks        []uint64               `protobuf:"fixed64,4,rep,packed,name=checks,proto3" json:"checks,omitempty"` // validated at every isolation level
-	Seals         []uint64               `protobuf:"fixed64,5,rep,packed,name=seals,proto3" json:"seals,omitempty"`   // after the commit, transactions that started before it may not write this data
-	Epochs        []uint64               `protobuf:"varint,6,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`  // only in a CommitRequest: the epochs of its tablets
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	StartTs   uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
+	Isolation Isolation              `protobuf:"varint,2,opt,name=isolation,proto3,enum=dragg.Isolation" json:"isolation,omitempty"`
+	Reads     []uint64               `protobuf:"fixed64,3,rep,packed,name=reads,proto3" json:"reads,omitempty"` // validated if the transaction is serializable
+	// Validated at every isolation level. After the commit, transactions that started before it may not write this data.
+	Seals         []uint64 `protobuf:"fixed64,4,rep,packed,name=seals,proto3" json:"seals,omitempty"`
+	Epochs        []uint64 `protobuf:"varint,5,rep,packed,name=epochs,proto3" json:"epochs,omitempty"` // only in a CommitRequest: the epochs of its tablets
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1320,13 +1320,6 @@ func (x *ReadSet) GetIsolation() Isolation {
 func (x *ReadSet) GetReads() []uint64 {
 	if x != nil {
 		return x.Reads
-	}
-	return nil
-}
-
-func (x *ReadSet) GetChecks() []uint64 {
-	if x != nil {
-		return x.Checks
 	}
 	return nil
 }
@@ -12139,14 +12132,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05marks\x18\b \x03(\x06R\x05marks\x12\x1b\n" +
 	"\thas_marks\x18\t \x01(\bR\bhasMarks\x12$\n" +
 	"\x05reads\x18\n" +
-	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\"\xb0\x01\n" +
+	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\"\x98\x01\n" +
 	"\aReadSet\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12.\n" +
 	"\tisolation\x18\x02 \x01(\x0e2\x10.dragg.IsolationR\tisolation\x12\x14\n" +
-	"\x05reads\x18\x03 \x03(\x06R\x05reads\x12\x16\n" +
-	"\x06checks\x18\x04 \x03(\x06R\x06checks\x12\x14\n" +
-	"\x05seals\x18\x05 \x03(\x06R\x05seals\x12\x16\n" +
-	"\x06epochs\x18\x06 \x03(\x04R\x06epochs\"\x90\x01\n" +
+	"\x05reads\x18\x03 \x03(\x06R\x05reads\x12\x14\n" +
+	"\x05seals\x18\x04 \x03(\x06R\x05seals\x12\x16\n" +
+	"\x06epochs\x18\x05 \x03(\x04R\x06epochs\"\x90\x01\n" +
 	"\vCommitReply\x12\x1b\n" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12*\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x12.dragg.AbortReasonR\x06reason\x12\x1a\n" +

@@ -12,7 +12,7 @@ import (
 type readSet struct {
 	startTs        graph.Timestamp
 	reads, seals   mark.Set
-	isSerializable bool // all reads of the transaction are in reads
+	isSerializable bool // reads contains all reads of the transaction, and not only the seals
 	isIncomplete   bool // a request has asked for serializability, but the first one has not
 }
 
@@ -23,7 +23,7 @@ func (s *readSet) add(r *pb.ReadSet) {
 	if s.isSerializable {
 		s.reads.AddAll(r.GetReads())
 	}
-	s.reads.AddAll(r.GetChecks())
+	s.reads.AddAll(r.GetSeals())
 	s.seals.AddAll(r.GetSeals())
 }
 

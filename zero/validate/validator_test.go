@@ -77,7 +77,7 @@ func TestAgreesWithAllPairs(t *testing.T) {
 			for i, reply := range commit(v, graph.Timestamp(now), requests...) {
 				x := ending[i]
 				hasConflict := slices.ContainsFunc(committed[max(0, len(committed)-100):], func(o *txn) bool {
-					return o.commitTs > x.startTs && (overlap(x.reads, o.writes) || overlap(x.writes, o.seals))
+					return o.commitTs > x.startTs && (overlap(x.reads, o.writes) || overlap(x.seals, o.writes) || overlap(x.writes, o.seals))
 				})
 				if x.commitTs = reply.CommitTs; x.commitTs != 0 {
 					committed = append(committed, x)
