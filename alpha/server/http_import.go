@@ -118,7 +118,7 @@ type userLoader struct {
 }
 
 func (l userLoader) Query(ctx context.Context, r *api.Request) (*api.Response, error) {
-	return l.server.txns.Execute(ctx, l.identity, r, txn.Options{})
+	return l.server.txns.Execute(ctx, l.identity, r, txn.Options{Isolation: txn.SnapshotIsolation})
 }
 
 func (l userLoader) Alter(ctx context.Context, op *api.Operation) error {

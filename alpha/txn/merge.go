@@ -121,7 +121,9 @@ func (c *committer) decide(
 		c.abortTxn(startTs)
 		return nil, 0, writeErr
 	}
-	reply, err := c.requestDecision(ctx, written.CommitRequest(startTs))
+	r := written.CommitRequest(startTs)
+	r.IgnoresSeals = true // frequent deletions could otherwise abort a large merge forever
+	reply, err := c.requestDecision(ctx, r)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -1156,6 +1156,7 @@ type CommitRequest struct {
 	// Reads of the request that commits. If it is set, epochs contains only an invalid epoch, so that a Zero that does not know this field
 	// refuses the commit.
 	Reads         *ReadSet `protobuf:"bytes,10,opt,name=reads,proto3" json:"reads,omitempty"`
+	IgnoresSeals  bool     `protobuf:"varint,11,opt,name=ignores_seals,json=ignoresSeals,proto3" json:"ignores_seals,omitempty"` // the writes were committed before, at another site or in a backup, and cannot be refused
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1258,6 +1259,13 @@ func (x *CommitRequest) GetReads() *ReadSet {
 		return x.Reads
 	}
 	return nil
+}
+
+func (x *CommitRequest) GetIgnoresSeals() bool {
+	if x != nil {
+		return x.IgnoresSeals
+	}
+	return false
 }
 
 // ReadSet contains the marks of the data that one request of a transaction has read.
@@ -12120,7 +12128,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tStreamAck\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
-	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\x97\x02\n" +
+	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\xbc\x02\n" +
 	"\rCommitRequest\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x1b\n" +
 	"\tcommit_ts\x18\x02 \x01(\x04R\bcommitTs\x12\x12\n" +
@@ -12132,7 +12140,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05marks\x18\b \x03(\x06R\x05marks\x12\x1b\n" +
 	"\thas_marks\x18\t \x01(\bR\bhasMarks\x12$\n" +
 	"\x05reads\x18\n" +
-	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\"\x98\x01\n" +
+	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\x12#\n" +
+	"\rignores_seals\x18\v \x01(\bR\fignoresSeals\"\x98\x01\n" +
 	"\aReadSet\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12.\n" +
 	"\tisolation\x18\x02 \x01(\x0e2\x10.dragg.IsolationR\tisolation\x12\x14\n" +

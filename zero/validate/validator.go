@@ -122,12 +122,16 @@ func (v *Validator) Check(requests []*pb.CommitRequest) []Result {
 		if res.writes, res.seals = r.Marks, reads.seals; !r.HasMarks {
 			res.writes = mark.Set{uint64(mark.Everything)}
 		}
-		if res.Refusal, res.Conflict = v.check(&reads, res.writes); res.Refusal != pb.AbortReason_NOT_ABORTED {
+		sealable := res.writes
+		if r.IgnoresSeals {
+			sealable = nil
+		}
+		if res.Refusal, res.Conflict = v.check(&reads, sealable); res.Refusal != pb.AbortReason_NOT_ABORTED {
 			continue
 		}
 		if len(reads.reads) > 0 || earlier.hasSeals {
 			earlier.addUpTo(results[:i])
-			res.Refusal, res.Conflict = firstConflict(&earlier.writes, &earlier.seals, reads.reads, res.writes, 0)
+			res.Refusal, res.Conflict = firstConflict(&earlier.writes, &earlier.seals, reads.reads, sealable, 0)
 		}
 		earlier.hasSeals = earlier.hasSeals || res.HasSeals()
 	}

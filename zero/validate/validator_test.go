@@ -149,3 +149,16 @@ func TestMissingKnowledge(t *testing.T) {
 		}
 	}
 }
+
+// A seal does not stop the merge of another site's writes, in the same log entry or a later one.
+func TestMergesIgnoreSeals(t *testing.T) {
+	m := uint64(mark.NewEdges(0).Reverse(1))
+	v, deletion, merge := New(DefaultLimits), writing(1), writing(2, m)
+	deletion.Reads, merge.IgnoresSeals = &pb.ReadSet{Seals: []uint64{m}, Epochs: deletion.Epochs}, true
+	replies := slices.Concat(commit(v, 10, deletion, merge), commit(v, 20, merge, writing(3, m)))
+	for i, want := range []pb.AbortReason{0, 0, 0, pb.AbortReason_SEALED} {
+		if replies[i].Reason != want {
+			t.Errorf("request %d has the reply %v", i, replies[i])
+		}
+	}
+}

@@ -29,7 +29,7 @@ type Target struct {
 	user   string
 	token  string // the secret of the Alpha's flag --security
 
-	isolation txn.Isolation
+	isolation *txn.Isolation // nil if the command has no flag for it
 }
 
 // AddOffset adds the flags that all connections share: the port offset and the certificates.
@@ -48,7 +48,8 @@ func (t *Target) AddAlpha(f *pflag.FlagSet) {
 
 // AddIsolation adds the flag for the isolation level of mutations.
 func (t *Target) AddIsolation(f *pflag.FlagSet) {
-	f.Var(&t.isolation, "isolation", "isolation level of mutations: snapshot or serializable (default: that of the Alpha)")
+	t.isolation = new(txn.Isolation)
+	f.Var(t.isolation, "isolation", "isolation level of mutations: snapshot or serializable (default: that of the Alpha)")
 }
 
 // AddZero adds --zero with a default value. use is the end of its help text.
@@ -129,7 +130,11 @@ func NeedsCerts(server string) string {
 
 // metadata returns the metadata that the flags add to every call.
 func (t *Target) metadata() callMetadata {
-	m := callMetadata{"auth-token": t.token, txn.IsolationWord: t.isolation.String()}
+	level := txn.SnapshotIsolation // loads and adapters read large batches, which would conflict with one another
+	if t.isolation != nil {
+		level = *t.isolation
+	}
+	m := callMetadata{"auth-token": t.token, txn.IsolationWord: level.String()}
 	maps.DeleteFunc(m, func(_, value string) bool { return value == "" })
 	return m
 }
