@@ -195,7 +195,11 @@ func checkName(name string) error {
 }
 
 func describe(q *nquad.Quad) string {
-	return fmt.Sprintf("subject %s, predicate %s", q.Subject.Name, q.Predicate)
+	subject := q.Subject.Name
+	if q.Subject.Kind == nquad.Star {
+		subject = "*"
+	}
+	return fmt.Sprintf("subject %s, predicate %s", subject, q.Predicate)
 }
 
 // assignBlanks assigns a uid to every blank node and every variable without matches that occur in a Set.
