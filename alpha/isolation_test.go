@@ -138,9 +138,15 @@ func TestZeroWithoutValidation(t *testing.T) {
 // The error and the metric name the predicate in which two writes conflict, and not others that both transactions have written.
 func TestWriteConflictsAreNamed(t *testing.T) {
 	n := testConfig{}.start(t)
-	n.alter(t, "email: string @index(exact) @upsert .\nage: int @index(int) .\nfriend: [uid] @reverse .")
+	n.alter(t, "email: string @index(exact) @upsert .\nage: int @index(int) .\nfriend: [uid] @reverse .\n"+
+		"row: int @index(int) .\nseat: int @index(int) .\ntype Ticket @unique(row, seat) {\nrow\nseat\n}")
 	n.leaseUIDs(t, 10)
 	const both = "\n_:a <dgraph.type> \"User\" .\n_:a <age> \"7\" .\n_:a <friend> <0x9> ."
+	const ticket = "_:t <dgraph.type> \"Ticket\" .\n_:t <row> \"1\" .\n_:t <seat> \"2\" ."
+	loser := n.begin(t, txn.SnapshotIsolation)
+	loser.mutate(ticket + both)
+	n.set(t, ticket+both)
+	wantCode(t, "unique fields", loser.commit(), codes.Aborted, "the same data of predicate row or seat)")
 	w := &httpClient{n: n, h: n.server.Handler()}
 	for predicate, quads := range map[string][2]string{
 		"email":  {`_:a <email> "e" .`, `_:a <email> "e" .`},

@@ -107,7 +107,7 @@ func (c *conflicts) predicatesOf(s schema.Snapshot, ns graph.Namespace, marks ma
 		switch kind := m.Kind(); {
 		case !isWrite, kind == mark.Node && !def.List && !def.NoConflict, kind == mark.Token && def.Upsert && !def.NoConflict:
 			certain = append(certain, name)
-		case kind == mark.Node || kind == mark.Whole:
+		case kind == mark.Node || kind == mark.Whole, name != schema.TypePredicate && len(s.UniqueRulesOf(def.Name)) > 0:
 			possible = append(possible, name)
 		}
 	}
