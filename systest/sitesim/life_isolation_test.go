@@ -55,7 +55,7 @@ func (l *life) overtake(a arguments) error {
 	_, err = api.NewDgraphClient(s.client()).Query(l.as(s, root), &api.Request{
 		StartTs: before.Txn.StartTs, Hash: before.Txn.Hash, CommitNow: true, Mutations: []*api.Mutation{{SetNquads: []byte(`_:n <label> "x" .`)}},
 	})
-	if c := fault.ClassOf(fault.FromGRPC(err)); err == nil || c != fault.Aborted && l.homes[labelPredicate] == nil {
+	if c := fault.ClassOf(fault.FromGRPC(err)); err == nil || c != fault.Aborted && l.mustAccept(s, labelPredicate) {
 		return fmt.Errorf("the result of %s has changed, and the commit has returned %w", query, err)
 	}
 	return nil
