@@ -128,6 +128,12 @@ func TestConformance(t *testing.T) {
 		t.Run(fmt.Sprintf("loss %d", loss), func(t *testing.T) {
 			r, engines := randomLog(t, seed.Series(t, 4)[i], 150), map[string]*memkv.Engine{}
 			fsmtest.Run(t, fsmtest.Subject{
+				Result: func(result any) string {
+					if w, ok := result.(WriteSet); ok { // compares the pending changes instead of their address
+						return fmt.Sprint(w.Epochs, w.Keys, w.KnownGroups, w.changes.AppendBinary(nil))
+					}
+					return fmt.Sprint(result)
+				},
 				Open: func(t *testing.T, dir string) fsm.Machine {
 					e := engines[dir]
 					if e == nil {
