@@ -247,6 +247,7 @@ func FuzzParse(f *testing.F) {
 	f.Add("a: [uid] @reverse @count .\n<b c>: string @index(exact, term) @lang .\ntype T {\n a\n <~a>\n}")
 	f.Add(`v: float32vector @index(hnsw(metric: "cosine", exponent: "5")) . # c`)
 	f.Add("[0x2] <ü>: datetime @index(year) @upsert @noconflict .\ntype X {\n a: [uid!]\n}")
+	f.Add("a: uid @owns @reverse .\n<b c>: int .\ntype T @unique(a, <b c>) @unique(<b c>, d) {\n a\n <b c>\n d\n}")
 	f.Fuzz(func(t *testing.T, text string) {
 		u, err := Parse(text)
 		if err != nil {
@@ -278,6 +279,8 @@ func FuzzDecode(f *testing.F) {
 		f.Add(define(f, text).AppendBinary(nil))
 	}
 	f.Add((&Type{Name: "T", Fields: []string{"a", "~b"}}).AppendBinary(nil))
+	f.Add((&Type{Name: "T", Fields: []string{"a", "b"}, Unique: [][]string{{"a", "b"}}}).AppendBinary(nil))
+	f.Add(define(f, "a: uid @owns .").AppendBinary(nil))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if p, err := DecodePredicate(b); err == nil {
 			q, err := DecodePredicate(p.AppendBinary(nil))
