@@ -3,6 +3,7 @@ package sitesim
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -158,18 +159,28 @@ func (l *life) deleteAt(s *site, d definition, a arguments) error {
 		return err
 	}
 	text := fmt.Sprintf("<%s> <%s> *", uid, l.drift.predicate)
-	if k := a.number(2); k <= 6 {
+	k := a.number(2)
+	if k <= 6 {
 		seen = seen[k%len(seen):][:1]
 		text = statement(seen[0], d)
-	} else { // it is also a later write of the value without a language, even if the site has only translations
+	}
+	if _, err := l.mutate(s, "", text+" ."); err != nil {
+		return err
+	}
+	if k <= 6 && !d.list { // if a merge has replaced the value since it was read, its deletion has no effect
+		_, left, err := l.seenAt(s, d, a.number(1))
+		if err != nil || slices.ContainsFunc(left, func(f fact) bool { return f.lang == seen[0].lang && f.value != seen[0].value }) {
+			return err
+		}
+	}
+	if k > 6 { // it is also a later write of the value without a language, even if the site has only translations
 		l.drift.least.unset(fact{uid: uid, predicate: l.drift.predicate}, d)
 	}
 	for _, f := range seen {
 		l.drift.least.unset(f, d)
 		l.drift.remove(f)
 	}
-	_, err = l.mutate(s, "", text+" .")
-	return err
+	return nil
 }
 
 // setLink cuts the link between a site and the next one or, for a number above 5, restores it.
