@@ -16,7 +16,7 @@ import (
 // fewCandidates is the number of graph nodes up to which reading their values is cheaper than reading further indexes.
 const fewCandidates = 32
 
-// search returns graph nodes that include all with one of the wanted combinations of values.
+// search returns every graph node that has one of the wanted combinations of values. It may also return others.
 //
 // It first reads only the beginning of each list of an index. One rare value, such as an address, thus saves the long list of a frequent
 // one, such as a tenant. Without a complete index, it returns all graph nodes of the type.

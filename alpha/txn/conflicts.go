@@ -38,7 +38,7 @@ func abortError(reason pb.AbortReason) error {
 	return fault.New(fault.Aborted, "%s: %w", category, ErrAborted)
 }
 
-// conflicts names and counts the predicates because of which transactions are aborted.
+// conflicts names and counts the predicates that cause aborts.
 type conflicts struct {
 	shard *shard.Shard
 

@@ -19,7 +19,7 @@ import (
 // trackedReads are the reads of a request that Zero validates; see pb.ReadSet.
 type trackedReads struct {
 	isolation pb.Isolation
-	isStated  bool              // Zero has received isolation
+	isStated  bool              // Zero has received the isolation level of this request
 	all       *readset.Recorder // nil unless the transaction may be serializable
 	seals     readset.Recorder
 }
@@ -31,7 +31,7 @@ var errLateIsolation = fault.New(fault.Invalid, "the transaction is not serializ
 func (r *request) chooseIsolation() error {
 	wanted := cmp.Or(r.opts.Isolation, r.exec.limits.Isolation)
 	switch {
-	case r.req.StartTs == 0 && !r.allocatesStartTs():
+	case r.req.StartTs == 0 && !r.allocatesStartTs(): // a GraphQL operation, whose snapshot collects the reads before its first write
 		if r.reads.all = r.opts.Program.Start.reads; r.reads.all != nil {
 			r.reads.isolation = pb.Isolation_BEGINS_SERIALIZABLE
 		}
@@ -74,7 +74,7 @@ func (r *request) recordMissing(all, visible schema.Snapshot, names []string) {
 	}
 }
 
-// readSet returns the reads of the request, or nil if Zero need not know of it.
+// readSet returns the message with the reads of the request, or nil if Zero needs none.
 func (r *request) readSet() (*pb.ReadSet, error) {
 	var reads mark.Set
 	if r.reads.all != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/pflag"
 	"google.golang.org/grpc"
 )
 
@@ -41,6 +42,22 @@ func TestTargets(t *testing.T) {
 		}
 		if got := c.at.ZeroAddresses()[0]; got != c.zero && !strings.Contains(c.zero, "://") {
 			t.Errorf("%+v: %s", c.at, got)
+		}
+	}
+}
+
+// A command with --isolation sends the chosen level, or none. Other commands, such as loads, always send snapshot.
+func TestIsolationMetadata(t *testing.T) {
+	var loader, plain, strict Target
+	plain.AddIsolation(pflag.NewFlagSet("", pflag.ContinueOnError))
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	strict.AddIsolation(flags)
+	if err := flags.Parse([]string{"--isolation", "serializable"}); err != nil {
+		t.Fatal(err)
+	}
+	for want, target := range map[string]*Target{"snapshot": &loader, "": &plain, "serializable": &strict} {
+		if got, ok := target.metadata()["isolation"]; got != want || ok != (want != "") {
+			t.Errorf("the level is %q, want %q", got, want)
 		}
 	}
 }
