@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
@@ -99,6 +98,6 @@ func holdersTask(p *schema.Predicate, v types.Value, first int) task.Task {
 	} else {
 		t = eqTask(p.Name, v.Text())
 	}
-	t.Page = dql.Page{First: first}
+	t.Page = graph.Page{First: first}
 	return t
 }

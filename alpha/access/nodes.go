@@ -193,9 +193,9 @@ func (n *Nodes) prepare(t *task.Task, margin int) task.Task {
 		if t.Kind != task.Edges {
 			conditionTask.Func = task.Func{}
 		}
-		conditionTask.Kind, conditionTask.Page, conditionTask.Distinct = task.Edges, dql.Page{}, false
+		conditionTask.Kind, conditionTask.Page, conditionTask.Distinct = task.Edges, graph.Page{}, false
 		if wanted := wantedEdges(t); wanted > 0 && wanted < maxPage/margin {
-			conditionTask.Page = dql.Page{After: t.Page.After, First: wanted * margin}
+			conditionTask.Page = graph.Page{After: t.Page.After, First: wanted * margin}
 		}
 	}
 	return conditionTask
@@ -311,8 +311,8 @@ func appendRow[T any](dst, column []T, from, to uint32) []T {
 }
 
 // visibleRows removes hidden graph nodes from the rows of edges, and then paginates each row.
-func (n *Nodes) visibleRows(found task.Result, page dql.Page) task.Result {
-	if len(n.hidden) == 0 && page == (dql.Page{}) {
+func (n *Nodes) visibleRows(found task.Result, page graph.Page) task.Result {
+	if len(n.hidden) == 0 && page == (graph.Page{}) {
 		return found
 	}
 	out := task.Result{Offsets: make([]uint32, 1, len(found.Offsets)), Targets: make([]graph.UID, 0, len(found.Targets))}
@@ -347,7 +347,7 @@ const (
 func (n *Nodes) search(ctx context.Context, readTs graph.Timestamp, t *task.Task) (uidset.Set, error) {
 	conditionTask, countsEdges, wanted := *t, n.dependsOnEdges(t), 0
 	conditionTask.Summary = 0 // it would include hidden graph nodes
-	conditionTask.Limits, conditionTask.TopN, conditionTask.Page = n.replaceLimits(), task.TopN{}, dql.Page{After: t.Page.After}
+	conditionTask.Limits, conditionTask.TopN, conditionTask.Page = n.replaceLimits(), task.TopN{}, graph.Page{After: t.Page.After}
 	if t.Page.First > 0 {
 		wanted = min(t.Page.First, maxPage) + min(t.Page.Offset, maxPage)
 		conditionTask.Page.First = wanted

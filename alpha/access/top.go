@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
@@ -14,7 +13,7 @@ import (
 // canSearchTop reports whether searchTop can execute a Match task with Root.
 func (n *Nodes) canSearchTop(t *task.Task) bool {
 	def, ok := n.cfg.Schema.Predicate(t.Predicate)
-	return ok && t.Page == (dql.Page{}) && t.TopN.N > 0 && t.TopN.N < maxPage && !t.Func.Count &&
+	return ok && t.Page == (graph.Page{}) && t.TopN.N > 0 && t.TopN.N < maxPage && !t.Func.Count &&
 		!def.List && !def.Lang && types.Comparable(def.Type)
 }
 

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/seed"
 	"dragg/posting"
@@ -113,7 +112,7 @@ func (a *compiledFunc) tested(nodes []graph.UID) []graph.UID {
 }
 
 func (a *compiledFunc) root() (uidset.Set, error) {
-	return a.r.root(context.Background(), a.p, a.tags, a.c, dql.Page{})
+	return a.r.root(context.Background(), a.p, a.tags, a.c, graph.Page{})
 }
 
 func (a *compiledFunc) point() (uidset.Set, bool) {

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/posting"
 	"dragg/query/task"
@@ -118,7 +117,7 @@ func BenchmarkSearch(b *testing.B) {
 		for _, filtered := range []bool{false, true} {
 			name := fmt.Sprintf("words=%d", words)
 			t := task.Task{
-				Kind: task.Search, Root: true, Predicate: text.Name, Func: task.Func{Name: task.SearchText}, Page: dql.Page{First: 10},
+				Kind: task.Search, Root: true, Predicate: text.Name, Func: task.Func{Name: task.SearchText}, Page: graph.Page{First: 10},
 			}
 			if filtered {
 				name += "/filtered"

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
@@ -73,7 +72,7 @@ func (s facetSelection) pick(facets []graph.Facet) []graph.Facet {
 
 // appendEdges appends the edges of l that lead to one of the targets, pass the filter and are on the page to res, as one row.
 func (s facetSelection) appendEdges(
-	ctx context.Context, tick *ticks, res *task.Result, l posting.List, targets uidset.Set, pg dql.Page,
+	ctx context.Context, tick *ticks, res *task.Result, l posting.List, targets uidset.Set, pg graph.Page,
 ) error {
 	start, need := len(res.Targets), pageEnd(pg)
 	for uid := range targets.After(pg.After) {
@@ -99,7 +98,7 @@ func (s facetSelection) appendEdges(
 			res.Facets = append(res.Facets, s.pick(facets))
 		}
 	}
-	if pg == (dql.Page{}) {
+	if pg == (graph.Page{}) {
 		return nil
 	}
 	end := applyPage(pg, start, len(res.Targets), 0, func(to, from int) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
@@ -121,7 +120,7 @@ func (r *runner) run(ctx context.Context, t *task.Task, p Tablet) (task.Result, 
 		if !p.Exists || !p.IsUID() {
 			return emptyResult(t), nil
 		}
-		if t.Distinct && len(t.Frontier) > maxScratchNodes && t.Facets == nil && t.Page == (dql.Page{}) {
+		if t.Distinct && len(t.Frontier) > maxScratchNodes && t.Facets == nil && t.Page == (graph.Page{}) {
 			return r.readDistinctTargets(ctx, t, p)
 		}
 		return r.readEdges(ctx, t, p)

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/query/task"
 	"dragg/schema"
@@ -311,24 +310,24 @@ func TestPaging(t *testing.T) {
 	w.set(townData)
 	for _, fn := range []string{`has(i)`, `ge(i, -5)`} { // both functions match 1 2 3 4
 		for _, tt := range []struct {
-			page dql.Page
+			page graph.Page
 			want string
 		}{
-			{dql.Page{}, "1 2 3 4"},
-			{dql.Page{First: 2}, "1 2"},
-			{dql.Page{First: 2, Offset: 1}, "2 3"},
-			{dql.Page{Offset: 3}, "4"},
-			{dql.Page{Offset: 9}, ""},
-			{dql.Page{First: -2}, "3 4"},
-			{dql.Page{First: -2, Offset: 1}, "3 4"},
-			{dql.Page{First: -9}, "1 2 3 4"},
-			{dql.Page{After: 2}, "3 4"},
-			{dql.Page{After: 2, First: 1}, "3"},
-			{dql.Page{After: 1, First: -2}, "3 4"},
-			{dql.Page{After: 4, First: -2}, ""},
-			{dql.Page{After: graph.MaxUID, First: 1}, ""},
-			{dql.Page{First: -1 << 63}, "1 2 3 4"},
-			{dql.Page{First: 1<<63 - 1, Offset: 1<<63 - 1}, ""},
+			{graph.Page{}, "1 2 3 4"},
+			{graph.Page{First: 2}, "1 2"},
+			{graph.Page{First: 2, Offset: 1}, "2 3"},
+			{graph.Page{Offset: 3}, "4"},
+			{graph.Page{Offset: 9}, ""},
+			{graph.Page{First: -2}, "3 4"},
+			{graph.Page{First: -2, Offset: 1}, "3 4"},
+			{graph.Page{First: -9}, "1 2 3 4"},
+			{graph.Page{After: 2}, "3 4"},
+			{graph.Page{After: 2, First: 1}, "3"},
+			{graph.Page{After: 1, First: -2}, "3 4"},
+			{graph.Page{After: 4, First: -2}, ""},
+			{graph.Page{After: graph.MaxUID, First: 1}, ""},
+			{graph.Page{First: -1 << 63}, "1 2 3 4"},
+			{graph.Page{First: 1<<63 - 1, Offset: 1<<63 - 1}, ""},
 		} {
 			k := match(t, fn)
 			k.Root, k.Page = true, tt.page
@@ -388,8 +387,8 @@ func TestRows(t *testing.T) {
 		{task.Task{Kind: task.Values}, "pin", "||"},
 		{task.Task{Kind: task.Values}, "nosuch", "||"},
 		{task.Task{Kind: task.Values}, "tags", "races running|bakeries home work|"},
-		{task.Task{Kind: task.Values, Page: dql.Page{First: 1}}, "tags", "races|bakeries|"},
-		{task.Task{Kind: task.Values, Page: dql.Page{First: -1}}, "tags", "running|home work|"},
+		{task.Task{Kind: task.Values, Page: graph.Page{First: 1}}, "tags", "races|bakeries|"},
+		{task.Task{Kind: task.Values, Page: graph.Page{First: -1}}, "tags", "running|home work|"},
 		// Languages (docs/dql-facts.md, fact 85).
 		{task.Task{Kind: task.Values}, "nick", "one||"},
 		{task.Task{Kind: task.Values, Langs: []string{"en", "fr", "de"}}, "nick", "un|zwei|"},
@@ -421,7 +420,7 @@ func TestRows(t *testing.T) {
 		{task.Task{Kind: task.Edges, Facets: leaf(task.Regexp, "line", "x")}, "oneway", "error: not supported in facets"},
 		{task.Task{Kind: task.Edges, Facets: tree(task.Not, leaf(task.Eq, "daily", "true"))}, "oneway", "3 4 5||"},
 		{task.Task{Kind: task.Edges, Facets: tree(task.And, leaf(task.Ge, "km", "1"), leaf(task.Eq, "line", "Red Star"))}, "oneway", "4||"},
-		{task.Task{Kind: task.Edges, Facets: tree(task.Or, leaf(task.Lt, "km", "101"), leaf(task.Eq, "line", "Red Star")), Page: dql.Page{After: 2}}, "oneway", "4||"},
+		{task.Task{Kind: task.Edges, Facets: tree(task.Or, leaf(task.Lt, "km", "101"), leaf(task.Eq, "line", "Red Star")), Page: graph.Page{After: 2}}, "oneway", "4||"},
 	} {
 		k := tt.task
 		k.Predicate, k.Frontier = graph.Pred(tt.pred), src

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
@@ -126,7 +125,7 @@ func (r *runner) filter(
 			frontier := uidset.FromSorted(src)
 			f.matches, f.unverified = uidset.And(frontier, f.matches), uidset.And(frontier, f.unverified)
 			c.limit = 0 // the frontier already limits the number of candidates
-			return r.verify(ctx, f, p, tags, c, dql.Page{})
+			return r.verify(ctx, f, p, tags, c, graph.Page{})
 		}
 	}
 	matches, err := r.test(ctx, src, p, tags, c.test)

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
@@ -42,7 +41,7 @@ func (r *runner) matchHas(ctx context.Context, t *task.Task, p Tablet) (uidset.S
 			return f.matches, err
 		}
 	}
-	if t.Root && p.Vector != nil && t.Page == (dql.Page{}) {
+	if t.Root && p.Vector != nil && t.Page == (graph.Page{}) {
 		if set, ok, err := r.nodesWithVector(ctx, p); ok || err != nil {
 			return set, err
 		}

@@ -3,14 +3,13 @@ package lookup
 import (
 	"sort"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/posting/uidset"
 )
 
 // pageBounds returns the part [lo, hi) of a row that page pg selects. The row has n elements. The first `skipped` elements are not
 // after pg.After (docs/dql-facts.md, fact 41).
-func pageBounds(pg dql.Page, n, skipped int) (lo, hi int) {
+func pageBounds(pg graph.Page, n, skipped int) (lo, hi int) {
 	lo, hi = skipped, n
 	switch {
 	case pg.First < 0:
@@ -30,13 +29,13 @@ func pageBounds(pg dql.Page, n, skipped int) (lo, hi int) {
 }
 
 // PageBounds returns the part [lo, hi) of uids in ascending order that a page selects.
-func PageBounds(pg dql.Page, uids []graph.UID) (lo, hi int) {
+func PageBounds(pg graph.Page, uids []graph.UID) (lo, hi int) {
 	return pageBounds(pg, len(uids), countUpTo(uids, pg.After))
 }
 
 // appendPage appends the uids of set that are on the page.
-func appendPage(dst []graph.UID, set uidset.Set, pg dql.Page) []graph.UID {
-	if pg == (dql.Page{}) {
+func appendPage(dst []graph.UID, set uidset.Set, pg graph.Page) []graph.UID {
+	if pg == (graph.Page{}) {
 		return set.AppendTo(dst)
 	}
 	skipped := 0
@@ -61,8 +60,8 @@ func appendPage(dst []graph.UID, set uidset.Set, pg dql.Page) []graph.UID {
 }
 
 // page returns the uids of set that are on the page.
-func page(set uidset.Set, pg dql.Page) uidset.Set {
-	if first := max(pg.First, 0); pg == (dql.Page{First: first}) && (first == 0 || first >= set.Len()) {
+func page(set uidset.Set, pg graph.Page) uidset.Set {
+	if first := max(pg.First, 0); pg == (graph.Page{First: first}) && (first == 0 || first >= set.Len()) {
 		return set
 	}
 	return uidset.FromSorted(appendPage(nil, set, pg))
@@ -70,7 +69,7 @@ func page(set uidset.Set, pg dql.Page) uidset.Set {
 
 // applyPage removes the elements of a row that are not on the page. The row has the positions from start to end, and applyPage returns its
 // new end. copyElement copies one element to another position.
-func applyPage(pg dql.Page, start, end, skipped int, copyElement func(to, from int)) int {
+func applyPage(pg graph.Page, start, end, skipped int, copyElement func(to, from int)) int {
 	lo, hi := pageBounds(pg, end-start, skipped)
 	for i := lo; i < hi; i++ {
 		copyElement(start+i-lo, start+i)

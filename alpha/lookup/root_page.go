@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/posting"
 	"dragg/posting/uidset"
@@ -23,7 +22,7 @@ const (
 var errEnough = errors.New("the scan has read enough")
 
 // pageEnd returns the number of graph nodes up to the end of a page, or math.MaxInt if it needs all.
-func pageEnd(pg dql.Page) int {
+func pageEnd(pg graph.Page) int {
 	if pg.First <= 0 || pg.First > math.MaxInt32 || pg.Offset > math.MaxInt32 {
 		return math.MaxInt
 	}
@@ -65,7 +64,7 @@ func (s *rowScan) advance(ctx context.Context, r *runner, p Tablet, n int) (isCo
 //
 // The index of a range has a list for each value, and is not in the order of the uids. If the range is wide, testing the first graph nodes
 // of the predicate fills the page sooner. So root alternates between both methods, with growing budgets.
-func (r *runner) root(ctx context.Context, p Tablet, tags tagSet, c condition, pg dql.Page) (uidset.Set, error) {
+func (r *runner) root(ctx context.Context, p Tablet, tags tagSet, c condition, pg graph.Page) (uidset.Set, error) {
 	scan := rowScan{need: pageEnd(pg), after: pg.After}
 	scan.test = func(l posting.List) (bool, error) { return r.testRow(l, p, tags, c.test) }
 	if c.search == nil || c.scan {
@@ -91,7 +90,7 @@ func (r *runner) root(ctx context.Context, p Tablet, tags tagSet, c condition, p
 }
 
 // verify returns the matches of a search, and the unverified candidates that pass the test. It omits candidates after the page.
-func (r *runner) verify(ctx context.Context, f candidates, p Tablet, tags tagSet, c condition, pg dql.Page) (uidset.Set, error) {
+func (r *runner) verify(ctx context.Context, f candidates, p Tablet, tags tagSet, c condition, pg graph.Page) (uidset.Set, error) {
 	maybe := f.unverified
 	if !f.matches.IsEmpty() && !maybe.IsEmpty() {
 		maybe = uidset.AndNot(maybe, f.matches)
@@ -103,7 +102,7 @@ func (r *runner) verify(ctx context.Context, f candidates, p Tablet, tags tagSet
 		return uidset.Set{}, fmt.Errorf("%w: more than %d nodes to check for %s", errTooWide, c.limit, p.Name)
 	}
 	var passed []graph.UID
-	need, step := pageEnd(pg), dql.Page{After: pg.After}
+	need, step := pageEnd(pg), graph.Page{After: pg.After}
 	if need != math.MaxInt {
 		step.First = stepMargin * need
 	}
@@ -116,7 +115,7 @@ func (r *runner) verify(ctx context.Context, f candidates, p Tablet, tags tagSet
 		if passed = append(passed, more...); step.First == 0 || len(uids) < step.First {
 			break
 		}
-		step = dql.Page{After: uids[len(uids)-1], First: step.First * stepsGrow}
+		step = graph.Page{After: uids[len(uids)-1], First: step.First * stepsGrow}
 		if len(passed)+f.matches.Rank(step.After)-f.matches.Rank(pg.After) >= need {
 			break
 		}

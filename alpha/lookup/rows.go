@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
@@ -53,7 +52,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 			bytes += task.FacetBytes(f)
 		}
 		res.Offsets = append(res.Offsets, uint32(len(res.Targets)))
-		if rows.dense != nil && sel.isEmpty() && t.Page == (dql.Page{}) && t.Func.Name == "" {
+		if rows.dense != nil && sel.isEmpty() && t.Page == (graph.Page{}) && t.Func.Name == "" {
 			r.tick.countMany()
 			rows.dense.EachUIDs(i+1, func(targets []graph.UID) {
 				res.Targets = append(res.Targets, targets...)
@@ -118,7 +117,7 @@ func (r *runner) valuesOf(ctx context.Context, t *task.Task, p Tablet, nodes []g
 		return task.Result{}, err
 	}
 	w := valueRows{p: p, page: t.Page, pick: preference(t.Langs), sel: sel, scratch: r.vals}
-	w.untaggedOnly = !p.List && len(t.Langs) == 0 && sel.isEmpty() && t.Page == (dql.Page{})
+	w.untaggedOnly = !p.List && len(t.Langs) == 0 && sel.isEmpty() && t.Page == (graph.Page{})
 	w.res = task.Result{Offsets: r.scratch.takeOffsets(len(nodes) + 1)[:1], Values: r.scratch.takeValues(len(nodes))[:0]}
 	if w.pick.all {
 		w.res.Langs = make([]string, 0, len(nodes))
@@ -152,7 +151,7 @@ func (r *runner) valuesOf(ctx context.Context, t *task.Task, p Tablet, nodes []g
 type valueRows struct {
 	res          task.Result
 	p            Tablet
-	page         dql.Page
+	page         graph.Page
 	pick         langPreference
 	sel          facetSelection
 	untaggedOnly bool // each row has only the untagged value of a graph node, without facets or other options

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/seed"
 	"dragg/posting"
@@ -221,7 +220,7 @@ func TestSearchEqualsScoringEveryText(t *testing.T) {
 		text, terms := randomSearch(rng)
 		k := task.Task{
 			Kind: task.Search, Predicate: graph.Pred("text"), Root: true, Func: task.Func{Name: task.SearchText, Args: []string{text}},
-			Page: dql.Page{First: 1 + rng.IntN(40)},
+			Page: graph.Page{First: 1 + rng.IntN(40)},
 		}
 		langs := []string{""}
 		switch rng.IntN(4) {
@@ -294,7 +293,7 @@ func TestSearchPhraseInTheWorstText(t *testing.T) {
 		{`"pressure low" -"low pressure"`, []graph.UID{1, 2}},
 	} {
 		res, err := w.run(nil, task.Task{
-			Kind: task.Search, Root: true, Predicate: graph.Pred("text"), Page: dql.Page{First: 2},
+			Kind: task.Search, Root: true, Predicate: graph.Pred("text"), Page: graph.Page{First: 2},
 			Func: task.Func{Name: task.SearchText, Args: []string{tt.text}},
 		})
 		if err != nil || !slices.Equal(res[0].Targets, tt.want) {

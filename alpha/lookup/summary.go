@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/cores"
@@ -60,7 +59,7 @@ func (r *runner) summarize(ctx context.Context, t *task.Task, p Tablet) (task.Re
 
 // countsColumn reports whether t counts all graph nodes that have a list of the predicate.
 func countsColumn(t *task.Task, p Tablet) bool {
-	isPlainHas := t.Root && t.Func.Name == task.Has && !t.Func.Count && t.Page == (dql.Page{}) && t.TopN.N == 0 && len(t.Langs) == 0
+	isPlainHas := t.Root && t.Func.Name == task.Has && !t.Func.Count && t.Page == (graph.Page{}) && t.TopN.N == 0 && len(t.Langs) == 0
 	return t.Summary == task.Size && isPlainHas && !t.Reverse && p.Exists && !p.Lang && p.Type != types.Vector
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/posting"
 	"dragg/posting/uidset"
@@ -36,7 +35,7 @@ func (b *builder) topInSpan(ctx context.Context, k tok.Tokenizer, s span) (candi
 // N-n are needed.
 func (b *builder) firstEqual(k tok.Tokenizer, set uidset.Set, n int) uidset.Set {
 	if left := b.topN.N - n; b.topN.ByUID && !k.Lossy() && set.Len() > left {
-		return page(set, dql.Page{First: left})
+		return page(set, graph.Page{First: left})
 	}
 	return set
 }
@@ -53,7 +52,7 @@ const (
 // returns false if all values have to be read.
 func (r *runner) topCandidates(ctx context.Context, t *task.Task, p Tablet) (first []graph.UID, ok bool, err error) {
 	if t.TopN.N <= 0 || len(t.Frontier) < minTopNFrontier || t.TopN.N > len(t.Frontier)/minTopNRatio ||
-		p.Lang || p.List || len(t.Langs) > 0 || t.Facets != nil || t.Page != (dql.Page{}) {
+		p.Lang || p.List || len(t.Langs) > 0 || t.Facets != nil || t.Page != (graph.Page{}) {
 		return nil, false, nil
 	}
 	k := p.index(tok.Tokenizer.Sortable)

@@ -7,7 +7,6 @@ import (
 
 	"dragg/alpha/lookup"
 	"dragg/alpha/shard"
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/posting/uidset"
 	"dragg/query/task"
@@ -176,7 +175,7 @@ func byFrontier(t *task.Task, parts []shard.Part) []task.Task {
 }
 
 // untilEnd returns the page to request from every part, so that the results together contain the whole page pg.
-func untilEnd(pg dql.Page) dql.Page {
+func untilEnd(pg graph.Page) graph.Page {
 	if pg.First > 0 {
 		pg.First += max(pg.Offset, 0)
 	}
@@ -236,7 +235,7 @@ func mergeOverlapping(t *task.Task, results []task.Result) task.Result {
 			sets[i] = results[i].Set
 		}
 		out.Set = uidset.Or(sets...)
-		if t.Root && t.Page != (dql.Page{}) {
+		if t.Root && t.Page != (graph.Page{}) {
 			uids := out.Set.Slice()
 			lo, hi := lookup.PageBounds(t.Page, uids)
 			out.Set = uidset.FromSorted(uids[lo:max(lo, hi)])
@@ -358,7 +357,7 @@ func (d *divider) searchReverseCount(
 	ctx context.Context, t *task.Task, parts []shard.Part, ranges lookup.CountRanges,
 ) (out task.Result, err error) {
 	has, wanted := *t, untilEnd(t.Page).First
-	has.Func, has.Page, has.TopN = task.Func{Name: task.Has}, dql.Page{After: t.Page.After, First: countedNodes}, task.TopN{}
+	has.Func, has.Page, has.TopN = task.Func{Name: task.Has}, graph.Page{After: t.Page.After, First: countedNodes}, task.TopN{}
 	var matches []graph.UID
 	for isLast := false; !isLast; {
 		found, err := d.run(ctx, onAll(&has, parts))

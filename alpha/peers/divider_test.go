@@ -7,7 +7,6 @@ import (
 
 	"dragg/alpha/lookup"
 	"dragg/alpha/shard"
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting/uidset"
@@ -63,7 +62,7 @@ func TestSearchByCountInParts(t *testing.T) {
 	}}
 	search := task.Task{
 		Kind: task.Match, Root: true, Predicate: graph.Pred("e"), Func: task.Func{Name: task.Eq, Count: true, Args: []string{"2"}},
-		Page: dql.Page{First: 3, Offset: 1, After: 10},
+		Page: graph.Page{First: 3, Offset: 1, After: 10},
 	}
 	if _, err := d.Run(t.Context(), []task.Task{search}); err != nil || len(g.tasks) != 2 || !g.tasks[1].Func.Count || g.tasks[1].Page.First != 4 {
 		t.Errorf("%v: the search needed the tasks %+v", err, g.tasks)
@@ -75,7 +74,7 @@ func TestSearchByCountInParts(t *testing.T) {
 	if err != nil || !slices.Equal(results[0].Set.Slice(), []graph.UID{14, 16, 18}) || len(g.tasks) != 4 {
 		t.Errorf("got %v, %v with %d tasks", results, err, len(g.tasks))
 	}
-	search.Page = dql.Page{}
+	search.Page = graph.Page{}
 	if results, err = d.Run(t.Context(), []task.Task{search}); err != nil || results[0].Set.Len() != int(g.last/2) {
 		t.Errorf("got %v, %v", results, err)
 	}

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"dragg/alpha/lookup"
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
@@ -159,7 +158,7 @@ func firstVectors(ctx context.Context, ts graph.Timestamp, r task.Runner, p grap
 	batch := make([]task.Task, len(parts))
 	for i, part := range parts {
 		// If the part is empty, this finds the first graph node of a later part.
-		page := dql.Page{After: max(part.First, 1) - 1, First: 1}
+		page := graph.Page{After: max(part.First, 1) - 1, First: 1}
 		batch[i] = task.Task{Kind: task.Match, Root: true, Predicate: p, Func: task.Func{Name: task.Has}, Page: page}
 	}
 	found, err := r.Run(ctx, ts, batch)

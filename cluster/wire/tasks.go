@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting/uidset"
@@ -113,7 +112,7 @@ func toTask(m *pb.Task) (task.Task, error) {
 		Kind: task.Kind(m.GetKind()), Reverse: m.GetReverse(), Root: m.GetRoot(), Langs: m.GetLangs(),
 		Predicate: graph.Predicate{Namespace: graph.Namespace(m.GetNamespace()), Name: m.GetPredicate()},
 		Func:      task.Func{Name: task.FuncName(m.GetFunc().GetName()), Args: m.GetFunc().GetArgs(), Count: m.GetFunc().GetCount()},
-		Page:      dql.Page{First: int(m.GetFirst()), Offset: int(m.GetOffset()), After: graph.UID(m.GetAfter())},
+		Page:      graph.Page{First: int(m.GetFirst()), Offset: int(m.GetOffset()), After: graph.UID(m.GetAfter())},
 		TopN:      task.TopN{N: int(m.GetTopN().GetN()), Desc: m.GetTopN().GetDesc(), ByUID: m.GetTopN().GetByUid()},
 		Optional:  m.GetOptional(), Distinct: m.GetDistinct(), IsPart: m.GetIsPart(), CountsWords: m.GetCountsWords(),
 		Limits: task.Limits{Edges: toQuota(m.GetEdges()), Bytes: toQuota(m.GetBytes())}, Summary: task.Summary(m.GetSummary()),

@@ -8,7 +8,6 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
@@ -21,7 +20,7 @@ func TestTasksRoundTrip(t *testing.T) {
 	leaf := &task.FacetFilter{Func: task.Eq, Key: "k", Arg: "v"}
 	batch := []task.Task{
 		{
-			Kind: task.Edges, Predicate: p, Reverse: true, Frontier: []graph.UID{1, 5, graph.MaxUID}, Page: dql.Page{First: -3, Offset: 2, After: 7},
+			Kind: task.Edges, Predicate: p, Reverse: true, Frontier: []graph.UID{1, 5, graph.MaxUID}, Page: graph.Page{First: -3, Offset: 2, After: 7},
 			Limits: task.Limits{Edges: task.Quota{Limit: 1_000, Used: 7}, Bytes: task.Quota{Limit: 1 << 40}}, Optional: true, Distinct: true,
 		},
 		{
@@ -33,7 +32,7 @@ func TestTasksRoundTrip(t *testing.T) {
 		{Kind: task.Match, Predicate: p, Root: true, Func: task.Func{Name: task.Has}, TopN: task.TopN{N: 5, Desc: true, ByUID: true}},
 		{Kind: task.Match, Predicate: p, Root: true, Func: task.Func{Name: task.UIDIn, Args: []string{"x", ""}, Count: true, UIDs: []graph.UID{3, 4}}},
 		{Kind: task.Nearest, Predicate: p, Root: true, Search: &task.VectorSearch{K: 3, Vector: []float32{1, -2.5}, MaxDistance: math.Inf(1)}},
-		{Kind: task.Search, Predicate: p, Root: true, Func: task.Func{Name: task.SearchText, Args: []string{"a b"}}, Page: dql.Page{First: 3}},
+		{Kind: task.Search, Predicate: p, Root: true, Func: task.Func{Name: task.SearchText, Args: []string{"a b"}}, Page: graph.Page{First: 3}},
 		{Kind: task.Nearest, Predicate: p, Frontier: []graph.UID{7}, Search: &task.VectorSearch{K: 1, Node: 9, MaxDistance: 0.5}},
 	}
 	data, err := proto.Marshal(&pb.TaskRequest{Tasks: EncodeTasks(batch)})

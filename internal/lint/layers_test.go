@@ -65,6 +65,42 @@ func TestImportsGoDown(t *testing.T) {
 	}
 }
 
+// independent lists packages with the directories that they must not depend on, although their layer would permit it.
+var independent = map[string][]string{
+	"query/task": {"dql"}, // every query language reads through tasks
+}
+
+// A package of the list independent imports none of its forbidden directories, neither directly nor through other packages.
+func TestIndependentPackages(t *testing.T) {
+	imports := map[string][]string{}
+	for _, f := range source(t) {
+		for _, imp := range f.syntax.Imports {
+			if pkg, isOurs := strings.CutPrefix(strings.Trim(imp.Path.Value, `"`), module+"/"); isOurs && !f.test {
+				imports[f.pkg] = append(imports[f.pkg], pkg)
+			}
+		}
+	}
+	for start, forbidden := range independent {
+		if len(imports[start]) == 0 {
+			t.Errorf("%s does not exist: correct the list independent", start)
+		}
+		chains := map[string]string{start: start} // the imports that lead to each package
+		for queue := []string{start}; len(queue) > 0; queue = queue[1:] {
+			for _, pkg := range imports[queue[0]] {
+				if chains[pkg] != "" {
+					continue
+				}
+				chains[pkg] = chains[queue[0]] + " imports " + pkg
+				if slices.ContainsFunc(forbidden, func(dir string) bool { return strings.HasPrefix(pkg+"/", dir+"/") }) {
+					t.Errorf("%s must not depend on %s: %s", start, pkg, chains[pkg])
+					continue
+				}
+				queue = append(queue, pkg)
+			}
+		}
+	}
+}
+
 // No package has a name that does not describe its purpose, such as util.
 func TestPackageNames(t *testing.T) {
 	for _, f := range source(t) {

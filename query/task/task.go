@@ -10,7 +10,6 @@ import (
 	"iter"
 	"slices"
 
-	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
@@ -59,7 +58,7 @@ type Task struct {
 	Facets *Facets
 	// Page selects elements of each row of an Edges or Values task, after Facets.Filter, or of the result of a Match task with
 	// Root. A Search task uses only Page.First, as its number of results.
-	Page dql.Page
+	Page graph.Page
 	// TopN permits a Match with Root to omit the graph nodes that TopN does not select, and a Values task to leave their rows
 	// empty. A runner may ignore it.
 	TopN TopN
