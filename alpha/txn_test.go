@@ -266,11 +266,14 @@ func TestNoWriteAfterTheCommit(t *testing.T) {
 	})
 }
 
-// Pending changes that arrive after the decision can never commit, and are eventually aborted. This can happen if the group's
-// leader was restarted. The test creates such a change.
+// withoutTurns returns a Zero that has only the methods of the first releases.
+func withoutTurns(z cluster.Zero) cluster.Zero { return struct{ cluster.Zero }{z} }
+
+// Pending changes that arrive after the decision can never commit, and are eventually aborted. This can happen with a Zero
+// that keeps no turns.
 func TestLateWriteIsAborted(t *testing.T) {
 	simtime.Test(t, func(t *testing.T) {
-		n := testConfig{cfg: Config{TxnAbortAfter: 100 * time.Millisecond}}.start(t)
+		n := testConfig{wrapZero: withoutTurns, cfg: Config{TxnAbortAfter: 100 * time.Millisecond}}.start(t)
 		n.alter(t, "name: string .")
 		n.leaseUIDs(t, 10)
 		ctx := context.Background()

@@ -35,6 +35,7 @@ type Client struct {
 	picker       NodePicker
 	witnesses    witnesses
 	trackedBelow atomic.Uint64
+	turns        turnSupport
 
 	mu        sync.Mutex
 	addresses []string // guarded by mu
@@ -151,7 +152,8 @@ func leaderError(ctx context.Context, unknown bool, err error) error {
 // Timestamps implements Allocator.
 func (c *Client) Timestamps(ctx context.Context, n uint32) (first, maxCommitTs graph.Timestamp, err error) {
 	r, err := c.timestamps(ctx, n)
-	c.raiseTrackedBelow(r.GetTrackedBelow())
+	raise(&c.trackedBelow, r.GetTrackedBelow())
+	c.turns.record(r)
 	return graph.Timestamp(r.GetFirst()), graph.Timestamp(r.GetMaxCommitTs()), err
 }
 

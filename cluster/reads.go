@@ -25,10 +25,3 @@ func (c *Client) KeepReads(ctx context.Context, r *pb.ReadSet) error {
 
 // TrackedBelow implements ReadKeeper.
 func (c *Client) TrackedBelow() graph.Timestamp { return graph.Timestamp(c.trackedBelow.Load()) }
-
-// raiseTrackedBelow records the tracking bound in a response.
-func (c *Client) raiseTrackedBelow(bound uint64) {
-	for old := c.trackedBelow.Load(); old < bound && !c.trackedBelow.CompareAndSwap(old, bound); {
-		old = c.trackedBelow.Load()
-	}
-}

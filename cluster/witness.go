@@ -59,7 +59,7 @@ func (c *Client) timestamps(ctx context.Context, n uint32) (*pb.TimestampsReply,
 		}
 		c.witnesses.fail()
 	}
-	return c.requestTimestamps(ctx, &pb.TimestampsRequest{Count: n})
+	return c.requestTimestamps(ctx, &pb.TimestampsRequest{Count: n, TakesTurns: true})
 }
 
 func (c *Client) requestTimestamps(ctx context.Context, r *pb.TimestampsRequest) (*pb.TimestampsReply, error) {
@@ -77,7 +77,7 @@ func (c *Client) witnessedTimestamps(ctx context.Context, n uint32, q *pb.Quorum
 	asking, cancel := context.WithCancel(ctx)
 	defer cancel()
 	start, answers := time.Now(), make(chan error, len(q.Others))
-	r := &pb.TimestampsRequest{Count: n, ClusterId: q.ClusterId, Term: q.Term}
+	r := &pb.TimestampsRequest{Count: n, ClusterId: q.ClusterId, Term: q.Term, TakesTurns: true}
 	for _, m := range q.Others {
 		r.Witnesses = append(r.Witnesses, m.Id)
 		c.cfg.Pool.Go(func() {

@@ -8,6 +8,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/groupcommit"
+	"dragg/internal/turn"
 	"dragg/protos/pb"
 	"dragg/zero/validate"
 )
@@ -43,6 +44,8 @@ type commitQueue struct {
 	// leasesFrom is the lowest start timestamp with which a transaction can commit under the lease of a home. An older one may have been
 	// authorized under an earlier topology, which other sites no longer wait for.
 	leasesFrom atomic.Uint64
+
+	turns turn.Table
 
 	validator    *validate.Validator
 	trackMu      sync.Mutex    // held while trackedBelow changes
@@ -201,6 +204,9 @@ func (q *commitQueue) commitBatch(ctx context.Context, batch []pendingCommit) {
 		if end := c.request.LeaseEnd; end != 0 && (r.CommitTs > end || r.StartTs < q.leasesFrom.Load()) {
 			r.Epochs = []uint64{invalidEpoch} // unlike an abort, this keeps the response to a repeated request
 		}
+		if !r.Abort && !q.turns.Close(graph.Timestamp(r.StartTs), c.request.Turn, r.Groups) {
+			results[i].Refusal = pb.AbortReason_UNTRACKED
+		}
 		if results[i].Refusal != pb.AbortReason_NOT_ABORTED {
 			r.Keys, r.Epochs = nil, []uint64{invalidEpoch}
 		}
@@ -208,11 +214,13 @@ func (q *commitQueue) commitBatch(ctx context.Context, batch []pendingCommit) {
 	}
 	res, err := q.propose(ctx, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: requests}})
 	replies, _ := res.([]*pb.CommitReply)
-	if q.validator.Record(received, results, first, replies); err != nil {
+	q.validator.Record(received, results, first, replies)
+	if err != nil {
 		fail(err)
 		return
 	}
 	for i, reply := range replies {
+		q.turns.Remove(graph.Timestamp(received[i].StartTs))
 		q.instruments.countDecision(reply)
 		batch[i].callback(reply, nil)
 	}

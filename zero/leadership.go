@@ -66,6 +66,7 @@ func (l *leadership) beginTerm(ctx context.Context, term uint64, bootstrap *pb.B
 		return err
 	}
 	l.commits.beginValidation(next)
+	l.commits.turns.Reset(next)
 	l.commits.leasesFrom.Store(uint64(next))
 	l.timestamps.startTerm(term, uint64(next), leaseEnd)
 	l.setReady(true)

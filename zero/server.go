@@ -230,6 +230,7 @@ func (s *Server) runHousekeeping(ctx context.Context) error {
 		past.delay = s.reports.conflictRetention(s.cfg.ConflictRetention)
 		b := &pb.CommitBatch{Acks: s.reports.takeAcks(), DiscardBelow: past.record(now, uint64(decided))}
 		s.commits.validator.DiscardBelow(graph.Timestamp(b.DiscardBelow))
+		s.commits.turns.DiscardBelow(graph.Timestamp(b.DiscardBelow))
 		if len(b.Acks) == 0 && b.DiscardBelow == 0 {
 			continue
 		}

@@ -23,10 +23,11 @@ type service struct {
 // Register adds the services to a gRPC server.
 func (s *Server) Register(r grpc.ServiceRegistrar) {
 	r = rpc.WithCallStreams(r, s.lg, pb.Zero_Timestamps_FullMethodName, pb.Zero_Commit_FullMethodName, pb.ZeroReads_Witness_FullMethodName,
-		pb.ZeroReads_KeepReads_FullMethodName)
+		pb.ZeroReads_KeepReads_FullMethodName, pb.ZeroTurns_Take_FullMethodName, pb.ZeroTurns_End_FullMethodName)
 	v := &service{s: s}
 	pb.RegisterZeroServer(r, v)
 	pb.RegisterZeroReadsServer(r, v)
+	pb.RegisterZeroTurnsServer(r, turnService{s: s})
 	pb.RegisterZeroMonitorServer(r, monitorService{samples: s.samples})
 	transport.NewServer(s.member).Register(r)
 }

@@ -20,7 +20,12 @@ func (s *Server) timestampsWith(ctx context.Context, r *pb.TimestampsRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	reply := &pb.TimestampsReply{First: uint64(first), MaxCommitTs: uint64(maxCommitTs), TrackedBelow: uint64(s.TrackedBelow())}
+	if !r.TakesTurns {
+		s.commits.turns.AddOlderAlpha(first + graph.Timestamp(r.Count) - 1)
+	}
+	reply := &pb.TimestampsReply{
+		First: uint64(first), MaxCommitTs: uint64(maxCommitTs), TrackedBelow: uint64(s.TrackedBelow()), KeepsTurns: true,
+	}
 	if reply.NeedsWitnesses = r.Term == term && s.isQuorum(term, r.ClusterId, r.Witnesses); reply.NeedsWitnesses {
 		return reply, nil
 	}

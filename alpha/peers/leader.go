@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"dragg/alpha/shard"
-	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/retry"
@@ -30,18 +29,15 @@ func (p *Peers) WaitReadIndex(ctx context.Context) error {
 
 // prewrite replicates changes through the leader of the local group.
 func (p *Peers) prewrite(ctx context.Context, w shard.PrewriteRequest) (shard.WriteSet, error) {
-	var steps []*pb.WriteStep // encoded when first needed
+	var r *pb.WriteRequest // encoded when first needed
 	return onLeader(ctx, p, func(ctx context.Context) (shard.WriteSet, error) {
 		return p.shard.Prewrite(ctx, w)
 	}, func(ctx context.Context, c pb.PeerClient) (shard.WriteSet, error) {
-		if steps == nil {
-			steps = wire.EncodeSteps(w.Steps)
+		if r == nil {
+			r = encodePrewrite(p.group, &w)
+			r.Forwarded = true
 		}
-		reply, err := c.Prewrite(ctx, &pb.WriteRequest{
-			Group: uint32(p.group), StartTs: uint64(w.StartTs), MaxCommitTs: uint64(w.MaxCommitTs), Steps: steps, Final: w.Final,
-			TabletTs: uint64(w.TabletTs), Groups: w.Groups, Forwarded: true, Claim: w.Claim, SeenTs: uint64(w.SeenTs),
-			SchemaTs: uint64(w.SchemaTs), Keys: w.Keys,
-		})
+		reply, err := c.Prewrite(ctx, r)
 		return decodeWriteSet(reply), err
 	})
 }

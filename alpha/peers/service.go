@@ -44,12 +44,12 @@ func (s *peerService) Prewrite(ctx context.Context, r *pb.WriteRequest) (*pb.Wri
 	w, err := s.peers.shard.Prewrite(ctx, shard.PrewriteRequest{
 		StartTs: graph.Timestamp(r.StartTs), MaxCommitTs: graph.Timestamp(r.MaxCommitTs), Steps: steps, Final: r.Final,
 		TabletTs: graph.Timestamp(r.TabletTs), Groups: r.Groups, Claim: r.Claim, SeenTs: graph.Timestamp(r.SeenTs),
-		SchemaTs: graph.Timestamp(r.SchemaTs), Keys: r.Keys,
+		SchemaTs: graph.Timestamp(r.SchemaTs), Keys: r.Keys, Share: r.Share,
 	})
 	if err != nil {
 		return nil, fault.ToPeer(err)
 	}
-	reply = &pb.WriteReply{Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups, Marks: w.Marks, HasMarks: true}
+	reply = encodeWriteSet(&w)
 	for i := range w.Lost {
 		l := &w.Lost[i]
 		reply.Lost = append(reply.Lost, &pb.LostWrite{
@@ -77,7 +77,9 @@ func (s *peerService) Close(ctx context.Context, r *pb.CloseTxnRequest) (*pb.Wri
 	if err != nil {
 		return nil, fault.ToPeer(err)
 	}
-	return &pb.WriteReply{Empty: !ok, Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups, Marks: w.Marks, HasMarks: true}, nil
+	reply = encodeWriteSet(&w)
+	reply.Empty = !ok
+	return reply, nil
 }
 
 // checkLeader returns an error unless this member leads the given group.

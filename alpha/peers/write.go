@@ -30,6 +30,7 @@ func NewWriteSet(part shard.WriteSet, group graph.GroupID) WriteSet {
 func (w *WriteSet) Add(other WriteSet) {
 	w.Epochs, w.Keys, w.Groups = append(w.Epochs, other.Epochs...), append(w.Keys, other.Keys...), append(w.Groups, other.Groups...)
 	w.Marks.AddAll(other.Marks)
+	w.Shares.Add(other.Shares)
 }
 
 // merge adds the write set of one group, and the other groups to which, according to this group, the transaction has written.
@@ -70,10 +71,10 @@ func (p *Peers) Write(ctx context.Context, w shard.PrewriteRequest) (WriteSet, e
 			w.Groups = append(w.Groups, uint32(group))
 		}
 	}
-	written := make([]shard.WriteSet, len(groups))
+	written, shares := make([]shard.WriteSet, len(groups)), shard.NewShares(len(groups))
 	err = p.fanOut(ctx, len(groups), func(ctx context.Context, i int) (err error) {
 		part := w
-		part.Steps, part.TabletTs = parts[groups[i]], p.tabletTs(parts[groups[i]])
+		part.Steps, part.TabletTs, part.Share = parts[groups[i]], p.tabletTs(parts[groups[i]]), shares[i]
 		written[i], err = p.writeTo(ctx, groups[i], part)
 		return err
 	})
@@ -89,14 +90,19 @@ func (p *Peers) writeTo(ctx context.Context, group graph.GroupID, w shard.Prewri
 	if group == p.group {
 		return p.prewrite(ctx, w)
 	}
-	r := &pb.WriteRequest{
-		Group: uint32(group), StartTs: uint64(w.StartTs), MaxCommitTs: uint64(w.MaxCommitTs), Steps: wire.EncodeSteps(w.Steps), Final: w.Final,
-		TabletTs: uint64(w.TabletTs), Groups: w.Groups, Claim: w.Claim, SeenTs: uint64(w.SeenTs), SchemaTs: uint64(w.SchemaTs), Keys: w.Keys,
-	}
+	r := encodePrewrite(group, &w)
 	reply, err := callGroup(ctx, p, group, true, func(ctx context.Context, c pb.PeerClient) (*pb.WriteReply, error) {
 		return c.Prewrite(ctx, r)
 	})
 	return decodeWriteSet(reply), err
+}
+
+func encodePrewrite(group graph.GroupID, w *shard.PrewriteRequest) *pb.WriteRequest {
+	return &pb.WriteRequest{
+		Group: uint32(group), StartTs: uint64(w.StartTs), MaxCommitTs: uint64(w.MaxCommitTs), Steps: wire.EncodeSteps(w.Steps), Final: w.Final,
+		TabletTs: uint64(w.TabletTs), Groups: w.Groups, Claim: w.Claim, SeenTs: uint64(w.SeenTs), SchemaTs: uint64(w.SchemaTs), Keys: w.Keys,
+		Share: w.Share,
+	}
 }
 
 // split returns the steps for each group.
@@ -160,8 +166,18 @@ func (p *Peers) closeTxnInGroup(ctx context.Context, group graph.GroupID, startT
 	return decodeWriteSet(reply), err == nil && !reply.GetEmpty(), err
 }
 
+// encodeWriteSet encodes a write set without its lost writes.
+func encodeWriteSet(w *shard.WriteSet) *pb.WriteReply {
+	reply := &pb.WriteReply{Epochs: w.Epochs, Keys: w.Keys, Groups: w.KnownGroups, Marks: w.Marks, HasMarks: true}
+	if !w.Shares.IsLost {
+		reply.Shares = new(w.Shares.Sum)
+	}
+	return reply
+}
+
 func decodeWriteSet(r *pb.WriteReply) shard.WriteSet {
 	w := shard.WriteSet{Epochs: r.GetEpochs(), Keys: r.GetKeys(), KnownGroups: r.GetGroups(), Marks: DecodeMarks(r)}
+	w.Shares = shard.Shares{Sum: r.GetShares(), IsLost: len(w.KnownGroups) > 0 && r.Shares == nil}
 	for _, l := range r.GetLost() {
 		if e, err := wire.DecodeEdge(l.GetEdge()); err == nil { // a write that cannot be decoded is not reported
 			w.Lost = append(w.Lost, posting.LostWrite{

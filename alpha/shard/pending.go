@@ -18,9 +18,10 @@ type pendingTxns struct {
 	locks          keyedLocks
 
 	mu       sync.Mutex
-	txns     map[graph.Timestamp]*txn      // guarded by mu
-	bytes    int                           // guarded by mu: bytes of all pending changes
-	lastUsed map[graph.Timestamp]time.Time // guarded by mu: time at which this replica last used each transaction
+	txns     map[graph.Timestamp]*txn        // guarded by mu
+	bytes    int                             // guarded by mu: bytes of all pending changes
+	lastUsed map[graph.Timestamp]time.Time   // guarded by mu: time at which this replica last used each transaction
+	shares   map[graph.Timestamp]shareRecord // guarded by mu
 }
 
 // reset replaces all transactions.
@@ -28,6 +29,7 @@ func (p *pendingTxns) reset(txns map[graph.Timestamp]*txn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.txns, p.bytes, p.lastUsed = txns, 0, map[graph.Timestamp]time.Time{}
+	p.shares = map[graph.Timestamp]shareRecord{}
 	for _, t := range txns {
 		p.bytes += t.bytes()
 	}
@@ -50,6 +52,7 @@ func (p *pendingTxns) set(startTs graph.Timestamp, next *txn) {
 	if next == nil {
 		delete(p.txns, startTs)
 		delete(p.lastUsed, startTs)
+		delete(p.shares, startTs)
 		return
 	}
 	p.bytes += next.bytes()

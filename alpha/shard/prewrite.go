@@ -32,6 +32,8 @@ type WriteSet struct {
 	KnownGroups []uint32 // all groups that the transaction is known to write to; empty if only this one
 	// Marks names the written data, for the validation of other transactions' reads.
 	Marks mark.Set
+	// Shares is the sum of the shares of all requests of the transaction.
+	Shares Shares
 	// Lost contains the writes that lost against a concurrent write of another site.
 	Lost []posting.LostWrite
 	// Decision is set if PrewriteRequest.CommitAsync has requested the decision.
@@ -78,6 +80,8 @@ type PrewriteRequest struct {
 	// Groups lists all groups that the request writes to, if there are several. Each group stores the list, because a client
 	// that misses the response does not know it.
 	Groups []uint32
+	// Share is the share of this group in the request; see Shares.
+	Share uint64
 	// Final marks the transaction's last prewrite in this group. The commit request follows.
 	Final bool
 	// Claim delays other writes of the same data until this transaction has committed, but not longer than maxClaim.
@@ -138,12 +142,16 @@ func (s *Writer) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, err
 	}
 	parts := changes.Split(s.cfg.Sizes.EntryBytes)
 	if w.Final && len(parts) == 0 {
+		s.pending.addShare(startTs, w.Share, 0)
 		all, _, err := s.CloseTxn(ctx, startTs, 0)
 		all.Lost = writeSet.Lost
 		return all, err
 	}
 	for len(parts) < (len(keys)+maxPrewriteKeys-1)/maxPrewriteKeys {
 		parts = append(parts, nil) // an entry without changes, for the remaining conflict keys
+	}
+	if len(parts) > 1 && len(w.Groups) == 0 {
+		w.Groups = []uint32{uint32(s.cfg.Group)} // shows a later leader that the request may be incomplete
 	}
 	for i, part := range parts {
 		mine := keys[:min(len(keys), maxPrewriteKeys)]
@@ -176,6 +184,8 @@ func (s *Writer) Prewrite(ctx context.Context, w PrewriteRequest) (WriteSet, err
 			end = end.Add(mergePause)
 		}
 		s.pending.useUntil(startTs, end)
+		s.pending.addShare(startTs, w.Share, len(parts))
+		writeSet.Shares = s.pending.sharesOf(startTs)
 	}
 	return writeSet, nil
 }

@@ -71,7 +71,7 @@ func decodeState(meta *pb.ShardMeta, group graph.GroupID) (*restoredState, error
 		if err != nil {
 			return nil, fmt.Errorf("pending transaction %d: %w", p.StartTs, err)
 		}
-		t := &txn{pending: changes, epochs: p.Epochs, keys: p.Keys, groups: p.Groups, closed: p.Final}
+		t := &txn{pending: changes, epochs: p.Epochs, keys: p.Keys, groups: p.Groups, closed: p.Final, prewrites: 1}
 		l.pending[graph.Timestamp(p.StartTs)] = t
 	}
 	if err := l.loadEnded(meta); err != nil {

@@ -14,6 +14,8 @@ type txn struct {
 	keys    []uint64
 	groups  []uint32 // all groups that the transaction is known to write to; empty if only this one
 	closed  bool     // further prewrites are refused
+	// prewrites is the number of log entries with these changes. All entries before the last restart or Raft snapshot count as one.
+	prewrites int
 }
 
 // writeSet returns the part of t that Zero needs for the decision.

@@ -99,5 +99,6 @@ func (s *Writer) CloseTxn(ctx context.Context, startTs, minTs graph.Timestamp) (
 	}
 	res, err := s.propose(ctx, &pb.GroupEntry{CloseTxn: uint64(startTs)})
 	w, ok := res.(WriteSet)
+	w.Shares = s.pending.sharesOf(startTs)
 	return s.State().withMarks(w), ok, err
 }

@@ -1,6 +1,7 @@
 package txn
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -48,9 +49,8 @@ func (c *committer) checkStartTs(ctx context.Context, startTs graph.Timestamp) e
 // if it no longer knows the outcome.
 const endedEpoch = 0
 
-// commit commits a transaction. It may have written to the groups in earlierGroups, and to the groups that serve the predicates
-// in t.Preds.
-func (c *committer) commit(ctx context.Context, user *access.User, t *api.TxnContext, earlierGroups []uint32) (uint64, error) {
+// commit commits a transaction in all groups that it has written to. The client need not know them.
+func (c *committer) commit(ctx context.Context, user *access.User, t *api.TxnContext) (uint64, error) {
 	// The client sends conflict keys, which are only checked for their form. Zero receives the keys that the groups have stored.
 	// Keys that a client invents would replace those of other transactions in Zero's limited memory.
 	if _, err := keysFromWire(t.Keys); err != nil {
@@ -64,8 +64,15 @@ func (c *committer) commit(ctx context.Context, user *access.User, t *api.TxnCon
 		return 0, fault.New(fault.Invalid, "the transaction refers to group %d, which does not exist", unknown[0])
 	}
 	startTs := graph.Timestamp(t.StartTs)
-	ownGroup := []uint32{uint32(c.group)} // always includes this group, so that it accepts no write after the commit
-	w, err := c.peers.CloseTxnIn(ctx, mergeGroups(ownGroup, mergeGroups(named, earlierGroups)), startTs, 0)
+	turn, err := c.takeTurn(ctx, startTs)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { _ = c.endTurn(turn, nil) }()
+	if turn.CommitTs != 0 && !turn.HasOlderAlphas { // otherwise, the transaction may have written after its commit
+		return turn.CommitTs, nil
+	}
+	w, err := c.peers.CloseTxnIn(ctx, mergeGroups(named, turn.Groups), startTs, 0)
 	if err != nil {
 		return 0, err
 	}
@@ -74,26 +81,29 @@ func (c *committer) commit(ctx context.Context, user *access.User, t *api.TxnCon
 		return 0, err
 	}
 	leaseEnd, refusal := c.sites.checkPending(ctx, w)
+	refusal = cmp.Or(refusal, turn.checkComplete(&w))
 	if refusal != nil {
 		w.Epochs = append(w.Epochs, endedEpoch) // Zero refuses the commit, unless an earlier request has made it
 	}
 	r := w.CommitRequest(startTs)
-	r.LeaseEnd = uint64(leaseEnd)
-	ended := len(w.Groups) < len(named) // a group that the transaction wrote to has no pending changes
+	r.LeaseEnd, r.Turn = uint64(leaseEnd), turn.id
+	ended := len(peers.Subtract(named, w.Groups)) > 0 // a group that the transaction wrote to has no pending changes
 	if ended {
 		r.Groups, r.Epochs = append(r.Groups, peers.Subtract(named, r.Groups)...), append(r.Epochs, endedEpoch)
 	}
 	reply, err := c.requestDecision(ctx, r)
-	switch {
-	case err != nil:
+	if err != nil {
 		return 0, err
+	}
+	turn.giveUp() // the decision has ended it
+	switch {
 	case reply.CommitTs != 0 && reply.Repeated:
 		return reply.CommitTs, c.checkRepeated(ctx, r, graph.Timestamp(reply.CommitTs))
 	case reply.CommitTs != 0:
 		return reply.CommitTs, nil
 	case refusal != nil && !ended:
 		return 0, refusal
-	case ended && reply.Reason == pb.AbortReason_TOO_OLD:
+	case (ended || len(w.Groups) == 0) && reply.Reason == pb.AbortReason_TOO_OLD:
 		return 0, fault.New(fault.Unknown, "transaction %d ended so long ago that its outcome is no longer known", startTs)
 	}
 	return 0, c.conflicts.explain(user, reply)
@@ -147,12 +157,13 @@ func (c *committer) decision(ctx context.Context, terms commitTerms, w *peers.Wr
 // commitTerms are the parts of a commit request that the groups do not know.
 type commitTerms struct {
 	startTs, leaseEnd graph.Timestamp
+	turn              uint64
 	reads             *pb.ReadSet // reads of the request that commits; may be nil
 }
 
 func (t commitTerms) request(w *peers.WriteSet) *pb.CommitRequest {
 	r := w.CommitRequest(t.startTs)
-	r.LeaseEnd = uint64(t.leaseEnd)
+	r.LeaseEnd, r.Turn = uint64(t.leaseEnd), t.turn
 	if t.reads != nil && len(r.Epochs) > 0 {
 		r.Reads, t.reads.Epochs, r.Epochs = t.reads, r.Epochs, []uint64{endedEpoch}
 	}
@@ -218,6 +229,10 @@ func (c *committer) abortTxn(startTs graph.Timestamp) {
 // abort aborts a transaction, unless it has ended. Zero makes the decision, and every group deletes the pending changes when it
 // applies it.
 func (c *committer) abort(ctx context.Context, startTs graph.Timestamp) error {
-	_, err := c.requestDecision(ctx, &pb.CommitRequest{StartTs: uint64(startTs), Abort: true, Groups: c.peers.AllGroups()})
+	_, err := c.requestAbort(ctx, startTs)
 	return err
+}
+
+func (c *committer) requestAbort(ctx context.Context, startTs graph.Timestamp) (*pb.CommitReply, error) {
+	return c.requestDecision(ctx, &pb.CommitRequest{StartTs: uint64(startTs), Abort: true, Groups: c.peers.AllGroups()})
 }

@@ -83,18 +83,14 @@ func (e *Executor) commitOrAbort(ctx context.Context, identity access.Identity, 
 	if err := e.commits.checkStartTs(ctx, startTs); err != nil {
 		return nil, err
 	}
-	earlier, err := e.requests.tokens.verify(user, startTs, t.Hash)
-	if err != nil {
+	if _, err := e.requests.tokens.verify(user, startTs, t.Hash); err != nil {
 		return nil, err
 	}
 	defer e.requests.usage.EndTxn(user, startTs)
 	if t.Aborted {
 		return &api.TxnContext{StartTs: t.StartTs, Aborted: true}, e.commits.abort(ctx, startTs)
 	}
-	if !earlier.isKnown && len(t.Preds) == 0 {
-		earlier.groups = e.peers.AllGroups()
-	}
-	commit, err := e.commits.commit(ctx, user, t, earlier.groups)
+	commit, err := e.commits.commit(ctx, user, t)
 	if err != nil {
 		return nil, err
 	}

@@ -67,7 +67,7 @@ func (r *request) isForwardable() bool {
 	o := &r.opts
 	limitsPending := len(r.quads) > 0 && !r.req.CommitNow && r.user != nil && r.user.Limits.PendingBytes != 0
 	return r.reads.all == nil && o.Program == nil && o.predicates == nil && !o.PasswordHashes && !o.Explain &&
-		!o.session.IsSystem() && !limitsPending
+		!o.session.IsSystem() && !limitsPending && (r.turn == nil || !r.turn.IsInherited)
 }
 
 // forward lets another group execute the request, and sets r.forwarded unless that group declines.
@@ -92,6 +92,7 @@ func (r *request) forward(ctx context.Context, group graph.GroupID) (err error) 
 	}
 	r.exec.instruments.forwarded.Add(1)
 	if reply.Failure != "" { // the other Alpha has aborted the transaction
+		r.turn.giveUp()
 		r.exec.usage.EndTxn(r.user, r.start.Ts)
 		r.retryable = reply.Retryable && r.allocatesStartTs()
 		return fault.New(fault.Class(reply.FailureClass), "%s", reply.Failure)

@@ -1,6 +1,7 @@
 package txn
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -202,9 +203,7 @@ func (w *write) prewrite(ctx context.Context) (err error) {
 	case err == nil:
 		err = w.checkWritten(ctx, w.built)
 	case fault.ClassOf(err) == fault.Aborted:
-		if w.retryable = w.allocatesStartTs(); !w.req.CommitNow {
-			err = fault.New(fault.Conflict, "%w", err) // clients expect a failed precondition in gRPC
-		}
+		w.retryable, err = w.allocatesStartTs(), w.asClientsExpect(err)
 	}
 	if err != nil {
 		w.abort()
@@ -212,22 +211,42 @@ func (w *write) prewrite(ctx context.Context) (err error) {
 	return err
 }
 
-// commit commits the transaction if CommitNow is set. If the transaction began with an earlier request, commit adds its write sets in
+// asClientsExpect returns the error for a write to an aborted transaction. Clients expect a failed precondition in gRPC, unless they commit.
+func (r *request) asClientsExpect(aborted error) error {
+	if r.req.CommitNow {
+		return aborted
+	}
+	return fault.New(fault.Conflict, "%w", aborted)
+}
+
+// endTurn lets the next request of the transaction write, and tells Zero the groups that this one has written to.
+func (w *write) endTurn() (err error) {
+	if w.req.StartTs == 0 {
+		err = w.exec.commits.recordFirstWrite(w.start.Ts, w.written.Groups)
+	} else {
+		err = w.exec.commits.endTurn(w.turn, w.written.Groups)
+	}
+	if err != nil {
+		w.abort()
+		return w.asClientsExpect(err)
+	}
+	return nil
+}
+
+// commit commits the transaction if CommitNow is set, and otherwise ends the turn. If the transaction began with an earlier request, commit adds its write sets in
 // other groups.
 func (w *write) commit(ctx context.Context) error {
 	if !w.req.CommitNow {
-		return nil
+		return w.endTurn()
 	}
 	c := w.exec.commits
 	defer w.exec.usage.EndTxn(w.user, w.start.Ts)
 	var refusal error
 	if w.req.StartTs != 0 {
 		others := mergeGroups(w.earlier.groups, w.written.KnownGroups)
-		if !w.earlier.isKnown {
-			others = c.peers.AllGroups()
-		}
 		more, err := c.peers.CloseTxnIn(ctx, peers.Subtract(others, w.written.Groups), w.start.Ts, 0)
-		if err != nil {
+		if err != nil { // the client learns that nothing was executed, so a later commit must not include this request
+			w.abort()
 			return err
 		}
 		w.written.Add(more)
@@ -235,7 +254,9 @@ func (w *write) commit(ctx context.Context) error {
 			w.abort()
 			return err
 		}
-		if w.leaseEnd, refusal = c.sites.checkPending(ctx, w.written); refusal != nil {
+		w.leaseEnd, refusal = c.sites.checkPending(ctx, w.written)
+		refusal = cmp.Or(refusal, w.turn.checkComplete(&w.written))
+		if refusal != nil {
 			w.written.Epochs = append(w.written.Epochs, endedEpoch) // see committer.commit
 		}
 	}
@@ -245,6 +266,7 @@ func (w *write) commit(ctx context.Context) error {
 		return err
 	}
 	reply, err := c.decision(ctx, terms, &w.written)
+	w.turn.giveUp()                           // a decision has ended the turn; without one, no later request may commit the changes of this one
 	if fault.ClassOf(err) == fault.Disabled { // Zero cannot validate the transaction
 		w.abort()
 	}
@@ -270,7 +292,11 @@ func (w *write) commit(ctx context.Context) error {
 // terms returns the terms of the commit.
 func (w *write) terms() (commitTerms, error) {
 	reads, err := w.readSet()
-	return commitTerms{startTs: w.start.Ts, leaseEnd: w.leaseEnd, reads: reads}, err
+	terms := commitTerms{startTs: w.start.Ts, leaseEnd: w.leaseEnd, reads: reads}
+	if w.turn != nil {
+		terms.turn = w.turn.id
+	}
+	return terms, err
 }
 
 // respond adds the new uids and the state of the transaction to the response.
@@ -295,6 +321,7 @@ func (w *write) respond() {
 
 // abort aborts the transaction after a failed write.
 func (r *request) abort() {
+	r.turn.giveUp()
 	r.exec.commits.abortTxn(r.start.Ts)
 	r.exec.usage.EndTxn(r.user, r.start.Ts)
 }

@@ -40,12 +40,18 @@ type request struct {
 	running   admission.Query
 	forwarded *pb.ForwardedReply // set if another group has executed the query and the prewrite
 
-	reads   trackedReads
-	earlier writtenGroups  // groups to which earlier requests of the transaction have written
-	memory  lookup.Scratch // memory for the results of the local group
+	reads trackedReads
+	others
+	memory lookup.Scratch // memory for the results of the local group
 	// retryable reports that the request failed because of a concurrent change, such as the move of a tablet, and that the whole request
 	// can be repeated. This is possible if the request began its transaction, because the client does not know the transaction yet.
 	retryable bool
+}
+
+// others is the knowledge of a request about the other requests of its transaction.
+type others struct {
+	earlier writtenGroups // groups to which earlier requests have written
+	turn    *heldTurn     // nil if the request only reads, or begins the transaction
 }
 
 // timestamps are the timestamps of a request.
@@ -94,7 +100,27 @@ func (r *request) run(ctx context.Context) error {
 		defer end()
 		r.limits = r.limits.cappedBy(QueryLimits{Timeout: r.user.Limits.QueryTimeout, Edges: r.user.Limits.QueryEdges})
 	}
+	if r.req.StartTs != 0 && !r.req.ReadOnly {
+		defer func() { _ = r.exec.commits.endTurn(r.turn, nil) }() // the request has written nothing if it still holds the turn
+		if err := r.awaitEarlierWrites(ctx); err != nil {
+			return err
+		}
+	}
 	return r.keepLastReads(ctx, r.execute(ctx))
+}
+
+// awaitEarlierWrites waits until this replica has the earlier writes of the transaction. A request with mutations first takes the turn.
+func (r *request) awaitEarlierWrites(ctx context.Context) (err error) {
+	if len(r.quads) > 0 {
+		if r.turn, err = r.exec.commits.takeTurn(ctx, r.start.Ts); err != nil {
+			return err
+		}
+		if err := r.turn.checkWritable(); err != nil {
+			return r.asClientsExpect(err)
+		}
+		r.earlier.groups = mergeGroups(r.earlier.groups, r.turn.Groups)
+	}
+	return r.exec.peers.WaitReadIndex(ctx)
 }
 
 // execute runs the query, and then the mutations.

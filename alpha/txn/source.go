@@ -25,6 +25,9 @@ func (s builderSource) CheckUID(ctx context.Context, u graph.UID) error {
 
 // Read implements mutation.Resolver.
 func (s builderSource) Read(ctx context.Context, batch []task.Task) ([]task.Result, error) {
+	if s.r.turn != nil && s.r.turn.IsInherited { // a request with a turn of the earlier leader may still change the data
+		return nil, s.r.asClientsExpect(errFailover)
+	}
 	return s.r.recording(&s.r.reader).Run(ctx, s.r.start.Ts, batch)
 }
 

@@ -59,11 +59,6 @@ func (r *request) assignStartTs(ctx context.Context) error {
 			return fault.New(fault.Invalid, "start timestamp %d was never allocated: the newest is %d", ts, start.Ts)
 		}
 		r.start, r.newest = cluster.StartTimestamp{Ts: ts, MaxCommitTs: min(start.MaxCommitTs, ts)}, start
-		if !r.req.ReadOnly {
-			if err := r.exec.peers.WaitReadIndex(ctx); err != nil {
-				return err
-			}
-		}
 	}
 	var err error
 	if r.user, err = r.exec.access.User(ctx, r.opts.session, r.newest); err != nil {

@@ -24,6 +24,61 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+type TurnState int32
+
+const (
+	TurnState_NOT_HELD  TurnState = 0
+	TurnState_GRANTED   TurnState = 1
+	TurnState_BUSY      TurnState = 2 // another request holds the turn
+	TurnState_ABANDONED TurnState = 3 // the transaction must be aborted, because a part of its changes may be missing
+	TurnState_DECIDED   TurnState = 4
+)
+
+// Enum value maps for TurnState.
+var (
+	TurnState_name = map[int32]string{
+		0: "NOT_HELD",
+		1: "GRANTED",
+		2: "BUSY",
+		3: "ABANDONED",
+		4: "DECIDED",
+	}
+	TurnState_value = map[string]int32{
+		"NOT_HELD":  0,
+		"GRANTED":   1,
+		"BUSY":      2,
+		"ABANDONED": 3,
+		"DECIDED":   4,
+	}
+)
+
+func (x TurnState) Enum() *TurnState {
+	p := new(TurnState)
+	*p = x
+	return p
+}
+
+func (x TurnState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (TurnState) Descriptor() protoreflect.EnumDescriptor {
+	return file_protos_pb_dragg_proto_enumTypes[0].Descriptor()
+}
+
+func (TurnState) Type() protoreflect.EnumType {
+	return &file_protos_pb_dragg_proto_enumTypes[0]
+}
+
+func (x TurnState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use TurnState.Descriptor instead.
+func (TurnState) EnumDescriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{0}
+}
+
 // Isolation is the isolation level that a request states for its transaction.
 type Isolation int32
 
@@ -58,11 +113,11 @@ func (x Isolation) String() string {
 }
 
 func (Isolation) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[0].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[1].Descriptor()
 }
 
 func (Isolation) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[0]
+	return &file_protos_pb_dragg_proto_enumTypes[1]
 }
 
 func (x Isolation) Number() protoreflect.EnumNumber {
@@ -71,7 +126,7 @@ func (x Isolation) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Isolation.Descriptor instead.
 func (Isolation) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{0}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{1}
 }
 
 type AbortReason int32
@@ -125,11 +180,11 @@ func (x AbortReason) String() string {
 }
 
 func (AbortReason) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[1].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[2].Descriptor()
 }
 
 func (AbortReason) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[1]
+	return &file_protos_pb_dragg_proto_enumTypes[2]
 }
 
 func (x AbortReason) Number() protoreflect.EnumNumber {
@@ -138,7 +193,7 @@ func (x AbortReason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AbortReason.Descriptor instead.
 func (AbortReason) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{1}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{2}
 }
 
 // MoveOutcome is how a move ended.
@@ -190,11 +245,11 @@ func (x MoveOutcome) String() string {
 }
 
 func (MoveOutcome) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[2].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[3].Descriptor()
 }
 
 func (MoveOutcome) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[2]
+	return &file_protos_pb_dragg_proto_enumTypes[3]
 }
 
 func (x MoveOutcome) Number() protoreflect.EnumNumber {
@@ -203,7 +258,7 @@ func (x MoveOutcome) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MoveOutcome.Descriptor instead.
 func (MoveOutcome) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{2}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{3}
 }
 
 type MoveKind int32
@@ -257,11 +312,11 @@ func (x MoveKind) String() string {
 }
 
 func (MoveKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_protos_pb_dragg_proto_enumTypes[3].Descriptor()
+	return file_protos_pb_dragg_proto_enumTypes[4].Descriptor()
 }
 
 func (MoveKind) Type() protoreflect.EnumType {
-	return &file_protos_pb_dragg_proto_enumTypes[3]
+	return &file_protos_pb_dragg_proto_enumTypes[4]
 }
 
 func (x MoveKind) Number() protoreflect.EnumNumber {
@@ -270,7 +325,7 @@ func (x MoveKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MoveKind.Descriptor instead.
 func (MoveKind) EnumDescriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{3}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{4}
 }
 
 // ZeroEntry is one entry of Zero's Raft log. It sets exactly one field besides format.
@@ -1157,6 +1212,7 @@ type CommitRequest struct {
 	// refuses the commit.
 	Reads         *ReadSet `protobuf:"bytes,10,opt,name=reads,proto3" json:"reads,omitempty"`
 	IgnoresSeals  bool     `protobuf:"varint,11,opt,name=ignores_seals,json=ignoresSeals,proto3" json:"ignores_seals,omitempty"` // the writes were committed before, at another site or in a backup, and cannot be refused
+	Turn          uint64   `protobuf:"fixed64,12,opt,name=turn,proto3" json:"turn,omitempty"`                                    // id of the request's turn, or 0; see TurnRequest
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1268,6 +1324,158 @@ func (x *CommitRequest) GetIgnoresSeals() bool {
 	return false
 }
 
+func (x *CommitRequest) GetTurn() uint64 {
+	if x != nil {
+		return x.Turn
+	}
+	return 0
+}
+
+// TurnRequest names the turn of a request in its transaction; see decision 26.
+type TurnRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	StartTs       uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
+	Id            uint64                 `protobuf:"fixed64,2,opt,name=id,proto3" json:"id,omitempty"`               // random; 0 for the request that begins the transaction
+	Groups        []uint32               `protobuf:"varint,3,rep,packed,name=groups,proto3" json:"groups,omitempty"` // at the end of the turn: the groups to which the request has written
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TurnRequest) Reset() {
+	*x = TurnRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TurnRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TurnRequest) ProtoMessage() {}
+
+func (x *TurnRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TurnRequest.ProtoReflect.Descriptor instead.
+func (*TurnRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *TurnRequest) GetStartTs() uint64 {
+	if x != nil {
+		return x.StartTs
+	}
+	return 0
+}
+
+func (x *TurnRequest) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *TurnRequest) GetGroups() []uint32 {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+type TurnReply struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	State          TurnState              `protobuf:"varint,1,opt,name=state,proto3,enum=dragg.TurnState" json:"state,omitempty"`
+	Groups         []uint32               `protobuf:"varint,2,rep,packed,name=groups,proto3" json:"groups,omitempty"`                                  // all groups that may have pending changes of the transaction
+	IsClosed       bool                   `protobuf:"varint,3,opt,name=is_closed,json=isClosed,proto3" json:"is_closed,omitempty"`                     // a commit was requested, so the transaction accepts no more writes
+	IsInherited    bool                   `protobuf:"varint,4,opt,name=is_inherited,json=isInherited,proto3" json:"is_inherited,omitempty"`            // the transaction began under an earlier leader, who may have granted a turn that never ended
+	HasOlderAlphas bool                   `protobuf:"varint,5,opt,name=has_older_alphas,json=hasOlderAlphas,proto3" json:"has_older_alphas,omitempty"` // an Alpha that takes no turns may have written for the transaction
+	CommitTs       uint64                 `protobuf:"varint,6,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"`                     // if the state is DECIDED; 0 after an abort
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *TurnReply) Reset() {
+	*x = TurnReply{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TurnReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TurnReply) ProtoMessage() {}
+
+func (x *TurnReply) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TurnReply.ProtoReflect.Descriptor instead.
+func (*TurnReply) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *TurnReply) GetState() TurnState {
+	if x != nil {
+		return x.State
+	}
+	return TurnState_NOT_HELD
+}
+
+func (x *TurnReply) GetGroups() []uint32 {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+func (x *TurnReply) GetIsClosed() bool {
+	if x != nil {
+		return x.IsClosed
+	}
+	return false
+}
+
+func (x *TurnReply) GetIsInherited() bool {
+	if x != nil {
+		return x.IsInherited
+	}
+	return false
+}
+
+func (x *TurnReply) GetHasOlderAlphas() bool {
+	if x != nil {
+		return x.HasOlderAlphas
+	}
+	return false
+}
+
+func (x *TurnReply) GetCommitTs() uint64 {
+	if x != nil {
+		return x.CommitTs
+	}
+	return 0
+}
+
 // ReadSet contains the marks of the data that one request of a transaction has read.
 type ReadSet struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1283,7 +1491,7 @@ type ReadSet struct {
 
 func (x *ReadSet) Reset() {
 	*x = ReadSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	mi := &file_protos_pb_dragg_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1295,7 +1503,7 @@ func (x *ReadSet) String() string {
 func (*ReadSet) ProtoMessage() {}
 
 func (x *ReadSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[12]
+	mi := &file_protos_pb_dragg_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1308,7 +1516,7 @@ func (x *ReadSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadSet.ProtoReflect.Descriptor instead.
 func (*ReadSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{12}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ReadSet) GetStartTs() uint64 {
@@ -1359,7 +1567,7 @@ type CommitReply struct {
 
 func (x *CommitReply) Reset() {
 	*x = CommitReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[13]
+	mi := &file_protos_pb_dragg_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1371,7 +1579,7 @@ func (x *CommitReply) String() string {
 func (*CommitReply) ProtoMessage() {}
 
 func (x *CommitReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[13]
+	mi := &file_protos_pb_dragg_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1384,7 +1592,7 @@ func (x *CommitReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommitReply.ProtoReflect.Descriptor instead.
 func (*CommitReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{13}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *CommitReply) GetCommitTs() uint64 {
@@ -1436,7 +1644,7 @@ type AlterRequest struct {
 
 func (x *AlterRequest) Reset() {
 	*x = AlterRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[14]
+	mi := &file_protos_pb_dragg_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1448,7 +1656,7 @@ func (x *AlterRequest) String() string {
 func (*AlterRequest) ProtoMessage() {}
 
 func (x *AlterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[14]
+	mi := &file_protos_pb_dragg_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1461,7 +1669,7 @@ func (x *AlterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterRequest.ProtoReflect.Descriptor instead.
 func (*AlterRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{14}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *AlterRequest) GetPredicates() []*PredicateChange {
@@ -1564,7 +1772,7 @@ type OwnSite struct {
 
 func (x *OwnSite) Reset() {
 	*x = OwnSite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[15]
+	mi := &file_protos_pb_dragg_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1576,7 +1784,7 @@ func (x *OwnSite) String() string {
 func (*OwnSite) ProtoMessage() {}
 
 func (x *OwnSite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[15]
+	mi := &file_protos_pb_dragg_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1589,7 +1797,7 @@ func (x *OwnSite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnSite.ProtoReflect.Descriptor instead.
 func (*OwnSite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{15}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *OwnSite) GetId() uint32 {
@@ -1638,7 +1846,7 @@ type Topology struct {
 
 func (x *Topology) Reset() {
 	*x = Topology{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[16]
+	mi := &file_protos_pb_dragg_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1650,7 +1858,7 @@ func (x *Topology) String() string {
 func (*Topology) ProtoMessage() {}
 
 func (x *Topology) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[16]
+	mi := &file_protos_pb_dragg_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1663,7 +1871,7 @@ func (x *Topology) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Topology.ProtoReflect.Descriptor instead.
 func (*Topology) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{16}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Topology) GetVersion() uint64 {
@@ -1742,7 +1950,7 @@ type Site struct {
 
 func (x *Site) Reset() {
 	*x = Site{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	mi := &file_protos_pb_dragg_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1754,7 +1962,7 @@ func (x *Site) String() string {
 func (*Site) ProtoMessage() {}
 
 func (x *Site) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	mi := &file_protos_pb_dragg_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1767,7 +1975,7 @@ func (x *Site) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Site.ProtoReflect.Descriptor instead.
 func (*Site) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{17}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Site) GetId() uint32 {
@@ -1815,7 +2023,7 @@ type SiteLink struct {
 
 func (x *SiteLink) Reset() {
 	*x = SiteLink{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[18]
+	mi := &file_protos_pb_dragg_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1827,7 +2035,7 @@ func (x *SiteLink) String() string {
 func (*SiteLink) ProtoMessage() {}
 
 func (x *SiteLink) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[18]
+	mi := &file_protos_pb_dragg_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1840,7 +2048,7 @@ func (x *SiteLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteLink.ProtoReflect.Descriptor instead.
 func (*SiteLink) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{18}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *SiteLink) GetA() uint32 {
@@ -1876,7 +2084,7 @@ type Access struct {
 
 func (x *Access) Reset() {
 	*x = Access{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[19]
+	mi := &file_protos_pb_dragg_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1888,7 +2096,7 @@ func (x *Access) String() string {
 func (*Access) ProtoMessage() {}
 
 func (x *Access) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[19]
+	mi := &file_protos_pb_dragg_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1901,7 +2109,7 @@ func (x *Access) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Access.ProtoReflect.Descriptor instead.
 func (*Access) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{19}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Access) GetEnabled() bool {
@@ -1989,7 +2197,7 @@ type NodeRule struct {
 
 func (x *NodeRule) Reset() {
 	*x = NodeRule{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[20]
+	mi := &file_protos_pb_dragg_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2001,7 +2209,7 @@ func (x *NodeRule) String() string {
 func (*NodeRule) ProtoMessage() {}
 
 func (x *NodeRule) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[20]
+	mi := &file_protos_pb_dragg_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2014,7 +2222,7 @@ func (x *NodeRule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeRule.ProtoReflect.Descriptor instead.
 func (*NodeRule) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{20}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *NodeRule) GetNamespace() uint64 {
@@ -2067,7 +2275,7 @@ type GroupLimits struct {
 
 func (x *GroupLimits) Reset() {
 	*x = GroupLimits{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[21]
+	mi := &file_protos_pb_dragg_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2079,7 +2287,7 @@ func (x *GroupLimits) String() string {
 func (*GroupLimits) ProtoMessage() {}
 
 func (x *GroupLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[21]
+	mi := &file_protos_pb_dragg_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2092,7 +2300,7 @@ func (x *GroupLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupLimits.ProtoReflect.Descriptor instead.
 func (*GroupLimits) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{21}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *GroupLimits) GetNamespace() uint64 {
@@ -2152,7 +2360,7 @@ type ProgramToken struct {
 
 func (x *ProgramToken) Reset() {
 	*x = ProgramToken{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[22]
+	mi := &file_protos_pb_dragg_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2164,7 +2372,7 @@ func (x *ProgramToken) String() string {
 func (*ProgramToken) ProtoMessage() {}
 
 func (x *ProgramToken) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[22]
+	mi := &file_protos_pb_dragg_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2177,7 +2385,7 @@ func (x *ProgramToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProgramToken.ProtoReflect.Descriptor instead.
 func (*ProgramToken) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{22}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ProgramToken) GetName() string {
@@ -2234,7 +2442,7 @@ type SigningKey struct {
 
 func (x *SigningKey) Reset() {
 	*x = SigningKey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[23]
+	mi := &file_protos_pb_dragg_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2246,7 +2454,7 @@ func (x *SigningKey) String() string {
 func (*SigningKey) ProtoMessage() {}
 
 func (x *SigningKey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[23]
+	mi := &file_protos_pb_dragg_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2259,7 +2467,7 @@ func (x *SigningKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SigningKey.ProtoReflect.Descriptor instead.
 func (*SigningKey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{23}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *SigningKey) GetId() uint64 {
@@ -2294,7 +2502,7 @@ type AccessNamespace struct {
 
 func (x *AccessNamespace) Reset() {
 	*x = AccessNamespace{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[24]
+	mi := &file_protos_pb_dragg_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2306,7 +2514,7 @@ func (x *AccessNamespace) String() string {
 func (*AccessNamespace) ProtoMessage() {}
 
 func (x *AccessNamespace) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[24]
+	mi := &file_protos_pb_dragg_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2319,7 +2527,7 @@ func (x *AccessNamespace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessNamespace.ProtoReflect.Descriptor instead.
 func (*AccessNamespace) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{24}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AccessNamespace) GetId() uint64 {
@@ -2356,7 +2564,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[25]
+	mi := &file_protos_pb_dragg_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2368,7 +2576,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[25]
+	mi := &file_protos_pb_dragg_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2381,7 +2589,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{25}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Revocation) GetNamespace() uint64 {
@@ -2435,7 +2643,7 @@ type AccessChange struct {
 
 func (x *AccessChange) Reset() {
 	*x = AccessChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[26]
+	mi := &file_protos_pb_dragg_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2447,7 +2655,7 @@ func (x *AccessChange) String() string {
 func (*AccessChange) ProtoMessage() {}
 
 func (x *AccessChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[26]
+	mi := &file_protos_pb_dragg_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2460,7 +2668,7 @@ func (x *AccessChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChange.ProtoReflect.Descriptor instead.
 func (*AccessChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{26}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *AccessChange) GetEnable() bool {
@@ -2573,7 +2781,7 @@ type CompletedAlter struct {
 
 func (x *CompletedAlter) Reset() {
 	*x = CompletedAlter{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[27]
+	mi := &file_protos_pb_dragg_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2585,7 +2793,7 @@ func (x *CompletedAlter) String() string {
 func (*CompletedAlter) ProtoMessage() {}
 
 func (x *CompletedAlter) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[27]
+	mi := &file_protos_pb_dragg_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2598,7 +2806,7 @@ func (x *CompletedAlter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompletedAlter.ProtoReflect.Descriptor instead.
 func (*CompletedAlter) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{27}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *CompletedAlter) GetRequestId() uint64 {
@@ -2640,7 +2848,7 @@ type PredicateChange struct {
 
 func (x *PredicateChange) Reset() {
 	*x = PredicateChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[28]
+	mi := &file_protos_pb_dragg_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2652,7 +2860,7 @@ func (x *PredicateChange) String() string {
 func (*PredicateChange) ProtoMessage() {}
 
 func (x *PredicateChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[28]
+	mi := &file_protos_pb_dragg_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2665,7 +2873,7 @@ func (x *PredicateChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateChange.ProtoReflect.Descriptor instead.
 func (*PredicateChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{28}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *PredicateChange) GetNamespace() uint64 {
@@ -2742,7 +2950,7 @@ type TypeChange struct {
 
 func (x *TypeChange) Reset() {
 	*x = TypeChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[29]
+	mi := &file_protos_pb_dragg_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2754,7 +2962,7 @@ func (x *TypeChange) String() string {
 func (*TypeChange) ProtoMessage() {}
 
 func (x *TypeChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[29]
+	mi := &file_protos_pb_dragg_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2767,7 +2975,7 @@ func (x *TypeChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypeChange.ProtoReflect.Descriptor instead.
 func (*TypeChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{29}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *TypeChange) GetName() string {
@@ -2803,7 +3011,7 @@ type AlterReply struct {
 
 func (x *AlterReply) Reset() {
 	*x = AlterReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[30]
+	mi := &file_protos_pb_dragg_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2815,7 +3023,7 @@ func (x *AlterReply) String() string {
 func (*AlterReply) ProtoMessage() {}
 
 func (x *AlterReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[30]
+	mi := &file_protos_pb_dragg_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2828,7 +3036,7 @@ func (x *AlterReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterReply.ProtoReflect.Descriptor instead.
 func (*AlterReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{30}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *AlterReply) GetStale() bool {
@@ -2884,7 +3092,7 @@ type Tablet struct {
 
 func (x *Tablet) Reset() {
 	*x = Tablet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[31]
+	mi := &file_protos_pb_dragg_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2896,7 +3104,7 @@ func (x *Tablet) String() string {
 func (*Tablet) ProtoMessage() {}
 
 func (x *Tablet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[31]
+	mi := &file_protos_pb_dragg_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2909,7 +3117,7 @@ func (x *Tablet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tablet.ProtoReflect.Descriptor instead.
 func (*Tablet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{31}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Tablet) GetNamespace() uint64 {
@@ -3029,7 +3237,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[32]
+	mi := &file_protos_pb_dragg_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3041,7 +3249,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[32]
+	mi := &file_protos_pb_dragg_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3054,7 +3262,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{32}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Move) GetId() uint64 {
@@ -3132,7 +3340,7 @@ type EndedMove struct {
 
 func (x *EndedMove) Reset() {
 	*x = EndedMove{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[33]
+	mi := &file_protos_pb_dragg_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3144,7 +3352,7 @@ func (x *EndedMove) String() string {
 func (*EndedMove) ProtoMessage() {}
 
 func (x *EndedMove) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[33]
+	mi := &file_protos_pb_dragg_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3157,7 +3365,7 @@ func (x *EndedMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndedMove.ProtoReflect.Descriptor instead.
 func (*EndedMove) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{33}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *EndedMove) GetId() uint64 {
@@ -3243,7 +3451,7 @@ type PreviousCopy struct {
 
 func (x *PreviousCopy) Reset() {
 	*x = PreviousCopy{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[34]
+	mi := &file_protos_pb_dragg_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3255,7 +3463,7 @@ func (x *PreviousCopy) String() string {
 func (*PreviousCopy) ProtoMessage() {}
 
 func (x *PreviousCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[34]
+	mi := &file_protos_pb_dragg_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3268,7 +3476,7 @@ func (x *PreviousCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousCopy.ProtoReflect.Descriptor instead.
 func (*PreviousCopy) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{34}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *PreviousCopy) GetGroup() uint32 {
@@ -3317,7 +3525,7 @@ type MoveStep struct {
 
 func (x *MoveStep) Reset() {
 	*x = MoveStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[35]
+	mi := &file_protos_pb_dragg_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3329,7 +3537,7 @@ func (x *MoveStep) String() string {
 func (*MoveStep) ProtoMessage() {}
 
 func (x *MoveStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[35]
+	mi := &file_protos_pb_dragg_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3342,7 +3550,7 @@ func (x *MoveStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveStep.ProtoReflect.Descriptor instead.
 func (*MoveStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{35}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *MoveStep) GetTs() uint64 {
@@ -3454,7 +3662,7 @@ type MoveReply struct {
 
 func (x *MoveReply) Reset() {
 	*x = MoveReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[36]
+	mi := &file_protos_pb_dragg_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3466,7 +3674,7 @@ func (x *MoveReply) String() string {
 func (*MoveReply) ProtoMessage() {}
 
 func (x *MoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[36]
+	mi := &file_protos_pb_dragg_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3479,7 +3687,7 @@ func (x *MoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveReply.ProtoReflect.Descriptor instead.
 func (*MoveReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{36}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *MoveReply) GetTablet() *Tablet {
@@ -3508,7 +3716,7 @@ type Digest struct {
 
 func (x *Digest) Reset() {
 	*x = Digest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[37]
+	mi := &file_protos_pb_dragg_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3520,7 +3728,7 @@ func (x *Digest) String() string {
 func (*Digest) ProtoMessage() {}
 
 func (x *Digest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[37]
+	mi := &file_protos_pb_dragg_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3533,7 +3741,7 @@ func (x *Digest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Digest.ProtoReflect.Descriptor instead.
 func (*Digest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{37}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Digest) GetChanges() uint64 {
@@ -3578,7 +3786,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[38]
+	mi := &file_protos_pb_dragg_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3590,7 +3798,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[38]
+	mi := &file_protos_pb_dragg_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3603,7 +3811,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{38}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Event) GetSeq() uint64 {
@@ -3686,7 +3894,7 @@ type Decision struct {
 
 func (x *Decision) Reset() {
 	*x = Decision{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[39]
+	mi := &file_protos_pb_dragg_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3698,7 +3906,7 @@ func (x *Decision) String() string {
 func (*Decision) ProtoMessage() {}
 
 func (x *Decision) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[39]
+	mi := &file_protos_pb_dragg_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3711,7 +3919,7 @@ func (x *Decision) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decision.ProtoReflect.Descriptor instead.
 func (*Decision) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{39}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Decision) GetStartTs() uint64 {
@@ -3745,7 +3953,7 @@ type TabletSet struct {
 
 func (x *TabletSet) Reset() {
 	*x = TabletSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[40]
+	mi := &file_protos_pb_dragg_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3757,7 +3965,7 @@ func (x *TabletSet) String() string {
 func (*TabletSet) ProtoMessage() {}
 
 func (x *TabletSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[40]
+	mi := &file_protos_pb_dragg_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3770,7 +3978,7 @@ func (x *TabletSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletSet.ProtoReflect.Descriptor instead.
 func (*TabletSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{40}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *TabletSet) GetTablet() *Tablet {
@@ -3813,7 +4021,7 @@ type TabletDrop struct {
 
 func (x *TabletDrop) Reset() {
 	*x = TabletDrop{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[41]
+	mi := &file_protos_pb_dragg_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3825,7 +4033,7 @@ func (x *TabletDrop) String() string {
 func (*TabletDrop) ProtoMessage() {}
 
 func (x *TabletDrop) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[41]
+	mi := &file_protos_pb_dragg_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3838,7 +4046,7 @@ func (x *TabletDrop) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletDrop.ProtoReflect.Descriptor instead.
 func (*TabletDrop) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{41}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *TabletDrop) GetNamespace() uint64 {
@@ -3884,7 +4092,7 @@ type StreamBatch struct {
 
 func (x *StreamBatch) Reset() {
 	*x = StreamBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[42]
+	mi := &file_protos_pb_dragg_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3896,7 +4104,7 @@ func (x *StreamBatch) String() string {
 func (*StreamBatch) ProtoMessage() {}
 
 func (x *StreamBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[42]
+	mi := &file_protos_pb_dragg_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3909,7 +4117,7 @@ func (x *StreamBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamBatch.ProtoReflect.Descriptor instead.
 func (*StreamBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{42}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *StreamBatch) GetEvents() []*Event {
@@ -3968,7 +4176,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[43]
+	mi := &file_protos_pb_dragg_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3980,7 +4188,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[43]
+	mi := &file_protos_pb_dragg_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3993,7 +4201,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{43}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *JoinRequest) GetAddress() string {
@@ -4051,7 +4259,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[44]
+	mi := &file_protos_pb_dragg_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4063,7 +4271,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[44]
+	mi := &file_protos_pb_dragg_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4076,7 +4284,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{44}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *JoinReply) GetClusterId() string {
@@ -4132,7 +4340,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[45]
+	mi := &file_protos_pb_dragg_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4144,7 +4352,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[45]
+	mi := &file_protos_pb_dragg_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4157,7 +4365,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{45}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Member) GetId() uint64 {
@@ -4235,7 +4443,7 @@ type DrainRequest struct {
 
 func (x *DrainRequest) Reset() {
 	*x = DrainRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[46]
+	mi := &file_protos_pb_dragg_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4247,7 +4455,7 @@ func (x *DrainRequest) String() string {
 func (*DrainRequest) ProtoMessage() {}
 
 func (x *DrainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[46]
+	mi := &file_protos_pb_dragg_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4260,7 +4468,7 @@ func (x *DrainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainRequest.ProtoReflect.Descriptor instead.
 func (*DrainRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{46}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *DrainRequest) GetId() uint64 {
@@ -4300,7 +4508,7 @@ type RebalancePolicy struct {
 
 func (x *RebalancePolicy) Reset() {
 	*x = RebalancePolicy{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[47]
+	mi := &file_protos_pb_dragg_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4312,7 +4520,7 @@ func (x *RebalancePolicy) String() string {
 func (*RebalancePolicy) ProtoMessage() {}
 
 func (x *RebalancePolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[47]
+	mi := &file_protos_pb_dragg_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4325,7 +4533,7 @@ func (x *RebalancePolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RebalancePolicy.ProtoReflect.Descriptor instead.
 func (*RebalancePolicy) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{47}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *RebalancePolicy) GetOff() bool {
@@ -4388,7 +4596,7 @@ type RemoveNodeRequest struct {
 
 func (x *RemoveNodeRequest) Reset() {
 	*x = RemoveNodeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[48]
+	mi := &file_protos_pb_dragg_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4400,7 +4608,7 @@ func (x *RemoveNodeRequest) String() string {
 func (*RemoveNodeRequest) ProtoMessage() {}
 
 func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[48]
+	mi := &file_protos_pb_dragg_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4413,7 +4621,7 @@ func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveNodeRequest.ProtoReflect.Descriptor instead.
 func (*RemoveNodeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{48}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *RemoveNodeRequest) GetId() uint64 {
@@ -4439,7 +4647,7 @@ type RemoveReply struct {
 
 func (x *RemoveReply) Reset() {
 	*x = RemoveReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[49]
+	mi := &file_protos_pb_dragg_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4451,7 +4659,7 @@ func (x *RemoveReply) String() string {
 func (*RemoveReply) ProtoMessage() {}
 
 func (x *RemoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[49]
+	mi := &file_protos_pb_dragg_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4464,7 +4672,7 @@ func (x *RemoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveReply.ProtoReflect.Descriptor instead.
 func (*RemoveReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{49}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *RemoveReply) GetSeqs() map[uint32]uint64 {
@@ -4521,7 +4729,7 @@ type ZeroState struct {
 
 func (x *ZeroState) Reset() {
 	*x = ZeroState{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[50]
+	mi := &file_protos_pb_dragg_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4533,7 +4741,7 @@ func (x *ZeroState) String() string {
 func (*ZeroState) ProtoMessage() {}
 
 func (x *ZeroState) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[50]
+	mi := &file_protos_pb_dragg_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4546,7 +4754,7 @@ func (x *ZeroState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ZeroState.ProtoReflect.Descriptor instead.
 func (*ZeroState) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{50}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *ZeroState) GetVersion() uint32 {
@@ -4826,7 +5034,7 @@ type GroupStream struct {
 
 func (x *GroupStream) Reset() {
 	*x = GroupStream{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[51]
+	mi := &file_protos_pb_dragg_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4838,7 +5046,7 @@ func (x *GroupStream) String() string {
 func (*GroupStream) ProtoMessage() {}
 
 func (x *GroupStream) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[51]
+	mi := &file_protos_pb_dragg_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4851,7 +5059,7 @@ func (x *GroupStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupStream.ProtoReflect.Descriptor instead.
 func (*GroupStream) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{51}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *GroupStream) GetGroup() uint32 {
@@ -4889,7 +5097,7 @@ type OracleState struct {
 
 func (x *OracleState) Reset() {
 	*x = OracleState{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[52]
+	mi := &file_protos_pb_dragg_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4901,7 +5109,7 @@ func (x *OracleState) String() string {
 func (*OracleState) ProtoMessage() {}
 
 func (x *OracleState) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[52]
+	mi := &file_protos_pb_dragg_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4914,7 +5122,7 @@ func (x *OracleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OracleState.ProtoReflect.Descriptor instead.
 func (*OracleState) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{52}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *OracleState) GetFloor() uint64 {
@@ -4967,7 +5175,7 @@ type GroupEntry struct {
 
 func (x *GroupEntry) Reset() {
 	*x = GroupEntry{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[53]
+	mi := &file_protos_pb_dragg_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4979,7 +5187,7 @@ func (x *GroupEntry) String() string {
 func (*GroupEntry) ProtoMessage() {}
 
 func (x *GroupEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[53]
+	mi := &file_protos_pb_dragg_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4992,7 +5200,7 @@ func (x *GroupEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupEntry.ProtoReflect.Descriptor instead.
 func (*GroupEntry) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{53}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *GroupEntry) GetFormat() uint32 {
@@ -5055,7 +5263,7 @@ type TabletChunk struct {
 
 func (x *TabletChunk) Reset() {
 	*x = TabletChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[54]
+	mi := &file_protos_pb_dragg_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5067,7 +5275,7 @@ func (x *TabletChunk) String() string {
 func (*TabletChunk) ProtoMessage() {}
 
 func (x *TabletChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[54]
+	mi := &file_protos_pb_dragg_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5080,7 +5288,7 @@ func (x *TabletChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletChunk.ProtoReflect.Descriptor instead.
 func (*TabletChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{54}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *TabletChunk) GetNamespace() uint64 {
@@ -5161,7 +5369,7 @@ type Prewrite struct {
 
 func (x *Prewrite) Reset() {
 	*x = Prewrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[55]
+	mi := &file_protos_pb_dragg_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5173,7 +5381,7 @@ func (x *Prewrite) String() string {
 func (*Prewrite) ProtoMessage() {}
 
 func (x *Prewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[55]
+	mi := &file_protos_pb_dragg_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5186,7 +5394,7 @@ func (x *Prewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prewrite.ProtoReflect.Descriptor instead.
 func (*Prewrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{55}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Prewrite) GetStartTs() uint64 {
@@ -5263,7 +5471,7 @@ type ShardMeta struct {
 
 func (x *ShardMeta) Reset() {
 	*x = ShardMeta{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[56]
+	mi := &file_protos_pb_dragg_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5275,7 +5483,7 @@ func (x *ShardMeta) String() string {
 func (*ShardMeta) ProtoMessage() {}
 
 func (x *ShardMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[56]
+	mi := &file_protos_pb_dragg_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5288,7 +5496,7 @@ func (x *ShardMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShardMeta.ProtoReflect.Descriptor instead.
 func (*ShardMeta) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{56}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *ShardMeta) GetVersion() uint32 {
@@ -5466,7 +5674,7 @@ type IncomingTablet struct {
 
 func (x *IncomingTablet) Reset() {
 	*x = IncomingTablet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[57]
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5478,7 +5686,7 @@ func (x *IncomingTablet) String() string {
 func (*IncomingTablet) ProtoMessage() {}
 
 func (x *IncomingTablet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[57]
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5491,7 +5699,7 @@ func (x *IncomingTablet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingTablet.ProtoReflect.Descriptor instead.
 func (*IncomingTablet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{57}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *IncomingTablet) GetNamespace() uint64 {
@@ -5542,7 +5750,7 @@ type LocalBuild struct {
 
 func (x *LocalBuild) Reset() {
 	*x = LocalBuild{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[58]
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5554,7 +5762,7 @@ func (x *LocalBuild) String() string {
 func (*LocalBuild) ProtoMessage() {}
 
 func (x *LocalBuild) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[58]
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5567,7 +5775,7 @@ func (x *LocalBuild) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalBuild.ProtoReflect.Descriptor instead.
 func (*LocalBuild) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{58}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *LocalBuild) GetIncarnation() uint64 {
@@ -5609,7 +5817,7 @@ type PendingBuild struct {
 
 func (x *PendingBuild) Reset() {
 	*x = PendingBuild{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5621,7 +5829,7 @@ func (x *PendingBuild) String() string {
 func (*PendingBuild) ProtoMessage() {}
 
 func (x *PendingBuild) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5634,7 +5842,7 @@ func (x *PendingBuild) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PendingBuild.ProtoReflect.Descriptor instead.
 func (*PendingBuild) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *PendingBuild) GetNames() []string {
@@ -5676,7 +5884,7 @@ type NodeSample struct {
 
 func (x *NodeSample) Reset() {
 	*x = NodeSample{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5688,7 +5896,7 @@ func (x *NodeSample) String() string {
 func (*NodeSample) ProtoMessage() {}
 
 func (x *NodeSample) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5701,7 +5909,7 @@ func (x *NodeSample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeSample.ProtoReflect.Descriptor instead.
 func (*NodeSample) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *NodeSample) GetClusterId() string {
@@ -5828,7 +6036,7 @@ type RequestCounts struct {
 
 func (x *RequestCounts) Reset() {
 	*x = RequestCounts{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5840,7 +6048,7 @@ func (x *RequestCounts) String() string {
 func (*RequestCounts) ProtoMessage() {}
 
 func (x *RequestCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5853,7 +6061,7 @@ func (x *RequestCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestCounts.ProtoReflect.Descriptor instead.
 func (*RequestCounts) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *RequestCounts) GetQueries() []uint64 {
@@ -5887,7 +6095,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5899,7 +6107,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5912,7 +6120,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HistoryRequest) GetId() uint64 {
@@ -5939,7 +6147,7 @@ type HistoryReply struct {
 
 func (x *HistoryReply) Reset() {
 	*x = HistoryReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5951,7 +6159,7 @@ func (x *HistoryReply) String() string {
 func (*HistoryReply) ProtoMessage() {}
 
 func (x *HistoryReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5964,7 +6172,7 @@ func (x *HistoryReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryReply.ProtoReflect.Descriptor instead.
 func (*HistoryReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *HistoryReply) GetNodes() []*NodeSample {
@@ -5999,7 +6207,7 @@ type HistoryPoint struct {
 
 func (x *HistoryPoint) Reset() {
 	*x = HistoryPoint{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6011,7 +6219,7 @@ func (x *HistoryPoint) String() string {
 func (*HistoryPoint) ProtoMessage() {}
 
 func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6024,7 +6232,7 @@ func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryPoint.ProtoReflect.Descriptor instead.
 func (*HistoryPoint) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HistoryPoint) GetTimeMs() int64 {
@@ -6111,7 +6319,7 @@ type GroupReport struct {
 
 func (x *GroupReport) Reset() {
 	*x = GroupReport{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6123,7 +6331,7 @@ func (x *GroupReport) String() string {
 func (*GroupReport) ProtoMessage() {}
 
 func (x *GroupReport) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6136,7 +6344,7 @@ func (x *GroupReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupReport.ProtoReflect.Descriptor instead.
 func (*GroupReport) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *GroupReport) GetGroup() uint32 {
@@ -6228,7 +6436,7 @@ type PredicateSet struct {
 
 func (x *PredicateSet) Reset() {
 	*x = PredicateSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6240,7 +6448,7 @@ func (x *PredicateSet) String() string {
 func (*PredicateSet) ProtoMessage() {}
 
 func (x *PredicateSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6253,7 +6461,7 @@ func (x *PredicateSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateSet.ProtoReflect.Descriptor instead.
 func (*PredicateSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *PredicateSet) GetNamespace() uint64 {
@@ -6292,7 +6500,7 @@ type TabletLoad struct {
 
 func (x *TabletLoad) Reset() {
 	*x = TabletLoad{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6304,7 +6512,7 @@ func (x *TabletLoad) String() string {
 func (*TabletLoad) ProtoMessage() {}
 
 func (x *TabletLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6317,7 +6525,7 @@ func (x *TabletLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
 func (*TabletLoad) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *TabletLoad) GetIncarnation() uint64 {
@@ -6380,7 +6588,7 @@ type MoveProgress struct {
 
 func (x *MoveProgress) Reset() {
 	*x = MoveProgress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6392,7 +6600,7 @@ func (x *MoveProgress) String() string {
 func (*MoveProgress) ProtoMessage() {}
 
 func (x *MoveProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6405,7 +6613,7 @@ func (x *MoveProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProgress.ProtoReflect.Descriptor instead.
 func (*MoveProgress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *MoveProgress) GetId() uint64 {
@@ -6440,7 +6648,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6452,7 +6660,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6465,7 +6673,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *TransferLeaderRequest) GetGroup() uint32 {
@@ -6490,7 +6698,7 @@ type TransferLeaderReply struct {
 
 func (x *TransferLeaderReply) Reset() {
 	*x = TransferLeaderReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6502,7 +6710,7 @@ func (x *TransferLeaderReply) String() string {
 func (*TransferLeaderReply) ProtoMessage() {}
 
 func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6515,7 +6723,7 @@ func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderReply.ProtoReflect.Descriptor instead.
 func (*TransferLeaderReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 type IdentifyRequest struct {
@@ -6526,7 +6734,7 @@ type IdentifyRequest struct {
 
 func (x *IdentifyRequest) Reset() {
 	*x = IdentifyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6538,7 +6746,7 @@ func (x *IdentifyRequest) String() string {
 func (*IdentifyRequest) ProtoMessage() {}
 
 func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6551,7 +6759,7 @@ func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyRequest.ProtoReflect.Descriptor instead.
 func (*IdentifyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 type IdentifyReply struct {
@@ -6565,7 +6773,7 @@ type IdentifyReply struct {
 
 func (x *IdentifyReply) Reset() {
 	*x = IdentifyReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6577,7 +6785,7 @@ func (x *IdentifyReply) String() string {
 func (*IdentifyReply) ProtoMessage() {}
 
 func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6590,7 +6798,7 @@ func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyReply.ProtoReflect.Descriptor instead.
 func (*IdentifyReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *IdentifyReply) GetClusterId() string {
@@ -6621,13 +6829,14 @@ type TimestampsRequest struct {
 	Witnesses     []uint64 `protobuf:"varint,2,rep,packed,name=witnesses,proto3" json:"witnesses,omitempty"`
 	ClusterId     string   `protobuf:"bytes,3,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
 	Term          uint64   `protobuf:"varint,4,opt,name=term,proto3" json:"term,omitempty"`
+	TakesTurns    bool     `protobuf:"varint,5,opt,name=takes_turns,json=takesTurns,proto3" json:"takes_turns,omitempty"` // the sender uses ZeroTurns
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TimestampsRequest) Reset() {
 	*x = TimestampsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6639,7 +6848,7 @@ func (x *TimestampsRequest) String() string {
 func (*TimestampsRequest) ProtoMessage() {}
 
 func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6652,7 +6861,7 @@ func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsRequest.ProtoReflect.Descriptor instead.
 func (*TimestampsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *TimestampsRequest) GetCount() uint32 {
@@ -6683,6 +6892,13 @@ func (x *TimestampsRequest) GetTerm() uint64 {
 	return 0
 }
 
+func (x *TimestampsRequest) GetTakesTurns() bool {
+	if x != nil {
+		return x.TakesTurns
+	}
+	return false
+}
+
 type TimestampsReply struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	First          uint64                 `protobuf:"varint,1,opt,name=first,proto3" json:"first,omitempty"`
@@ -6690,13 +6906,14 @@ type TimestampsReply struct {
 	NeedsWitnesses bool                   `protobuf:"varint,3,opt,name=needs_witnesses,json=needsWitnesses,proto3" json:"needs_witnesses,omitempty"` // the timestamps are only valid if all witnesses of the request agree
 	Quorum         *Quorum                `protobuf:"bytes,4,opt,name=quorum,proto3" json:"quorum,omitempty"`                                        // possible witnesses of later requests; absent with needs_witnesses
 	TrackedBelow   uint64                 `protobuf:"varint,5,opt,name=tracked_below,json=trackedBelow,proto3" json:"tracked_below,omitempty"`       // see ZeroState; at least 1 if this Zero validates reads
+	KeepsTurns     bool                   `protobuf:"varint,6,opt,name=keeps_turns,json=keepsTurns,proto3" json:"keeps_turns,omitempty"`             // this Zero serves ZeroTurns
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TimestampsReply) Reset() {
 	*x = TimestampsReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6708,7 +6925,7 @@ func (x *TimestampsReply) String() string {
 func (*TimestampsReply) ProtoMessage() {}
 
 func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6721,7 +6938,7 @@ func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsReply.ProtoReflect.Descriptor instead.
 func (*TimestampsReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *TimestampsReply) GetFirst() uint64 {
@@ -6759,6 +6976,13 @@ func (x *TimestampsReply) GetTrackedBelow() uint64 {
 	return 0
 }
 
+func (x *TimestampsReply) GetKeepsTurns() bool {
+	if x != nil {
+		return x.KeepsTurns
+	}
+	return false
+}
+
 // Quorum names the Zeros that can confirm the term of the leader.
 type Quorum struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6772,7 +6996,7 @@ type Quorum struct {
 
 func (x *Quorum) Reset() {
 	*x = Quorum{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6784,7 +7008,7 @@ func (x *Quorum) String() string {
 func (*Quorum) ProtoMessage() {}
 
 func (x *Quorum) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6797,7 +7021,7 @@ func (x *Quorum) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quorum.ProtoReflect.Descriptor instead.
 func (*Quorum) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Quorum) GetClusterId() string {
@@ -6839,7 +7063,7 @@ type WitnessRequest struct {
 
 func (x *WitnessRequest) Reset() {
 	*x = WitnessRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6851,7 +7075,7 @@ func (x *WitnessRequest) String() string {
 func (*WitnessRequest) ProtoMessage() {}
 
 func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6864,7 +7088,7 @@ func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
 func (*WitnessRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *WitnessRequest) GetClusterId() string {
@@ -6897,7 +7121,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6909,7 +7133,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6922,7 +7146,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -6942,7 +7166,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6954,7 +7178,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6967,7 +7191,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -6993,7 +7217,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7005,7 +7229,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7018,7 +7242,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -7038,7 +7262,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7050,7 +7274,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7063,7 +7287,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -7088,7 +7312,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7100,7 +7324,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7113,7 +7337,7 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 type StreamRequest struct {
@@ -7127,7 +7351,7 @@ type StreamRequest struct {
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7139,7 +7363,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7152,7 +7376,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -7185,7 +7409,7 @@ type DemandRequest struct {
 
 func (x *DemandRequest) Reset() {
 	*x = DemandRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7197,7 +7421,7 @@ func (x *DemandRequest) String() string {
 func (*DemandRequest) ProtoMessage() {}
 
 func (x *DemandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7210,7 +7434,7 @@ func (x *DemandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemandRequest.ProtoReflect.Descriptor instead.
 func (*DemandRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *DemandRequest) GetGroup() uint32 {
@@ -7228,7 +7452,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7240,7 +7464,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7253,7 +7477,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 // CallBatch contains the requests or replies that were waiting when it was sent.
@@ -7267,7 +7491,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7279,7 +7503,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7292,7 +7516,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *CallBatch) GetMethods() []string {
@@ -7326,7 +7550,7 @@ type CallPart struct {
 
 func (x *CallPart) Reset() {
 	*x = CallPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7338,7 +7562,7 @@ func (x *CallPart) String() string {
 func (*CallPart) ProtoMessage() {}
 
 func (x *CallPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7351,7 +7575,7 @@ func (x *CallPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
 func (*CallPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *CallPart) GetId() uint64 {
@@ -7424,7 +7648,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7436,7 +7660,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7449,7 +7673,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -7495,7 +7719,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7507,7 +7731,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7520,7 +7744,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 type SnapshotRequest struct {
@@ -7535,7 +7759,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7547,7 +7771,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7560,7 +7784,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -7600,7 +7824,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7612,7 +7836,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7625,7 +7849,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -7646,7 +7870,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7658,7 +7882,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7671,7 +7895,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -7703,7 +7927,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7715,7 +7939,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7728,7 +7952,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 type FollowRequest struct {
@@ -7748,7 +7972,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7760,7 +7984,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7773,7 +7997,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -7839,7 +8063,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7851,7 +8075,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7864,7 +8088,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -7912,7 +8136,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7924,7 +8148,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7937,7 +8161,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -8008,7 +8232,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8020,7 +8244,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8033,7 +8257,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Object) GetType() string {
@@ -8068,7 +8292,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8080,7 +8304,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8093,7 +8317,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -8130,7 +8354,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8142,7 +8366,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8155,7 +8379,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -8206,7 +8430,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8218,7 +8442,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8231,7 +8455,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -8278,7 +8502,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8290,7 +8514,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8303,7 +8527,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -8372,7 +8596,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8384,7 +8608,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8397,7 +8621,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -8415,7 +8639,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8427,7 +8651,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8440,7 +8664,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -8461,7 +8685,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8473,7 +8697,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8486,7 +8710,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -8547,7 +8771,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8559,7 +8783,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8572,7 +8796,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -8595,7 +8819,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8607,7 +8831,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8620,7 +8844,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *JobReply) GetKind() string {
@@ -8662,7 +8886,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8674,7 +8898,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8687,7 +8911,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -8727,7 +8951,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8739,7 +8963,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8752,7 +8976,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -8810,7 +9034,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8822,7 +9046,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8835,7 +9059,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -8883,7 +9107,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8895,7 +9119,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8908,7 +9132,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -8971,7 +9195,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8983,7 +9207,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8996,7 +9220,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -9029,7 +9253,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9041,7 +9265,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9054,7 +9278,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -9079,7 +9303,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9091,7 +9315,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9104,7 +9328,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -9166,7 +9390,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9178,7 +9402,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9191,7 +9415,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9221,7 +9445,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9233,7 +9457,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9246,7 +9470,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -9296,7 +9520,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9308,7 +9532,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9321,7 +9545,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -9389,7 +9613,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9401,7 +9625,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9414,7 +9638,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -9454,7 +9678,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9466,7 +9690,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9479,7 +9703,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -9629,7 +9853,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9641,7 +9865,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9654,7 +9878,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -9714,7 +9938,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9726,7 +9950,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9739,7 +9963,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -9864,7 +10088,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9876,7 +10100,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9889,7 +10113,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -10056,7 +10280,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10068,7 +10292,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10081,7 +10305,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -10104,7 +10328,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10116,7 +10340,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10129,7 +10353,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -10172,7 +10396,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10184,7 +10408,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10197,7 +10421,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10232,7 +10456,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10244,7 +10468,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10257,7 +10481,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -10286,7 +10510,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10298,7 +10522,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10311,7 +10535,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -10353,7 +10577,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10365,7 +10589,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10378,7 +10602,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -10415,7 +10639,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10427,7 +10651,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10440,7 +10664,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -10500,7 +10724,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10512,7 +10736,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10525,7 +10749,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -10628,7 +10852,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10640,7 +10864,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10653,7 +10877,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -10678,13 +10902,14 @@ type WriteRequest struct {
 	Claim         bool                   `protobuf:"varint,9,opt,name=claim,proto3" json:"claim,omitempty"`                        // other writes of the same data wait until the transaction has committed, or for a second
 	SchemaTs      uint64                 `protobuf:"varint,11,opt,name=schema_ts,json=schemaTs,proto3" json:"schema_ts,omitempty"` // the edges were checked with the schema and the data up to this timestamp; 0 if they need no check
 	Keys          []uint64               `protobuf:"varint,12,rep,packed,name=keys,proto3" json:"keys,omitempty"`                  // conflict keys in addition to those of the edges
+	Share         uint64                 `protobuf:"fixed64,13,opt,name=share,proto3" json:"share,omitempty"`                      // see shard.Shares
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10696,7 +10921,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10709,7 +10934,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -10796,6 +11021,13 @@ func (x *WriteRequest) GetKeys() []uint64 {
 	return nil
 }
 
+func (x *WriteRequest) GetShare() uint64 {
+	if x != nil {
+		return x.Share
+	}
+	return 0
+}
+
 type WriteStep struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Edges         []*Edge                `protobuf:"bytes,1,rep,name=edges,proto3" json:"edges,omitempty"`
@@ -10805,7 +11037,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10817,7 +11049,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10830,7 +11062,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -10864,7 +11096,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10876,7 +11108,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10889,7 +11121,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -10987,7 +11219,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10999,7 +11231,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11012,7 +11244,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *Value) GetType() uint32 {
@@ -11039,7 +11271,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11051,7 +11283,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11064,7 +11296,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Facet) GetKey() string {
@@ -11090,13 +11322,14 @@ type WriteReply struct {
 	Lost          []*LostWrite           `protobuf:"bytes,5,rep,name=lost,proto3" json:"lost,omitempty"`             // writes that lost against a concurrent write of another site
 	Marks         []uint64               `protobuf:"fixed64,6,rep,packed,name=marks,proto3" json:"marks,omitempty"`  // see CommitRequest
 	HasMarks      bool                   `protobuf:"varint,7,opt,name=has_marks,json=hasMarks,proto3" json:"has_marks,omitempty"`
+	Shares        *uint64                `protobuf:"fixed64,8,opt,name=shares,proto3,oneof" json:"shares,omitempty"` // sum of the transaction's shares in the group, if the leader knows it; see shard.Shares
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11108,7 +11341,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11121,7 +11354,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -11173,6 +11406,13 @@ func (x *WriteReply) GetHasMarks() bool {
 	return false
 }
 
+func (x *WriteReply) GetShares() uint64 {
+	if x != nil && x.Shares != nil {
+		return *x.Shares
+	}
+	return 0
+}
+
 type LostWrite struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Edge          *Edge                  `protobuf:"bytes,1,opt,name=edge,proto3" json:"edge,omitempty"`
@@ -11186,7 +11426,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11198,7 +11438,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11211,7 +11451,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -11261,7 +11501,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11273,7 +11513,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11286,7 +11526,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -11335,7 +11575,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11347,7 +11587,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11360,7 +11600,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -11445,7 +11685,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11457,7 +11697,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11470,7 +11710,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -11517,7 +11757,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11529,7 +11769,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11542,7 +11782,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -11596,7 +11836,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11608,7 +11848,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11621,7 +11861,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -11643,7 +11883,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11655,7 +11895,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11668,7 +11908,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -11713,7 +11953,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11725,7 +11965,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11738,7 +11978,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -11800,7 +12040,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11812,7 +12052,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11825,7 +12065,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -11903,7 +12143,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11915,7 +12155,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11928,7 +12168,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -11967,7 +12207,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11979,7 +12219,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11992,7 +12232,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
 }
 
 type HomeLease struct {
@@ -12005,7 +12245,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12017,7 +12257,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12030,7 +12270,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -12128,7 +12368,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tStreamAck\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
-	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\xbc\x02\n" +
+	"\x06leader\x18\x03 \x01(\x04R\x06leader\"\xd0\x02\n" +
 	"\rCommitRequest\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x1b\n" +
 	"\tcommit_ts\x18\x02 \x01(\x04R\bcommitTs\x12\x12\n" +
@@ -12141,7 +12381,19 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\thas_marks\x18\t \x01(\bR\bhasMarks\x12$\n" +
 	"\x05reads\x18\n" +
 	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\x12#\n" +
-	"\rignores_seals\x18\v \x01(\bR\fignoresSeals\"\x98\x01\n" +
+	"\rignores_seals\x18\v \x01(\bR\fignoresSeals\x12\x12\n" +
+	"\x04turn\x18\f \x01(\x06R\x04turn\"P\n" +
+	"\vTurnRequest\x12\x19\n" +
+	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x06R\x02id\x12\x16\n" +
+	"\x06groups\x18\x03 \x03(\rR\x06groups\"\xd2\x01\n" +
+	"\tTurnReply\x12&\n" +
+	"\x05state\x18\x01 \x01(\x0e2\x10.dragg.TurnStateR\x05state\x12\x16\n" +
+	"\x06groups\x18\x02 \x03(\rR\x06groups\x12\x1b\n" +
+	"\tis_closed\x18\x03 \x01(\bR\bisClosed\x12!\n" +
+	"\fis_inherited\x18\x04 \x01(\bR\visInherited\x12(\n" +
+	"\x10has_older_alphas\x18\x05 \x01(\bR\x0ehasOlderAlphas\x12\x1b\n" +
+	"\tcommit_ts\x18\x06 \x01(\x04R\bcommitTs\"\x98\x01\n" +
 	"\aReadSet\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12.\n" +
 	"\tisolation\x18\x02 \x01(\x0e2\x10.dragg.IsolationR\tisolation\x12\x14\n" +
@@ -12678,19 +12930,23 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12#\n" +
 	"\x05zeros\x18\x02 \x03(\v2\r.dragg.MemberR\x05zeros\x12 \n" +
-	"\vestablished\x18\x03 \x01(\bR\vestablished\"z\n" +
+	"\vestablished\x18\x03 \x01(\bR\vestablished\"\x9b\x01\n" +
 	"\x11TimestampsRequest\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12\x1c\n" +
 	"\twitnesses\x18\x02 \x03(\x04R\twitnesses\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x03 \x01(\tR\tclusterId\x12\x12\n" +
-	"\x04term\x18\x04 \x01(\x04R\x04term\"\xc0\x01\n" +
+	"\x04term\x18\x04 \x01(\x04R\x04term\x12\x1f\n" +
+	"\vtakes_turns\x18\x05 \x01(\bR\n" +
+	"takesTurns\"\xe1\x01\n" +
 	"\x0fTimestampsReply\x12\x14\n" +
 	"\x05first\x18\x01 \x01(\x04R\x05first\x12\"\n" +
 	"\rmax_commit_ts\x18\x02 \x01(\x04R\vmaxCommitTs\x12'\n" +
 	"\x0fneeds_witnesses\x18\x03 \x01(\bR\x0eneedsWitnesses\x12%\n" +
 	"\x06quorum\x18\x04 \x01(\v2\r.dragg.QuorumR\x06quorum\x12#\n" +
-	"\rtracked_below\x18\x05 \x01(\x04R\ftrackedBelow\"z\n" +
+	"\rtracked_below\x18\x05 \x01(\x04R\ftrackedBelow\x12\x1f\n" +
+	"\vkeeps_turns\x18\x06 \x01(\bR\n" +
+	"keepsTurns\"z\n" +
 	"\x06Quorum\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x12\n" +
@@ -13022,7 +13278,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"cache_hits\x18\f \x01(\x03R\tcacheHits\x12#\n" +
 	"\rpacked_values\x18\r \x01(\fR\fpackedValues\"0\n" +
 	"\bFacetRow\x12$\n" +
-	"\x06facets\x18\x01 \x03(\v2\f.dragg.FacetR\x06facets\"\xd4\x02\n" +
+	"\x06facets\x18\x01 \x03(\v2\f.dragg.FacetR\x06facets\"\xea\x02\n" +
 	"\fWriteRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x19\n" +
 	"\bstart_ts\x18\x02 \x01(\x04R\astartTs\x12\"\n" +
@@ -13036,7 +13292,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x01(\x04R\x06seenTs\x12\x14\n" +
 	"\x05claim\x18\t \x01(\bR\x05claim\x12\x1b\n" +
 	"\tschema_ts\x18\v \x01(\x04R\bschemaTs\x12\x12\n" +
-	"\x04keys\x18\f \x03(\x04R\x04keys\".\n" +
+	"\x04keys\x18\f \x03(\x04R\x04keys\x12\x14\n" +
+	"\x05share\x18\r \x01(\x06R\x05share\".\n" +
 	"\tWriteStep\x12!\n" +
 	"\x05edges\x18\x01 \x03(\v2\v.dragg.EdgeR\x05edges\"\xda\x02\n" +
 	"\x04Edge\x12\x18\n" +
@@ -13060,7 +13317,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04data\x18\x02 \x01(\fR\x04data\"=\n" +
 	"\x05Facet\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\"\n" +
-	"\x05value\x18\x02 \x01(\v2\f.dragg.ValueR\x05value\"\xbf\x01\n" +
+	"\x05value\x18\x02 \x01(\v2\f.dragg.ValueR\x05value\"\xe7\x01\n" +
 	"\n" +
 	"WriteReply\x12\x14\n" +
 	"\x05empty\x18\x01 \x01(\bR\x05empty\x12\x16\n" +
@@ -13069,7 +13326,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06groups\x18\x04 \x03(\rR\x06groups\x12$\n" +
 	"\x04lost\x18\x05 \x03(\v2\x10.dragg.LostWriteR\x04lost\x12\x14\n" +
 	"\x05marks\x18\x06 \x03(\x06R\x05marks\x12\x1b\n" +
-	"\thas_marks\x18\a \x01(\bR\bhasMarks\"\x9f\x01\n" +
+	"\thas_marks\x18\a \x01(\bR\bhasMarks\x12\x1b\n" +
+	"\x06shares\x18\b \x01(\x06H\x00R\x06shares\x88\x01\x01B\t\n" +
+	"\a_shares\"\x9f\x01\n" +
 	"\tLostWrite\x12\x1f\n" +
 	"\x04edge\x18\x01 \x01(\v2\v.dragg.EdgeR\x04edge\x12\x15\n" +
 	"\x06won_ts\x18\x02 \x01(\x04R\x05wonTs\x12\x19\n" +
@@ -13146,7 +13405,13 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x10HomeLeaseRequest\"9\n" +
 	"\tHomeLease\x12\x10\n" +
 	"\x03end\x18\x01 \x01(\x04R\x03end\x12\x1a\n" +
-	"\btopology\x18\x02 \x01(\x04R\btopology*D\n" +
+	"\btopology\x18\x02 \x01(\x04R\btopology*L\n" +
+	"\tTurnState\x12\f\n" +
+	"\bNOT_HELD\x10\x00\x12\v\n" +
+	"\aGRANTED\x10\x01\x12\b\n" +
+	"\x04BUSY\x10\x02\x12\r\n" +
+	"\tABANDONED\x10\x03\x12\v\n" +
+	"\aDECIDED\x10\x04*D\n" +
 	"\tIsolation\x12\f\n" +
 	"\bUNSTATED\x10\x00\x12\x17\n" +
 	"\x13BEGINS_SERIALIZABLE\x10\x01\x12\x10\n" +
@@ -13208,7 +13473,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tZeroReads\x121\n" +
 	"\aWitness\x12\x15.dragg.WitnessRequest\x1a\x0f.dragg.AckReply\x12/\n" +
 	"\x06Demand\x12\x14.dragg.DemandRequest\x1a\x0f.dragg.AckReply\x12,\n" +
-	"\tKeepReads\x12\x0e.dragg.ReadSet\x1a\x0f.dragg.AckReply2r\n" +
+	"\tKeepReads\x12\x0e.dragg.ReadSet\x1a\x0f.dragg.AckReply2\x95\x01\n" +
+	"\tZeroTurns\x12,\n" +
+	"\x04Take\x12\x12.dragg.TurnRequest\x1a\x10.dragg.TurnReply\x12-\n" +
+	"\x05Renew\x12\x12.dragg.TurnRequest\x1a\x10.dragg.TurnReply\x12+\n" +
+	"\x03End\x12\x12.dragg.TurnRequest\x1a\x10.dragg.TurnReply2r\n" +
 	"\vZeroMonitor\x12,\n" +
 	"\x06Record\x12\x11.dragg.NodeSample\x1a\x0f.dragg.AckReply\x125\n" +
 	"\aHistory\x12\x15.dragg.HistoryRequest\x1a\x13.dragg.HistoryReply2;\n" +
@@ -13261,440 +13530,450 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 	return file_protos_pb_dragg_proto_rawDescData
 }
 
-var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 160)
+var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 162)
 var file_protos_pb_dragg_proto_goTypes = []any{
-	(Isolation)(0),                // 0: dragg.Isolation
-	(AbortReason)(0),              // 1: dragg.AbortReason
-	(MoveOutcome)(0),              // 2: dragg.MoveOutcome
-	(MoveKind)(0),                 // 3: dragg.MoveKind
-	(*ZeroEntry)(nil),             // 4: dragg.ZeroEntry
-	(*Follower)(nil),              // 5: dragg.Follower
-	(*SiteProgress)(nil),          // 6: dragg.SiteProgress
-	(*BackupSchedule)(nil),        // 7: dragg.BackupSchedule
-	(*Feed)(nil),                  // 8: dragg.Feed
-	(*FollowerChange)(nil),        // 9: dragg.FollowerChange
-	(*Bootstrap)(nil),             // 10: dragg.Bootstrap
-	(*Term)(nil),                  // 11: dragg.Term
-	(*Lease)(nil),                 // 12: dragg.Lease
-	(*CommitBatch)(nil),           // 13: dragg.CommitBatch
-	(*StreamAck)(nil),             // 14: dragg.StreamAck
-	(*CommitRequest)(nil),         // 15: dragg.CommitRequest
-	(*ReadSet)(nil),               // 16: dragg.ReadSet
-	(*CommitReply)(nil),           // 17: dragg.CommitReply
-	(*AlterRequest)(nil),          // 18: dragg.AlterRequest
-	(*OwnSite)(nil),               // 19: dragg.OwnSite
-	(*Topology)(nil),              // 20: dragg.Topology
-	(*Site)(nil),                  // 21: dragg.Site
-	(*SiteLink)(nil),              // 22: dragg.SiteLink
-	(*Access)(nil),                // 23: dragg.Access
-	(*NodeRule)(nil),              // 24: dragg.NodeRule
-	(*GroupLimits)(nil),           // 25: dragg.GroupLimits
-	(*ProgramToken)(nil),          // 26: dragg.ProgramToken
-	(*SigningKey)(nil),            // 27: dragg.SigningKey
-	(*AccessNamespace)(nil),       // 28: dragg.AccessNamespace
-	(*Revocation)(nil),            // 29: dragg.Revocation
-	(*AccessChange)(nil),          // 30: dragg.AccessChange
-	(*CompletedAlter)(nil),        // 31: dragg.CompletedAlter
-	(*PredicateChange)(nil),       // 32: dragg.PredicateChange
-	(*TypeChange)(nil),            // 33: dragg.TypeChange
-	(*AlterReply)(nil),            // 34: dragg.AlterReply
-	(*Tablet)(nil),                // 35: dragg.Tablet
-	(*Move)(nil),                  // 36: dragg.Move
-	(*EndedMove)(nil),             // 37: dragg.EndedMove
-	(*PreviousCopy)(nil),          // 38: dragg.PreviousCopy
-	(*MoveStep)(nil),              // 39: dragg.MoveStep
-	(*MoveReply)(nil),             // 40: dragg.MoveReply
-	(*Digest)(nil),                // 41: dragg.Digest
-	(*Event)(nil),                 // 42: dragg.Event
-	(*Decision)(nil),              // 43: dragg.Decision
-	(*TabletSet)(nil),             // 44: dragg.TabletSet
-	(*TabletDrop)(nil),            // 45: dragg.TabletDrop
-	(*StreamBatch)(nil),           // 46: dragg.StreamBatch
-	(*JoinRequest)(nil),           // 47: dragg.JoinRequest
-	(*JoinReply)(nil),             // 48: dragg.JoinReply
-	(*Member)(nil),                // 49: dragg.Member
-	(*DrainRequest)(nil),          // 50: dragg.DrainRequest
-	(*RebalancePolicy)(nil),       // 51: dragg.RebalancePolicy
-	(*RemoveNodeRequest)(nil),     // 52: dragg.RemoveNodeRequest
-	(*RemoveReply)(nil),           // 53: dragg.RemoveReply
-	(*ZeroState)(nil),             // 54: dragg.ZeroState
-	(*GroupStream)(nil),           // 55: dragg.GroupStream
-	(*OracleState)(nil),           // 56: dragg.OracleState
-	(*GroupEntry)(nil),            // 57: dragg.GroupEntry
-	(*TabletChunk)(nil),           // 58: dragg.TabletChunk
-	(*Prewrite)(nil),              // 59: dragg.Prewrite
-	(*ShardMeta)(nil),             // 60: dragg.ShardMeta
-	(*IncomingTablet)(nil),        // 61: dragg.IncomingTablet
-	(*LocalBuild)(nil),            // 62: dragg.LocalBuild
-	(*PendingBuild)(nil),          // 63: dragg.PendingBuild
-	(*NodeSample)(nil),            // 64: dragg.NodeSample
-	(*RequestCounts)(nil),         // 65: dragg.RequestCounts
-	(*HistoryRequest)(nil),        // 66: dragg.HistoryRequest
-	(*HistoryReply)(nil),          // 67: dragg.HistoryReply
-	(*HistoryPoint)(nil),          // 68: dragg.HistoryPoint
-	(*GroupReport)(nil),           // 69: dragg.GroupReport
-	(*PredicateSet)(nil),          // 70: dragg.PredicateSet
-	(*TabletLoad)(nil),            // 71: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 72: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 73: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 74: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 75: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 76: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 77: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 78: dragg.TimestampsReply
-	(*Quorum)(nil),                // 79: dragg.Quorum
-	(*WitnessRequest)(nil),        // 80: dragg.WitnessRequest
-	(*OutcomeRequest)(nil),        // 81: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 82: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 83: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 84: dragg.LeaseReply
-	(*StateRequest)(nil),          // 85: dragg.StateRequest
-	(*StreamRequest)(nil),         // 86: dragg.StreamRequest
-	(*DemandRequest)(nil),         // 87: dragg.DemandRequest
-	(*AckReply)(nil),              // 88: dragg.AckReply
-	(*CallBatch)(nil),             // 89: dragg.CallBatch
-	(*CallPart)(nil),              // 90: dragg.CallPart
-	(*RaftBatch)(nil),             // 91: dragg.RaftBatch
-	(*RaftAck)(nil),               // 92: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 93: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 94: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 95: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 96: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 97: dragg.FollowRequest
-	(*Transaction)(nil),           // 98: dragg.Transaction
-	(*Change)(nil),                // 99: dragg.Change
-	(*Object)(nil),                // 100: dragg.Object
-	(*ObjectFacet)(nil),           // 101: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 102: dragg.BackupRequest
-	(*BackupPart)(nil),            // 103: dragg.BackupPart
-	(*BackupBegin)(nil),           // 104: dragg.BackupBegin
-	(*BackupFile)(nil),            // 105: dragg.BackupFile
-	(*RestoreReply)(nil),          // 106: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 107: dragg.SchemaChange
-	(*JobRequest)(nil),            // 108: dragg.JobRequest
-	(*JobReply)(nil),              // 109: dragg.JobReply
-	(*ContentsRequest)(nil),       // 110: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 111: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 112: dragg.ChangeList
-	(*CopyRequest)(nil),           // 113: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 114: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 115: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 116: dragg.InspectRequest
-	(*InspectReply)(nil),          // 117: dragg.InspectReply
-	(*Survey)(nil),                // 118: dragg.Survey
-	(*TaskRequest)(nil),           // 119: dragg.TaskRequest
-	(*TaskReply)(nil),             // 120: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 121: dragg.ForwardedRequest
-	(*Sender)(nil),                // 122: dragg.Sender
-	(*ForwardedReply)(nil),        // 123: dragg.ForwardedReply
-	(*Task)(nil),                  // 124: dragg.Task
-	(*TextFrequencies)(nil),       // 125: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 126: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 127: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 128: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 129: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 130: dragg.FacetSelection
-	(*FacetTree)(nil),             // 131: dragg.FacetTree
-	(*TaskResult)(nil),            // 132: dragg.TaskResult
-	(*FacetRow)(nil),              // 133: dragg.FacetRow
-	(*WriteRequest)(nil),          // 134: dragg.WriteRequest
-	(*WriteStep)(nil),             // 135: dragg.WriteStep
-	(*Edge)(nil),                  // 136: dragg.Edge
-	(*Value)(nil),                 // 137: dragg.Value
-	(*Facet)(nil),                 // 138: dragg.Facet
-	(*WriteReply)(nil),            // 139: dragg.WriteReply
-	(*LostWrite)(nil),             // 140: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 141: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 142: dragg.Greeting
-	(*PullRequest)(nil),           // 143: dragg.PullRequest
-	(*Window)(nil),                // 144: dragg.Window
-	(*SiteCopyRequest)(nil),       // 145: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 146: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 147: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 148: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 149: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 150: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 151: dragg.HomeLease
-	nil,                           // 152: dragg.Topology.HomesEntry
-	nil,                           // 153: dragg.Topology.ResolversEntry
-	nil,                           // 154: dragg.AlterReply.SeqsEntry
-	nil,                           // 155: dragg.MoveReply.SeqsEntry
-	nil,                           // 156: dragg.RemoveReply.SeqsEntry
-	nil,                           // 157: dragg.ZeroState.LeadersEntry
-	nil,                           // 158: dragg.ZeroState.LastDropsEntry
-	nil,                           // 159: dragg.ZeroState.BusyEntry
-	nil,                           // 160: dragg.CallPart.TraceEntry
-	nil,                           // 161: dragg.Task.FrequenciesEntry
-	nil,                           // 162: dragg.PullRequest.HasEntry
-	nil,                           // 163: dragg.Window.HasEntry
+	(TurnState)(0),                // 0: dragg.TurnState
+	(Isolation)(0),                // 1: dragg.Isolation
+	(AbortReason)(0),              // 2: dragg.AbortReason
+	(MoveOutcome)(0),              // 3: dragg.MoveOutcome
+	(MoveKind)(0),                 // 4: dragg.MoveKind
+	(*ZeroEntry)(nil),             // 5: dragg.ZeroEntry
+	(*Follower)(nil),              // 6: dragg.Follower
+	(*SiteProgress)(nil),          // 7: dragg.SiteProgress
+	(*BackupSchedule)(nil),        // 8: dragg.BackupSchedule
+	(*Feed)(nil),                  // 9: dragg.Feed
+	(*FollowerChange)(nil),        // 10: dragg.FollowerChange
+	(*Bootstrap)(nil),             // 11: dragg.Bootstrap
+	(*Term)(nil),                  // 12: dragg.Term
+	(*Lease)(nil),                 // 13: dragg.Lease
+	(*CommitBatch)(nil),           // 14: dragg.CommitBatch
+	(*StreamAck)(nil),             // 15: dragg.StreamAck
+	(*CommitRequest)(nil),         // 16: dragg.CommitRequest
+	(*TurnRequest)(nil),           // 17: dragg.TurnRequest
+	(*TurnReply)(nil),             // 18: dragg.TurnReply
+	(*ReadSet)(nil),               // 19: dragg.ReadSet
+	(*CommitReply)(nil),           // 20: dragg.CommitReply
+	(*AlterRequest)(nil),          // 21: dragg.AlterRequest
+	(*OwnSite)(nil),               // 22: dragg.OwnSite
+	(*Topology)(nil),              // 23: dragg.Topology
+	(*Site)(nil),                  // 24: dragg.Site
+	(*SiteLink)(nil),              // 25: dragg.SiteLink
+	(*Access)(nil),                // 26: dragg.Access
+	(*NodeRule)(nil),              // 27: dragg.NodeRule
+	(*GroupLimits)(nil),           // 28: dragg.GroupLimits
+	(*ProgramToken)(nil),          // 29: dragg.ProgramToken
+	(*SigningKey)(nil),            // 30: dragg.SigningKey
+	(*AccessNamespace)(nil),       // 31: dragg.AccessNamespace
+	(*Revocation)(nil),            // 32: dragg.Revocation
+	(*AccessChange)(nil),          // 33: dragg.AccessChange
+	(*CompletedAlter)(nil),        // 34: dragg.CompletedAlter
+	(*PredicateChange)(nil),       // 35: dragg.PredicateChange
+	(*TypeChange)(nil),            // 36: dragg.TypeChange
+	(*AlterReply)(nil),            // 37: dragg.AlterReply
+	(*Tablet)(nil),                // 38: dragg.Tablet
+	(*Move)(nil),                  // 39: dragg.Move
+	(*EndedMove)(nil),             // 40: dragg.EndedMove
+	(*PreviousCopy)(nil),          // 41: dragg.PreviousCopy
+	(*MoveStep)(nil),              // 42: dragg.MoveStep
+	(*MoveReply)(nil),             // 43: dragg.MoveReply
+	(*Digest)(nil),                // 44: dragg.Digest
+	(*Event)(nil),                 // 45: dragg.Event
+	(*Decision)(nil),              // 46: dragg.Decision
+	(*TabletSet)(nil),             // 47: dragg.TabletSet
+	(*TabletDrop)(nil),            // 48: dragg.TabletDrop
+	(*StreamBatch)(nil),           // 49: dragg.StreamBatch
+	(*JoinRequest)(nil),           // 50: dragg.JoinRequest
+	(*JoinReply)(nil),             // 51: dragg.JoinReply
+	(*Member)(nil),                // 52: dragg.Member
+	(*DrainRequest)(nil),          // 53: dragg.DrainRequest
+	(*RebalancePolicy)(nil),       // 54: dragg.RebalancePolicy
+	(*RemoveNodeRequest)(nil),     // 55: dragg.RemoveNodeRequest
+	(*RemoveReply)(nil),           // 56: dragg.RemoveReply
+	(*ZeroState)(nil),             // 57: dragg.ZeroState
+	(*GroupStream)(nil),           // 58: dragg.GroupStream
+	(*OracleState)(nil),           // 59: dragg.OracleState
+	(*GroupEntry)(nil),            // 60: dragg.GroupEntry
+	(*TabletChunk)(nil),           // 61: dragg.TabletChunk
+	(*Prewrite)(nil),              // 62: dragg.Prewrite
+	(*ShardMeta)(nil),             // 63: dragg.ShardMeta
+	(*IncomingTablet)(nil),        // 64: dragg.IncomingTablet
+	(*LocalBuild)(nil),            // 65: dragg.LocalBuild
+	(*PendingBuild)(nil),          // 66: dragg.PendingBuild
+	(*NodeSample)(nil),            // 67: dragg.NodeSample
+	(*RequestCounts)(nil),         // 68: dragg.RequestCounts
+	(*HistoryRequest)(nil),        // 69: dragg.HistoryRequest
+	(*HistoryReply)(nil),          // 70: dragg.HistoryReply
+	(*HistoryPoint)(nil),          // 71: dragg.HistoryPoint
+	(*GroupReport)(nil),           // 72: dragg.GroupReport
+	(*PredicateSet)(nil),          // 73: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 74: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 75: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 76: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 77: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 78: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 79: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 80: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 81: dragg.TimestampsReply
+	(*Quorum)(nil),                // 82: dragg.Quorum
+	(*WitnessRequest)(nil),        // 83: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 84: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 85: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 86: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 87: dragg.LeaseReply
+	(*StateRequest)(nil),          // 88: dragg.StateRequest
+	(*StreamRequest)(nil),         // 89: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 90: dragg.DemandRequest
+	(*AckReply)(nil),              // 91: dragg.AckReply
+	(*CallBatch)(nil),             // 92: dragg.CallBatch
+	(*CallPart)(nil),              // 93: dragg.CallPart
+	(*RaftBatch)(nil),             // 94: dragg.RaftBatch
+	(*RaftAck)(nil),               // 95: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 96: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 97: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 98: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 99: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 100: dragg.FollowRequest
+	(*Transaction)(nil),           // 101: dragg.Transaction
+	(*Change)(nil),                // 102: dragg.Change
+	(*Object)(nil),                // 103: dragg.Object
+	(*ObjectFacet)(nil),           // 104: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 105: dragg.BackupRequest
+	(*BackupPart)(nil),            // 106: dragg.BackupPart
+	(*BackupBegin)(nil),           // 107: dragg.BackupBegin
+	(*BackupFile)(nil),            // 108: dragg.BackupFile
+	(*RestoreReply)(nil),          // 109: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 110: dragg.SchemaChange
+	(*JobRequest)(nil),            // 111: dragg.JobRequest
+	(*JobReply)(nil),              // 112: dragg.JobReply
+	(*ContentsRequest)(nil),       // 113: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 114: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 115: dragg.ChangeList
+	(*CopyRequest)(nil),           // 116: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 117: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 118: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 119: dragg.InspectRequest
+	(*InspectReply)(nil),          // 120: dragg.InspectReply
+	(*Survey)(nil),                // 121: dragg.Survey
+	(*TaskRequest)(nil),           // 122: dragg.TaskRequest
+	(*TaskReply)(nil),             // 123: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 124: dragg.ForwardedRequest
+	(*Sender)(nil),                // 125: dragg.Sender
+	(*ForwardedReply)(nil),        // 126: dragg.ForwardedReply
+	(*Task)(nil),                  // 127: dragg.Task
+	(*TextFrequencies)(nil),       // 128: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 129: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 130: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 131: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 132: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 133: dragg.FacetSelection
+	(*FacetTree)(nil),             // 134: dragg.FacetTree
+	(*TaskResult)(nil),            // 135: dragg.TaskResult
+	(*FacetRow)(nil),              // 136: dragg.FacetRow
+	(*WriteRequest)(nil),          // 137: dragg.WriteRequest
+	(*WriteStep)(nil),             // 138: dragg.WriteStep
+	(*Edge)(nil),                  // 139: dragg.Edge
+	(*Value)(nil),                 // 140: dragg.Value
+	(*Facet)(nil),                 // 141: dragg.Facet
+	(*WriteReply)(nil),            // 142: dragg.WriteReply
+	(*LostWrite)(nil),             // 143: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 144: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 145: dragg.Greeting
+	(*PullRequest)(nil),           // 146: dragg.PullRequest
+	(*Window)(nil),                // 147: dragg.Window
+	(*SiteCopyRequest)(nil),       // 148: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 149: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 150: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 151: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 152: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 153: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 154: dragg.HomeLease
+	nil,                           // 155: dragg.Topology.HomesEntry
+	nil,                           // 156: dragg.Topology.ResolversEntry
+	nil,                           // 157: dragg.AlterReply.SeqsEntry
+	nil,                           // 158: dragg.MoveReply.SeqsEntry
+	nil,                           // 159: dragg.RemoveReply.SeqsEntry
+	nil,                           // 160: dragg.ZeroState.LeadersEntry
+	nil,                           // 161: dragg.ZeroState.LastDropsEntry
+	nil,                           // 162: dragg.ZeroState.BusyEntry
+	nil,                           // 163: dragg.CallPart.TraceEntry
+	nil,                           // 164: dragg.Task.FrequenciesEntry
+	nil,                           // 165: dragg.PullRequest.HasEntry
+	nil,                           // 166: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
-	10,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
-	11,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
-	12,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
-	13,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
-	18,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
-	47,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
-	52,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
-	39,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
-	50,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
-	51,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
-	49,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
-	9,   // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
-	8,   // 12: dragg.Follower.feed:type_name -> dragg.Feed
-	7,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
-	6,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
-	5,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
-	49,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
-	15,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
-	14,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
-	16,  // 19: dragg.CommitRequest.reads:type_name -> dragg.ReadSet
-	0,   // 20: dragg.ReadSet.isolation:type_name -> dragg.Isolation
-	1,   // 21: dragg.CommitReply.reason:type_name -> dragg.AbortReason
-	32,  // 22: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
-	33,  // 23: dragg.AlterRequest.types:type_name -> dragg.TypeChange
-	30,  // 24: dragg.AlterRequest.access:type_name -> dragg.AccessChange
-	19,  // 25: dragg.AlterRequest.site:type_name -> dragg.OwnSite
-	20,  // 26: dragg.OwnSite.topology:type_name -> dragg.Topology
-	21,  // 27: dragg.Topology.sites:type_name -> dragg.Site
-	22,  // 28: dragg.Topology.links:type_name -> dragg.SiteLink
-	152, // 29: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	153, // 30: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
-	27,  // 31: dragg.Access.keys:type_name -> dragg.SigningKey
-	28,  // 32: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
-	29,  // 33: dragg.Access.revocations:type_name -> dragg.Revocation
-	26,  // 34: dragg.Access.programs:type_name -> dragg.ProgramToken
-	24,  // 35: dragg.Access.node_rules:type_name -> dragg.NodeRule
-	25,  // 36: dragg.Access.group_limits:type_name -> dragg.GroupLimits
-	28,  // 37: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
-	29,  // 38: dragg.AccessChange.revoke:type_name -> dragg.Revocation
-	28,  // 39: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
-	26,  // 40: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
-	24,  // 41: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
-	24,  // 42: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
-	25,  // 43: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
-	23,  // 44: dragg.AccessChange.restore:type_name -> dragg.Access
-	34,  // 45: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
-	35,  // 46: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	154, // 47: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
-	36,  // 48: dragg.Tablet.move:type_name -> dragg.Move
-	38,  // 49: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
-	35,  // 50: dragg.Tablet.former_parts:type_name -> dragg.Tablet
-	2,   // 51: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
-	3,   // 52: dragg.MoveStep.kind:type_name -> dragg.MoveKind
-	41,  // 53: dragg.MoveStep.source:type_name -> dragg.Digest
-	41,  // 54: dragg.MoveStep.destination:type_name -> dragg.Digest
-	2,   // 55: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
-	35,  // 56: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	155, // 57: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
-	43,  // 58: dragg.Event.decision:type_name -> dragg.Decision
-	44,  // 59: dragg.Event.tablet_set:type_name -> dragg.TabletSet
-	45,  // 60: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
-	33,  // 61: dragg.Event.type_change:type_name -> dragg.TypeChange
-	49,  // 62: dragg.Event.member:type_name -> dragg.Member
-	49,  // 63: dragg.Event.removed_member:type_name -> dragg.Member
-	23,  // 64: dragg.Event.access:type_name -> dragg.Access
-	19,  // 65: dragg.Event.site:type_name -> dragg.OwnSite
-	35,  // 66: dragg.TabletSet.tablet:type_name -> dragg.Tablet
-	42,  // 67: dragg.StreamBatch.events:type_name -> dragg.Event
-	156, // 68: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
-	49,  // 69: dragg.ZeroState.members:type_name -> dragg.Member
-	35,  // 70: dragg.ZeroState.tablets:type_name -> dragg.Tablet
-	33,  // 71: dragg.ZeroState.types:type_name -> dragg.TypeChange
-	55,  // 72: dragg.ZeroState.streams:type_name -> dragg.GroupStream
-	56,  // 73: dragg.ZeroState.oracle:type_name -> dragg.OracleState
-	49,  // 74: dragg.ZeroState.removed:type_name -> dragg.Member
-	157, // 75: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
-	51,  // 76: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	71,  // 77: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	72,  // 78: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
-	49,  // 79: dragg.ZeroState.unresponsive:type_name -> dragg.Member
-	37,  // 80: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
-	31,  // 81: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
-	23,  // 82: dragg.ZeroState.access:type_name -> dragg.Access
-	5,   // 83: dragg.ZeroState.followers:type_name -> dragg.Follower
-	19,  // 84: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	158, // 85: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
-	49,  // 86: dragg.ZeroState.joining:type_name -> dragg.Member
-	70,  // 87: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	159, // 88: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
-	42,  // 89: dragg.GroupStream.events:type_name -> dragg.Event
-	59,  // 90: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
-	46,  // 91: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
-	58,  // 92: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
-	44,  // 93: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
-	33,  // 94: dragg.ShardMeta.types:type_name -> dragg.TypeChange
-	59,  // 95: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
-	45,  // 96: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
-	49,  // 97: dragg.ShardMeta.members:type_name -> dragg.Member
-	62,  // 98: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
-	61,  // 99: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
-	44,  // 100: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
-	23,  // 101: dragg.ShardMeta.access:type_name -> dragg.Access
-	107, // 102: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
-	19,  // 103: dragg.ShardMeta.site:type_name -> dragg.OwnSite
-	63,  // 104: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	63,  // 105: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	65,  // 106: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
-	64,  // 107: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
-	68,  // 108: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
-	71,  // 109: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	72,  // 110: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	70,  // 111: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
-	49,  // 112: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	79,  // 113: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
-	49,  // 114: dragg.Quorum.others:type_name -> dragg.Member
-	90,  // 115: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	160, // 116: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	99,  // 117: dragg.Transaction.changes:type_name -> dragg.Change
-	107, // 118: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	100, // 119: dragg.Change.before:type_name -> dragg.Object
-	100, // 120: dragg.Change.after:type_name -> dragg.Object
-	136, // 121: dragg.Change.edge:type_name -> dragg.Edge
-	101, // 122: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	98,  // 123: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	104, // 124: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	23,  // 125: dragg.BackupPart.access:type_name -> dragg.Access
-	103, // 126: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	23,  // 127: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	23,  // 128: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	99,  // 129: dragg.ChangeList.changes:type_name -> dragg.Change
-	107, // 130: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	41,  // 131: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	118, // 132: dragg.InspectReply.survey:type_name -> dragg.Survey
-	124, // 133: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	124, // 134: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	132, // 135: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	122, // 136: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	129, // 137: dragg.Task.func:type_name -> dragg.TaskFunc
-	130, // 138: dragg.Task.facets:type_name -> dragg.FacetSelection
-	128, // 139: dragg.Task.edges:type_name -> dragg.TaskQuota
-	128, // 140: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	127, // 141: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	126, // 142: dragg.Task.search:type_name -> dragg.VectorSearch
-	161, // 143: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	131, // 144: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	131, // 145: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	133, // 146: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	138, // 147: dragg.FacetRow.facets:type_name -> dragg.Facet
-	135, // 148: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	136, // 149: dragg.WriteStep.edges:type_name -> dragg.Edge
-	137, // 150: dragg.Edge.value:type_name -> dragg.Value
-	138, // 151: dragg.Edge.facets:type_name -> dragg.Facet
-	137, // 152: dragg.Facet.value:type_name -> dragg.Value
-	140, // 153: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	136, // 154: dragg.LostWrite.edge:type_name -> dragg.Edge
-	20,  // 155: dragg.Greeting.topology:type_name -> dragg.Topology
-	162, // 156: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	107, // 157: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	136, // 158: dragg.Window.edges:type_name -> dragg.Edge
-	163, // 159: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	136, // 160: dragg.SiteDigest.found:type_name -> dragg.Edge
-	125, // 161: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	47,  // 162: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	77,  // 163: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	15,  // 164: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	81,  // 165: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	83,  // 166: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	18,  // 167: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	85,  // 168: dragg.Zero.State:input_type -> dragg.StateRequest
-	86,  // 169: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	14,  // 170: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	52,  // 171: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	39,  // 172: dragg.Zero.Move:input_type -> dragg.MoveStep
-	69,  // 173: dragg.Zero.Report:input_type -> dragg.GroupReport
-	50,  // 174: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	49,  // 175: dragg.Zero.JoinZero:input_type -> dragg.Member
-	51,  // 176: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	9,   // 177: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	73,  // 178: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	75,  // 179: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	80,  // 180: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	87,  // 181: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	16,  // 182: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
-	64,  // 183: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
-	66,  // 184: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
-	89,  // 185: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	91,  // 186: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	93,  // 187: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	97,  // 188: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	95,  // 189: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	102, // 190: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	103, // 191: dragg.Backup.Write:input_type -> dragg.BackupPart
-	134, // 192: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	141, // 193: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	119, // 194: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	116, // 195: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	113, // 196: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	113, // 197: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	73,  // 198: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	111, // 199: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	110, // 200: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	111, // 201: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	121, // 202: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	108, // 203: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	142, // 204: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	143, // 205: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	145, // 206: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	146, // 207: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	148, // 208: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	150, // 209: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	148, // 210: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	48,  // 211: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	78,  // 212: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	17,  // 213: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	82,  // 214: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	84,  // 215: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	34,  // 216: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	54,  // 217: dragg.Zero.State:output_type -> dragg.ZeroState
-	46,  // 218: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	88,  // 219: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	53,  // 220: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	40,  // 221: dragg.Zero.Move:output_type -> dragg.MoveReply
-	88,  // 222: dragg.Zero.Report:output_type -> dragg.AckReply
-	53,  // 223: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	54,  // 224: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	88,  // 225: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	5,   // 226: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	74,  // 227: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	76,  // 228: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	88,  // 229: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	88,  // 230: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	88,  // 231: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
-	88,  // 232: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	67,  // 233: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	89,  // 234: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	92,  // 235: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	94,  // 236: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	98,  // 237: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	96,  // 238: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	103, // 239: dragg.Backup.Read:output_type -> dragg.BackupPart
-	106, // 240: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	139, // 241: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	139, // 242: dragg.Peer.Close:output_type -> dragg.WriteReply
-	120, // 243: dragg.Peer.Run:output_type -> dragg.TaskReply
-	117, // 244: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	114, // 245: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	115, // 246: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	74,  // 247: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	112, // 248: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	112, // 249: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	112, // 250: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	123, // 251: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	109, // 252: dragg.Jobs.Find:output_type -> dragg.JobReply
-	142, // 253: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	144, // 254: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	144, // 255: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	147, // 256: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	149, // 257: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	151, // 258: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	149, // 259: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	211, // [211:260] is the sub-list for method output_type
-	162, // [162:211] is the sub-list for method input_type
-	162, // [162:162] is the sub-list for extension type_name
-	162, // [162:162] is the sub-list for extension extendee
-	0,   // [0:162] is the sub-list for field type_name
+	11,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
+	12,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
+	13,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
+	14,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
+	21,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
+	50,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
+	55,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
+	42,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
+	53,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
+	54,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
+	52,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
+	10,  // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
+	9,   // 12: dragg.Follower.feed:type_name -> dragg.Feed
+	8,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
+	7,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
+	6,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
+	52,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
+	16,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
+	15,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
+	19,  // 19: dragg.CommitRequest.reads:type_name -> dragg.ReadSet
+	0,   // 20: dragg.TurnReply.state:type_name -> dragg.TurnState
+	1,   // 21: dragg.ReadSet.isolation:type_name -> dragg.Isolation
+	2,   // 22: dragg.CommitReply.reason:type_name -> dragg.AbortReason
+	35,  // 23: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
+	36,  // 24: dragg.AlterRequest.types:type_name -> dragg.TypeChange
+	33,  // 25: dragg.AlterRequest.access:type_name -> dragg.AccessChange
+	22,  // 26: dragg.AlterRequest.site:type_name -> dragg.OwnSite
+	23,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
+	24,  // 28: dragg.Topology.sites:type_name -> dragg.Site
+	25,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
+	155, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	156, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	30,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
+	31,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
+	32,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
+	29,  // 35: dragg.Access.programs:type_name -> dragg.ProgramToken
+	27,  // 36: dragg.Access.node_rules:type_name -> dragg.NodeRule
+	28,  // 37: dragg.Access.group_limits:type_name -> dragg.GroupLimits
+	31,  // 38: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
+	32,  // 39: dragg.AccessChange.revoke:type_name -> dragg.Revocation
+	31,  // 40: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
+	29,  // 41: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
+	27,  // 42: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
+	27,  // 43: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
+	28,  // 44: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
+	26,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
+	37,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
+	38,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
+	157, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	39,  // 49: dragg.Tablet.move:type_name -> dragg.Move
+	41,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
+	38,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
+	3,   // 52: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
+	4,   // 53: dragg.MoveStep.kind:type_name -> dragg.MoveKind
+	44,  // 54: dragg.MoveStep.source:type_name -> dragg.Digest
+	44,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
+	3,   // 56: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
+	38,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
+	158, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	46,  // 59: dragg.Event.decision:type_name -> dragg.Decision
+	47,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
+	48,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
+	36,  // 62: dragg.Event.type_change:type_name -> dragg.TypeChange
+	52,  // 63: dragg.Event.member:type_name -> dragg.Member
+	52,  // 64: dragg.Event.removed_member:type_name -> dragg.Member
+	26,  // 65: dragg.Event.access:type_name -> dragg.Access
+	22,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
+	38,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
+	45,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
+	159, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	52,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
+	38,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
+	36,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
+	58,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
+	59,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
+	52,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
+	160, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	54,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
+	74,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	75,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	52,  // 80: dragg.ZeroState.unresponsive:type_name -> dragg.Member
+	40,  // 81: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
+	34,  // 82: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
+	26,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
+	6,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
+	22,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
+	161, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	52,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
+	73,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	162, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	45,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
+	62,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
+	49,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
+	61,  // 93: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
+	47,  // 94: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
+	36,  // 95: dragg.ShardMeta.types:type_name -> dragg.TypeChange
+	62,  // 96: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
+	48,  // 97: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
+	52,  // 98: dragg.ShardMeta.members:type_name -> dragg.Member
+	65,  // 99: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
+	64,  // 100: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
+	47,  // 101: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
+	26,  // 102: dragg.ShardMeta.access:type_name -> dragg.Access
+	110, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	22,  // 104: dragg.ShardMeta.site:type_name -> dragg.OwnSite
+	66,  // 105: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
+	66,  // 106: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	68,  // 107: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
+	67,  // 108: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
+	71,  // 109: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
+	74,  // 110: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	75,  // 111: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	73,  // 112: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	52,  // 113: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	82,  // 114: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	52,  // 115: dragg.Quorum.others:type_name -> dragg.Member
+	93,  // 116: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	163, // 117: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	102, // 118: dragg.Transaction.changes:type_name -> dragg.Change
+	110, // 119: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	103, // 120: dragg.Change.before:type_name -> dragg.Object
+	103, // 121: dragg.Change.after:type_name -> dragg.Object
+	139, // 122: dragg.Change.edge:type_name -> dragg.Edge
+	104, // 123: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	101, // 124: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	107, // 125: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	26,  // 126: dragg.BackupPart.access:type_name -> dragg.Access
+	106, // 127: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	26,  // 128: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	26,  // 129: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	102, // 130: dragg.ChangeList.changes:type_name -> dragg.Change
+	110, // 131: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	44,  // 132: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	121, // 133: dragg.InspectReply.survey:type_name -> dragg.Survey
+	127, // 134: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	127, // 135: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	135, // 136: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	125, // 137: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	132, // 138: dragg.Task.func:type_name -> dragg.TaskFunc
+	133, // 139: dragg.Task.facets:type_name -> dragg.FacetSelection
+	131, // 140: dragg.Task.edges:type_name -> dragg.TaskQuota
+	131, // 141: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	130, // 142: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	129, // 143: dragg.Task.search:type_name -> dragg.VectorSearch
+	164, // 144: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	134, // 145: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	134, // 146: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	136, // 147: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	141, // 148: dragg.FacetRow.facets:type_name -> dragg.Facet
+	138, // 149: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	139, // 150: dragg.WriteStep.edges:type_name -> dragg.Edge
+	140, // 151: dragg.Edge.value:type_name -> dragg.Value
+	141, // 152: dragg.Edge.facets:type_name -> dragg.Facet
+	140, // 153: dragg.Facet.value:type_name -> dragg.Value
+	143, // 154: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	139, // 155: dragg.LostWrite.edge:type_name -> dragg.Edge
+	23,  // 156: dragg.Greeting.topology:type_name -> dragg.Topology
+	165, // 157: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	110, // 158: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	139, // 159: dragg.Window.edges:type_name -> dragg.Edge
+	166, // 160: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	139, // 161: dragg.SiteDigest.found:type_name -> dragg.Edge
+	128, // 162: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	50,  // 163: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	80,  // 164: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	16,  // 165: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	84,  // 166: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	86,  // 167: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	21,  // 168: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	88,  // 169: dragg.Zero.State:input_type -> dragg.StateRequest
+	89,  // 170: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	15,  // 171: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	55,  // 172: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	42,  // 173: dragg.Zero.Move:input_type -> dragg.MoveStep
+	72,  // 174: dragg.Zero.Report:input_type -> dragg.GroupReport
+	53,  // 175: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	52,  // 176: dragg.Zero.JoinZero:input_type -> dragg.Member
+	54,  // 177: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	10,  // 178: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	76,  // 179: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	78,  // 180: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	83,  // 181: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	90,  // 182: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	19,  // 183: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
+	17,  // 184: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
+	17,  // 185: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
+	17,  // 186: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
+	67,  // 187: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	69,  // 188: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	92,  // 189: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	94,  // 190: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	96,  // 191: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	100, // 192: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	98,  // 193: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	105, // 194: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	106, // 195: dragg.Backup.Write:input_type -> dragg.BackupPart
+	137, // 196: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	144, // 197: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	122, // 198: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	119, // 199: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	116, // 200: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	116, // 201: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	76,  // 202: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	114, // 203: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	113, // 204: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	114, // 205: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	124, // 206: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	111, // 207: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	145, // 208: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	146, // 209: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	148, // 210: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	149, // 211: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	151, // 212: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	153, // 213: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	151, // 214: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	51,  // 215: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	81,  // 216: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	20,  // 217: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	85,  // 218: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	87,  // 219: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	37,  // 220: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	57,  // 221: dragg.Zero.State:output_type -> dragg.ZeroState
+	49,  // 222: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	91,  // 223: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	56,  // 224: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	43,  // 225: dragg.Zero.Move:output_type -> dragg.MoveReply
+	91,  // 226: dragg.Zero.Report:output_type -> dragg.AckReply
+	56,  // 227: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	57,  // 228: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	91,  // 229: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	6,   // 230: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	77,  // 231: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	79,  // 232: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	91,  // 233: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	91,  // 234: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	91,  // 235: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	18,  // 236: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
+	18,  // 237: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
+	18,  // 238: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
+	91,  // 239: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	70,  // 240: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	92,  // 241: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	95,  // 242: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	97,  // 243: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	101, // 244: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	99,  // 245: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	106, // 246: dragg.Backup.Read:output_type -> dragg.BackupPart
+	109, // 247: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	142, // 248: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	142, // 249: dragg.Peer.Close:output_type -> dragg.WriteReply
+	123, // 250: dragg.Peer.Run:output_type -> dragg.TaskReply
+	120, // 251: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	117, // 252: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	118, // 253: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	77,  // 254: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	115, // 255: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	115, // 256: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	115, // 257: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	126, // 258: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	112, // 259: dragg.Jobs.Find:output_type -> dragg.JobReply
+	145, // 260: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	147, // 261: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	147, // 262: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	150, // 263: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	152, // 264: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	154, // 265: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	152, // 266: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	215, // [215:267] is the sub-list for method output_type
+	163, // [163:215] is the sub-list for method input_type
+	163, // [163:163] is the sub-list for extension type_name
+	163, // [163:163] is the sub-list for extension extendee
+	0,   // [0:163] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -13702,15 +13981,16 @@ func file_protos_pb_dragg_proto_init() {
 	if File_protos_pb_dragg_proto != nil {
 		return
 	}
+	file_protos_pb_dragg_proto_msgTypes[137].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
-			NumEnums:      4,
-			NumMessages:   160,
+			NumEnums:      5,
+			NumMessages:   162,
 			NumExtensions: 0,
-			NumServices:   13,
+			NumServices:   14,
 		},
 		GoTypes:           file_protos_pb_dragg_proto_goTypes,
 		DependencyIndexes: file_protos_pb_dragg_proto_depIdxs,

@@ -966,6 +966,190 @@ var ZeroReads_ServiceDesc = grpc.ServiceDesc{
 }
 
 const (
+	ZeroTurns_Take_FullMethodName  = "/dragg.ZeroTurns/Take"
+	ZeroTurns_Renew_FullMethodName = "/dragg.ZeroTurns/Renew"
+	ZeroTurns_End_FullMethodName   = "/dragg.ZeroTurns/End"
+)
+
+// ZeroTurnsClient is the client API for ZeroTurns service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// ZeroTurns lets the requests of a transaction write one after the other. Zeros that do not set keeps_turns lack it.
+type ZeroTurnsClient interface {
+	Take(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
+	// Renew and End return the state GRANTED if the request has held the turn.
+	Renew(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
+	End(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error)
+}
+
+type zeroTurnsClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewZeroTurnsClient(cc grpc.ClientConnInterface) ZeroTurnsClient {
+	return &zeroTurnsClient{cc}
+}
+
+func (c *zeroTurnsClient) Take(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(TurnReply)
+	err := c.cc.Invoke(ctx, ZeroTurns_Take_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *zeroTurnsClient) Renew(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(TurnReply)
+	err := c.cc.Invoke(ctx, ZeroTurns_Renew_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *zeroTurnsClient) End(ctx context.Context, in *TurnRequest, opts ...grpc.CallOption) (*TurnReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(TurnReply)
+	err := c.cc.Invoke(ctx, ZeroTurns_End_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// ZeroTurnsServer is the server API for ZeroTurns service.
+// All implementations must embed UnimplementedZeroTurnsServer
+// for forward compatibility.
+//
+// ZeroTurns lets the requests of a transaction write one after the other. Zeros that do not set keeps_turns lack it.
+type ZeroTurnsServer interface {
+	Take(context.Context, *TurnRequest) (*TurnReply, error)
+	// Renew and End return the state GRANTED if the request has held the turn.
+	Renew(context.Context, *TurnRequest) (*TurnReply, error)
+	End(context.Context, *TurnRequest) (*TurnReply, error)
+	mustEmbedUnimplementedZeroTurnsServer()
+}
+
+// UnimplementedZeroTurnsServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedZeroTurnsServer struct{}
+
+func (UnimplementedZeroTurnsServer) Take(context.Context, *TurnRequest) (*TurnReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Take not implemented")
+}
+func (UnimplementedZeroTurnsServer) Renew(context.Context, *TurnRequest) (*TurnReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method Renew not implemented")
+}
+func (UnimplementedZeroTurnsServer) End(context.Context, *TurnRequest) (*TurnReply, error) {
+	return nil, status.Error(codes.Unimplemented, "method End not implemented")
+}
+func (UnimplementedZeroTurnsServer) mustEmbedUnimplementedZeroTurnsServer() {}
+func (UnimplementedZeroTurnsServer) testEmbeddedByValue()                   {}
+
+// UnsafeZeroTurnsServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to ZeroTurnsServer will
+// result in compilation errors.
+type UnsafeZeroTurnsServer interface {
+	mustEmbedUnimplementedZeroTurnsServer()
+}
+
+func RegisterZeroTurnsServer(s grpc.ServiceRegistrar, srv ZeroTurnsServer) {
+	// If the following call panics, it indicates UnimplementedZeroTurnsServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&ZeroTurns_ServiceDesc, srv)
+}
+
+func _ZeroTurns_Take_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(TurnRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroTurnsServer).Take(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroTurns_Take_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroTurnsServer).Take(ctx, req.(*TurnRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _ZeroTurns_Renew_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(TurnRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroTurnsServer).Renew(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroTurns_Renew_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroTurnsServer).Renew(ctx, req.(*TurnRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _ZeroTurns_End_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(TurnRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ZeroTurnsServer).End(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ZeroTurns_End_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ZeroTurnsServer).End(ctx, req.(*TurnRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// ZeroTurns_ServiceDesc is the grpc.ServiceDesc for ZeroTurns service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var ZeroTurns_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.ZeroTurns",
+	HandlerType: (*ZeroTurnsServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Take",
+			Handler:    _ZeroTurns_Take_Handler,
+		},
+		{
+			MethodName: "Renew",
+			Handler:    _ZeroTurns_Renew_Handler,
+		},
+		{
+			MethodName: "End",
+			Handler:    _ZeroTurns_End_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "protos/pb/dragg.proto",
+}
+
+const (
 	ZeroMonitor_Record_FullMethodName  = "/dragg.ZeroMonitor/Record"
 	ZeroMonitor_History_FullMethodName = "/dragg.ZeroMonitor/History"
 )

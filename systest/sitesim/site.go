@@ -49,6 +49,8 @@ type site struct {
 	delaysCommit atomic.Bool
 	// hasConflicts makes Zero abort all merges of data, and other transactions that write several predicates.
 	hasConflicts atomic.Bool
+	// losesAborts makes the aborts of Alphas fail, as if these had stopped before.
+	losesAborts atomic.Bool
 
 	mu       sync.Mutex
 	requests int // number of requests of clients; guarded by mu
@@ -177,13 +179,16 @@ func (s *site) startAlpha(group int) {
 	})
 }
 
-// conflictingZero implements site.hasConflicts and site.delaysCommit.
+// conflictingZero implements site.hasConflicts, site.losesAborts and site.delaysCommit.
 type conflictingZero struct {
 	*zero.Server
 	site *site
 }
 
 func (z conflictingZero) Commit(ctx context.Context, r *pb.CommitRequest) (*pb.CommitReply, error) {
+	if r.Abort && z.site.losesAborts.Load() {
+		return nil, errDown
+	}
 	if z.site.hasConflicts.Load() && len(r.Epochs) > 1 {
 		r = &pb.CommitRequest{StartTs: r.StartTs, Groups: r.Groups, Abort: true}
 	}

@@ -208,6 +208,21 @@ func (m *Machine) Outcome(startTs graph.Timestamp) (graph.Timestamp, bool) {
 	return m.state.oracle.Outcome(startTs)
 }
 
+// HasRemovedGroupSince reports whether a group that has served a tablet after ts no longer has members.
+func (m *Machine) HasRemovedGroupSince(ts graph.Timestamp) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, t := range m.state.tablets.all {
+		for _, previous := range placement.PreviousCopies(t) {
+			isMember := func(member *pb.Member) bool { return member.Group == previous.Group }
+			if previous.CutoverTs > uint64(ts) && !slices.ContainsFunc(m.state.members.all, isMember) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Bounds returns the first timestamp and the first uid that are not leased yet. Every commit timestamp up to decided is
 // decided.
 func (m *Machine) Bounds() (ts graph.Timestamp, uid graph.UID, decided graph.Timestamp) {
