@@ -32,7 +32,7 @@ func (st *State) marksOf(changes *posting.Pending) mark.Set {
 				return mark.Set{uint64(mark.Everything)}
 			}
 			name := graph.Predicate{Namespace: t.def.Name.Namespace, Name: schema.PredicateOf(t.def.Name.Name)}
-			w = tabletMarker{t: t, whole: mark.Of(name), newEdges: mark.NewEdges(name.Namespace)}
+			w = tabletMarker{t: t, whole: mark.Of(name), newEdges: mark.NewEdges(name.Namespace), anyField: mark.Of(mark.AnyField(name.Namespace))}
 		}
 		w.add(&marks, key, rec)
 	}
@@ -46,6 +46,8 @@ func (st *State) marksOf(changes *posting.Pending) mark.Set {
 type tabletMarker struct {
 	t               *tablet
 	whole, newEdges mark.Mark
+	anyField        mark.Mark
+	nodes           int // number of marked graph nodes
 	keys, edges     int // numbers of marked keys and new edges; above mark.MaxSet, the whole predicate is marked
 }
 
@@ -53,6 +55,7 @@ func (w *tabletMarker) add(marks *mark.Set, key, rec []byte) {
 	switch keys.KindOf(key) {
 	case keys.KindData:
 		addPart(marks, w.whole.Node(keys.UID(key)), &w.keys)
+		addPart(marks, w.anyField.Node(keys.UID(key)), &w.nodes)
 		if w.t.def.IsUID() && w.edges <= mark.MaxSet {
 			w.addEdges(marks, rec)
 		}

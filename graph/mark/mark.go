@@ -45,6 +45,10 @@ func Of(p graph.Predicate) Mark {
 // predicates of a namespace.
 func NewEdges(ns graph.Namespace) Mark { return Of(graph.Predicate{Namespace: ns}) }
 
+// AnyField returns a predicate that cannot exist. A change of the values or edges of a graph node in any predicate of a namespace also
+// writes the mark Node in this one. So one seal for each graph node suffices, also for predicates that are defined later.
+func AnyField(ns graph.Namespace) graph.Predicate { return graph.Predicate{Namespace: ns, Name: "~"} }
+
 // Node returns the mark of the values or edges of a graph node in the predicate of m.
 func (m Mark) Node(u graph.UID) Mark { return m.part(Node, uint64(u)*spread) }
 
