@@ -178,6 +178,10 @@ func (e *expansion) deleteEdge(subject graph.UID, p graph.Predicate, object grap
 	if e.cleared[nodeField{p, subject}] {
 		return nil
 	}
+	// The deletion of a single edge clears its list. Without conflict keys, it would also delete a concurrent edge to another graph node.
+	if def, ok := e.schema.Predicate(p); ok && def.NoConflict && !def.List {
+		e.b.sealer().SealOutgoing(p, []graph.UID{subject})
+	}
 	edge := graph.Edge{Subject: subject, Predicate: p, Op: graph.Delete, Object: object}
 	e.implied.Edges = append(e.implied.Edges, edge)
 	return e.addImplied(edge)

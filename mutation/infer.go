@@ -20,6 +20,9 @@ func (b *Builder) infer(steps []Step) ([]*schema.Predicate, error) {
 			}
 			if usages[q.Predicate] == nil {
 				usages[q.Predicate] = &usage{subjects: map[nquad.Node]bool{}, first: b.usageOf(q)}
+				if len(b.Schema.UniqueRulesOf(b.Schema.Resolve(q.Predicate))) > 0 { // a field of @unique must not become a list by default
+					usages[q.Predicate].first.Multiple = false
+				}
 			}
 			usages[q.Predicate].add(q)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"dragg/graph"
+	"dragg/graph/mark"
 	"dragg/internal/fault"
 	"dragg/posting/uidset"
 	"dragg/query/task"
@@ -144,8 +145,10 @@ func (e *expansion) deleteOwned(ctx context.Context, owned []graph.UID) error {
 	return e.deleteEdgesTo(ctx, owned, e.predicatesWhere((*schema.Predicate).IsUID))
 }
 
-// sealFields keeps concurrent transactions from changing the types of deleted graph nodes, and the fields of these types.
+// sealFields keeps concurrent transactions from changing any value or edge of deleted graph nodes. It also seals the fields of their types
+// one by one, because a group that runs an earlier version does not write the marks of mark.AnyField.
 func (e *expansion) sealFields(ctx context.Context, nodes []graph.UID) error {
+	e.b.sealer().SealOutgoing(mark.AnyField(e.namespace()), nodes)
 	typePredicate := e.schema.Resolve(schema.TypePredicate)
 	res, err := e.b.Resolver.Read(ctx, []task.Task{{Kind: task.Values, Predicate: typePredicate, Frontier: nodes}})
 	if err != nil {

@@ -16,6 +16,17 @@ type Reader interface {
 	Read(ctx context.Context, batch []task.Task) ([]task.Result, error)
 }
 
+// Snapshot is the Reader of the committed data at a timestamp.
+type Snapshot struct {
+	Runner task.Runner
+	Ts     graph.Timestamp
+}
+
+// Read implements Reader.
+func (s Snapshot) Read(ctx context.Context, batch []task.Task) ([]task.Result, error) {
+	return s.Runner.Run(ctx, s.Ts, batch)
+}
+
 // read is like r.Read, but makes no call for an empty batch.
 func read(ctx context.Context, r Reader, batch []task.Task) ([]task.Result, error) {
 	if len(batch) == 0 {

@@ -46,11 +46,13 @@ func (b *Builder) checkRules(ctx context.Context, s schema.Snapshot, edges []gra
 	}
 	changes := newOverlay(edges, func(p graph.Predicate) bool { return len(s.UniqueRulesOf(p)) > 0 })
 	for _, c := range checks {
-		if c.defs, err = s.UniqueFields(c.UniqueRule); err != nil {
-			continue // another site or a restore has defined the type, and its predicates do not fit
-		}
 		c.b, c.nodes, c.changes = b, distinct(c.nodes), changes
-		if err := c.run(ctx); err != nil {
+		if c.defs, err = s.UniqueFields(c.UniqueRule); err == nil {
+			err = c.run(ctx)
+		} else {
+			err = c.runUnfit(ctx, s)
+		}
+		if err != nil {
 			return nil, err
 		}
 		keys = append(keys, c.keys...)

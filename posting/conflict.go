@@ -17,7 +17,7 @@ import (
 //	value or edge of a list:     uid, element       two writes of the same value or edge conflict
 //	list with a lossy index:     uid, token         two changes of values with the same token conflict
 //	@upsert, @unique:            token              two graph nodes that add or remove the same value conflict
-//	@noconflict:                 none
+//	@noconflict, unless @unique: none
 //
 // An index is lossy if different values can have the same token. @count adds no conflict keys, because counts are derived at commit, in
 // log order.

@@ -91,7 +91,7 @@ func (d *Deriver) Add(p *schema.Predicate, inc graph.Incarnation, edges []graph.
 	if inc <= d.inc {
 		return fmt.Errorf("%w: predicate %s is added out of order", errEdge, p.Name)
 	}
-	d.p, d.inc, d.conflictKeys = p, inc, newConflicts(p.Name, p.NoConflict && d.Site == 0)
+	d.p, d.inc, d.conflictKeys = p, inc, newConflicts(p.Name, p.NoConflict && !p.Unique && d.Site == 0)
 	firstChange := len(d.out.list)
 	var history *stampReader // reads the stamps of earlier writes; created for the first write of another site
 	bySubject := func(a, b graph.Edge) int { return cmp.Compare(a.Subject, b.Subject) }

@@ -79,15 +79,24 @@ func (s Snapshot) UniqueFields(r UniqueRule) ([]*Predicate, error) {
 	defs := make([]*Predicate, len(r.Fields))
 	for i, name := range r.Fields {
 		p := s.predicates[r.Predicate(name)]
-		switch defs[i] = p; {
-		case p == nil:
+		if p == nil {
 			return nil, fmt.Errorf("%s needs the predicate %s: define it, or remove the directive first", r, name)
-		case p.List || p.CRDT != LastWriterWins || !p.IsUID() && p.Type != types.Bool && !types.Comparable(p.Type):
-			return nil, fmt.Errorf("%s needs a single text, number, time, bool or uid without @crdt in %s: change the predicate or the directive",
-				r, name)
 		}
+		if err := r.CheckField(p); err != nil {
+			return nil, err
+		}
+		defs[i] = p
 	}
 	return defs, nil
+}
+
+// CheckField returns an error if p is unsuitable as a field of r.
+func (r UniqueRule) CheckField(p *Predicate) error {
+	if p.List || p.CRDT != LastWriterWins || !p.IsUID() && p.Type != types.Bool && !types.Comparable(p.Type) {
+		return fmt.Errorf("%s needs a single text, number, time, bool or uid without @crdt in %s: change the predicate or the directive",
+			r, p.Name.Name)
+	}
+	return nil
 }
 
 // CheckUniqueRule returns an error unless the fields of a rule are suitable, and an index finds the graph nodes with given values.

@@ -20,11 +20,12 @@ import (
 // ruleChecks checks the stored data against the directives @unique of types that a schema change adds, or whose fields it changes.
 //
 // All predicates of these rules get new epochs, and their groups refuse mutations that were checked without the rules; see
-// shard.PrewriteRequest.SchemaTs.
+// shard.PrewriteRequest.SchemaTs. So does the type predicate if the change adds @owns, because an open deletion lacks the owned nodes.
 type ruleChecks struct {
 	a         *Alterer
 	scans     []*mutation.UniqueScan
-	checkedTs graph.Timestamp // the scans contain the commits up to this timestamp
+	checkedTs graph.Timestamp   // the scans contain the commits up to this timestamp
+	forOwns   []graph.Predicate // the type predicate, if the change adds @owns
 }
 
 // Limits of the reading of changes.
@@ -39,6 +40,14 @@ func (a *Alterer) planRules(update schema.Update) (*ruleChecks, error) {
 	c := &ruleChecks{a: a}
 	current := a.shard.State().Schema()
 	after := current.With(update)
+	for _, p := range update.Predicates {
+		if old, exists := current.Predicate(p.Name); p.Owns && !(exists && old.Owns) {
+			c.forOwns = []graph.Predicate{{Namespace: p.Name.Namespace, Name: schema.TypePredicate}}
+		}
+		if err := checkStaysSuitable(current, after, p); err != nil {
+			return nil, err
+		}
+	}
 	if !after.HasUniqueRules() {
 		return c, nil
 	}
@@ -54,6 +63,18 @@ func (a *Alterer) planRules(update schema.Update) (*ruleChecks, error) {
 		}
 	}
 	return c, nil
+}
+
+// checkStaysSuitable returns an error if the new definition p makes a field unsuitable for a rule. This also protects a rule that lacks an
+// index or another field.
+func checkStaysSuitable(current, after schema.Snapshot, p *schema.Predicate) error {
+	old, exists := current.Predicate(p.Name)
+	for _, r := range after.UniqueRulesOf(p.Name) {
+		if err := r.CheckField(p); err != nil && (!exists || r.CheckField(old) == nil) {
+			return err
+		}
+	}
+	return nil
 }
 
 // affectedRules returns the rules of the types of an update, and those that depend on its predicates.
@@ -92,7 +113,7 @@ func (c *ruleChecks) predicates() (all []graph.Predicate) {
 // addTo makes a plan fence the existing tablets of the rules, and give them new epochs.
 func (c *ruleChecks) addTo(plan *alterPlan) error {
 	st := c.a.shard.State()
-	for _, p := range c.predicates() {
+	for _, p := range append(c.predicates(), c.forOwns...) {
 		names := []graph.Predicate{p}
 		for _, part := range st.Parts(p, graph.MaxTimestamp) {
 			names = append(names, part.Name)

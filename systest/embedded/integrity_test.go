@@ -271,6 +271,7 @@ func TestImpliedDeletionsAreLimited(t *testing.T) {
 func TestIntegrityRaces(t *testing.T) {
 	withTester(t, alpha.Config{}, func(c tester) {
 		const booking = "1 type 'Booking'; 1 room 9; 1 day '1'"
+		c.alter("seat: uid @reverse @noconflict .\nmail: string @index(exact) @unique @noconflict .")
 		other := c
 		other.alpha = c.groups.Others[0].Executor()
 		for _, one := range []struct {
@@ -284,7 +285,15 @@ func TestIntegrityRaces(t *testing.T) {
 			{"1 parts 2", "-1 * *", "2 cover 3", true},
 			{"1 parts 2", "-1 * *", "3 boss 2", true},
 			{"1 parts 2; 2 type 'Thing'", "-1 * *", "2 age '1'", true},
+			{"1 parts 2", "-1 * *", "2 age '1'", true},
+			{"1 parts 2", "-1 * *", "2 knows 3", true},
+			{"1 parts 2", "-1 * *", "2 invented '1'", true},
+			{"1 parts 2", "-1 * *", "3 age '1'", false},
 			{"1 parts 2", "-1 * *", "3 parts 4", false},
+			{"2 seat 1", "-* * 1", "2 seat 3", true},
+			{"2 seat 1", "-* * 1", "4 seat 3", false},
+			{"9 age '1'", "1 mail 'a'", "2 mail 'a'", true},
+			{"9 age '1'", "1 mail 'a'", "2 mail 'b'", false},
 			{"9 age '1'", booking, "2 type 'Booking'; 2 room 9; 2 day '1'", true},
 			{"9 age '1'", booking, "2 type 'Booking'; 2 room 9; 2 day '2'", false},
 			{booking + "; 2 type 'Booking'", "2 room 9", "2 day '1'", true},
@@ -302,6 +311,24 @@ func TestIntegrityRaces(t *testing.T) {
 					c.Errorf("%q after %q: got %v, want a conflict: %v", order[1], order[0], err, one.conflicts)
 				}
 			}
+		}
+	})
+}
+
+// A transaction that began before @owns was added cannot delete the owner alone, whether it has written already or not.
+func TestOwnsAbortsEarlierDeletions(t *testing.T) {
+	withTester(t, alpha.Config{}, func(c tester) {
+		c.write("1 type 'Thing'; 1 knows 2; 2 age '1'; 3 type 'Thing'; 3 knows 4; 4 age '1'")
+		written, late := c.begin("-1 * *"), steps("-3 * *")
+		started := c.do(&api.Request{Query: `{ q(func: uid(1)) { uid } }`}).Txn
+		late.StartTs, late.Hash = started.StartTs, started.Hash
+		c.alter("knows: [uid] @owns .")
+		c.wantError(c.commit(written), "retry")
+		_, err := c.try(late)
+		c.wantError(err, "retry")
+		c.write("-1 * *; 3 * *")
+		if left := c.data(); len(left) > 0 {
+			c.Errorf("the deletions have left %q", left)
 		}
 	})
 }

@@ -142,6 +142,27 @@ func TestUniqueSchemaChanges(t *testing.T) {
 	})
 }
 
+// A site or a restore can define a rule that does not fit the predicates. The rule then holds, or the writes of its type are refused.
+func TestUnfitRuleFailsClosed(t *testing.T) {
+	withTester(t, alpha.Config{}, func(c tester) {
+		for _, text := range []string{"type Seat @unique(row, day) {\nrow\nday\n}", "type Pair @unique(knows, day) {\nknows\nday\n}"} {
+			if err := c.alpha.Alterer().RestoreDefinition(c.Context(), &pb.SchemaChange{Definition: text}); err != nil {
+				c.Fatal(err)
+			}
+		}
+		c.write("1 type 'Seat'; 1 day '1'; 2 type 'Seat'; 2 day '1'")
+		c.refuse("has no definition yet", "1 row 8; 1 row 9")
+		c.wantError(c.tryAlter("row: [uid] ."), "needs a single text")
+		c.write("1 row 9")
+		c.refuse(duplicate, "2 row 9")
+
+		c.write("3 knows 9; 3 day '1'")
+		c.refuse("@unique(knows, day) of type Pair needs a single text", "3 type 'Pair'")
+		c.alter("type Pair {\nknows\nday\n}")
+		c.write("3 type 'Pair'")
+	})
+}
+
 // A transaction that began before @unique was added cannot commit a duplicate, whether it has written already or not.
 func TestUniqueAbortsEarlierTransactions(t *testing.T) {
 	withTester(t, alpha.Config{}, func(c tester) {
