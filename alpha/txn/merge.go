@@ -11,6 +11,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
+	"dragg/mutation"
 	"dragg/posting"
 	"dragg/query/task"
 )
@@ -83,6 +84,24 @@ func (e *Executor) CommitEdges(ctx context.Context, steps [][]graph.Edge) error 
 		return err
 	}
 	_, _, err = e.commits.commitEdges(ctx, shard.PrewriteRequest{StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: steps})
+	return err
+}
+
+// CommitUniqueEdges is like CommitEdges, but refuses edges that would violate @unique of a type.
+func (e *Executor) CommitUniqueEdges(ctx context.Context, steps [][]graph.Edge) error {
+	start, err := e.now(ctx)
+	if err == nil {
+		err = e.shard.WaitTimestamp(ctx, start.MaxCommitTs)
+	}
+	if err != nil {
+		return err
+	}
+	st, reader := e.shard.State(), e.peers.NewReader(start.MaxCommitTs, false, new(lookup.Scratch))
+	w := shard.PrewriteRequest{StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: steps, SchemaTs: min(start.Ts, st.Watermark())}
+	if w.Keys, err = mutation.CheckRules(ctx, st.Schema(), mutation.Snapshot{Runner: &reader, Ts: start.Ts}, steps); err != nil {
+		return fault.Wrap(fault.Invalid, err)
+	}
+	_, _, err = e.commits.commitEdges(ctx, w)
 	return err
 }
 
