@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"dragg/graph"
 	"dragg/internal/fault"
@@ -51,6 +52,20 @@ func (a *Alterer) RestoreDefinition(ctx context.Context, c *pb.SchemaChange) err
 		return nil
 	}
 	return a.requestChange(ctx, r)
+}
+
+// RestoreUniqueDefinition is like RestoreDefinition, for a cluster with other data than the backup. It defines a type with @unique as a
+// client would, so it refuses the type if the data or the predicates do not fit.
+func (a *Alterer) RestoreUniqueDefinition(ctx context.Context, c *pb.SchemaChange) error {
+	update, err := schema.ParseStored(c.Definition)
+	if err != nil || !slices.ContainsFunc(update.Types, func(t *schema.Type) bool { return len(t.Unique) > 0 }) {
+		return a.RestoreDefinition(ctx, c)
+	}
+	update.SetNamespace(graph.Namespace(c.Namespace))
+	if err := a.applyUpdate(ctx, update, false); err != nil {
+		return fault.Wrap(fault.Invalid, fmt.Errorf("type %s is not restored: %w", c.Type, err))
+	}
+	return nil
 }
 
 // restoreUpdate repeats a change of the schema without checking the values. The cluster of the backup has accepted the change for the same

@@ -140,7 +140,7 @@ func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timesta
 		}
 	}
 	if cfg.Only != nil {
-		return ts, nil
+		return ts, r.defineTypes(ctx)
 	}
 	if a := restoredAccess(r.survey, cfg.Logger); a != nil {
 		err = r.write(ctx, &pb.BackupPart{Access: a})
@@ -155,6 +155,8 @@ type restorer struct {
 	changes int
 	// deferred contains the definitions whose indexes are built after the data of the full backup.
 	deferred []*pb.SchemaChange
+	// types contains the last definition of each type that a selection names.
+	types []*pb.SchemaChange
 }
 
 // writeAll writes the parts of a file in their order. In a full backup, each value occurs only once, so the parts after the first one are
@@ -190,6 +192,7 @@ func (r *restorer) sift(part *pb.BackupPart) {
 		t.Schema = slices.DeleteFunc(t.Schema, func(c *pb.SchemaChange) bool { return schema.IsOfSites(c.Predicate) || isRuleChange(c) })
 		if r.cfg.Only != nil {
 			r.selectFrom(t)
+			r.deferTypes(t)
 		}
 		return graph.Timestamp(t.CommitTs) > r.survey.at || len(t.Changes)+len(t.Schema) == 0
 	})
@@ -222,6 +225,28 @@ func (r *restorer) selectFrom(t *pb.Transaction) {
 	})
 }
 
+// deferTypes takes the types that a selection names out of a transaction. They are defined after the data, and only in their last form,
+// because the cluster checks each @unique against its data.
+func (r *restorer) deferTypes(t *pb.Transaction) {
+	if len(r.cfg.Only.Predicates) == 0 || graph.Timestamp(t.CommitTs) > r.survey.at {
+		return
+	}
+	t.Schema = slices.DeleteFunc(t.Schema, func(c *pb.SchemaChange) bool {
+		if c.Type != "" {
+			r.types = append(slices.DeleteFunc(r.types, func(old *pb.SchemaChange) bool { return old.Type == c.Type }), c)
+		}
+		return c.Type != ""
+	})
+}
+
+// defineTypes restores the deferred types.
+func (r *restorer) defineTypes(ctx context.Context) error {
+	if len(r.types) == 0 {
+		return nil
+	}
+	return r.write(ctx, &pb.BackupPart{Transactions: []*pb.Transaction{{Schema: r.types}}})
+}
+
 // graphQLNodeType is the type of the graph node that shows the GraphQL schema.
 const graphQLNodeType = graph.Reserved + "graphql"
 
@@ -245,6 +270,10 @@ func (r *restorer) write(ctx context.Context, part *pb.BackupPart) error {
 		piece := &pb.BackupPart{Transactions: transactions}
 		if i == 0 {
 			piece.Begin, piece.Access = part.Begin, part.Access
+		}
+		if only := r.cfg.Only; piece.Begin == nil && only != nil && len(only.Predicates) > 0 {
+			// The cluster keeps no state between pieces, and must know that each one meets other data. After marks a continuation.
+			piece.Begin = &pb.BackupBegin{After: 1, Partial: true, Namespace: uint64(only.Into), Predicates: only.Predicates}
 		}
 		err := r.cfg.Target.Write(ctx, piece)
 		if size := proto.Size(piece); fault.ClassOf(err) == fault.Exhausted && size > 1<<20 {

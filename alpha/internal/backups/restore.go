@@ -51,6 +51,9 @@ func (s *Service) NewRestore(ctx context.Context, r RestoreRequest) (Job, error)
 
 // Write restores a part of a backup. CheckRestore describes the conditions for the first part. The part with the state of access
 // control must be the last, because afterwards the cluster refuses further parts.
+//
+// If part.Begin names predicates, the part meets data that is not in the backup, so Write checks @unique of types. Other restores repeat
+// the backup as it is, also with duplicates that sites have merged.
 func (s *Service) Write(ctx context.Context, part *pb.BackupPart) error {
 	if s.Shard.State().Access() != nil && !isPlainData(part) {
 		return errHasUsers
@@ -61,6 +64,10 @@ func (s *Service) Write(ctx context.Context, part *pb.BackupPart) error {
 	defer s.Txns.ReleaseSlot()
 	if err := s.Txns.CatchUp(ctx); err != nil {
 		return err
+	}
+	commit, define := s.Txns.CommitEdges, s.Txns.Alterer().RestoreDefinition
+	if len(part.Begin.GetPredicates()) > 0 {
+		commit, define = s.Txns.CommitUniqueEdges, s.Txns.Alterer().RestoreUniqueDefinition
 	}
 	if part.Begin != nil {
 		if err := s.CheckRestore(part.Begin); err != nil {
@@ -73,12 +80,12 @@ func (s *Service) Write(ctx context.Context, part *pb.BackupPart) error {
 	w := restoreBatch{schema: s.Shard.State().Schema()}
 	for _, t := range part.Transactions {
 		if len(t.Schema) > 0 {
-			if err := s.writeEdges(ctx, w.take()); err != nil {
+			if err := writeEdges(ctx, w.take(), commit); err != nil {
 				return err
 			}
 		}
 		for _, c := range t.Schema {
-			if err := s.Txns.Alterer().RestoreDefinition(ctx, c); err != nil {
+			if err := define(ctx, c); err != nil {
 				return err
 			}
 			w.schema = s.Shard.State().Schema()
@@ -87,7 +94,7 @@ func (s *Service) Write(ctx context.Context, part *pb.BackupPart) error {
 			w.add(c)
 		}
 	}
-	if err := s.writeEdges(ctx, w.take()); err != nil || part.Access == nil {
+	if err := writeEdges(ctx, w.take(), commit); err != nil || part.Access == nil {
 		return err
 	}
 	return s.Txns.Alterer().ChangeAccess(ctx, &pb.AccessChange{
@@ -100,6 +107,9 @@ func (s *Service) reserveRestored(ctx context.Context, b *pb.BackupBegin) error 
 	var used graph.UIDBounds
 	used.AddEnds(b.UidBound)
 	used.AddEnds(b.UidBounds...)
+	if len(used) == 0 && b.After != 0 {
+		return nil
+	}
 	st, err := s.Zero.State(ctx)
 	if err != nil {
 		return err
@@ -245,7 +255,7 @@ func (b *restoreBatch) take() []*pb.WriteStep {
 
 // writeEdges commits edges as they are, without the checks and conversions of a mutation. It repeats failed attempts, because
 // writing the same edges again has no effect.
-func (s *Service) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
+func writeEdges(ctx context.Context, steps []*pb.WriteStep, commit func(context.Context, [][]graph.Edge) error) error {
 	if len(steps) == 0 {
 		return nil
 	}
@@ -257,5 +267,5 @@ func (s *Service) writeEdges(ctx context.Context, steps []*pb.WriteStep) error {
 		Delay: 20 * time.Millisecond, MaxDelay: 400 * time.Millisecond, Attempts: 20,
 		If: retry.Classes(fault.Aborted, fault.Unknown, fault.Unavailable),
 	}
-	return policy.Do(ctx, func(*retry.Attempt) error { return s.Txns.CommitEdges(ctx, edges) })
+	return policy.Do(ctx, func(*retry.Attempt) error { return commit(ctx, edges) })
 }

@@ -48,6 +48,7 @@ type Executor interface {
 	Alterer() *alter.Alterer
 	ReserveUIDs(ctx context.Context, ns graph.Namespace, used graph.UIDBounds) error
 	CommitEdges(ctx context.Context, steps [][]graph.Edge) error
+	CommitUniqueEdges(ctx context.Context, steps [][]graph.Edge) error
 	QueryForExport(ctx context.Context, identity access.Identity, req *api.Request, maxBytes int, withPasswords bool) (*api.Response, error)
 }
 
