@@ -31,13 +31,14 @@ func (c *client) removeRules(ctx context.Context) (string, error) {
 
 // addRules starts the nodes of the complete database, and defines the types.
 func addRules(ctx context.Context, cfg Config, types string) (err error) {
+	cfg.Zero.Metrics, cfg.Alpha.Metrics = nil, nil // these registries contain the metrics of the first start, and refuse them again
 	n, err := startNodes(ctx, cfg)
 	defer func() { err = errors.Join(err, n.Stop()) }()
 	if err != nil {
 		return err
 	}
 	for _, a := range cfg.MoreGroups {
-		a.MemoryBytes /= int64(len(cfg.MoreGroups))
+		a.MemoryBytes, a.Metrics = a.MemoryBytes/int64(len(cfg.MoreGroups)), nil
 		if err := n.AddGroup(ctx, a); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"testing/fstest"
 
 	"dragg/alpha"
+	"dragg/internal/metrics"
 	"dragg/load/live"
 	"dragg/systest/embedded"
 	"dragg/zero"
@@ -27,13 +28,17 @@ func TestUniqueRules(t *testing.T) {
 		if second == 1 {
 			cfg.Alpha.Address, cfg.MoreGroups = "a1:7080", []alpha.Config{{Dir: filepath.Join(dir, "alpha2"), Address: "a2:7080"}}
 		}
+		cfg.Zero.Metrics, cfg.Alpha.Metrics = metrics.New(""), metrics.New("") // as the command does
+		for i := range cfg.MoreGroups {
+			cfg.MoreGroups[i].Metrics = metrics.New("")
+		}
 		if err := Run(t.Context(), cfg); !strings.Contains(fmt.Sprint(err), want) {
 			t.Fatalf("got %v, want %s", err, want)
 		}
 		if second == 1 {
 			continue
 		}
-		d, err := embedded.Start(t.Context(), dir, cfg.Alpha)
+		d, err := embedded.Start(t.Context(), dir, alpha.Config{Dir: cfg.Alpha.Dir})
 		if err != nil {
 			t.Fatal(err)
 		}
