@@ -218,8 +218,28 @@ func (s *service) definitions(t *pb.Topology, after, upto graph.Timestamp) (out 
 		case c.Type != "":
 			if current, ok := now.Type(c.Type); ok && !schema.IsReserved(c.Type) {
 				out = append(out, &pb.SchemaChange{Type: c.Type, Definition: string(current.AppendText(nil))})
+				out = append(out, uniqueFieldsOf(t, now, current)...)
 			}
-		case exists && !schema.IsReserved(c.Predicate) && !slices.Contains(t.Stay, c.Predicate) && !slices.Contains(t.Dropping, c.Predicate):
+		case exists && sharesDefinition(t, now, p) && !slices.Contains(t.Dropping, c.Predicate):
+			out = append(out, definitionOf(p))
+		}
+	}
+	return out
+}
+
+// sharesDefinition reports whether other sites receive the definition of p. If its data stays at each site, they receive it only if a
+// constraint depends on it. Their first write would otherwise define it without the constraint.
+func sharesDefinition(t *pb.Topology, now schema.Snapshot, p *schema.Predicate) bool {
+	if p.Name.Namespace != 0 || schema.IsReserved(p.Name.Name) {
+		return false
+	}
+	return !slices.Contains(t.Stay, p.Name.Name) || p.Unique || p.Owns || len(now.UniqueRulesOf(p.Name)) > 0
+}
+
+// uniqueFieldsOf returns the definitions that the directives @unique of a type need.
+func uniqueFieldsOf(t *pb.Topology, now schema.Snapshot, typ *schema.Type) (out []*pb.SchemaChange) {
+	for _, name := range slices.Concat(typ.Unique...) {
+		if p, ok := now.Predicate(graph.Pred(name)); ok && !slices.Contains(t.Dropping, name) {
 			out = append(out, definitionOf(p))
 		}
 	}

@@ -334,7 +334,7 @@ func (s *service) copyTo(ctx context.Context, own *pb.OwnSite, joining graph.Sit
 	st := s.cfg.Shard.State()
 	first := &pb.Window{}
 	for _, p := range st.Schema().Predicates() {
-		if p.Name.Namespace == 0 && !schema.IsReserved(p.Name.Name) && !slices.Contains(own.Topology.Stay, p.Name.Name) {
+		if sharesDefinition(own.Topology, st.Schema(), p) {
 			first.Definitions = append(first.Definitions, definitionOf(p))
 		}
 	}

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // Sites is the response of GET and PUT /v1/topology.
@@ -107,9 +109,8 @@ func (v *V1) setTopology(r *http.Request) (any, error) {
 		return nil, err
 	}
 	for _, p := range next.Dropping {
-		if !slices.Contains(st.Site.GetTopology().GetDropping(), p) &&
-			!slices.ContainsFunc(st.Tablets, func(t *pb.Tablet) bool { return t.Predicate == p }) {
-			return nil, fault.New(fault.NotFound, "there is no predicate %q to drop", p)
+		if err := checkDroppable(st, p); err != nil {
+			return nil, err
 		}
 	}
 	differences := topology.Differences(st.Site.GetTopology(), next)
@@ -125,6 +126,29 @@ func (v *V1) setTopology(r *http.Request) (any, error) {
 	out := sitesOf(&pb.ZeroState{Site: own})
 	out.Differences = differences
 	return out, nil
+}
+
+// checkDroppable returns an error if the sites cannot begin to drop a predicate.
+func checkDroppable(st *pb.ZeroState, name string) error {
+	if slices.Contains(st.Site.GetTopology().GetDropping(), name) {
+		return nil
+	}
+	if !slices.ContainsFunc(st.Tablets, func(t *pb.Tablet) bool { return t.Predicate == name }) {
+		return fault.New(fault.NotFound, "there is no predicate %q to drop", name)
+	}
+	for _, ch := range st.Types {
+		t, err := schema.DecodeType(ch.Definition)
+		if err != nil {
+			return fmt.Errorf("type %s: %w", ch.Name, err)
+		}
+		for _, r := range t.UniqueRules() {
+			if ch.Namespace == 0 && slices.Contains(r.Fields, name) {
+				return fault.New(fault.Invalid, "predicate %s cannot be dropped, because %s needs it: change or drop the type at each site first",
+					name, r)
+			}
+		}
+	}
+	return nil
 }
 
 // ownSite returns the id of this cluster in a topology. It finds the site by its name or, if name is empty, by the address of one
