@@ -83,19 +83,43 @@ func (q *commitQueue) validate(ctx context.Context, requests []*pb.CommitRequest
 	return results, nil
 }
 
-// marksOf returns the data whose reads a schema change can invalidate.
+// marksOf returns the data whose reads a schema change can invalidate. Only a drop of everything affects other namespaces.
 func (r *replica) marksOf(a *pb.AlterRequest) (marks mark.Set) {
-	if a.DropAll || a.DropData || len(a.Types) > 0 {
+	if a.DropAll {
 		return mark.Set{uint64(mark.Everything)}
+	}
+	whole := map[graph.Namespace]bool{} // the namespaces in which the change may affect any read
+	if a.DropData {
+		whole[graph.Namespace(a.Namespace)] = true
+	}
+	types := r.machine.Types()
+	for _, ch := range a.Types {
+		if changesFields(types, ch) {
+			whole[graph.Namespace(ch.Namespace)] = true
+		}
 	}
 	for _, ch := range a.Predicates {
 		p := graph.Predicate{Namespace: graph.Namespace(ch.Namespace), Name: schema.PredicateOf(ch.Predicate)}
 		switch {
 		case r.machine.Tablet(p) != nil:
-			marks.Add(mark.Of(p))
-		case slices.Contains(slices.Concat(fieldsOf(r.machine.Types())...), p): // expand has skipped the field without a read
-			marks.Add(mark.Everything)
+			marks = append(marks, uint64(mark.Of(p)))
+		case slices.Contains(slices.Concat(fieldsOf(types)...), p): // expand has skipped the field without a read
+			whole[p.Namespace] = true
+		}
+	}
+	for ns := range whole { // marks.Add would replace too many predicates by mark.Everything
+		for _, p := range r.machine.Predicates(ns) {
+			marks = append(marks, uint64(mark.Of(p)))
 		}
 	}
 	return marks
+}
+
+// changesFields reports whether a change gives a type other fields than it has in current. A type that does not exist has none.
+func changesFields(current []*pb.TypeChange, ch *pb.TypeChange) bool {
+	var old []graph.Predicate
+	if i := slices.IndexFunc(current, func(t *pb.TypeChange) bool { return t.Namespace == ch.Namespace && t.Name == ch.Name }); i >= 0 {
+		old = slices.Concat(fieldsOf(current[i : i+1])...)
+	}
+	return !slices.Equal(old, slices.Concat(fieldsOf([]*pb.TypeChange{ch})...))
 }

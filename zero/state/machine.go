@@ -173,6 +173,13 @@ func (m *Machine) Tablet(p graph.Predicate) *pb.Tablet {
 	return m.state.tablets.all[p]
 }
 
+// Predicates returns the predicates of a namespace and their parts, in no particular order.
+func (m *Machine) Predicates(ns graph.Namespace) []graph.Predicate {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.DeleteFunc(slices.Collect(maps.Keys(m.state.tablets.all)), func(p graph.Predicate) bool { return p.Namespace != ns })
+}
+
 // Access returns the state of access control, or nil if it was never enabled. It is immutable.
 func (m *Machine) Access() *pb.Access {
 	m.mu.Lock()
