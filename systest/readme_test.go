@@ -92,11 +92,19 @@ func runTutorial(t *testing.T, d *Dragg) {
 	term.checkPage(t, "docs/tutorial.md", 8)
 }
 
-// The ten lines of the README start a cluster, write, move a predicate and read it, with the output that the README shows.
+// The ten lines of the README start a cluster, write, move a predicate and read it, with the output that the README shows. They run
+// in the README's order, between two starts of the command of make run in the same directory.
 func TestReadmeCluster(t *testing.T) {
 	t.Parallel()
-	_, cluster := readmeBlocks(t)
-	newTerminal(t, ports.Offset(t, 2), t.TempDir()).check(t, cluster[1], cluster[2])
+	query, cluster := readmeBlocks(t)
+	up := regexp.MustCompile(`bin/dragg up .*`).FindString(readPage(t, "Makefile"))
+	makeRun := ": >up.log; " + strings.Replace(up, "$(DATA)", "./data", 1) + ` >>up.log &
+		until grep -q Ctrl-C up.log; do kill -0 $!; sleep 0.1; done
+		` + query[1]
+	term := newTerminal(t, ports.Offset(t, 2), t.TempDir())
+	term.check(t, makeRun, `{…"count(director.film)": 11…}`)
+	term.check(t, cluster[1], cluster[2])
+	term.check(t, makeRun, `{…"count(director.film)": 11…}`)
 }
 
 // The commands and the Go program of docs/clients.md work as the page says.

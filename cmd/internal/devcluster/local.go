@@ -193,21 +193,28 @@ func watchNodes(ctx context.Context, nodes []*localNode, lg *slog.Logger, stdout
 	}
 }
 
-// checkClusterDir returns an error if dir contains data other than that of a local cluster, or of a cluster with more nodes than l
-// specifies. A cluster must be started with all its nodes.
+// checkClusterDir returns an error if dir contains only data other than that of a local cluster, or that of a cluster with more nodes than
+// l specifies. A cluster must be started with all its nodes.
 func (l *localFlags) checkClusterDir(dir string) error {
+	if !serve.Contains(dir, "zero1") {
+		return serve.CheckAbsent(dir, map[string]string{
+			"wal":  "a single node: start it with dragg zero or dragg alpha",
+			"zero": "a database in one process: omit --zeros, --groups and --replicas",
+		})
+	}
 	zeros, alphas := l.zeros+1, l.groups*l.replicas+1
 	return serve.CheckAbsent(dir, map[string]string{
-		"wal":                          "a single node: start it with dragg zero or dragg alpha",
-		"zero":                         "a database in one process: omit --zeros, --groups and --replicas",
 		fmt.Sprintf("zero%d", zeros):   fmt.Sprintf("a cluster with more Zeros: --zeros must be at least %d", zeros),
 		fmt.Sprintf("alpha%d", alphas): fmt.Sprintf("a cluster with more Alphas: --groups times --replicas must be at least %d", alphas),
 	})
 }
 
-// checkSingleNodeDir returns an error if dir contains data of a local cluster or of a node that was started alone. Otherwise dragg up
+// checkSingleNodeDir returns an error if dir contains only data of a local cluster or of a node that was started alone. Otherwise dragg up
 // without cluster flags would create an empty database in the same directory, and the existing data would seem to be lost.
 func checkSingleNodeDir(dir string) error {
+	if serve.Contains(dir, "zero") {
+		return nil // each kind of database has its own subdirectories, so the others do not matter
+	}
 	return serve.CheckAbsent(dir, map[string]string{
 		"wal":   "a single node: start it with dragg zero or dragg alpha",
 		"zero1": "a local cluster: start it with the same --zeros, --groups and --replicas",

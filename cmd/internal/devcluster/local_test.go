@@ -74,6 +74,10 @@ func TestUpChecksDataDir(t *testing.T) {
 		{"of more Alphas", three.checkClusterDir(in("zero1", "alpha1", "alpha4")), "must be at least 4"},
 		{"of more Zeros", three.checkClusterDir(in("zero1", "zero4")), "--zeros must be at least 4"},
 		{"of one process", three.checkClusterDir(in("zero", "alpha")), "omit --zeros"},
+		{"of a cluster, by name", checkSingleNodeDir(in("zero1")), "zero1 shows that"},
+		{"of both, for one process", checkSingleNodeDir(in("zero", "alpha", "zero1", "alpha1", "wal")), ""},
+		{"of both, for the cluster", three.checkClusterDir(in("zero", "alpha", "zero1", "alpha1", "wal")), ""},
+		{"of both, for too few Zeros", three.checkClusterDir(in("zero", "alpha", "zero1", "zero4")), "--zeros must be at least 4"},
 	} {
 		if c.want == "" && c.err != nil || c.want != "" && (c.err == nil || !strings.Contains(c.err.Error(), c.want)) {
 			t.Errorf("directory with %s: error %v, want %q", c.what, c.err, c.want)

@@ -48,15 +48,21 @@ func (f DirLock) Release() error { return f.lock.Close() }
 // checkNodeDir returns an error if dir contains the data of dragg up. Otherwise dragg zero or dragg alpha, the given kind, would create an
 // empty node next to that data.
 func checkNodeDir(dir, kind string) error {
-	if _, err := os.Stat(filepath.Join(dir, "wal")); err == nil {
+	if Contains(dir, "wal") {
 		return nil // an earlier version has created such a node, which may have data of its own by now
 	}
-	const ofDgraph = "Dgraph, which Dragg cannot read: choose a new directory, and copy the data with dragg import dgraph, or load an export"
+	const ofDgraph = "Dgraph, which Dragg cannot read: copy the data with dragg import dgraph, or load an export"
 	return CheckAbsent(dir, map[string]string{
 		"MANIFEST": ofDgraph, "wal.meta": ofDgraph,
 		kind:       fmt.Sprintf("dragg up: to run its nodes separately, start dragg %s with --data %s", kind, filepath.Join(dir, kind)),
 		kind + "1": fmt.Sprintf("a local cluster: start it with dragg up, or one node with --data %s", filepath.Join(dir, kind+"1")),
 	})
+}
+
+// Contains reports whether dir has an entry with the given name.
+func Contains(dir, name string) bool {
+	_, err := os.Stat(filepath.Join(dir, name))
+	return err == nil
 }
 
 // CheckAbsent returns an error if dir contains an entry whose name is a key of entries. The value of the key describes the data in
@@ -65,7 +71,8 @@ func CheckAbsent(dir string, entries map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		_, err := os.Stat(filepath.Join(dir, name))
 		if err == nil {
-			return fmt.Errorf("--data: %s contains the data of %s", dir, entries[name])
+			return fmt.Errorf("--data: %s shows that %s contains the data of %s. For a new database, choose another directory",
+				filepath.Join(dir, name), dir, entries[name])
 		}
 		if !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("--data: %w", err)
