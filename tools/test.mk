@@ -33,7 +33,7 @@ test-short: ## the unit tests without the slow ones
 
 test-unit: ## the tests that start no program of Dragg
 	$(TEST) -timeout $(TIMEOUT) $$($(GO) list ./... | grep -vxE 'dragg/(systest|internal/lint)')
-	cd tools && $(TEST) ./istio
+	cd tools && $(TEST) ./istio ./apicheck
 
 SHORT ?= -short
 test-race: ## the short tests of the packages with the most concurrency, with the race detector

@@ -1,110 +1,74 @@
-// Apicheck prints the changes of a module that break programs which were written against an earlier version of it.
+// Apicheck prints the changes of a module that break programs which were written against earlier versions of it.
 //
-//	apicheck OLD_DIRECTORY NEW_DIRECTORY
+//	apicheck [-old-build-flag FLAG] OLD_DIRECTORY... NEW_DIRECTORY
 //
-// It adds one thing to apidiff, which reports a type that has moved and left an alias as changed, and does not look into it. Apicheck
-// compares the fields and methods of such a type at its new place.
+// It follows the rules of golang.org/x/exp/apidiff, which cannot be used here because it compares one package at a time. It reports a type
+// that has moved and left an alias as changed, and does not look into types of internal packages that exported names reveal.
 package main
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"go/types"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
-	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/packages"
 )
 
 func main() {
-	if err := run(os.Args[1:]); err != nil {
+	var oldFlags []string
+	flag.Func("old-build-flag", "flag of go build for the old versions", func(f string) error {
+		oldFlags = append(oldFlags, f)
+		return nil
+	})
+	flag.Parse()
+	lines, err := run(flag.Args(), oldFlags)
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "apicheck:", err)
 		os.Exit(1)
 	}
+	fmt.Println(strings.Join(lines, "\n"))
 }
 
-func run(args []string) error {
-	if len(args) != 2 {
-		return errors.New("name the directories of the old and of the new version")
+// run returns the incompatible changes from each of the earlier directories to the last one.
+func run(dirs, oldFlags []string) (lines []string, err error) {
+	if len(dirs) < 2 {
+		return nil, errors.New("name the directories of the old versions, and then that of the new version")
 	}
-	before, err := load(args[0])
+	now, err := load(dirs[len(dirs)-1], nil)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	now, err := load(args[1])
-	if err != nil {
-		return err
-	}
-	var lines []string
-	for path, old := range before {
-		if now[path] == nil {
-			lines = append(lines, path+": removed")
-			continue
+	for _, dir := range dirs[:len(dirs)-1] {
+		before, err := load(dir, oldFlags)
+		if err != nil {
+			return nil, err
 		}
-		for _, change := range changes(old, now[path]) {
-			lines = append(lines, path+"."+change)
-		}
+		lines = append(lines, compare(before, now)...)
 	}
 	slices.Sort(lines)
-	_, err = fmt.Println(strings.Join(lines, "\n"))
-	return err
+	return slices.Compact(lines), nil
 }
 
-// load returns the packages of a module that other modules can import, by path. The helpers of the tests are not among them.
-func load(dir string) (map[string]*types.Package, error) {
-	all, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedTypes}, "./...")
+// module has the packages that other modules can import, by path. The helpers of the tests are not among them.
+type module map[string]*types.Package
+
+func load(dir string, buildFlags []string) (module, error) {
+	all, err := packages.Load(&packages.Config{Dir: dir, BuildFlags: buildFlags, Mode: packages.NeedName | packages.NeedTypes}, "./...")
 	if err != nil {
 		return nil, err
 	}
 	if packages.PrintErrors(all) > 0 {
 		return nil, fmt.Errorf("%s does not compile", dir)
 	}
-	public := map[string]*types.Package{}
+	public := module{}
 	for _, p := range all {
 		if p.Name != "main" && !strings.Contains(p.PkgPath+"/", "/internal/") && !strings.Contains(p.PkgPath+"/", "/systest/") {
 			public[p.PkgPath] = p.Types
 		}
 	}
 	return public, nil
-}
-
-// changes returns the incompatible changes of a package, including those of its types that have moved.
-func changes(old, now *types.Package) []string {
-	list := incompatible(old, now)
-	for _, name := range old.Scope().Names() {
-		alias, ok := now.Scope().Lookup(name).(*types.TypeName)
-		if !ok || !alias.Exported() {
-			continue
-		}
-		moved, ok := types.Unalias(alias.Type()).(*types.Named)
-		if !ok || moved.Obj().Pkg() == now || moved.Obj().Name() != name {
-			continue
-		}
-		isOfType := regexp.MustCompile(`^(\(\*)?` + name + `\b`)
-		for _, change := range incompatible(old, moved.Obj().Pkg()) {
-			if isOfType.MatchString(change) {
-				list = append(list, change)
-			}
-		}
-	}
-	return list
-}
-
-var (
-	typeChange = regexp.MustCompile(`: changed from (.*) to (.*)$`)
-	qualifier  = regexp.MustCompile(`\bdragg/[\w/]+\.`)
-)
-
-// incompatible returns the incompatible changes that apidiff finds, unless they change only the package of a type.
-func incompatible(old, now *types.Package) (list []string) {
-	for _, c := range apidiff.Changes(old, now).Changes {
-		m := typeChange.FindStringSubmatch(qualifier.ReplaceAllString(c.Message, ""))
-		if !c.Compatible && (m == nil || m[1] != m[2]) {
-			list = append(list, c.Message)
-		}
-	}
-	return list
 }
