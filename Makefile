@@ -38,6 +38,7 @@ large: build ## the life of a database with 100 million N-Quads, in an hour; KEE
 	$(GO) test -tags systest -timeout 0 -run '^$$' -bench Large -benchtime 1x -v ./systest/bench -args -large-data "$(abspath $(KEEP))"
 
 compare: build ## speed and memory relative to an older program, OLD=dragg
+	@! $(GO) version -m "$(OLD)" | grep -q -e '-N -l' || { echo "$(OLD) is not optimized: build that commit with make build"; exit 1; }
 	$(GO) test -tags systest -timeout 30m -run '^$$' -bench Compare -benchtime 1x ./systest/bench -args -old "$(abspath $(OLD))" -people 20000
 
 dist: ## build the files of a release in dist/: archives, packages, images, chart and checksums

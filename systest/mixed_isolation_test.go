@@ -16,15 +16,15 @@ import (
 	"dragg/internal/await"
 )
 
-// During an upgrade from the last release, no serializable transaction commits unchecked, and no directive reaches an Alpha that would stop
-// at it. The test upgrades one Alpha, then Zero, and then the other Alpha.
+// During an upgrade from a release without serializable transactions, none commits unchecked, and no directive reaches an Alpha that would
+// stop at it. The test upgrades one Alpha, then Zero, and then the other Alpha.
 func TestIsolationDuringUpgrade(t *testing.T) {
 	t.Parallel()
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := NewCluster(ReleasedBinary(bin), t.TempDir(), 1, 2, 1)
+	c, err := NewCluster(BinaryOf(secondRelease, bin), t.TempDir(), 1, 2, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,6 +4,7 @@ package systest
 
 import (
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -15,6 +16,7 @@ import (
 const (
 	firstRelease  = "e77279f"
 	secondRelease = "a988e687"
+	thirdRelease  = "08dd9995"
 )
 
 // storedKind is a kind of thing that a cluster stores.
@@ -154,6 +156,72 @@ var storedKinds = []storedKind{
 		write: func(c *releasedCluster) { c.operate("cluster", "split", "age", "0x2", c.otherGroup("age")) },
 		read:  func(c *releasedCluster) string { return c.groupsOf("age") },
 		want:  []string{"in 1", "in 2"},
+	},
+	{
+		name: "joined and pinned tablets", since: thirdRelease,
+		write: func(c *releasedCluster) {
+			c.alter("groot", "joined: int @index(int) .")
+			c.mutate("groot", "set {\n<0x1> <joined> \"1\" .\n<0x2> <joined> \"2\" .\n}")
+			c.operate("cluster", "split", "joined", "0x2", c.otherGroup("joined"))
+			c.operate("cluster", "join", "joined")
+			c.operate("cluster", "pin", "joined", strings.Fields(c.groupsOf("joined"))[2])
+		},
+		read: func(c *releasedCluster) string {
+			return c.groupsOf("joined") + fields(c.operate("cluster", "tablets", "--json"), "pinned_to") +
+				c.query("groot", `{ q(func: ge(joined, 1)) { joined } }`)
+		},
+		want: []string{"pinned_to", `{"q":[{"joined":1},{"joined":2}]}`},
+	},
+	{
+		name: "precise indexes of floats, and values from before a change of their type", since: thirdRelease, inBackup: true,
+		write: func(c *releasedCluster) {
+			c.alter("groot", "ratio: float @index(float) @upsert .\ndebt: bigfloat @index(bigfloat) .\nsizes: int .")
+			c.mutate("groot", `set {
+				<0x1> <ratio> "-0.25" .
+				<0x2> <ratio> "-0.75" .
+				<0x1> <debt> "-0.25" .
+				<0x2> <debt> "-0.75" .
+				<0x1> <sizes> "4" .
+			}`)
+			c.alter("groot", "sizes: [float] .")
+			c.mutate("groot", "set {\n<0x1> <sizes> \"4\" .\n<0x1> <sizes> \"4.5\" .\n}")
+		},
+		read: func(c *releasedCluster) string {
+			return findEach(`eq(ratio, -0.25)`, `gt(ratio, -0.5)`, `gt(debt, -0.5)`)(c) + c.query("groot", `{ q(func: uid(1)) { count(sizes) } }`)
+		},
+		want: []string{`"count(sizes)":2`},
+	},
+	{
+		name: "owned nodes and unique fields", since: thirdRelease, inBackup: true,
+		write: func(c *releasedCluster) {
+			c.alter("groot", "room: int @index(int) .\nnight: int .\nnotes: [uid] @owns .\ntype Booking @unique(room, night) {\nroom\nnight\nnotes\n}")
+			c.mutate("groot", `set {
+				<0x10> <dgraph.type> "Booking" .
+				<0x10> <room> "1" .
+				<0x10> <night> "2" .
+				<0x11> <dgraph.type> "Booking" .
+				<0x11> <notes> <0x12> .
+				<0x12> <room> "9" .
+			}`)
+		},
+		read: func(c *releasedCluster) string {
+			duplicate := c.request(http.MethodPost, c.Alphas[0].HTTP()+"/mutate?commitNow=true", "application/json", c.token("groot"),
+				`{"set": {"dgraph.type": "Booking", "room": 1, "night": 2}}`)
+			return fmt.Sprint("refused: ", strings.Contains(duplicate, "duplicate"),
+				c.query("groot", `{ q(func: has(room)) { uid } }`), c.query("groot", `schema(pred: [notes]) {}`))
+		},
+		want: []string{"refused: true", `{"q":[{"uid":"0x10"},{"uid":"0x12"}]}`, `"owns":true`},
+	},
+	{
+		name: "uids in the range of a site", since: thirdRelease, inBackup: true,
+		write: func(c *releasedCluster) {
+			c.runAsRoot("live", "--files", c.writeFile("site.rdf", `<0x70000000000005> <origin> "site 7" .`))
+		},
+		read: func(c *releasedCluster) string {
+			c.mutate("groot", `set { <0x70000000000004> <origin> "reserved" . }`)
+			return c.query("groot", `{ q(func: has(origin)) { uid origin } }`)
+		},
+		want: []string{`{"uid":"0x70000000000005","origin":"site 7"}`},
 	},
 	{
 		name: "policy of rebalancing", since: firstRelease,

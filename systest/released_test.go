@@ -4,27 +4,50 @@ package systest
 
 import (
 	"fmt"
+	"net/http"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"dragg/internal/await"
+	"dragg/internal/seed"
 )
+
+// The version tells the current program from every release.
+func TestVersionIsNew(t *testing.T) {
+	versionOf := func(bin string) string {
+		out, err := exec.CommandContext(t.Context(), bin, "version").Output()
+		if err != nil {
+			t.Fatalf("%s: %v; run make released-programs first", bin, err)
+		}
+		return regexp.MustCompile(`\d+\.\d+\.\d+`).FindString(string(out))
+	}
+	current := currentProgram(t)
+	for _, release := range Releases()[1:] { // the first release has no version
+		if version := versionOf(current); version == versionOf(BinaryOf(release, current)) {
+			t.Errorf("the release %s has the version %s too: set the next one, as CONTRIBUTING.md describes", release, version)
+		}
+	}
+}
 
 // The current program opens the data of each release, and restores its backups. The release writes every kind of thing that it can
 // store. The responses must be the same before and after the upgrade.
 func TestReleasedData(t *testing.T) {
 	t.Parallel()
 	for _, release := range Releases() {
-		t.Run(release+"/killed, with all data in the log", func(t *testing.T) {
+		t.Run(release+"/killed with all data in the log", func(t *testing.T) {
 			t.Parallel()
 			testReleasedData(startRelease(t, release, 2, false), false)
 		})
-		t.Run(release+"/stopped after a checkpoint", func(t *testing.T) {
-			t.Parallel()
-			testReleasedData(startRelease(t, release, 2, false), true)
-		})
+		if release == firstRelease || seed.Long() { // the encrypted data has a checkpoint too
+			t.Run(release+"/stopped after a checkpoint", func(t *testing.T) {
+				t.Parallel()
+				testReleasedData(startRelease(t, release, 2, false), true)
+			})
+		}
 		if release != firstRelease {
 			t.Run(release+"/encrypted", func(t *testing.T) {
 				t.Parallel()
@@ -62,6 +85,11 @@ func testReleasedData(c *releasedCluster, checkpoint bool) {
 		}
 	}
 	pending := c.post("groot", "/mutate", "application/rdf", `{ set { <0x6> <email> "pending@example.com" . } }`).Extensions.Txn
+	// A serializable transaction stores the tracking bound, below which the next leader aborts transactions. So only one run has it.
+	isTracked := checkpoint && c.has(thirdRelease)
+	if isTracked {
+		c.post("groot", "/query?isolation=serializable", "application/dql", `{ q(func: uid(1)) { name } }`)
+	}
 	if checkpoint {
 		c.checkpoint()
 	}
@@ -72,7 +100,8 @@ func testReleasedData(c *releasedCluster, checkpoint bool) {
 	compareKinds(c, "after the upgrade", kinds, before)
 	// The first release stores vectors, but cannot search them.
 	c.expect(`{ q(func: similar_to(v, 1, "[0.1, 1]")) { uid } }`, `{"q":[{"uid":"0x2"}]}`)
-	checkWritesAfterUpgrade(c, string(pending))
+	checkPendingAfterUpgrade(c, string(pending), isTracked)
+	checkWritesAfterUpgrade(c)
 	c.stop(false)
 	for _, n := range c.Alphas {
 		c.command(append([]string{"fsck", "--data", n.Data, "--zero-data", c.Zeros[0].Data}, c.keyArgs...)...)
@@ -92,8 +121,8 @@ func compareKinds(c *releasedCluster, when string, kinds []storedKind, before ma
 	}
 }
 
-// checkWritesAfterUpgrade commits the transaction that was pending during the upgrade, and changes old lists and indexes.
-func checkWritesAfterUpgrade(c *releasedCluster, pending string) {
+// checkPendingAfterUpgrade commits the transaction that was pending during the upgrade. Below the tracking bound, it must be aborted.
+func checkPendingAfterUpgrade(c *releasedCluster, pending string, isTracked bool) {
 	const emails = `{ q(func: eq(email, ["pending@example.com", "last@example.com"])) { uid } }`
 	c.expect(emails, `{"q":[{"uid":"0x7"}]}`)
 	var txn struct {
@@ -101,9 +130,25 @@ func checkWritesAfterUpgrade(c *releasedCluster, pending string) {
 		Hash    string
 	}
 	c.decode(pending, &txn)
-	c.post("groot", fmt.Sprintf("/commit?startTs=%d&hash=%s", txn.StartTs, txn.Hash), "application/json", pending)
-	c.expect(emails, `{"q":[{"uid":"0x6"},{"uid":"0x7"}]}`)
+	commit := fmt.Sprintf("/commit?startTs=%d&hash=%s", txn.StartTs, txn.Hash)
+	if !isTracked {
+		c.post("groot", commit, "application/json", pending)
+		c.expect(emails, `{"q":[{"uid":"0x6"},{"uid":"0x7"}]}`)
+		return
+	}
+	got := c.request(http.MethodPost, c.Alphas[0].HTTP()+commit, "application/json", c.token("groot"), pending)
+	if !strings.Contains(got, `"class":"aborted"`) {
+		c.t.Errorf("the commit below the tracking bound returns %s", got)
+	}
+	c.expect(emails, `{"q":[{"uid":"0x7"}]}`)
+}
 
+// checkWritesAfterUpgrade changes old lists and indexes.
+func checkWritesAfterUpgrade(c *releasedCluster) {
+	if c.has(thirdRelease) {
+		c.mutate("groot", "delete { <0x11> * * . }") // also deletes the owned node
+		c.expect(`{ q(func: has(room)) { uid } }`, `{"q":[{"uid":"0x10"}]}`)
+	}
 	c.mutate("groot", "set {\n_:new <name> \"Cy Lee\" .\n<0x1> <friend> _:new .\n} delete { <0x1> <many> <1000> . }")
 	c.expect(`{ q(func: anyofterms(name, "lee")) { name count(friend) count(many) } }`,
 		`{"q":[{"name":"Ann Lee","count(friend)":3,"count(many)":4999},{"name":"Cy Lee","count(friend)":0,"count(many)":0}]}`)

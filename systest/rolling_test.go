@@ -60,7 +60,7 @@ func (p *retryingClient) acknowledged() int {
 	return p.successes
 }
 
-// A rolling upgrade from the last release loses no data, and every rejected request succeeds when it is repeated. Each node is
+// A rolling upgrade from a release loses no data, and every rejected request succeeds when it is repeated. Each node is
 // restarted under load. One Zero and one Alpha also return to the release before the others are upgraded.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel() // the test mostly waits
@@ -68,7 +68,12 @@ func TestRollingUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	released := ReleasedBinary(bin)
+	for _, release := range UpgradedReleases() {
+		t.Run(release, func(t *testing.T) { testRollingUpgrade(t, BinaryOf(release, bin), bin) })
+	}
+}
+
+func testRollingUpgrade(t *testing.T, released, bin string) {
 	c, err := NewCluster(released, t.TempDir(), 3, 3, 3)
 	if err != nil {
 		t.Fatal(err)

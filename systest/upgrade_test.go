@@ -3,7 +3,6 @@
 package systest
 
 import (
-	"cmp"
 	"context"
 	"flag"
 	"testing"
@@ -12,7 +11,7 @@ import (
 	"dragg/systest/workload"
 )
 
-var oldProgram = flag.String("old", "", "path of the old dragg executable to upgrade from; empty for the last release")
+var oldProgram = flag.String("old", "", "path of the old dragg executable to upgrade from; empty for the releases")
 
 // A cluster can be upgraded while it is in use. Nodes of two versions work together, and no data is lost. All workloads for snapshot
 // isolation run on two groups of the old version, while each node is restarted with the new version in random order.
@@ -25,7 +24,16 @@ func TestUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	old := cmp.Or(*oldProgram, ReleasedBinary(bin))
+	if *oldProgram != "" {
+		testUpgrade(t, *oldProgram, bin)
+		return
+	}
+	for _, release := range UpgradedReleases() {
+		t.Run(release, func(t *testing.T) { testUpgrade(t, BinaryOf(release, bin), bin) })
+	}
+}
+
+func testUpgrade(t *testing.T, old, bin string) {
 	c, err := NewCluster(old, t.TempDir(), 3, 6, 3)
 	if err != nil {
 		t.Fatal(err)

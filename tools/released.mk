@@ -1,9 +1,14 @@
-# The programs of the releases, which the tests upgrade from, and the comparison with the Go API of the last release.
+# The programs of the releases, which the tests upgrade from, and the comparison with the Go API of the releases.
 .PHONY: released released-programs api-check
 
 RELEASE_LIST := systest/releases.txt
 RELEASES := $(shell cat $(RELEASE_LIST))
-LAST_RELEASE := $(lastword $(RELEASES))
+
+# The promise for Go names counts from a988e687, the second release.
+API_RELEASES := $(filter-out e77279f,$(RELEASES))
+
+# Without optimization, the code of a release compiles a third faster. api-check uses the same flag, and so the same compiled packages.
+UNOPTIMIZED := -gcflags=dragg/...=-N -l -dwarf=false
 
 # Go's build cache depends on the directory of the source. With a directory outside the clone, all clones share the compiled
 # packages of a release. -trimpath would do the same, but would compile all dependencies a second time.
@@ -16,7 +21,7 @@ require-commit = git cat-file -e '$(1)^{commit}' 2>/dev/null || \
 released: ## after a release: add this commit to the list of releases; commit the result
 	@commit=$$(git rev-parse --short=8 HEAD); grep -qx $$commit $(RELEASE_LIST) || echo $$commit >> $(RELEASE_LIST)
 
-released-programs: $(RELEASES:%=bin/released/%/dragg) ## build the program of each release from the git history
+released-programs: $(RELEASES:%=bin/released/%/dragg) ## build the program of each release from the git history, for tests only
 
 .PRECIOUS: $(RELEASE_SOURCES)/%/go.mod
 $(RELEASE_SOURCES)/%/go.mod:
@@ -26,9 +31,9 @@ $(RELEASE_SOURCES)/%/go.mod:
 	  if [ -e $@ ]; then rm -rf $$new; else mv $$new $(@D); fi
 
 bin/released/%/dragg: | $(RELEASE_SOURCES)/%/go.mod
-	$(GO) build -C $(RELEASE_SOURCES)/$* -buildvcs=false -o $(abspath $@) ./cmd/dragg
+	$(GO) build -C $(RELEASE_SOURCES)/$* -buildvcs=false '$(UNOPTIMIZED)' -ldflags=-w -o $(abspath $@) ./cmd/dragg
 
-api-check: | $(RELEASE_SOURCES)/$(LAST_RELEASE)/go.mod ## check that programs for the Go API of the last release still compile
-	@changes=$$($(GO) run -C tools ./apicheck $(RELEASE_SOURCES)/$(LAST_RELEASE) ..) || exit; \
+api-check: | $(API_RELEASES:%=$(RELEASE_SOURCES)/%/go.mod) ## check that programs for the Go API of the releases still compile
+	@changes=$$($(GO) run -C tools ./apicheck -old-build-flag '$(UNOPTIMIZED)' $(API_RELEASES:%=$(RELEASE_SOURCES)/%) ..) || exit; \
 	  changes=$$(echo "$$changes" | grep -vE -f <(grep '^[^#]' tools/api_exceptions.txt)); \
-	  test -z "$$changes" || { echo "incompatible changes of the Go API since $(LAST_RELEASE):"; echo "$$changes"; exit 1; }
+	  test -z "$$changes" || { echo "incompatible changes of the Go API since one of $(API_RELEASES):"; echo "$$changes"; exit 1; }

@@ -23,19 +23,25 @@ import (
 	"dragg/systest"
 )
 
-// A life that begins with the programs of the last release loses nothing either. The nodes of one or two sites are processes, which are
+// A life that begins with the programs of a release loses nothing either. The nodes of one or two sites are processes, which are
 // upgraded one by one in a random order. The steps and the model are those of TestLife. -script runs a given script.
 func TestUpgradedLife(t *testing.T) {
+	for _, release := range systest.UpgradedReleases() {
+		t.Run(release, func(t *testing.T) { testUpgradedLife(t, release) })
+	}
+}
+
+func testUpgradedLife(t *testing.T, release string) {
 	if *lifeScript != "" {
-		runUpgradedLife(t, strings.Split(*lifeScript, ";"))
+		runUpgradedLife(t, release, strings.Split(*lifeScript, ";"))
 		return
 	}
 	first := seed.Of(t)
 	for n := first; n < first+uint64(seed.Rounds(1, 10)); n++ {
 		script := drawUpgrade(rand.New(rand.NewPCG(n, 0)), 1+int(n%2))
-		if !t.Run(fmt.Sprint(n), func(t *testing.T) { runUpgradedLife(t, script) }) {
-			t.Fatalf("to repeat the failure: go test -tags systest ./systest/sitesim -run UpgradedLife -args -script '%s'",
-				strings.Join(script, "; "))
+		if !t.Run(fmt.Sprint(n), func(t *testing.T) { runUpgradedLife(t, release, script) }) {
+			t.Fatalf("to repeat the failure: TEST_LONG=1 go test -tags systest ./systest/sitesim -run UpgradedLife/%s -args -script '%s'",
+				release, strings.Join(script, "; "))
 		}
 	}
 }
@@ -76,26 +82,28 @@ type upgradedLife struct {
 	stale             map[string]bool // predicates that had values when their definition changed, while the release ran
 }
 
-func runUpgradedLife(t *testing.T, script []string) {
+func runUpgradedLife(t *testing.T, release string, script []string) {
 	current, err := systest.Binary(2)
 	if err != nil {
 		t.Fatal(err)
 	}
 	u := &upgradedLife{
-		life: &life{baseDir: t.TempDir()}, current: current, released: systest.ReleasedBinary(current),
+		life: &life{baseDir: t.TempDir()}, current: current, released: systest.BinaryOf(release, current),
 		clusters: map[*site]*systest.Cluster{}, stale: map[string]bool{},
 	}
+	hasFaults := release == "a988e687"
 	u.beginFirst(t, u.startProcesses)
 	for _, line := range script {
 		switch words := strings.Fields(line); {
 		case words[0] == "upgrade":
 			u.upgrade(words[1:])
 			u.run("agree") // compares the data
-		case u.runsRelease() && u.meetsFault(words[0], words[1:]):
+		case hasFaults && u.runsRelease() && u.meetsFault(words[0], words[1:]):
 			u.run("agree")
 		default:
 			defined := len(u.model.definitions)
-			if u.run(line); len(u.model.definitions) > defined && u.runsRelease() { // it does not pass on the new field of a type
+			u.run(line)
+			if hasFaults && len(u.model.definitions) > defined && u.runsRelease() { // it does not pass on the new field of a type
 				if err := u.alterAll(u.typeText()); err != nil {
 					t.Fatal(err)
 				}
@@ -186,9 +194,9 @@ func (u *upgradedLife) runsRelease() bool {
 	})
 }
 
-// meetsFault reports whether version 0.1.0 is known to get a step wrong. It accepts changes of definitions that hide values, and after
-// other ones, it does not recognize the old values. It cannot delete a graph node with a gcounter, nor merge a value that is too long for
-// an index. Such steps run only after the upgrade, where they meet the data of the release.
+// meetsFault reports whether version 0.1.0-a988e687 is known to get a step wrong. It accepts changes of definitions that hide values, and
+// after other ones, it does not recognize the old values. It cannot delete a graph node with a gcounter, nor merge a value that is too long
+// for an index. Such steps run only after the upgrade, where they meet the data of the release.
 func (u *upgradedLife) meetsFault(verb string, a arguments) bool {
 	switch verb {
 	case "set", "delete", "clear":

@@ -4,8 +4,8 @@ import (
 	"runtime/debug"
 )
 
-// release is the version of this source tree.
-const release = "0.1.0"
+// release is the version of this source tree. It differs from that of every release in systest/releases.txt.
+const release = "0.2.0"
 
 // commit is set by the Makefile, because the settings of Go can disable its own record of the commit.
 var commit = ""
