@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -77,6 +78,21 @@ func (s *graphSchema) edgeDirectives(predicate, typ string) (text string) {
 	return text
 }
 
+// uniqueDirectives returns the directives that keep the @unique of a predicate in a definition with another type. If that type cannot be
+// unique, the graph refuses the definition, and the user must decide.
+func (s *graphSchema) uniqueDirectives(predicate, typ string) string {
+	for _, p := range s.Schema {
+		if p.Predicate != predicate || !p.Unique {
+			continue
+		}
+		if typ = strings.Trim(typ, "[]"); typ == keyType(typ) {
+			return keyDirectives(typ)
+		}
+		return "@unique"
+	}
+	return ""
+}
+
 // schemaText returns the definitions that the present schema lacks.
 func (m *Mapping) schemaText(present *graphSchema) string {
 	var b strings.Builder
@@ -84,6 +100,7 @@ func (m *Mapping) schemaText(present *graphSchema) string {
 	predicate := func(name, typ, directives string) {
 		fields = append(fields, name)
 		if !present.has(name, typ, directives) {
+			directives = cmp.Or(directives, present.uniqueDirectives(name, typ))
 			fmt.Fprintf(&b, "<%s>: %s %s%s .\n", name, typ, directives, present.edgeDirectives(name, typ))
 		}
 	}

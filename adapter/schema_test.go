@@ -26,3 +26,16 @@ func TestRedefinitionKeepsOwns(t *testing.T) {
 		t.Errorf("got %q and %q", edges, text)
 	}
 }
+
+// A predicate that gets another type keeps the @unique that a user has added, or its definition is one that the graph refuses.
+func TestRedefinitionKeepsUnique(t *testing.T) {
+	var s graphSchema
+	if err := json.Unmarshal([]byte(`{"schema": [{"predicate": "p", "type": "int", "unique": true}, {"predicate": "q"}]}`), &s); err != nil {
+		t.Fatal(err)
+	}
+	for typ, want := range map[string]string{"string": "@index(exact) @unique", "[int]": "@index(int) @unique", "float": "@unique"} {
+		if got, other := s.uniqueDirectives("p", typ), s.uniqueDirectives("q", typ); got != want || other != "" {
+			t.Errorf("%s: got %q and %q, want %q for p only", typ, got, other, want)
+		}
+	}
+}
