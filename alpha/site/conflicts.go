@@ -4,14 +4,17 @@ import (
 	"context"
 	"encoding/json"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
+	"dragg/alpha/lookup"
 	"dragg/alpha/txn"
 	"dragg/cluster/topology"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/sleep"
+	"dragg/mutation"
 	"dragg/posting"
 	"dragg/protos/pb"
 	"dragg/query/task"
@@ -33,9 +36,11 @@ type Conflict struct {
 	DuplicateOf string `json:"duplicate_of,omitempty"`
 	// Unindexed names an index of the reporting site that cannot contain the value. The value is stored, and no write was lost.
 	Unindexed string `json:"unindexed,omitempty"`
+	// Violation describes how the write violates @owns or @unique of a type, together with data of the reporting site. No write was lost.
+	Violation string `json:"violation,omitempty"`
 }
 
-// maxConflicts is the maximum number of conflicts that a site publishes.
+// maxConflicts is the maximum number of conflicts that a site publishes, and that of violations.
 const maxConflicts = 100
 
 // publishInterval limits how often the conflicts are published.
@@ -45,7 +50,8 @@ const publishInterval = time.Second
 type conflictLog struct {
 	mu      sync.Mutex
 	last    []Conflict // oldest first; guarded by mu
-	changed bool       // whether last has changed since it was published; guarded by mu
+	broken  []Conflict // like last, for violations, which frequent lost writes must not displace; guarded by mu
+	changed bool       // whether a list has changed since it was published; guarded by mu
 }
 
 // add logs writes that have lost in a merge, and keeps them until they are published.
@@ -77,6 +83,46 @@ func (c *conflictLog) add(lg *slog.Logger, t *pb.Topology, lost []posting.LostWr
 	c.last, c.changed = c.last[max(0, len(c.last)-maxConflicts):], true
 }
 
+// reportViolations adds the violations of constraints that a merge of edges has caused. The snapshot at startTs precedes the merge.
+func (l *link) reportViolations(ctx context.Context, edges []graph.Edge, startTs graph.Timestamp) {
+	st := l.cfg.Shard.State()
+	if !st.Schema().HasUniqueRules() && !st.Schema().HasOwners() {
+		return
+	}
+	var found []mutation.Violation
+	err := l.withReader(st.Watermark(), func(r task.Runner) (err error) {
+		before := l.cfg.Peers.NewReader(st.Watermark(), false, new(lookup.Scratch))
+		found, err = mutation.Merged{
+			Schema: st.Schema(), Edges: edges,
+			Before: mutation.Snapshot{Runner: &before, Ts: startTs}, After: mutation.Snapshot{Runner: r, Ts: st.Watermark()},
+		}.Violations(ctx)
+		return err
+	})
+	if err != nil && ctx.Err() == nil { // the merge is committed, and must not be repeated
+		l.lg.Warn("checking the constraints after a merge failed", "err", err)
+	}
+	l.conflicts.addViolations(l.lg, l.own.Topology, found)
+}
+
+// addViolations is like add, for violations of constraints.
+func (c *conflictLog) addViolations(lg *slog.Logger, t *pb.Topology, found []mutation.Violation) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for i := range found {
+		e := &found[i].Cause
+		conflict := Conflict{
+			Time: e.Stamp.Ts.Time(), Site: topology.Find(t, e.Stamp.Site).GetName(), UID: e.Subject.String(), Predicate: e.Predicate.Name,
+			Deletion: e.Op != graph.Set, Violation: found[i].Text,
+		}
+		if other := found[i].Duplicate; other != 0 {
+			conflict.DuplicateOf = other.String()
+		}
+		lg.Warn("the writes of two sites violate a constraint", "writer", conflict.Site, "time", conflict.Time, "violation", conflict.Violation)
+		c.broken, c.changed = append(c.broken, conflict), true
+	}
+	c.broken = c.broken[max(0, len(c.broken)-maxConflicts):]
+}
+
 // take returns the last conflicts as JSON, or "" if they have not changed since the last call.
 func (c *conflictLog) take() string {
 	c.mu.Lock()
@@ -85,7 +131,7 @@ func (c *conflictLog) take() string {
 		return ""
 	}
 	c.changed = false
-	text, err := json.Marshal(c.last)
+	text, err := json.Marshal(slices.Concat(c.last, c.broken))
 	if err != nil { // every conflict has a JSON form
 		panic(err)
 	}

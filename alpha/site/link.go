@@ -280,21 +280,23 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 		If: retry.Classes(fault.Aborted, fault.Unknown),
 	}
 	err := policy.Do(ctx, func(a *retry.Attempt) error {
-		merged := 0
+		var written []graph.Edge // ends with the state of this site
+		var startTs graph.Timestamp
 		build := func(ctx context.Context, ts graph.Timestamp, snapshot task.Runner) ([]graph.Edge, error) {
 			if err := checkDefined(l.cfg.Shard.State().Schema(), w); err != nil {
 				return nil, err
 			}
 			out, err := l.build(ctx, ts, snapshot, edges, w, after)
-			merged = max(len(out)-1, 0)
+			written, startTs = out, ts
 			return out, err
 		}
 		options := txn.MergeOptions{Newest: newest, Claim: a.Failures > 0, SeenTs: graph.Timestamp(w.Has[uint32(l.id)])}
 		lost, err := l.cfg.Txns.Merge(ctx, options, build)
 		if err == nil {
-			l.note(graph.Timestamp(w.Upto), merged, len(lost))
+			l.note(graph.Timestamp(w.Upto), max(len(written)-1, 0), len(lost))
 			l.conflicts.add(l.lg, l.own.Topology, lost)
 			l.requestResolution(l.own.Topology, lost)
+			l.reportViolations(ctx, written, startTs)
 		}
 		return err
 	})

@@ -264,7 +264,7 @@ func siteConflicts() *cobra.Command {
 	at, asJSON := &client.Target{}, false
 	cmd := &cobra.Command{
 		Use: "conflicts", Args: cobra.NoArgs,
-		Short: "List the last writes that lost against a concurrent write, and duplicates of @unique values",
+		Short: "List the last writes that lost against a concurrent write, and violations of @unique and @owns",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return client.WithClient(cmd.Context(), at, false, func(c *client.Client) error {
 				list, err := readConflicts(cmd.Context(), c)
@@ -296,6 +296,9 @@ func siteConflicts() *cobra.Command {
 
 // conflictLine returns the output line for a conflict.
 func conflictLine(c *site.Conflict) string {
+	if c.Violation != "" {
+		return fmt.Sprintf("%s  a write of site %s violates %s", c.Time.Format(time.RFC3339Nano), c.Site, c.Violation)
+	}
 	lost := fmt.Sprintf("%q", c.Lost)
 	if c.Deletion {
 		lost = "the deletion"
