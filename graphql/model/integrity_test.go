@@ -38,3 +38,21 @@ func TestIntegrityErrors(t *testing.T) {
 		}
 	}
 }
+
+// The directives that the stored definitions lack are named, and @unique is removed from the text. Everything else stays.
+func TestUnenforced(t *testing.T) {
+	const lacking = "@unique(fields: [\"n\", # ä)\n\"m\"])"
+	const text = `"Größe @unique" type A @unique(fields: ["n"]) ` + lacking + ` { n: Int  m: Int  a: A @owns } type B @unique(fields: "n") { n: Int }`
+	defined, err := schema.Parse("A.n: int .\nA.m: int .\nA.a: uid .\ntype A @unique(A.n) {\nA.n\nA.m\nA.a\n}")
+	m, errs := Parse(text)
+	if err != nil || len(errs) > 0 {
+		t.Fatal(err, errs)
+	}
+	stored := schema.Snapshot{}.With(defined)
+	if got := strings.Join(m.Unenforced(stored), "; "); got != "@unique(n, m) of type A; @owns of A.a" {
+		t.Errorf("got %s", got)
+	}
+	if got, names := m.WithoutUnenforcedUnique(stored); got != strings.Replace(text, lacking, "", 1) || len(names) != 1 {
+		t.Errorf("got %s without %q", got, names)
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/graph"
+	"dragg/graphql/model"
 	"dragg/internal/fault"
 	"dragg/load/internal/datafile"
 	"dragg/load/internal/record"
@@ -168,6 +169,7 @@ func (l *loader) planGraphQL(ctx context.Context, p *part, hasOtherDefinitions b
 		if text == "" || p.graphQL != "" {
 			continue
 		}
+		text, leftOut := withoutUnenforcedUnique(text, p.schema.text)
 		var stored struct{ Q []struct{ Text string } }
 		if err := l.query(ctx, "{ q(func: has(dgraph.graphql.schema)) { text: dgraph.graphql.schema } }", &stored); err != nil {
 			return fmt.Errorf("cannot read the GraphQL schema: %w", err)
@@ -180,9 +182,23 @@ func (l *loader) planGraphQL(ctx context.Context, p *part, hasOtherDefinitions b
 		default:
 			p.graphQL = text
 			l.files.Notes.Add("the load uploads the GraphQL schema in %s", f.Path)
+			for _, name := range leftOut {
+				l.files.Notes.Add("the GraphQL schema is uploaded without %s, which the other schema lacks; correct the data, and upload it again", name)
+			}
 		}
 	}
 	return nil
+}
+
+// withoutUnenforcedUnique removes the directives @unique from a GraphQL schema that the types in schemaText lack, and returns their names.
+// These types replace those of the GraphQL schema, and an export leaves out a violated directive only there.
+func withoutUnenforcedUnique(graphQL, schemaText string) (text string, names []string) {
+	m, errs := model.ParseStored(graphQL)
+	defined, err := schema.ParseStored(schemaText)
+	if len(errs) > 0 || err != nil { // the server reports the error
+		return graphQL, nil
+	}
+	return m.WithoutUnenforcedUnique(schema.Snapshot{}.With(defined))
 }
 
 // graphQLOf returns the GraphQL schema of a part in a file, or "". Dgraph writes a list with the schemas of all namespaces.
