@@ -139,6 +139,9 @@ func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timesta
 			return 0, err
 		}
 	}
+	if r.survey.hasUnique && r.survey.defined[definedName{predicate: schema.SiteState}].exists {
+		cfg.Logger.Warn("the backup of a site may contain duplicates of @unique values; list them with dragg schema --violations")
+	}
 	if cfg.Only != nil {
 		return ts, r.defineTypes(ctx)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"dragg/cluster/wire"
 	"dragg/graph"
@@ -26,6 +27,7 @@ type survey struct {
 	laterRules []*pb.SchemaChange
 	// hasRuleChanges is set if the last backup has any change of rules. Earlier versions recorded none.
 	hasRuleChanges bool
+	hasUnique      bool // a definition has @unique
 }
 
 // definedName names a predicate or a type.
@@ -101,6 +103,8 @@ func (s *survey) addDefinition(ts uint64, c *pb.SchemaChange) error {
 		if err == nil && len(u.Predicates) == 1 {
 			s.indexes[name] = u.Predicates[0]
 		}
+		s.hasUnique = s.hasUnique || slices.ContainsFunc(u.Types, func(t *schema.Type) bool { return len(t.Unique) > 0 }) ||
+			slices.ContainsFunc(u.Predicates, func(p *schema.Predicate) bool { return p.Unique && !schema.IsReserved(p.Name.Name) })
 		return err
 	}
 	return nil

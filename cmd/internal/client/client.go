@@ -261,13 +261,20 @@ func (c *Client) mutate(ctx context.Context, path, text string, to io.Writer, wa
 // Schema returns the command that prints or changes the schema.
 func Schema() *cobra.Command {
 	dst, in := &Target{}, &input{}
-	var background bool
+	var background, violations bool
 	cmd := &cobra.Command{
 		Use: "schema [TEXT | -]", Short: "Show or change the schema", Args: cobra.MaximumNArgs(1),
 		Example: "  dragg schema                                  # show it\n" +
-			"  dragg schema 'name: string @index(term) .'    # change it",
+			"  dragg schema 'name: string @index(term) .'    # change it\n" +
+			"  dragg schema --violations                     # list the data that violates @unique",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if violations && (len(args) > 0 || in.file != "") {
+				return errors.New("--violations checks the current schema: omit the schema text")
+			}
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
+				if violations {
+					return c.listViolations(cmd.Context(), cmd.OutOrStdout())
+				}
 				if len(args) == 0 && in.file == "" {
 					resp, err := c.Query(cmd.Context(), &api.Request{Query: "schema {}", ReadOnly: true})
 					if err != nil {
@@ -291,5 +298,6 @@ func Schema() *cobra.Command {
 	dst.AddOffset(cmd.Flags())
 	in.addFlags(cmd, "schema text")
 	cmd.Flags().BoolVar(&background, "background", false, "return before the indexes are built")
+	cmd.Flags().BoolVar(&violations, "violations", false, "list the data that violates @unique, and fail if there is any")
 	return cli.Configurable(cmd)
 }
