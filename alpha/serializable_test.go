@@ -8,6 +8,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/alpha/access"
+	alteration "dragg/alpha/alter"
 	"dragg/alpha/txn"
 	"dragg/internal/fault"
 	"dragg/internal/seed"
@@ -227,6 +228,13 @@ func TestImplicitReads(t *testing.T) {
 			}
 		}
 	}
+	inOtherNamespace := func(op *api.Operation) func() {
+		return func() {
+			if err := n.txns.Alterer().Alter(t.Context(), alteration.Target{Namespace: 7}, op); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
 	set := func(quad string) func() { return func() { n.set(t, quad) } }
 	for _, c := range []struct {
 		name, query, write string
@@ -239,6 +247,12 @@ func TestImplicitReads(t *testing.T) {
 		{"drop", "age", "", alter(&api.Operation{DropAttr: "age"}), false},
 		{"drop of another", "age", "", alter(&api.Operation{DropAttr: "rate"}), true},
 		{"type change", "age", "", alter(&api.Operation{Schema: "age: string ."}), false},
+		{"other fields", "expand(_all_)", "", alter(&api.Operation{Schema: "type Person {\nage\ntags\n}"}), false},
+		{"new type", "age expand(Pet)", "", alter(&api.Operation{Schema: "type Pet {\ntags\n}"}), false},
+		{"empty type", "age", "", alter(&api.Operation{Schema: "type Empty {\n}"}), true},
+		{"drop of the data", "age", "", alter(&api.Operation{DropOp: api.Operation_DATA}), false},
+		{"type of another namespace", "age", "", inOtherNamespace(&api.Operation{Schema: "p: int .\ntype T {\np\n}"}), true},
+		{"data of another namespace", "age", "", inOtherNamespace(&api.Operation{DropOp: api.Operation_DATA}), true},
 		{"own new predicate", "fresh", `<0x1> <fresh> "1" .`, func() {}, true},
 		{"field that returns", "expand(_all_)", "", set(`<0x1> <name> "n" .`), false},
 	} {
