@@ -87,7 +87,8 @@ func (f *file) line(p token.Pos) int { return fset.Position(p).Line }
 // product reports whether the file is part of the programs, and neither generated, a test nor a tool.
 func (f *file) product() bool {
 	switch f.pkg {
-	case "adapter/adaptertest", "internal/await", "internal/dataset", "internal/ports", "internal/seed", "internal/simtime":
+	case "adapter/adaptertest", "alpha/internal/runnertest",
+		"internal/await", "internal/dataset", "internal/ports", "internal/seed", "internal/simtime":
 		return false // only tests import them
 	}
 	return !f.test && !f.generated && !strings.HasPrefix(f.pkg, "tools") && !strings.HasPrefix(f.pkg, "systest") && !strings.HasPrefix(f.pkg, "examples")

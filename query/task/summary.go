@@ -19,7 +19,7 @@ const (
 	// Size is the number of graph nodes that a Match task with Root finds. It is the only element of Counts.
 	Size
 	// Groups are the distinct first values of the rows of a Values task, or the distinct targets of an Edges task. They are in Values, in
-	// the order in which they first occur. Counts has the number of rows with each.
+	// the order in which they first occur, or in any order for reverse edges. Counts has the number of rows with each.
 	Groups
 )
 

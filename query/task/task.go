@@ -17,7 +17,7 @@ import (
 
 // Runner executes a batch of tasks on the snapshot at readTs. results[i] is the result of batch[i]. If a task fails, the batch
 // fails. A transaction's own pending changes are part of its snapshot. The runner finds these changes by readTs, which is the
-// start timestamp of the transaction.
+// start timestamp of the transaction. Package alpha/internal/runnertest states the whole contract, and tests it.
 type Runner interface {
 	Run(ctx context.Context, readTs graph.Timestamp, batch []Task) (results []Result, err error)
 }
@@ -69,6 +69,7 @@ type Task struct {
 	// targets in ascending order, and Counts contains the number of edges.
 	Distinct bool
 	// Summary permits the runner to return only a summary of the result. A runner that changes results must not pass it on.
+	// A task with a summary must have neither Page nor TopN.
 	Summary Summary
 	// IsPart is set if the predicate is split, and Predicate is the name of one of its parts. Only the runner that divides tasks sets it.
 	IsPart bool
