@@ -64,6 +64,8 @@ type Builder struct {
 	MaxBytes int
 	// Reserve reserves memory for the edges of variables, before they are added. bytes is the total for the request. It may be nil.
 	Reserve func(bytes int) error
+	// HidesNodes keeps the uids of other graph nodes out of errors, even if Schema does not limit the user.
+	HidesNodes bool
 
 	assigned map[string]graph.UID // uids of blank nodes and of variables without matches, by their key in the response
 }
@@ -86,13 +88,30 @@ type Result struct {
 	Implied Implied
 	// Keys contains the conflict keys that the directives @unique of types need, in addition to those of the edges.
 	Keys []uint64
+
+	schema  schema.Snapshot // with NewPredicates
+	edges   []graph.Edge    // the memory of all Steps
+	secrets secrets
 }
 
 // maxNameBytes is the maximum length of a predicate name.
 const maxNameBytes = 1<<16 - 1
 
-// Build validates the steps and returns their edges.
+// Build validates the steps and returns their edges. It calls Expand and Check.
 func (b *Builder) Build(ctx context.Context, steps []Step) (*Result, error) {
+	built, err := b.Expand(ctx, steps)
+	if err != nil {
+		return nil, err
+	}
+	if err := b.Check(ctx, built); err != nil {
+		return nil, err
+	}
+	return built, nil
+}
+
+// Expand returns the edges of the steps, which must not be written before Check has accepted them. It reads only the data of the graph
+// nodes of SearchedNodes, and data that is deleted with theirs.
+func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 	quads := 0
 	for _, s := range steps {
 		if err := checkQuads(s); err != nil {
@@ -120,19 +139,52 @@ func (b *Builder) Build(ctx context.Context, steps []Step) (*Result, error) {
 		}
 		built.Steps = append(built.Steps, e.edges[from:len(e.edges):len(e.edges)])
 	}
-	if err := b.checkUnique(ctx, all, e.edges); err != nil {
-		return nil, err
+	built.Edges, built.Bytes, built.Implied = len(e.edges), e.bytes, e.implied
+	built.schema, built.edges, built.secrets = all, e.edges, e.secrets
+	return built, nil
+}
+
+// Check returns an error if the result of Expand violates @unique. Otherwise it adds the conflict keys, and hashes the passwords. Its error
+// depends on data that the user may not see, so the caller must authorize the edges first.
+func (b *Builder) Check(ctx context.Context, r *Result) (err error) {
+	if err := b.checkUnique(ctx, r.schema, r.edges); err != nil {
+		return err
 	}
-	if built.Keys, err = b.checkRules(ctx, all, e.edges); err != nil {
-		return nil, err
+	if r.Keys, err = b.checkRules(ctx, r.schema, r.edges); err != nil {
+		return err
 	}
-	if len(unknown) == 0 { // otherwise the request is built again
-		if err := e.secrets.hash(ctx, e.edges); err != nil {
-			return nil, err
+	if len(r.NewPredicates) > 0 { // the request is built again
+		return nil
+	}
+	return r.secrets.hash(ctx, r.edges)
+}
+
+// SearchedNodes returns the graph nodes that deletions name if the stored data determines their edges: those of S * *, * P O and * * O, and
+// of S P * with DeletesOwned.
+func (b *Builder) SearchedNodes(steps []Step) (uids []graph.UID) {
+	for _, s := range steps {
+		for i := range s.Delete {
+			switch q := &s.Delete[i]; {
+			case q.Subject.Kind == nquad.Star:
+				uids = b.appendNamed(uids, q.Object)
+			case q.StarPredicate || s.DeletesOwned && q.IsStar():
+				uids = b.appendNamed(uids, q.Subject)
+			}
 		}
 	}
-	built.Edges, built.Bytes, built.Implied = len(e.edges), e.bytes, e.implied
-	return built, nil
+	return uids
+}
+
+// appendNamed appends the existing graph nodes that n stands for. It leaves errors to Expand.
+func (b *Builder) appendNamed(uids []graph.UID, n nquad.Node) []graph.UID {
+	if n.Kind == nquad.Variable {
+		found, _ := b.uidsOf(n.Name)
+		return append(uids, found...)
+	}
+	if u, err := strconv.ParseUint(n.Name, 0, 64); err == nil && u != 0 && n.Kind == nquad.Named {
+		return append(uids, graph.UID(u))
+	}
+	return uids
 }
 
 // checkPermissions returns an error that lists the predicates that the user may not write, whether they exist or not.

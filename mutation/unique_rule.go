@@ -158,7 +158,7 @@ func (c *ruleCheck) duplicate(own claim, other graph.UID) error {
 	if slices.ContainsFunc(c.Fields, c.b.Schema.Forbids) {
 		parts = []string{"unique fields"}
 	}
-	if !c.b.Schema.IsLimited() {
+	if !c.b.Schema.IsLimited() && !c.b.HidesNodes {
 		holder = c.b.nameOf(other)
 	}
 	return fmt.Errorf("could not insert duplicate value for type [%s]: %s would have the same %s as %s; change one of the values",

@@ -17,6 +17,7 @@ type Snapshot struct {
 	owners     int                              // number of predicates with @owns
 	crdts      int                              // number of predicates with a CRDT
 	view       *View                            // nil for everything
+	misses     MissRecorder                     // nil if lookups are not reported
 }
 
 // Update is a set of changes to a Snapshot. Drops are applied before definitions.
@@ -41,7 +42,7 @@ func (u Update) SetNamespace(ns graph.Namespace) {
 
 // Predicate returns the definition of p. It returns false if p does not exist or the view hides it.
 func (s Snapshot) Predicate(p graph.Predicate) (*Predicate, bool) {
-	def, ok := s.predicates[p]
+	def, ok := s.lookUp(p)
 	if ok && s.view != nil && !s.view.shows(p) {
 		return nil, false
 	}

@@ -43,7 +43,7 @@ func (s Snapshot) IsLimited() bool { return s.view != nil && s.view.Limited }
 // it. If reverse is set, it suffices that the view shows the reverse edges.
 func (s Snapshot) Attr(name string, reverse bool) (*Predicate, bool) {
 	p := s.Resolve(name)
-	def, ok := s.predicates[p]
+	def, ok := s.lookUp(p)
 	if ok && s.view != nil && !s.view.shows(p) && !(reverse && s.view.allows("~"+name)) {
 		return nil, false
 	}
@@ -60,7 +60,29 @@ func (s Snapshot) Shows(p graph.Predicate) bool {
 func (s Snapshot) Forbids(name string) bool { return s.IsLimited() && !s.view.allows(name) }
 
 // Has reports whether a predicate exists, also if the view hides it.
-func (s Snapshot) Has(p graph.Predicate) bool { return s.predicates[p] != nil }
+func (s Snapshot) Has(p graph.Predicate) bool {
+	_, ok := s.lookUp(p)
+	return ok
+}
+
+// MissRecorder receives the predicates that were looked up and do not exist. It must be safe for concurrent use.
+type MissRecorder interface {
+	AddMiss(p graph.Predicate)
+}
+
+// ReportingMisses returns s, whose lookups report to r if a predicate does not exist.
+func (s Snapshot) ReportingMisses(r MissRecorder) Snapshot {
+	s.misses = r
+	return s
+}
+
+func (s *Snapshot) lookUp(p graph.Predicate) (*Predicate, bool) {
+	def, ok := s.predicates[p]
+	if !ok && s.misses != nil {
+		s.misses.AddMiss(p)
+	}
+	return def, ok
+}
 
 func (v *View) allows(name string) bool { return v.Allows == nil || v.Allows(name) }
 

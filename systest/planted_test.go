@@ -76,8 +76,8 @@ var plantedBugs = []plantedBug{
 // plantedSiteBugs contains bugs in the exchange between sites. Their workloads are tests of the simulation in systest/sitesim.
 var plantedSiteBugs = []plantedBug{
 	{
-		name: "clock behind stamps", file: "alpha/txn/merge.go", old: `	for err == nil && start.Ts <= m.Newest {
-`, new: `	for err == nil && start.Ts <= m.Newest && !planted.Is("clock behind stamps") {
+		name: "clock behind stamps", file: "alpha/internal/merge/merge.go", old: `	for err == nil && start.Ts <= o.Newest {
+`, new: `	for err == nil && start.Ts <= o.Newest && !planted.Is("clock behind stamps") {
 `,
 		workload: "Seeds",
 	},
@@ -148,8 +148,8 @@ var plantedCallBugs = []plantedBug{
 		new: `&& (slices.Equal(a.Frontier, b.Frontier) || planted.Is("read ahead for other nodes"))`, workload: "systest/reference TestRulesHideNodes",
 	},
 	{
-		name: "forwarded without own writes", file: "alpha/txn/forwarded.go", old: `:= r.req.StartTs != 0 && !r.req.ReadOnly`,
-		new:      `:= r.req.StartTs != 0 && !r.req.ReadOnly && !planted.Is("forwarded without own writes")`,
+		name: "forwarded without own writes", file: "alpha/internal/transaction/start.go", old: `t.openView(ctx, isContinued)`,
+		new:      `t.openView(ctx, isContinued && (t.origin == nil || !planted.Is("forwarded without own writes")))`,
 		workload: "systest/reference TestEngineAgreesWithReference",
 	},
 }

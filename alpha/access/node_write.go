@@ -22,6 +22,11 @@ func (n *Nodes) CheckWrite(ctx context.Context, readTs graph.Timestamp, steps []
 			}
 		}
 	}
+	return n.CheckVisible(ctx, readTs, uids)
+}
+
+// CheckVisible returns an error if the user may not see one of the graph nodes that a change names.
+func (n *Nodes) CheckVisible(ctx context.Context, readTs graph.Timestamp, uids []graph.UID) error {
 	return n.checkVisible(ctx, readTs, uids, "may not see")
 }
 

@@ -419,6 +419,9 @@ func (n *Nodes) evaluateRules(ctx context.Context, readTs graph.Timestamp, lists
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
+		if c := fault.ClassOf(err); c == fault.Aborted || c == fault.Unavailable { // an expired snapshot or a failed group, not the rules
+			return err
+		}
 		// Log the error instead of returning it, because its text may contain a hidden value.
 		n.cfg.Logger.Error("the rules for graph nodes cannot be evaluated", "err", err)
 		return fault.New(fault.Unavailable, "the rules for graph nodes cannot be evaluated; see the log of this server")

@@ -2,17 +2,17 @@ package graphql
 
 import (
 	"context"
-	"strconv"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/dqlquery"
+	"dragg/alpha/internal/transaction"
 	"dragg/alpha/txn"
 	"dragg/dql"
 	"dragg/graph"
 	gql "dragg/graphql"
 	"dragg/mutation"
-	"dragg/query"
 )
 
 // database implements the database of GraphQL operations for one sender.
@@ -34,9 +34,9 @@ func (d database) Begin(ctx context.Context) (gql.Txn, error) {
 }
 
 // begin returns a transaction that reads a snapshot.
-func (d database) begin(s txn.Snapshot) *transaction {
+func (d database) begin(s txn.Snapshot) *operationTxn {
 	d.txns.Isolate(&s, d.isolation)
-	return &transaction{database: d, start: s}
+	return &operationTxn{database: d, start: s}
 }
 
 // Watch implements gql.Database.
@@ -44,53 +44,43 @@ func (d database) Watch(_ context.Context, predicates []string) (changed <-chan 
 	return d.watchers.watch(d.namespace, predicates)
 }
 
-// transaction implements gql.Txn. It begins a transaction in the database only for its first write.
-type transaction struct {
+// operationTxn implements gql.Txn. It begins a transaction in the database only for its first write.
+type operationTxn struct {
 	database
-	start    txn.Snapshot
-	context  *api.TxnContext // nil before the first write
+	start    transaction.Snapshot
+	open     transaction.Outcome // of the last write; zero before the first write and after the end
 	commitTs graph.Timestamp
 }
 
-// execute executes a program in the transaction. Before the first write, queries only share the snapshot.
-func (t *transaction) execute(ctx context.Context, p *txn.Program, commit bool) (*api.Response, error) {
-	req := &api.Request{CommitNow: commit}
-	if t.context != nil {
-		req.StartTs, req.Hash = t.context.StartTs, t.context.Hash
-	} else {
-		p.Start = t.start
-		req.ReadOnly = len(p.Steps) == 0
+// do executes one step of the transaction. Before the first write, queries only share the snapshot.
+func (t *operationTxn) do(ctx context.Context, o transaction.Options, step transaction.Func) (transaction.Outcome, error) {
+	o.StartTs, o.Token = t.open.StartTs, t.open.Token
+	if o.StartTs == 0 {
+		o.Snapshot, o.ReadOnly = &t.start, !o.Writes
 	}
-	resp, err := t.txns.Execute(ctx, t.identity, req, txn.Options{Program: p})
-	if err == nil && len(p.Steps) > 0 {
-		t.context = resp.Txn
-		if commit {
-			t.context, t.commitTs = nil, graph.Timestamp(resp.Txn.GetCommitTs())
-		}
-	}
-	return resp, err
+	return t.txns.Runner().Do(ctx, t.identity, o, step)
 }
 
 // Query implements gql.Txn.
-func (t *transaction) Query(ctx context.Context, doc *dql.Document, encode gql.Encode) error {
-	return t.query(ctx, &txn.Program{Document: doc}, encode)
+func (t *operationTxn) Query(ctx context.Context, doc *dql.Document, encode gql.Encode) error {
+	return t.query(ctx, &dqlquery.Query{Document: doc, Encode: encode})
 }
 
 // Find implements gql.Txn.
-func (t *transaction) Find(ctx context.Context, doc *dql.Document, encode gql.Encode) error {
-	return t.query(ctx, &txn.Program{Document: doc, FindsChanges: true}, encode)
+func (t *operationTxn) Find(ctx context.Context, doc *dql.Document, encode gql.Encode) error {
+	return t.query(ctx, &dqlquery.Query{Document: doc, Encode: encode, FindsChanges: true})
 }
 
-func (t *transaction) query(ctx context.Context, p *txn.Program, encode gql.Encode) error {
-	p.Encode = func(r *query.Result, maxBytes int, reserve func(int) error) error {
-		return encode(r, maxBytes, reserve)
-	}
-	_, err := t.execute(ctx, p, false)
+func (t *operationTxn) query(ctx context.Context, q *dqlquery.Query) error {
+	_, err := t.do(ctx, transaction.Options{}, func(ctx context.Context, tx *transaction.Txn) error {
+		defer q.Release()
+		return q.Run(ctx, tx, q)
+	})
 	return err
 }
 
 // QueryText implements gql.Txn.
-func (t *transaction) QueryText(ctx context.Context, text string, vars map[string]string) ([]byte, error) {
+func (t *operationTxn) QueryText(ctx context.Context, text string, vars map[string]string) ([]byte, error) {
 	resp, err := t.txns.Execute(ctx, t.identity, &api.Request{Query: text, Vars: vars, ReadOnly: true}, txn.Options{})
 	if err != nil {
 		return nil, err
@@ -99,42 +89,44 @@ func (t *transaction) QueryText(ctx context.Context, text string, vars map[strin
 }
 
 // Write implements gql.Txn.
-func (t *transaction) Write(ctx context.Context, step mutation.Step, commit bool) (map[string]graph.UID, error) {
-	resp, err := t.execute(ctx, &txn.Program{Steps: []mutation.Step{step}}, commit)
+func (t *operationTxn) Write(ctx context.Context, step mutation.Step, commit bool) (map[string]graph.UID, error) {
+	var written transaction.Written
+	out, err := t.do(ctx, transaction.Options{Writes: true, Commits: commit}, func(ctx context.Context, tx *transaction.Txn) (err error) {
+		// Only the GraphQL layer knows which graph nodes @auth hides.
+		written, err = tx.Write(ctx, transaction.Mutations{Steps: []mutation.Step{step}, IsLast: true, HidesNodes: true})
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
-	uids := make(map[string]graph.UID, len(resp.Uids))
-	for name, text := range resp.Uids {
-		uid, err := strconv.ParseUint(text, 0, 64)
-		if err != nil {
-			return nil, err
-		}
-		uids[name] = graph.UID(uid)
+	if commit {
+		t.open, t.commitTs = transaction.Outcome{}, out.CommitTs
+	} else {
+		t.open = out
 	}
-	return uids, nil
+	return written.UIDs, nil
 }
 
 // Commit implements gql.Txn.
-func (t *transaction) Commit(ctx context.Context) error {
-	if t.context == nil {
-		return nil
+func (t *operationTxn) Commit(ctx context.Context) (err error) {
+	if t.open.StartTs != 0 {
+		t.commitTs, err = t.end(ctx, false)
 	}
-	ended, err := t.txns.CommitOrAbort(ctx, t.identity, t.context)
-	t.context, t.commitTs = nil, graph.Timestamp(ended.GetCommitTs())
 	return err
 }
 
 // CommitTs implements gql.Committed.
-func (t *transaction) CommitTs() graph.Timestamp { return t.commitTs }
+func (t *operationTxn) CommitTs() graph.Timestamp { return t.commitTs }
 
 // Discard implements gql.Txn.
-func (t *transaction) Discard(ctx context.Context) {
-	if t.context == nil {
-		return
+func (t *operationTxn) Discard(ctx context.Context) {
+	if t.open.StartTs != 0 {
+		_, _ = t.end(ctx, true) // if the abort fails, the transaction is aborted when it is idle for too long
 	}
-	t.context.Aborted = true
-	// If the abort fails, the transaction is aborted when it is idle for too long.
-	_, _ = t.txns.CommitOrAbort(ctx, t.identity, t.context)
-	t.context = nil
+}
+
+func (t *operationTxn) end(ctx context.Context, aborts bool) (graph.Timestamp, error) {
+	ending := transaction.Ending{StartTs: t.open.StartTs, Token: t.open.Token, Aborts: aborts}
+	t.open = transaction.Outcome{}
+	return t.txns.Runner().End(ctx, t.identity, ending)
 }

@@ -1,14 +1,9 @@
-// Package txn executes the requests of clients: queries, mutations, upserts, commits and schema changes.
+// Package txn is the front end for DQL: it converts the requests of the client API to reads and writes of a transaction, and their results
+// to responses. The rules of transactions are in alpha/internal/transaction, which knows no query language.
 //
-// Executor.Execute executes a request in these steps: parse it, obtain the start timestamp, wait until the replica has applied
-// every commit of the snapshot, run the query, prewrite the mutations, and commit if CommitNow is set. Executor.CommitOrAbort ends
-// a transaction of several requests. Zero decides every commit.
+// Executor.Execute parses a request, runs its query, and writes the mutations whose conditions are true. Executor.CommitOrAbort ends a
+// transaction of several requests. These may go to different nodes, and may be sent at the same time.
 //
-// Between the requests of a transaction, the client keeps its state: the start timestamp and a token with the groups that the
-// transaction has written to. The groups keep only the pending changes, so the requests may go to different nodes.
-//
-// If the response of Zero is lost, the Executor requests the outcome. It then reports the transaction as aborted only if Zero has
-// decided so.
-//
-// An Executor is safe for concurrent use. It limits the number of concurrent requests, their memory, and the cost of each query.
+// An Executor also builds the other parts that serve clients, and passes calls to them: logins and namespaces, schema changes, and the
+// merges of other sites' changes. It is safe for concurrent use.
 package txn

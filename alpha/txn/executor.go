@@ -2,23 +2,27 @@ package txn
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/time/rate"
-
 	"dragg/alpha/access"
 	"dragg/alpha/alter"
+	"dragg/alpha/internal/accounts"
 	"dragg/alpha/internal/admission"
+	"dragg/alpha/internal/commit"
+	"dragg/alpha/internal/gate"
+	"dragg/alpha/internal/merge"
+	"dragg/alpha/internal/replica"
+	"dragg/alpha/internal/schemachange"
+	"dragg/alpha/internal/transaction"
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/audit"
-	"dragg/query"
+	"dragg/internal/metrics"
 	"dragg/storage"
 )
 
@@ -48,7 +52,13 @@ type Config struct {
 	StoreMu *sync.RWMutex
 }
 
-// Executor executes the requests of clients: queries, mutations, upserts and commits. It consists of parts with their own state.
+// HomeLease returns the last timestamp at which this site may commit as a home under the topology of own, or an error if it has no lease.
+type HomeLease = commit.HomeLease
+
+// ErrAborted reports an aborted transaction. Clients recognize it by this text.
+var ErrAborted = commit.ErrAborted
+
+// Executor executes the requests of clients: queries, mutations, upserts and commits.
 type Executor struct {
 	Running RunningQueries
 	// Draining makes the node refuse queries, mutations and schema changes of clients. Open transactions can still be committed.
@@ -56,66 +66,48 @@ type Executor struct {
 	// StreamMemory is the memory budget of the change streams that clients read.
 	StreamMemory *RequestMemory
 
-	*replica
-	*admitter
-	*staleness
-	*accounts
-	*schemaChanger
-	requests *requestRunner
-	commits  *committer
+	runner *transaction.Runner
+	blanks blankNamer
+
+	replica   *replica.Replica
+	staleness *replica.Staleness
+	gate      *gate.Gate
+	commits   *commit.Committer
+	accounts  *accounts.Accounts
+	schema    *schemachange.Changer
+	merger    *merge.Merger
 }
 
 // New returns an Executor.
 func New(c Config) *Executor {
-	r := &replica{zero: c.Zero, shard: c.Shard, peers: c.Peers, alterer: c.Alterer, timestamps: c.Timestamps, group: c.Group, lg: c.Logger}
-	e := &Executor{StreamMemory: admission.NewRequestMemory(c.MemoryBytes / 8), replica: r}
-	e.admitter = &admitter{
-		replica: r, guard: c.Guard.Or(c.StoreMu), slots: admission.NewSlots(c.Limits.InFlight), draining: &e.Draining, access: c.Access,
-		audit: &auditor{log: c.Audit, logsAll: c.AuditRequests, access: c.Access, lg: c.Logger}, instruments: newInstruments(),
+	r := &replica.Replica{
+		Zero: c.Zero, Shard: c.Shard, Peers: c.Peers, Alterer: c.Alterer, Timestamps: c.Timestamps, Group: c.Group, Logger: c.Logger,
 	}
-	e.staleness = &staleness{replica: r, limit: c.MaxStaleness, base: time.Now()}
-	e.commits = &committer{
-		replica: r, sites: siteRules{shard: c.Shard, timestamps: c.Timestamps, lease: c.HomeLease}, runCtx: c.Context,
-		conflicts: conflicts{shard: c.Shard}, abortWarnings: rate.Sometimes{First: 1, Interval: time.Second},
+	guard := c.Guard.Or(c.StoreMu)
+	e := &Executor{
+		StreamMemory: admission.NewRequestMemory(c.MemoryBytes / 8), blanks: blankNamer{node: time.Now().UnixNano()},
+		replica: r, staleness: replica.NewStaleness(r, c.MaxStaleness), commits: commit.New(c.Context, r, c.HomeLease),
 	}
-	e.requests = &requestRunner{
-		admitter: e.admitter, commits: e.commits, staleness: e.staleness, limits: c.Limits, running: &e.Running,
-		memory: admission.NewRequestMemory(c.MemoryBytes / 4), queryMemory: query.NewBudget(c.MemoryBytes / 4),
-		usage:  admission.NewUsage(c.Limits.InFlight, c.TxnAbortAfter),
-		tokens: txnTokens{secret: c.TxnSecret, owners: txnOwners{lifetime: c.TxnAbortAfter}},
-		uids:   uidPool{allocator: c.Zero, minUID: func() graph.UID { return c.Shard.State().MinUID() }},
-		blanks: blankNamer{node: time.Now().UnixNano()},
-	}
-	e.accounts = &accounts{admitter: e.admitter, requests: e.requests}
-	e.schemaChanger = &schemaChanger{accounts: e.accounts, staleness: e.staleness}
+	e.gate = gate.New(gate.Config{
+		Replica: r, Access: c.Access, Guard: guard, InFlight: c.Limits.InFlight, Draining: &e.Draining, Audit: c.Audit,
+		AuditRequests: c.AuditRequests,
+	})
+	e.runner = transaction.NewRunner(transaction.Config{
+		Replica: r, Staleness: e.staleness, Gate: e.gate, Commits: e.commits, Running: &e.Running, Limits: c.Limits,
+		MemoryBytes: c.MemoryBytes, AbortAfter: c.TxnAbortAfter, Secret: c.TxnSecret,
+	})
+	e.accounts = &accounts.Accounts{Replica: r, Gate: e.gate, Execute: e.executeNested}
+	e.schema = &schemachange.Changer{Replica: r, Staleness: e.staleness, Gate: e.gate, Accounts: e.accounts}
+	e.merger = &merge.Merger{Replica: r, Commits: e.commits, Guard: guard}
 	return e
 }
 
-// Alterer returns the part of the node that changes the schema, without checks of permissions.
-func (e *Executor) Alterer() *alter.Alterer { return e.alterer }
+// Runner returns the runner of transactions, for the front ends of other languages.
+func (e *Executor) Runner() *transaction.Runner { return e.runner }
 
-// QueryMemory returns the memory of the running queries in bytes.
-func (e *Executor) QueryMemory() int64 { return e.requests.queryMemory.Used() }
-
-// RequestMemory returns the memory budget of client requests.
-func (e *Executor) RequestMemory() *RequestMemory { return e.requests.memory }
-
-// replica has the parts of the node that an Executor calls. It has no state of its own.
-type replica struct {
-	zero       cluster.Zero
-	shard      *shard.Shard
-	peers      *peers.Peers
-	alterer    *alter.Alterer
-	timestamps *cluster.TimestampBatcher
-	group      graph.GroupID
-	lg         *slog.Logger
-}
-
-// now allocates a start timestamp.
-func (r *replica) now(ctx context.Context) (cluster.StartTimestamp, error) {
-	newest, err := r.timestamps.Next(ctx)
-	if err != nil {
-		return newest, fmt.Errorf("allocating a timestamp: %w", err)
-	}
-	return newest, nil
+// AddMetrics adds the metrics of client requests.
+func (e *Executor) AddMetrics(s *metrics.Set) {
+	e.gate.AddMetrics(s)
+	e.runner.AddMetrics(s)
+	e.commits.AddMetrics(s)
 }

@@ -40,6 +40,9 @@ func PlanHeader(r *api.Response, key string) json.RawMessage {
 // exist. Such predicates are probably misspelled, but the response looks as if they existed and had no values.
 const UnknownPredicatesKey = "unknown_predicates"
 
+// maxUnknownPredicates is the maximum length of that list.
+const maxUnknownPredicates = 100
+
 func (r *request) addHeader(key string, values ...string) {
 	if r.resp.Hdrs == nil {
 		r.resp.Hdrs = map[string]*api.ListOfString{}

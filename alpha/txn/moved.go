@@ -60,12 +60,12 @@ func Merge(ctx context.Context, e *Executor, m MergeOptions, build MergeEdges) (
 //
 // Deprecated: Use the gRPC service pb.Backup of package server.
 func Restore(ctx context.Context, e *Executor, part *pb.BackupPart) error {
-	return (&backups.Service{Zero: e.zero, Shard: e.shard, Txns: e}).Write(ctx, part)
+	return (&backups.Service{Zero: e.replica.Zero, Shard: e.replica.Shard, Txns: e}).Write(ctx, part)
 }
 
 // CheckRestore returns an error if a backup cannot be restored into the cluster.
 //
 // Deprecated: A restore makes this check itself.
 func CheckRestore(e *Executor, b *pb.BackupBegin) error {
-	return (&backups.Service{Shard: e.shard}).CheckRestore(b)
+	return (&backups.Service{Shard: e.replica.Shard}).CheckRestore(b)
 }

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"dragg/alpha/access"
-	"dragg/alpha/internal/sampling"
 	"dragg/graph"
 )
 
@@ -35,14 +33,6 @@ type Options struct {
 	Program *Program
 	// Memory is the memory that is reserved for the request. It may be nil.
 	Memory *Reservation
-	// session is the sender of the request, whose token was checked.
-	session access.Session
-	// forwarded is set if another Alpha has received the request.
-	forwarded *forwardedRequest
-	// predicates receives the predicates that the request reads and writes. It is nil unless the audit log contains all requests.
-	predicates *predicateSet
-	// sample receives the same predicates for placement. It is nil for most requests.
-	sample *sampling.Sample
 }
 
 // FloatFacetsWord is the name of the gRPC metadata for Options.FloatFacets.

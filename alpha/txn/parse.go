@@ -13,7 +13,7 @@ import (
 )
 
 // parse parses the request and reports all errors that do not depend on data.
-func (r *request) parse() error {
+func (r *request) parse(limits *Limits) error {
 	if r.opts.Program != nil {
 		r.opts.Program.use(r)
 		return nil
@@ -39,7 +39,7 @@ func (r *request) parse() error {
 		if err != nil {
 			return r.origins(i).cond.Locate(err)
 		}
-		q, err := r.readMutation(i)
+		q, err := r.readMutation(i, limits.MutationEdges)
 		if err != nil {
 			return err
 		}
@@ -53,13 +53,12 @@ func (r *request) parse() error {
 		}
 		return nil
 	}
-	doc, err := dql.ParseWithOptions(r.req.Query, r.req.Vars, uniqueSorted(uses), r.limits.parseOptions())
+	sizes := dql.Options{Depth: limits.Query.Depth, TextBytes: limits.Query.TextBytes}
+	doc, err := dql.ParseWithOptions(r.req.Query, r.req.Vars, uniqueSorted(uses), sizes)
 	if err != nil && r.opts.Document != nil {
 		err = r.opts.Document.queryOrigin().Locate(err)
 	}
-	if r.doc = doc; err == nil && doc.HasPassword {
-		r.textWithoutPassword = shorten(doc.String(), maxShownText)
-	}
+	r.query.Document, r.query.Text, r.query.Encode = doc, r.req.Query, r.encode
 	return err
 }
 
@@ -113,7 +112,7 @@ func locateIn(origin dql.Origin, err error) error {
 }
 
 // readMutation parses the statements of a mutation in all formats that the API allows.
-func (r *request) readMutation(i int) (q parsedMutation, err error) {
+func (r *request) readMutation(i, maxEdges int) (q parsedMutation, err error) {
 	m := r.req.Mutations[i]
 	if q.Set, err = nquad.ReadRDF(m.SetNquads); err != nil {
 		return q, locateIn(r.origins(i).set, err)
@@ -145,10 +144,10 @@ func (r *request) readMutation(i int) (q parsedMutation, err error) {
 	if err := add(&q.Delete, more, err); err != nil {
 		return q, err
 	}
-	if len(q.Set)+len(q.Delete) > r.exec.limits.MutationEdges {
-		return q, fmt.Errorf("the mutation has %d N-Quads; the limit is %d", len(q.Set)+len(q.Delete), r.exec.limits.MutationEdges)
+	if len(q.Set)+len(q.Delete) > maxEdges {
+		return q, fmt.Errorf("the mutation has %d N-Quads; the limit is %d", len(q.Set)+len(q.Delete), maxEdges)
 	}
-	if r.opts.session.Sender().IsSystem() {
+	if r.isSystem {
 		return q, nil
 	}
 	for _, list := range [][]nquad.Quad{q.Set, q.Delete} {

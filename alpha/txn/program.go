@@ -1,18 +1,10 @@
 package txn
 
 import (
-	"cmp"
-	"context"
-	"math"
-
-	"dragg/alpha/access"
-	"dragg/alpha/internal/readset"
-	"dragg/cluster"
+	"dragg/alpha/internal/transaction"
 	"dragg/dql"
-	"dragg/graph"
 	"dragg/mutation"
 	"dragg/query"
-	"dragg/schema"
 )
 
 // Program is a request in the form of syntax trees. It replaces the texts of an api.Request.
@@ -32,43 +24,12 @@ type Program struct {
 }
 
 // Snapshot is the state of the database when NewSnapshot was called, with the sender of the request.
-type Snapshot struct {
-	Namespace graph.Namespace
-	// User is the sender; nil if access control was never enabled.
-	User *access.User
-	// Schema is the schema of all namespaces.
-	Schema schema.Snapshot
-	start  cluster.StartTimestamp
-	reads  *readset.Recorder // reads of the programs that have used the snapshot; nil unless its transaction is serializable
-}
-
-// Isolate sets the isolation level of the transaction that begins with a snapshot. No program may have used the snapshot.
-func (e *Executor) Isolate(s *Snapshot, level Isolation) {
-	if s.reads = nil; cmp.Or(level, e.requests.limits.Isolation) == Serializable {
-		s.reads = &readset.Recorder{}
-	}
-}
+type Snapshot = transaction.Snapshot
 
 // use sets the syntax trees of the request.
 func (p *Program) use(r *request) {
-	r.doc = p.Document
+	r.query.Document, r.query.Encode, r.query.FindsChanges = p.Document, p.Encode, p.FindsChanges
 	for _, s := range p.Steps {
 		r.quads = append(r.quads, parsedMutation{Step: s, cond: &dql.Cond{}})
 	}
-}
-
-// unlimitedRows is the maximum length of ordered lists in a Program. Its response is limited by its size.
-const unlimitedRows = math.MaxInt32
-
-// encode passes the result of the query to the program.
-func (p *Program) encode(ctx context.Context, r *request) error {
-	if p.Encode == nil {
-		return nil
-	}
-	return p.Encode(r.result, r.limits.ResponseBytes, func(bytes int) error {
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		return r.result.ReserveText(bytes)
-	})
 }

@@ -2,62 +2,32 @@ package txn
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
-	"dragg/alpha/access"
-	"dragg/alpha/internal/admission"
-	"dragg/alpha/lookup"
-	"dragg/alpha/peers"
-	"dragg/cluster"
+	"dragg/alpha/internal/dqlquery"
+	"dragg/alpha/internal/transaction"
 	"dragg/dql"
-	"dragg/protos/pb"
 	"dragg/query"
+	"dragg/query/output"
 )
 
-// request is the state of one request during its execution.
+// request is a request of the client API during its execution. It implements transaction.Request.
 type request struct {
-	exec      *requestRunner
+	exec      *Executor
 	req       *api.Request
 	opts      Options
-	limits    QueryLimits
 	startTime time.Time
-	resp      *reply
+	isSystem  bool // the node itself has made the request
+	isForeign bool // another Alpha has forwarded the request
 
-	doc   *dql.Document    // nil without a query
+	// Set by Prepare.
+	query dqlquery.Query   // its Document is nil without a query
 	quads []parsedMutation // statements of the mutations
-	timestamps
-	user   *access.User
-	reader peers.Reader
-	nodes  *access.Nodes // limits the snapshot to the graph nodes that the user may see; nil if there is no limit
-	result *query.Result // nil without a query
-
-	// textWithoutPassword is the beginning of the query in its canonical form if the client's text may contain a password; otherwise "".
-	textWithoutPassword string
-
-	running   admission.Query
-	forwarded *pb.ForwardedReply // set if another group has executed the query and the prewrite
-
-	reads trackedReads
-	others
-	memory lookup.Scratch // memory for the results of the local group
-	// retryable reports that the request failed because of a concurrent change, such as the move of a tablet, and that the whole request
-	// can be repeated. This is possible if the request began its transaction, because the client does not know the transaction yet.
-	retryable bool
-}
-
-// others is the knowledge of a request about the other requests of its transaction.
-type others struct {
-	earlier writtenGroups // groups to which earlier requests have written
-	turn    *heldTurn     // nil if the request only reads, or begins the transaction
-}
-
-// timestamps are the timestamps of a request.
-type timestamps struct {
-	start  cluster.StartTimestamp // start of the transaction
-	newest cluster.StartTimestamp // newest timestamp when the request began; start may be older
+	resp  *reply
 }
 
 // reply is a response and its parts in one allocation. It outlives the request.
@@ -71,70 +41,141 @@ type reply struct {
 // requestPool reuses the memory of finished requests.
 var requestPool = sync.Pool{New: func() any { return new(request) }}
 
-func newRequest() *request { return requestPool.Get().(*request) }
+func (e *Executor) newRequest(req *api.Request, opts Options, isSystem bool) *request {
+	r := requestPool.Get().(*request)
+	r.exec, r.req, r.opts, r.startTime, r.isSystem = e, req, opts, time.Now(), isSystem
+	return r
+}
 
-// release returns a successful request to the pool. A failed request is not reused, because goroutines that still run its tasks
-// may read it.
+// release returns a successful request to the pool.
 func (r *request) release() {
-	r.memory.Reset()
-	*r = request{memory: r.memory}
+	*r = request{}
 	requestPool.Put(r)
 }
 
-func (r *request) run(ctx context.Context) error {
-	if f := r.opts.forwarded; f != nil {
-		return r.runForwarded(ctx, f)
-	}
-	if err := r.parse(); err != nil {
+// Prepare implements transaction.Request.
+func (r *request) Prepare(t *transaction.Txn) error {
+	if err := t.Memory().GrowFor(r.req); err != nil {
 		return err
 	}
-	r.resp.Latency.ParsingNs = uint64(time.Since(r.startTime))
-	if err := r.assignStartTs(ctx); err != nil {
+	r.query = dqlquery.Query{PasswordHashes: r.opts.PasswordHashes, Explain: r.opts.Explain, Profile: r.opts.Profile}
+	r.quads, r.resp = nil, new(reply)
+	r.resp.Latency, r.resp.Txn = &r.resp.latency, &r.resp.txn
+	if err := r.parse(t.Limits()); err != nil {
 		return err
 	}
-	if r.user != nil {
-		end, err := r.exec.usage.Begin(r.user)
-		if err != nil {
-			return err
-		}
-		defer end()
-		r.limits = r.limits.cappedBy(QueryLimits{Timeout: r.user.Limits.QueryTimeout, Edges: r.user.Limits.QueryEdges})
-	}
-	if r.req.StartTs != 0 && !r.req.ReadOnly {
-		defer func() { _ = r.exec.commits.endTurn(r.turn, nil) }() // the request has written nothing if it still holds the turn
-		if err := r.awaitEarlierWrites(ctx); err != nil {
-			return err
-		}
-	}
-	return r.keepLastReads(ctx, r.execute(ctx))
-}
-
-// awaitEarlierWrites waits until this replica has the earlier writes of the transaction. A request with mutations first takes the turn.
-func (r *request) awaitEarlierWrites(ctx context.Context) (err error) {
 	if len(r.quads) > 0 {
-		if r.turn, err = r.exec.commits.takeTurn(ctx, r.start.Ts); err != nil {
-			return err
-		}
-		if err := r.turn.checkWritable(); err != nil {
-			return r.asClientsExpect(err)
-		}
-		r.earlier.groups = mergeGroups(r.earlier.groups, r.turn.Groups)
+		r.query.FindsChanges, r.query.KeepsVariables = true, true
 	}
-	return r.exec.peers.WaitReadIndex(ctx)
+	if !r.isForeign {
+		r.resp.Latency.ParsingNs = uint64(time.Since(r.startTime))
+	}
+	return nil
 }
 
-// execute runs the query, and then the mutations.
-func (r *request) execute(ctx context.Context) error {
-	if r.doc != nil {
-		if err := r.query(ctx); err != nil {
+// Run implements transaction.Request. It runs the query, and then the mutations.
+func (r *request) Run(ctx context.Context, t *transaction.Txn) error {
+	defer r.query.Release()
+	if r.query.Document != nil {
+		if err := r.query.Run(ctx, t, forwardable{r}); err != nil || t.IsForwarded() {
+			return err
+		}
+		if err := r.respondToQuery(); err != nil {
 			return err
 		}
 	}
-	switch {
-	case len(r.quads) == 0:
+	if len(r.quads) == 0 {
 		return nil
-	case r.forwarded != nil:
-		return r.commitForwarded(ctx)
 	}
-	return r.mutate(ctx)
+	m, err := r.mutations()
+	if err != nil {
+		return err
+	}
+	written, err := t.Write(ctx, m)
+	if err != nil {
+		return err
+	}
+	r.respondToWrite(&written)
+	return nil
+}
+
+// encode implements dqlquery.Encode.
+func (r *request) encode(result *query.Result, maxBytes int, reserve func(bytes int) error) (err error) {
+	opts := output.Options{Debug: r.opts.Debug, FloatFacets: r.opts.FloatFacets, MaxBytes: maxBytes, ReserveBytes: reserve}
+	if r.req.RespFormat == api.Request_RDF {
+		r.resp.Rdf, err = result.Output.AppendRDF(nil, opts)
+	} else {
+		r.resp.Json, err = result.Output.AppendJSON(nil, opts)
+	}
+	if r.isForeign && len(r.resp.Json)+len(r.resp.Rdf) > transaction.MaxForwardedResponse { // the last object can exceed maxBytes
+		return errors.New("the client's Alpha must encode this response")
+	}
+	return err
+}
+
+// respondToQuery adds the warnings, the plan and the costs of the query to the response.
+func (r *request) respondToQuery() error {
+	q := &r.query
+	if len(q.Unknown) > 0 {
+		r.addHeader(UnknownPredicatesKey, q.Unknown[:min(len(q.Unknown), maxUnknownPredicates)]...)
+	}
+	if q.Explain {
+		return r.addPlan(ExplainWord, q.Explained)
+	}
+	r.resp.Latency.ProcessingNs, r.resp.Latency.EncodingNs = uint64(q.Processing), uint64(q.Encoding)
+	r.resp.Metrics = &r.resp.metrics
+	r.resp.Metrics.NumUids = q.Result.NumUIDs
+	if q.Profile {
+		return r.addPlan(ProfileWord, q.Result.Profile)
+	}
+	return nil
+}
+
+// mutations returns the mutations of the request, divided by their @if conditions.
+func (r *request) mutations() (transaction.Mutations, error) {
+	m := transaction.Mutations{IsLast: true}
+	if r.query.Result != nil {
+		m.Vars = variables{r.query.Result}
+	}
+	for _, q := range r.quads {
+		holds, err := r.holds(q.cond)
+		if err != nil {
+			return m, err
+		}
+		if holds {
+			m.Steps = append(m.Steps, q.Step)
+		} else {
+			m.Skipped = append(m.Skipped, q.Step)
+		}
+	}
+	return m, nil
+}
+
+func (r *request) holds(c *dql.Cond) (bool, error) {
+	if c.Filter == nil {
+		return true, nil
+	}
+	if r.query.Result == nil {
+		return false, errors.New("a condition needs a query that defines its variables")
+	}
+	return query.Holds(c, r.query.Result.Vars)
+}
+
+// respondToWrite adds the new uids and the changes of the transaction to the response.
+func (r *request) respondToWrite(w *transaction.Written) {
+	r.resp.Uids = make(map[string]string, len(w.UIDs))
+	for name, uid := range w.UIDs {
+		r.resp.Uids[name] = uid.String()
+	}
+	if r.resp.Metrics == nil {
+		r.resp.Metrics = &r.resp.metrics
+		r.resp.Metrics.NumUids = map[string]uint64{}
+	}
+	r.resp.Metrics.NumUids["mutation_cost"] = uint64(w.Edges)
+	if !r.req.CommitNow || r.opts.ReturnPredicates {
+		r.resp.Txn.Preds = predsToWire(r.exec.replica.Shard.State(), w.Steps)
+	}
+	if !r.req.CommitNow {
+		r.resp.Txn.Keys = keysToWire(w.Keys)
+	}
 }

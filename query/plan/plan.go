@@ -207,7 +207,8 @@ type Builder struct {
 	// Searches contains the calls of search in the document. Fields with highlight mark their words.
 	Searches []*dql.Func
 	// unknown contains the distinct predicates that do not exist.
-	unknown []string
+	unknown   []string
+	isUnknown map[string]bool // the same names
 	// forbiddenVars contains the variables with values that the user may not read.
 	forbiddenVars []string
 	// scoreVar is Graph.ScoreVar while the filter and order of a block with an algorithm are planned, otherwise "".
@@ -369,17 +370,17 @@ func definesBelow(list []*Node, name string) bool {
 	return false
 }
 
-// maxUnknownPredicates is the maximum number of unknown predicates that a plan records.
-const maxUnknownPredicates = 100
-
 // findPredicate looks up a predicate. If it does not exist, findPredicate records its name and returns nil.
 func (b *Builder) findPredicate(name string, reverse bool) *schema.Predicate {
 	def, ok := b.Schema.Attr(name, reverse)
 	if ok {
 		return def
 	}
-	if !slices.Contains(b.unknown, name) && len(b.unknown) < maxUnknownPredicates {
-		b.unknown = append(b.unknown, name)
+	if b.isUnknown == nil {
+		b.isUnknown = map[string]bool{}
+	}
+	if !b.isUnknown[name] {
+		b.unknown, b.isUnknown[name] = append(b.unknown, name), true
 	}
 	return nil
 }

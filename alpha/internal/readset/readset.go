@@ -46,6 +46,9 @@ func (r *Recorder) Add(m mark.Mark) {
 	r.marks.Add(m)
 }
 
+// AddMiss implements schema.MissRecorder.
+func (r *Recorder) AddMiss(p graph.Predicate) { r.Add(mark.Of(p)) }
+
 // AddNodes adds a part of a predicate for each graph node. part is mark.Mark.Node or mark.Mark.Reverse.
 func (r *Recorder) AddNodes(predicate mark.Mark, part func(mark.Mark, graph.UID) mark.Mark, nodes []graph.UID) {
 	r.mu.Lock()

@@ -1,0 +1,159 @@
+package alpha
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"dragg/alpha/access"
+	"dragg/alpha/internal/transaction"
+	"dragg/graph"
+	"dragg/internal/audit"
+	"dragg/internal/fault"
+	"dragg/mutation"
+	"dragg/mutation/nquad"
+	"dragg/protos/pb"
+	"dragg/query/task"
+)
+
+// The tests in this file use a transaction as the front end of another language would: with tasks and steps, and without DQL.
+
+// nodesWith returns the graph nodes that have a predicate.
+func nodesWith(ctx context.Context, tx *transaction.Txn, predicate string) ([]graph.UID, error) {
+	r, err := tx.Reader(ctx)
+	if err != nil {
+		return nil, err
+	}
+	has := task.Task{Kind: task.Match, Root: true, Predicate: r.Schema.Resolve(predicate), Func: task.Func{Name: task.Has}}
+	res, err := r.Runner.Run(ctx, tx.StartTs(), []task.Task{has})
+	if err != nil {
+		return nil, err
+	}
+	return res[0].Set.AppendTo(nil), nil
+}
+
+func writeQuads(ctx context.Context, tx *transaction.Txn, text string, isLast bool) error {
+	set, err := nquad.ReadRDF([]byte(text))
+	if err == nil {
+		_, err = tx.Write(ctx, transaction.Mutations{Steps: []mutation.Step{{Set: set}}, IsLast: isLast})
+	}
+	return err
+}
+
+func (p *inProcess) do(t *testing.T, sender access.Identity, level transaction.Isolation, body transaction.Func) error {
+	_, err := p.txns.Runner().Do(t.Context(), sender, transaction.Options{Writes: true, Commits: true, Isolation: level}, body)
+	return err
+}
+
+// One request can read and write in turns. It sees its writes, constraints cover all of them, and a failure leaves none.
+func TestRequestReadsAndWritesInTurns(t *testing.T) {
+	n := testConfig{}.start(t)
+	n.alter(t, "email: string @index(exact) @unique .")
+	n.leaseUIDs(t, 10)
+	errStatement := errors.New("the statement has failed")
+	for _, c := range []struct {
+		name, second string
+		isLast       bool
+		failure      error
+		want         string
+	}{
+		{name: "duplicate", second: `<2> <email> "a" .`, want: `{"q":[]}`},
+		{name: "failure after the writes", second: `<2> <email> "b" .`, isLast: true, failure: errStatement, want: `{"q":[]}`},
+		{name: "success", second: `<2> <email> "b" .`, want: `{"q":[{"email":"a"},{"email":"b"}]}`},
+		{name: "success with a last write", second: `<2> <email> "c" .`, isLast: true, want: `{"q":[{"email":"a"},{"email":"c"}]}`},
+	} {
+		err := n.do(t, access.System(0), transaction.DefaultIsolation, func(ctx context.Context, tx *transaction.Txn) error {
+			if err := writeQuads(ctx, tx, `<1> <email> "a" .`, false); err != nil {
+				return err
+			}
+			if got, err := nodesWith(ctx, tx, "email"); err != nil || !slices.Contains(got, 1) {
+				t.Errorf("%s: got %v, %v after the first write, want node 1", c.name, got, err)
+			}
+			return errors.Join(writeQuads(ctx, tx, c.second, c.isLast), c.failure)
+		})
+		if (err == nil) != strings.HasPrefix(c.name, "success") {
+			t.Errorf("%s: got the error %v", c.name, err)
+		}
+		if got := n.query(t, "{ q(func: has(email)) { email } }"); got != c.want {
+			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
+// A front end gets permissions, rules, the audit log and the read set without doing anything for them.
+func TestReaderPassesAllGuards(t *testing.T) {
+	dir := t.TempDir()
+	password := filepath.Join(dir, "password")
+	if err := os.WriteFile(password, []byte("password"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	log, err := audit.Open(dir, audit.Options{Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n := testConfig{cfg: Config{Access: true, RootPasswordFile: password, Audit: log, AuditRequests: true}}.start(t)
+	n.alter(t, "title: string .\nnote: string .\nsalary: int .\ntype Doc {\ntitle\n}")
+	n.leaseUIDs(t, 0x1000)
+	n.set(t, `<0x901> <title> "open" .
+		<0x902> <title> "secret" .
+		<0x902> <dgraph.type> "Doc" .
+		_:g <dgraph.xid> "staff" .
+		_:g <dgraph.acl.rule> _:t .
+		_:t <dgraph.rule.predicate> "title" .
+		_:t <dgraph.rule.permission> "4" .
+		_:g <dgraph.acl.rule> _:n .
+		_:n <dgraph.rule.predicate> "note" .
+		_:n <dgraph.rule.permission> "2" .`)
+	hash := sha256.Sum256([]byte("token"))
+	for _, change := range []*pb.AccessChange{
+		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"staff"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
+		{SetNodeRule: &pb.NodeRule{Group: "staff", Type: "Doc", Filter: `eq(title, "open")`}},
+	} {
+		if err := n.alterer.ChangeAccess(t.Context(), change); err != nil {
+			t.Fatal(err)
+		}
+	}
+	err = n.do(t, access.Program("token"), transaction.Serializable, func(ctx context.Context, tx *transaction.Txn) error {
+		if got, err := nodesWith(ctx, tx, "title"); err != nil || !slices.Equal(got, []graph.UID{0x901}) {
+			t.Errorf("rules: got %v, %v, want only node 0x901", got, err)
+		}
+		if got, err := nodesWith(ctx, tx, "salary"); err == nil {
+			t.Errorf("permissions: got %v for a forbidden predicate", got)
+		}
+		n.set(t, `<0x903> <title> "new" .`)
+		return writeQuads(ctx, tx, `<0x901> <note> "seen" .`, true)
+	})
+	if fault.ClassOf(err) != fault.Aborted {
+		t.Errorf("read set: got %v after a concurrent change, want an abort", err)
+	}
+	n.kill()
+	if err := log.Close(); err != nil {
+		t.Fatal(err)
+	}
+	text, err := os.ReadFile(filepath.Join(dir, "audit-000000000001.jsonl"))
+	if err != nil || !strings.Contains(string(text), `"note salary title"`) {
+		t.Errorf("audit log: got %s, %v, want the predicates of the request", text, err)
+	}
+}
+
+// A duplicate in GraphQL names no other graph node, because @auth may hide it.
+func TestGraphQLDuplicateNamesNoNode(t *testing.T) {
+	n := testConfig{}.start(t)
+	w := &httpClient{n: n, h: n.server.Handler()}
+	read(t, w.send("POST", "/admin/schema", `type Stay @unique(fields: ["room", "night"]) { id: ID! room: String night: Int }`))
+	var got string
+	for range 2 {
+		got = w.send("POST", "/graphql", `mutation { addStay(input: [{room: "B7", night: 1}]) { numUids } }`,
+			"Content-Type: application/graphql").Body.String()
+	}
+	if !strings.Contains(got, "as another node") || strings.Contains(got, "0x") {
+		t.Errorf("got %s, want a duplicate without a uid", got)
+	}
+}
