@@ -180,7 +180,9 @@ func (w *runnerWorld) subjects() map[string]runnertest.Subject {
 	recorded := func(r task.Runner) task.Runner {
 		return &readset.Runner{Runner: r, Recorder: new(readset.Recorder), Schema: w.Schema}
 	}
-	hidden := func(r task.Runner) task.Runner { return user.Nodes(access.NodesConfig{Runner: r, Schema: schema, Logger: lg}) }
+	hidden := func(r task.Runner) task.Runner {
+		return user.Nodes(access.NodesConfig{Runner: r, Schema: schema, Logger: lg})
+	}
 	guarded := func(r task.Runner) task.Runner {
 		return &access.Guard{User: user, Schema: user.View(schema, access.Read), Runner: r, Logger: lg}
 	}

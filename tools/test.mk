@@ -19,8 +19,8 @@ left-out = missing=$$(tools/install-servers --missing | xargs); test -z "$$missi
 TEST := $(GO) test -vet=off
 
 # The packages with the most concurrency.
-RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault internal/rpc alpha alpha/shard alpha/txn \
-  posting posting/cache query storage/... systest/workload)
+RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault internal/rpc alpha alpha/shard \
+  alpha/internal/transaction internal/turn posting posting/cache query storage/... systest/workload)
 
 # The stages run one after the other, so that none takes the processors from another.
 test: ## everything that CI runs, with a fixed seed: lint, unit tests, race detector, system tests, documentation

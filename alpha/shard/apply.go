@@ -110,7 +110,8 @@ func (b *applyBatch) prewrite(p *pb.Prewrite) (any, error) {
 	if err != nil {
 		return nil, fmt.Errorf("prewrite of transaction %d: %w", startTs, err)
 	}
-	next := &txn{pending: merged, epochs: p.Epochs, keys: p.Keys, groups: union(old.groups, p.Groups), closed: p.Final, prewrites: old.prewrites + 1}
+	next := &txn{pending: merged, epochs: p.Epochs, keys: p.Keys, groups: union(old.groups, p.Groups), closed: p.Final}
+	next.prewrites = old.prewrites + 1
 	if len(old.keys)+len(old.epochs) > 0 {
 		next.epochs, next.keys = union(old.epochs, p.Epochs), slices.Concat(old.keys, p.Keys)
 	}

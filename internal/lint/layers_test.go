@@ -101,6 +101,26 @@ func TestIndependentPackages(t *testing.T) {
 	}
 }
 
+// The transaction serves every query language, so it imports neither a syntax nor the messages of a client API.
+func TestTransactionKnowsNoLanguage(t *testing.T) {
+	forbidden := []string{module + "/dql", module + "/query/plan", module + "/query/output", module + "/graphql", "github.com/dgraph-io/dgo"}
+	files := 0
+	for _, f := range source(t) {
+		if f.pkg != "alpha/internal/transaction" && f.pkg != "alpha/internal/commit" {
+			continue
+		}
+		files++
+		for _, imp := range f.syntax.Imports {
+			if slices.ContainsFunc(forbidden, func(prefix string) bool { return strings.HasPrefix(imp.Path.Value, `"`+prefix) }) {
+				t.Errorf("%s must not import %s", f.path, imp.Path.Value)
+			}
+		}
+	}
+	if files == 0 {
+		t.Error("the packages have moved: correct this test")
+	}
+}
+
 // No package has a name that does not describe its purpose, such as util.
 func TestPackageNames(t *testing.T) {
 	for _, f := range source(t) {

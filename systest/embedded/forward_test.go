@@ -126,7 +126,7 @@ func TestMixedTransaction(t *testing.T) {
 		c.send(declined, after(r, uncommitted(upsert(findK0, `uid(n) <key> "k1" .`))), "duplicate")
 		r = c.send(forwarded, after(r, uncommitted(upsert(findK0, `uid(n) <name> "c" .`))), "token=true")
 		c.end(r, true, "<nil>")
-		c.send(forwarded, after(r, upsert(findK0, `uid(n) <name> "d" .`)), "aborted")
+		c.send(kept, after(r, upsert(findK0, `uid(n) <name> "d" .`)), "aborted")
 		c.send(kept, read(both), `{"name":"a","age":7}`)
 
 		r = c.send(forwarded, &api.Request{Query: nameK0}, "token=true")
@@ -140,12 +140,18 @@ func TestMixedTransaction(t *testing.T) {
 func TestForwardedUpsertOutlastsTimeout(t *testing.T) {
 	withGroups(t, alpha.Config{}, func(w *watched) {
 		c := client{watched: w, alpha: w.Executor(), sender: access.Client(""), outcomes: new([]string)}
-		ended := c.send(forwarded, uncommitted(upsert(findK0, `uid(n) <name> "a" .`)), "token=true")
-		c.end(ended, true, "<nil>")
 		c.opts.Limits.Timeout = time.Second
 		w.setDisturb(func(_ any, send func() error) error { defer time.Sleep(2 * time.Second); return send() })
 		c.send(forwarded, upsert(findK0, `uid(n) <name> "slow" .`), "committed=true")
-		c.send(forwarded, after(ended, upsert(findK0, `uid(n) <name> "b" .`)), "aborted")
+
+		open := c.send(forwarded, uncommitted(upsert(findK0, `uid(n) <name> "a" .`)), "token=true")
+		w.setDisturb(func(_ any, send func() error) error {
+			c.end(open, true, "<nil>")
+			time.Sleep(time.Millisecond) // the group applies the abort, and refuses the prewrite
+			defer time.Sleep(2 * time.Second)
+			return send()
+		})
+		c.send(forwarded, after(open, upsert(findK0, `uid(n) <name> "b" .`)), "aborted")
 	})
 }
 

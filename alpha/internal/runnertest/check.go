@@ -52,7 +52,9 @@ func equal[T comparable](what string, got, want []T) error {
 	return nil
 }
 
-func distinct(uids []graph.UID) []graph.UID { return slices.Compact(slices.Sorted(slices.Values(uids))) }
+func distinct(uids []graph.UID) []graph.UID {
+	return slices.Compact(slices.Sorted(slices.Values(uids)))
+}
 
 // targets returns the target of each edge in the complete result of an Edges task.
 func (d Data) targets(t *task.Task) (all []graph.UID) {

@@ -108,7 +108,9 @@ func (s Subject) testNext(t *testing.T) {
 		e.Frontier, e.Page, e.Facets, e.Distinct, e.Next = nil, g.page(), g.facets(), g.IntN(4) == 0, next
 		return e
 	}
-	values := func() task.Task { return task.Task{Kind: task.Values, Predicate: graph.Pred(pick(g, "age", "name", "tags"))} }
+	values := func() task.Task {
+		return task.Task{Kind: task.Values, Predicate: graph.Pred(pick(g, "age", "name", "tags"))}
+	}
 	for range seed.Rounds(40, 400) {
 		r, batch := s.New(), []task.Task{g.match()}
 		batch[0].Summary, batch[0].TopN = 0, task.TopN{}
