@@ -10,6 +10,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -138,6 +140,13 @@ func (c constraintTest) try(args ...string) (string, error) {
 	}
 	if c.db != nil {
 		args = append(args, "--port-offset", strconv.Itoa(c.db.offset))
+	}
+	if slices.Contains([]string{"query", "mutate", "schema"}, args[0]) { // these are frequent, and need no process of their own
+		out, err := runDragg(c.T, args...)
+		if err != nil {
+			err = fmt.Errorf("%q: %w\n%s", args, err, out)
+		}
+		return out, err
 	}
 	cmd := exec.CommandContext(c.Context(), bin, args...)
 	cmd.Dir = c.dir
@@ -423,6 +432,14 @@ func withSites(t *testing.T) func(constraintTest) {
 		}
 	})
 	a, b := w.sites[0], w.sites[1]
+	// A complete deletion, and an owned node that loses only its edge and a value, violate nothing.
+	w.write(a, strings.ReplaceAll(all[len(all)-1].data, "0x2", "0x3")+"<0x31> <bill.notes> <0x33> .\n<0x33> <tag> \"kept\" .\n"+
+		"<0x33> <note.text> \"old\" .", "")
+	const kept = `{ q(func: uid(0x32, 0x33)) { tag note.text } }`
+	w.same(kept, a, b)
+	w.write(a, "", "<0x31> <bill.notes> <0x33> .\n<0x33> <note.text> * .")
+	w.write(a, "", "<0x31> * * .")
+	w.want(kept, `{"q":[{"tag":"kept"}]}`, b)
 	w.cutOff(b)
 	for _, c := range all {
 		c.at(a.Dragg).set(c.first)
@@ -432,6 +449,9 @@ func withSites(t *testing.T) func(constraintTest) {
 	w.net.Heal()
 	for _, text := range []string{"node 0x21 is deleted, but still owns node 0x23", "node 0x24 still points to it in cites"} {
 		w.eventuallyPrints(b, text, "conflicts")
+	}
+	if out, err := w.command(b, "conflicts"); err != nil || regexp.MustCompile(`node 0x3[123] `).MatchString(out) {
+		t.Errorf("writes without a conflict are listed: %v\n%s", err, out)
 	}
 
 	c := all[0].at(a.Dragg)

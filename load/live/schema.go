@@ -183,7 +183,7 @@ func (l *loader) planGraphQL(ctx context.Context, p *part, hasOtherDefinitions b
 			p.graphQL = text
 			l.files.Notes.Add("the load uploads the GraphQL schema in %s", f.Path)
 			for _, name := range leftOut {
-				l.files.Notes.Add("the GraphQL schema is uploaded without %s, which the other schema lacks; correct the data, and upload it again", name)
+				l.files.Notes.Add("the GraphQL schema is uploaded without %s, which the DQL schema lacks; correct the data, and add it again", name)
 			}
 		}
 	}
