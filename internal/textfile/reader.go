@@ -86,6 +86,15 @@ func (r *Reader) IsWindows1252() bool { return r.guesser != nil && r.guesser.isW
 
 // Line returns the next line without its end, or io.EOF. The line is valid until the next read.
 func (r *Reader) Line() ([]byte, error) {
+	line, err := r.LineWithCR()
+	for len(line) > 0 && line[len(line)-1] == '\r' {
+		line = line[:len(line)-1]
+	}
+	return line, err
+}
+
+// LineWithCR is like Line, but keeps the CR of CR LF.
+func (r *Reader) LineWithCR() ([]byte, error) {
 	line, err := r.ReadSlice('\n')
 	if errors.Is(err, bufio.ErrBufferFull) {
 		line = bytes.Clone(line)
@@ -101,10 +110,7 @@ func (r *Reader) Line() ([]byte, error) {
 	if err != nil && (len(line) == 0 || !errors.Is(err, io.EOF)) {
 		return nil, err
 	}
-	for len(line) > 0 && (line[len(line)-1] == '\n' || line[len(line)-1] == '\r') {
-		line = line[:len(line)-1]
-	}
-	return line, nil
+	return bytes.TrimSuffix(line, []byte("\n")), nil
 }
 
 func peek(in *bufio.Reader) ([]byte, error) {

@@ -131,4 +131,4 @@ func (o *Output) Schema() string {
 }
 
 // Notes returns the guesses that may be wrong, and everything that the schema cannot keep as it is written. It is complete after Schema.
-func (o *Output) Notes() []string { return o.notes }
+func (o *Output) Notes() []string { return o.notes.Lines() }

@@ -43,6 +43,7 @@ type FileConfig struct {
 func Files(ctx context.Context, cfg FileConfig, o *Output) error {
 	set, err := datafile.Find(datafile.Config{
 		Paths: cfg.Paths, Format: datafile.Format(cfg.Format), Encoding: cfg.Encoding, Mapping: cfg.Mapping,
+		Options: datafile.Options{EdgeColumn: cfg.Table.EdgeColumn},
 	})
 	if err != nil {
 		return err
@@ -73,7 +74,8 @@ func Neo4j(src io.Reader, o *Output) error {
 // convert reads the files twice, to choose the types and to write the values, and closes them.
 func (o *Output) convert(ctx context.Context, set *datafile.Set, cfg table.Config) (err error) {
 	defer func() {
-		o.notes, err = append(o.notes, set.Notes...), errors.Join(err, set.Close())
+		o.notes.Append(&set.Notes)
+		err = record.PrintableError(errors.Join(err, set.Close()))
 	}()
 	reader, err := set.NewReader(ctx, cfg)
 	if err != nil {

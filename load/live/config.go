@@ -13,6 +13,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/graph"
+	"dragg/load/internal/record"
 	"dragg/load/internal/table"
 	"dragg/mutation/nquad"
 )
@@ -60,6 +61,9 @@ const (
 
 // Table describes a table: CSV, or an edge list.
 type Table = table.Table
+
+// Endpoint is one end of the edges of a Table.
+type Endpoint = table.Endpoint
 
 // Config configures a load. Zero values select the defaults.
 type Config struct {
@@ -109,6 +113,9 @@ type Reading struct {
 	UpsertPredicate string
 	// IRIPredicate stores the IRIs of RDF, which also identify graph nodes. Default iri; - to store none.
 	IRIPredicate string
+	// UIDField is node if the key uid of JSON always identifies a graph node, and value if it never does. By default, a decimal number is
+	// a value.
+	UIDField string
 	// Namespaces selects from an export with several namespaces: "2" loads this one into the namespace of the client, "0=0,2=1" loads each
 	// into another one, and "all" each into the one with its number.
 	Namespaces string
@@ -173,7 +180,9 @@ type BadLine struct {
 }
 
 // Error returns the position and the error.
-func (e *BadLine) Error() string { return fmt.Sprintf("%s:%d: %v", e.File, e.Line, e.Err) }
+func (e *BadLine) Error() string {
+	return record.Printable(fmt.Sprintf("%s:%d: %v", e.File, e.Line, e.Err))
+}
 
 // Unwrap returns the error without the position.
 func (e *BadLine) Unwrap() error { return e.Err }

@@ -346,7 +346,7 @@ func TestSkip(t *testing.T) {
 	lines[50] = `_:n25 <name> "refused" .`
 	lines[60] = `_:n30 * * .`
 	files(t, dir, map[string]string{
-		"d.rdf": strings.Join(lines, "\n"), "e.json": strings.ReplaceAll(`{"name":"fine"} {"name":"refused"} {"uid":[]} {"refused":"x"} {"name":"last"}`, " ", "\n"),
+		"d.rdf": strings.Join(lines, "\n"), "e.json": strings.ReplaceAll(`{"name":"fine"} {"name":"refused"} {"n":tru} {"refused":"x"} {"name":"last"}`, " ", "\n"),
 	})
 	d.reject = func(q *nquad.Quad) error {
 		if q.HasValue() && q.Value.Text() == "refused" {

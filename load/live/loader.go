@@ -26,7 +26,7 @@ type loader struct {
 	files    *datafile.Set
 	parts    []*part
 	counters counters
-	memory   int64 // approximate bytes that the load keeps
+	memory   memory
 
 	tracker    *tracker
 	xids       *xids
@@ -58,10 +58,14 @@ func Run(ctx context.Context, cfg Config, client Client) (_ Summary, err error) 
 		return Summary{}, err
 	}
 	l := &loader{cfg: cfg, client: client, seed: maphash.MakeSeed()}
-	l.counters.began = time.Now()
+	l.counters.began, l.memory.reserve = time.Now(), cfg.ReserveMemory
+	defer func() { err = record.PrintableError(err) }()
 	l.files, err = datafile.Find(datafile.Config{
 		Files: cfg.Files, Paths: cfg.Paths, Schema: cfg.Schema, Mapping: cfg.Mapping, Format: datafile.Format(cfg.Format),
 		Input: cfg.Input, Encoding: cfg.Encoding, MaxBytes: cfg.MaxFileBytes,
+		Options: datafile.Options{
+			UIDField: cfg.UIDField, EdgeColumn: cfg.Table.EdgeColumn, Reserve: l.memory.add, ReserveRecord: l.memory.fitRecord,
+		},
 	})
 	if err != nil {
 		return Summary{}, err
@@ -115,7 +119,7 @@ func (l *loader) write(ctx context.Context) error {
 }
 
 func (l *loader) note(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); l.cfg.OnNote != nil {
+	if text := record.Printable(fmt.Sprintf(format, args...)); l.cfg.OnNote != nil {
 		l.cfg.OnNote(text)
 	} else {
 		l.print("note: " + text)

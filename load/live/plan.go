@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,7 +26,8 @@ type Plan struct {
 	Files []string
 	// New contains the definitions of predicates that the load has chosen, and Existing those of its other predicates, as schema text.
 	New, Existing []string
-	// Notes contains the guesses that may be wrong, and everything that the database cannot keep as it is written.
+	// Notes begins with the information that the database cannot keep, and the guesses that change the meaning of data. These notes
+	// begin with "not kept: " and "guess: ".
 	Notes []string
 	// Records is the number of the records of all files, and Skipped the number of those that are known not to be loaded.
 	Records, Skipped int64
@@ -36,7 +38,8 @@ type Plan struct {
 // maxPrinted is the maximum number of lines of each kind that Print writes, unless it writes all.
 const maxPrinted = 40
 
-// Print writes the choices. With all, it writes every line, and also the predicates that exist.
+// Print writes the choices. With all, it writes every line, and also the predicates that exist. It never omits a note
+// about a loss or a guess.
 func (p *Plan) Print(w io.Writer, all bool) error {
 	var b strings.Builder
 	list := func(prefix string, lines []string) {
@@ -45,14 +48,22 @@ func (p *Plan) Print(w io.Writer, all bool) error {
 				fmt.Fprintf(&b, "and %d more, which --dry-run shows\n", len(lines)-i)
 				break
 			}
-			b.WriteString(prefix + line + "\n")
+			b.WriteString(prefix + record.Printable(line) + "\n")
 		}
 	}
 	list("file ", p.Files)
 	if list("new predicate ", p.New); all {
 		list("existing predicate ", p.Existing)
 	}
-	list("note: ", p.Notes)
+	var others []string
+	for _, note := range p.Notes {
+		if strings.HasPrefix(note, record.LostPrefix) || strings.HasPrefix(note, record.GuessPrefix) {
+			list("note: ", []string{note})
+		} else {
+			others = append(others, note)
+		}
+	}
+	list("note: ", others)
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -73,29 +84,13 @@ func (l *loader) plan(ctx context.Context) (err error) {
 	if len(l.files.Data) > 0 && out.Records == 0 {
 		l.files.Notes.Add("the files have no records")
 	}
-	if out.Notes, l.counters.total = l.files.Notes, out.Records; l.cfg.OnPlan != nil {
+	if out.Notes, l.counters.total = l.files.Notes.Lines(), out.Records; l.cfg.OnPlan != nil {
 		return l.cfg.OnPlan(out)
 	}
 	for _, note := range out.Notes {
 		l.cfg.Logger.Warn("files checked", "note", note)
 	}
 	return nil
-}
-
-// Approximate memory for each row of a table, and for each statement with its graph nodes.
-const (
-	rowBytes       = 80
-	statementBytes = 64
-)
-
-// reserve adds to the memory of the load.
-func (l *loader) reserve(bytes int) error {
-	const step = 1 << 20
-	before := l.memory
-	if l.memory += int64(bytes); l.cfg.ReserveMemory == nil || l.memory/step == before/step {
-		return nil
-	}
-	return l.cfg.ReserveMemory(l.memory)
 }
 
 func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
@@ -108,7 +103,7 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
 	}
 	p.reader, err = l.files.NewReader(ctx, table.Config{
 		Defaults: l.cfg.Table, HasEarlierNodes: l.cfg.UpsertPredicate != "" || l.cfg.XIDDir != "",
-		OnRow: func() error { return l.reserve(rowBytes) },
+		OnRow: func() error { return l.memory.add(rowBytes) },
 		TypeOf: func(name string) (types.ID, bool) {
 			if def := p.known.Predicates[name]; def != nil {
 				return def.Type, true
@@ -121,6 +116,7 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
 	}
 	p.known.KeyPredicate, p.known.IRIPredicate, p.known.Notes = l.cfg.UpsertPredicate, l.cfg.IRIPredicate, &l.files.Notes
 	p.known.TempDir, p.known.InMemory = l.cfg.TempDir, l.cfg.ReserveMemory != nil // statementBytes includes the hashes
+	p.known.FindsDuplicates = l.cfg.DryRun && l.cfg.UpsertPredicate == ""         // a load leaves them to the server, which names the record
 	p.survey = survey.New(p.known)
 	defer func() { err = errors.Join(err, p.survey.Close()) }()
 	blanks := map[string]*datafile.File{}
@@ -136,22 +132,32 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
 		return fmt.Errorf("the files have several values or edges of %s for one node, but the predicate is no list: "+
 			"change it with dragg schema, or keep only the last with --on-error skip", record.Names(lost))
 	}
+	if names := p.result.Duplicated; len(names) > 0 && !l.cfg.SkipErrors {
+		return fmt.Errorf("the files have duplicate values of %s, which has @unique: correct them, "+
+			"or merge their nodes with --upsert-predicate", record.Names(names))
+	} else if len(names) > 0 {
+		l.files.Notes.Lost("the files have duplicate values of %s, which has @unique; the load will skip them", record.Names(names))
+	}
 	return p.describe(l.files, out)
 }
 
 // checkFile passes the records of a file to the survey.
 func (l *loader) checkFile(ctx context.Context, p *part, f *datafile.File, blanks map[string]*datafile.File, out *Plan) error {
-	omitted, refused := map[string]int{}, 0
+	omitted, firstLines, refused, hasEdges := map[string]int{}, map[string]int{}, 0, false
 	var first error
 	err := p.each(ctx, f, func(r *record.Record) error {
 		out.Records++
 		if l.counters.checked.Add(1); r.Omitted != "" {
 			out.Skipped++
 			omitted[r.Omitted]++
+			firstLines[r.Omitted] = cmp.Or(firstLines[r.Omitted], r.Line)
 			return nil
 		}
 		if err := p.checkNamespace(r.Namespace, &l.files.Notes); err != nil {
 			return badLine(f, r, err)
+		}
+		if r.Err == nil {
+			r.Err = l.checkSize(r)
 		}
 		if r.Err == nil {
 			r.Err = p.survey.Add(r)
@@ -159,8 +165,9 @@ func (l *loader) checkFile(ctx context.Context, p *part, f *datafile.File, blank
 		switch {
 		case r.Err == nil:
 			p.addUIDs(r)
+			hasEdges = hasEdges || slices.ContainsFunc(r.Statements, func(st record.Statement) bool { return !st.HasValue() })
 			l.checkBlanks(f, r, blanks)
-			return l.reserve(len(r.Statements) * statementBytes)
+			return l.memory.add(len(r.Statements) * statementBytes)
 		case !l.cfg.SkipErrors:
 			return fmt.Errorf("%w; nothing was loaded, and --on-error skip loads the other records", badLine(f, r, r.Err))
 		case refused == 0:
@@ -170,12 +177,29 @@ func (l *loader) checkFile(ctx context.Context, p *part, f *datafile.File, blank
 		return nil
 	})
 	for _, reason := range slices.Sorted(maps.Keys(omitted)) {
-		l.files.Notes.Add("%s: %d records are skipped: %s", f.Path, omitted[reason], reason)
+		l.files.Notes.Lost("%s: %d records are skipped: %s; the first is in line %d", f.Path, omitted[reason], reason, firstLines[reason])
 	}
 	if refused > 0 {
-		l.files.Notes.Add("%d records are skipped because of errors; the first is %v", refused, first)
+		l.files.Notes.Lost("%d records are skipped because of errors; the first is %v", refused, first)
+	}
+	if !hasEdges && (f.Format == datafile.GraphML || f.Format == datafile.NodeLink || f.Format == datafile.Neo4j) {
+		l.files.Notes.Add("%s is a graph, but has no edges", f.Path)
 	}
 	return err
+}
+
+// checkSize returns an error if a statement of a record does not fit into a request.
+func (l *loader) checkSize(r *record.Record) error {
+	limit := l.cfg.RequestBytes
+	for i := 0; i < len(r.Statements) && limit > 0; i++ {
+		const escapeBytes = len(`\u0000`)
+		if q := &r.Statements[i].Quad; q.Value.Size()*escapeBytes > limit {
+			if size := len(q.Append(nil)); size+envelopeBytes > limit {
+				return fmt.Errorf("the statement has %d bytes; the limit is %d, which --limit-request-size of the server sets", size, limit)
+			}
+		}
+	}
+	return nil
 }
 
 // maxComparedBlanks is the number of the blank nodes that checkBlanks remembers.
@@ -194,7 +218,7 @@ func (l *loader) checkBlanks(f *datafile.File, r *record.Record, blanks map[stri
 	if other := blanks[st.Subject.Name]; other == nil && len(blanks) < maxComparedBlanks {
 		blanks[strings.Clone(st.Subject.Name)] = f
 	} else if other != nil && other != f {
-		l.files.Notes.Add("%s and %s have blank nodes with the same name, which become one node; to keep them apart, load each file alone",
+		l.files.Notes.Guess("%s and %s have blank nodes with the same name, which become one node; to keep them apart, load each file alone",
 			other.Path, f.Path)
 	}
 }

@@ -14,7 +14,7 @@ func TestUIDsInTheDataAreLeased(t *testing.T) {
 		highest uint64 // highest uid in the data
 	}{
 		"after a new node":       {map[string]string{"a.rdf": "_:b <name> \"b\" .\n<0x1> <name> \"a\" .\n<0x1> <knows> <0x30000> .\n"}, 1, 0x30000},
-		"in a later file":        {map[string]string{"a.rdf": "_:b <name> \"b\" .\n", "b.json.gz": `[{"uid": "0x5", "name": "a"}, {"uid":20000, "name": "c"}]`}, 1, 20000},
+		"in a later file":        {map[string]string{"a.rdf": "_:b <name> \"b\" .\n", "b.json.gz": `{"set": [{"uid": "0x5", "name": "a"}, {"uid":20000, "name": "c"}]}`}, 1, 20000},
 		"leased already":         {map[string]string{"a.rdf": "<7> <name> \"a\" .\n_:b <name> \"b\" .\n"}, 100, 7},
 		"above the leased uids":  {map[string]string{"a.rdf": "<0xffffffffffffff> <name> \"a\" .\n_:b <name> \"b\" .\n"}, 1, 0},
 		"further than one lease": {map[string]string{"a.rdf": "<0x250000000> <name> \"a\" .\n_:b <name> \"b\" .\n"}, 1, 0x250000000},

@@ -227,9 +227,10 @@ func moveFacets(o *jsonObject, key string) {
 	} else if !isNode(one) {
 		return
 	}
-	for i, k := range o.keys {
+	for _, i := range o.facets[key] {
+		k := o.keys[i]
 		v := o.values[k]
-		if _, isMap := v.(*jsonObject); isMap || v == nil || len(k) <= len(key) || k[len(key)] != '|' || k[:len(key)] != key {
+		if _, isMap := v.(*jsonObject); isMap || v == nil {
 			continue
 		}
 		to, name := &jsonObject{values: map[string]any{}}, "0"

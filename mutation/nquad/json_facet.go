@@ -19,7 +19,8 @@ type facetList struct {
 // readFacets gives a statement the facets of key in o, which have keys of the form key|name.
 func (r *jsonReader) readFacets(q *Quad, o *jsonObject, key string) error {
 	var facets facetList
-	for _, k := range o.keys {
+	for _, at := range o.facets[key] {
+		k := o.keys[at]
 		name, ok := strings.CutPrefix(k, key+"|")
 		if ok && o.values[k] != nil && !r.addFacet(&facets, name, o, k) {
 			return fmt.Errorf("facet: %s: facet value can only be string/number/bool", k)
@@ -37,7 +38,8 @@ func (r *jsonReader) readFacets(q *Quad, o *jsonObject, key string) error {
 // the list are ignored.
 func (r *jsonReader) listFacets(o *jsonObject, key string, n int) ([]facetList, error) {
 	out := make([]facetList, n)
-	for _, k := range o.keys {
+	for _, at := range o.facets[key] {
+		k := o.keys[at]
 		name, ok := strings.CutPrefix(k, key+"|")
 		if !ok || o.values[k] == nil {
 			continue

@@ -21,10 +21,17 @@ type jsonObject struct {
 	values map[string]any // nil, bool, string, json.Number, *jsonObject or []any
 	// escaped contains the keys whose value is a string that begins with an escape.
 	escaped map[string]bool
+	facets  map[string][]int // positions of the keys of the form key|name, by key
 }
 
 func (o *jsonObject) put(key string, offset int, v any) {
 	if _, ok := o.values[key]; !ok {
+		if of, _, isFacet := strings.Cut(key, "|"); isFacet {
+			if o.facets == nil {
+				o.facets = map[string][]int{}
+			}
+			o.facets[of] = append(o.facets[of], len(o.keys))
+		}
 		o.keys, o.keysAt = append(o.keys, key), append(o.keysAt, offset)
 	}
 	o.values[key] = v

@@ -122,11 +122,16 @@ func importFiles(format string, cmd *cobra.Command) *cobra.Command {
 		if i.cfg.Paths = args; i.out == "" {
 			return i.load(cmd)
 		}
+		if err := i.loads.setEnds(&i.cfg.Table); err != nil {
+			return err
+		}
 		files := convert.FileConfig{Paths: args, Format: format, Encoding: i.cfg.Encoding, Mapping: i.cfg.Mapping, Table: i.cfg.Table}
 		return i.run(cmd, func(ctx context.Context, o *convert.Output) (string, error) { return "", convert.Files(ctx, files, o) })
 	}
 	if addEncoding(cmd.Flags(), &i.cfg); format == "csv" {
 		i.loads.addTables(cmd.Flags(), &i.cfg)
+	} else if format == "graphml" {
+		addEdgeColumn(cmd.Flags(), &i.cfg)
 	}
 	return i.add(cmd)
 }

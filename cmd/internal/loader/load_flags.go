@@ -1,6 +1,7 @@
 package loader
 
 import (
+	"errors"
 	"fmt"
 	"os"
 
@@ -11,16 +12,17 @@ import (
 )
 
 // loadFlags are the flags of all commands that load files.
-type loadFlags struct{ onError, mappingTo string }
+type loadFlags struct{ onError, mappingTo, from, to string }
 
 // add adds the flags of the commands that load any files.
 func (l *loadFlags) add(f *pflag.FlagSet, cfg *live.Config, xidUse string) {
 	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files and directories with RDF, JSON, CSV or GraphML; - for standard input")
 	f.StringVarP(&cfg.Schema, "schema", "s", "", "file with schema text, applied before the data")
 	f.StringVarP(&cfg.XIDDir, "xidmap", "x", "", xidUse)
-	f.StringVar(&cfg.Format, "input-format", "", "rdf, turtle, json, neo4j, graphml or csv; detected by default")
+	f.StringVar(&cfg.Format, "input-format", "", "rdf, turtle, json, neo4j, graphml, node-link or csv; detected by default")
 	f.StringVar(&cfg.IRIPredicate, "iri-predicate", "iri", "predicate that stores the IRI of each node; - for none")
 	f.StringVar(&cfg.Namespaces, "namespaces", "", "namespaces of an export to load: one number, pairs such as 0=0,2=1, or all")
+	f.StringVar(&cfg.UIDField, "uid-field", "", "meaning of the key uid in JSON: node or value; by default a decimal number is a value")
 	addEncoding(f, cfg)
 	l.addCommon(f, cfg)
 	l.addTables(f, cfg)
@@ -28,6 +30,21 @@ func (l *loadFlags) add(f *pflag.FlagSet, cfg *live.Config, xidUse string) {
 
 func addEncoding(f *pflag.FlagSet, cfg *live.Config) {
 	f.StringVar(&cfg.Encoding, "encoding", "", "encoding of the files, such as windows-1250; UTF-8, UTF-16 and Windows-1252 are detected")
+}
+
+func addEdgeColumn(f *pflag.FlagSet, cfg *live.Config) {
+	f.StringVar(&cfg.Table.EdgeColumn, "edge-column", "", "column or attribute with the predicate of each edge")
+}
+
+// setEnds copies the columns for the ends of edges to a table.
+func (l *loadFlags) setEnds(t *live.Table) error {
+	if (l.from == "") != (l.to == "") {
+		return errors.New("--from-column and --to-column need each other: give both")
+	}
+	if l.from != "" {
+		t.From, t.To = &live.Endpoint{Column: l.from}, &live.Endpoint{Column: l.to}
+	}
+	return nil
 }
 
 func (l *loadFlags) addCommon(f *pflag.FlagSet, cfg *live.Config) {
@@ -44,6 +61,11 @@ func (l *loadFlags) addTables(f *pflag.FlagSet, cfg *live.Config) {
 	f.StringVar(&t.Type, "type", "", "type of the rows of tables; by default the name of the file")
 	f.StringVar(&t.Key, "key", "", "columns that identify a row; by default the first one, if it is unique")
 	f.StringVar(&t.Separator, "separator", "", "separator of cells, such as ; or tab; detected by default")
+	f.StringVar(&t.Quotes, "quotes", "", "double if quotes enclose cells, none if they are text; detected by default")
+	f.StringSliceVar(&t.Text, "text", nil, "columns whose cells stay text")
+	f.StringVar(&l.from, "from-column", "", "column with the start of an edge, in the tables that also have --to-column")
+	f.StringVar(&l.to, "to-column", "", "column with the end of an edge")
+	addEdgeColumn(f, cfg)
 	f.IntVar(&t.Header, "header", 0, "line with the names of the columns; detected by default")
 	f.StringSliceVar(&t.Names, "names", nil, "names of the columns of tables without a header")
 	f.StringVar(&t.Decimal, "decimal", "", "decimal mark in tables: point or comma; detected by default")
@@ -71,5 +93,5 @@ func (l *loadFlags) set(cmd *cobra.Command, cfg *live.Config) error {
 		}
 		return err
 	}
-	return nil
+	return l.setEnds(&cfg.Table)
 }

@@ -129,3 +129,14 @@ func ISOTime(text string) (types.Value, bool) {
 	}
 	return Time(text, Unknown)
 }
+
+var zoneSuffix = regexp.MustCompile(`:\d\d.*[-+]\d\d|Z$|Z\[|UTC|GMT`)
+
+// InZone returns a time that Time has read from a text, as a time in a zone. It does not change a time whose text has a zone.
+func InZone(v types.Value, text string, zone *time.Location) types.Value {
+	if zoneSuffix.MatchString(text) {
+		return v
+	}
+	t := v.Time()
+	return types.OfTime(time.Date(t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), zone))
+}

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 
+	"dragg/load/internal/record"
 	"dragg/load/internal/table"
 )
 
@@ -17,18 +18,22 @@ type Format string
 
 // The formats that can be read.
 const (
-	RDF     Format = "rdf" // N-Triples and N-Quads, with facets
-	Turtle  Format = "turtle"
-	JSON    Format = "json"  // objects as in a mutation: in an array, or one after the other
-	Neo4j   Format = "neo4j" // the JSON of apoc.export.json
-	GraphML Format = "graphml"
-	Table   Format = "csv"
+	RDF      Format = "rdf" // N-Triples and N-Quads, with facets
+	Turtle   Format = "turtle"
+	JSON     Format = "json"  // objects as in a mutation: in an array, or one after the other
+	Neo4j    Format = "neo4j" // the JSON of apoc.export.json
+	GraphML  Format = "graphml"
+	Table    Format = "csv"
+	NodeLink Format = "node-link" // the JSON of D3 and NetworkX
+	JSONLD   Format = "json-ld"
 )
 
-var formats = []Format{RDF, Turtle, JSON, Neo4j, GraphML, Table}
+var formats = []Format{RDF, Turtle, JSON, Neo4j, GraphML, Table, NodeLink}
 
 func (f Format) title() string {
-	return map[Format]string{RDF: "N-Quads", Turtle: "Turtle", JSON: "JSON", Neo4j: "export of Neo4j", GraphML: "GraphML"}[f]
+	return map[Format]string{
+		RDF: "N-Quads", Turtle: "Turtle", JSON: "JSON", Neo4j: "export of Neo4j", GraphML: "GraphML", NodeLink: "node-link JSON",
+	}[f]
 }
 
 func extension(name string) string {
@@ -42,7 +47,7 @@ func formatOfName(name string) Format {
 		return RDF
 	case ".ttl", ".turtle":
 		return Turtle
-	case ".json", ".jsonl", ".ndjson":
+	case ".json", ".jsonl", ".ndjson", ".geojson":
 		return JSON
 	case ".graphml":
 		return GraphML
@@ -67,7 +72,19 @@ func (f *File) detect() (_ Format, err error) {
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", f.Path, err)
 	}
+	s := source{name: f.Path, in: in}
+	if head = bytes.Clone(head); xmlProlog.Match(head) {
+		head = append(s.xmlRoot(), head...)
+	}
 	format, other := formatOf(f.Path, head)
+	if format == JSON || format == Neo4j {
+		if f.outline = s.readOutline(); format == JSON {
+			format = f.outline.format()
+		}
+		if format == JSONLD {
+			format, other = "", "JSON-LD"+toTriples
+		}
+	}
 	switch forced := f.set.cfg.Format; {
 	case forced == Table && formatOfName(f.Path) != Table && (other != "" || format != Table) && f.set.Mapping.Of(f.Path) == nil:
 		if other == "" {
@@ -80,6 +97,8 @@ func (f *File) detect() (_ Format, err error) {
 	}
 	return "", fmt.Errorf("%s: the file is %s", f.Path, other)
 }
+
+var xmlProlog = regexp.MustCompile(`^\s*<(?:\?xml\s|!--|!DOCTYPE)`)
 
 // Advice returns the format of a file with the next step, or "" if neither its name nor its text shows a format of data.
 func Advice(path, text string) string {
@@ -185,4 +204,10 @@ func formatOf(name string, head []byte) (format Format, other string) {
 		return Table, ""
 	}
 	return byName, ""
+}
+
+// typeOfFile returns the type for the graph nodes of a file that gives them none: its name up to the first dot.
+func typeOfFile(path string) string {
+	name, _, _ := strings.Cut(filepath.Base(path), ".")
+	return record.Name(name)
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -46,19 +45,20 @@ type graphMLData struct {
 // graphMLReader reads GraphML. Each node and each edge is a record.
 type graphMLReader struct {
 	source
-	xml   *xml.Decoder
-	keys  []*graphMLKey
-	open  []*graphMLElement // the elements around the current token; a node can contain a graph
-	count int
-	emit  func(*record.Record) error
+	xml      *xmlDecoder
+	keys     map[[2]string]*graphMLKey // by id and kind of element
+	defaults []*graphMLKey
+	hasID    bool              // whether nodes have an attribute id
+	open     []*graphMLElement // the elements around the current token; a node can contain a graph
+	count    int
+	emit     func(*record.Record) error
 }
 
 // maxGraphMLDepth is the maximum nesting of nodes.
 const maxGraphMLDepth = 1000
 
 func (s source) readGraphML(fn func(*record.Record) error) error {
-	r := &graphMLReader{source: s, xml: xml.NewDecoder(s.in), emit: fn}
-	r.xml.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // the text is UTF-8 by now
+	r := &graphMLReader{source: s, xml: s.newXMLDecoder(), emit: fn, keys: map[[2]string]*graphMLKey{}}
 	for isGraphML := false; ; {
 		t, err := r.xml.Token()
 		switch t := t.(type) {
@@ -93,11 +93,12 @@ func (r *graphMLReader) start(t xml.StartElement) error {
 	switch t.Name.Local {
 	case "key":
 		k := &graphMLKey{}
-		r.keys = append(r.keys, k)
-		return r.xml.DecodeElement(k, &t)
+		err := r.xml.DecodeElement(k, &t)
+		r.addKey(k)
+		return err
 	case "graph":
 		if attributes["edgedefault"] == "undirected" {
-			r.notes.Add("%s: an undirected edge is stored once, from its source to its target; follow it back with ~", r.name)
+			r.notes.Add(undirectedNote, r.name)
 		}
 	case "node", "edge", "hyperedge":
 		line, _ := r.xml.InputPos()
@@ -108,6 +109,19 @@ func (r *graphMLReader) start(t xml.StartElement) error {
 		return r.data(attributes["key"])
 	}
 	return nil
+}
+
+const undirectedNote = "%s: an undirected edge is stored once, from its source to its target; follow it back with ~"
+
+func (r *graphMLReader) addKey(k *graphMLKey) {
+	for _, kind := range []string{"node", "edge"} {
+		if at := [2]string{k.ID, kind}; k.appliesTo(kind) && r.keys[at] == nil {
+			r.keys[at] = k
+		}
+	}
+	if r.hasID = r.hasID || k.name() == "id" && k.appliesTo("node"); k.Default != nil {
+		r.defaults = append(r.defaults, k)
+	}
 }
 
 // data reads an element data. Of the XML within it, as yEd writes it, only the text remains.
@@ -131,16 +145,14 @@ func (r *graphMLReader) data(id string) error {
 	d := graphMLData{&graphMLKey{ID: id}, text.String()}
 	if hasElements {
 		d.text = strings.Join(strings.Fields(d.text), " ")
-		r.notes.Add("%s: of data that contains XML, such as the shapes of a drawing, only the text is kept", r.name)
+		r.notes.Lost("%s: of data that contains XML, such as the shapes of a drawing, only the text is kept", r.name)
 	}
 	if len(r.open) == 0 {
-		r.notes.Add("%s: the attributes of the graph itself are left out", r.name)
+		r.notes.Lost("%s: the attributes of the graph itself are left out", r.name)
 		return nil
 	}
 	e := r.open[len(r.open)-1]
-	if at := slices.IndexFunc(r.keys, func(k *graphMLKey) bool { return k.ID == id && k.appliesTo(e.kind) }); at >= 0 {
-		d.key = r.keys[at]
-	}
+	d.key = cmp.Or(r.keys[[2]string{id, e.kind}], d.key)
 	if d.text != "" || !hasElements {
 		e.data = append(e.data, d)
 	}
@@ -151,14 +163,18 @@ func (k *graphMLKey) appliesTo(kind string) bool {
 	return k.For == kind || k.For == "all" || k.For == ""
 }
 
-func (k *graphMLKey) name() string { return record.Name(cmp.Or(k.Name, k.YFiles, k.ID)) }
+func (k *graphMLKey) name() string { return record.Predicate(cmp.Or(k.Name, k.YFiles, k.ID)) }
 
 // end emits the innermost open element.
 func (r *graphMLReader) end() error {
 	e := r.open[len(r.open)-1]
 	r.open, r.count = r.open[:len(r.open)-1], r.count+1
-	for _, k := range r.keys {
-		if k.Default != nil && k.appliesTo(e.kind) && !slices.ContainsFunc(e.data, func(d graphMLData) bool { return d.key == k }) {
+	has := map[*graphMLKey]bool{}
+	for _, d := range e.data {
+		has[d.key] = true
+	}
+	for _, k := range r.defaults {
+		if k.appliesTo(e.kind) && !has[k] {
 			e.data = append(e.data, graphMLData{k, *k.Default})
 		}
 	}
@@ -201,12 +217,11 @@ func (r *graphMLReader) node(e *graphMLElement, out *record.Record) error {
 		of = append(of, record.Name(label))
 	}
 	if out.HasGuessedType = of == nil; of == nil {
-		name, _, _ := strings.Cut(filepath.Base(r.name), ".")
-		of = []string{record.Name(name)}
+		of = []string{typeOfFile(r.name)}
 	}
 	out.AddTypes(subject, of)
 	id := "id"
-	if slices.ContainsFunc(r.keys, func(k *graphMLKey) bool { return k.name() == id && k.appliesTo("node") }) {
+	if r.hasID {
 		id = "graphml.id"
 	}
 	out.AddValue(subject, of, id, types.OfString(e.attributes["id"]), "")
@@ -229,21 +244,20 @@ func (r *graphMLReader) node(e *graphMLElement, out *record.Record) error {
 
 // edge converts an edge. APOC writes its name as label, and TinkerPop as labelE.
 func (r *graphMLReader) edge(e *graphMLElement, out *record.Record) error {
-	name := e.take("labelE")
+	name := e.take("labelE", r.options.EdgeColumn)
 	if text := e.attributes["label"]; text != "" {
 		name, _ = text, e.take("label")
 	}
 	var facets []graph.Facet
 	for _, d := range e.data {
-		v, ok := d.value()
-		if t := v.Type(); t == types.BigFloat || t == types.Float && math.IsInf(v.Float(), 0) {
-			v = types.OfString(d.text)
+		if name == "" {
+			r.suggestEdgeName(d.key.name())
 		}
-		if ok {
-			facets = addFacet(facets, d.key.name(), v)
+		if v, ok := d.value(); ok {
+			facets = record.AddFacet(facets, record.Name(d.key.name()), record.FacetValue(v, d.text))
 		}
 	}
-	out.AddEdge(r.nodeOf(e.attributes["source"]), nil, record.Name(cmp.Or(name, "edge")), r.nodeOf(e.attributes["target"]), facets)
+	out.AddEdge(r.nodeOf(e.attributes["source"]), nil, record.Predicate(cmp.Or(name, "edge")), r.nodeOf(e.attributes["target"]), facets)
 	return nil
 }
 

@@ -44,6 +44,10 @@ func (s source) jsonRecord(r *record.Record) error {
 	if strings.HasPrefix(text, "[") {
 		return errors.New("an array within an array is no object")
 	}
+	text, err := s.adapt(text)
+	if err != nil {
+		return err
+	}
 	prefix, blanks := "", 0
 	quads, err := nquad.ReadJSONFile([]byte(text), func() string {
 		if blanks++; prefix == "" {

@@ -20,15 +20,25 @@ type jsonSplitter struct {
 	isLines bool // whether each line is known to be an object
 	line    int
 	count   int // objects so far
+	divided int // large objects so far
 	value   []byte
 	add     func(number, line int, text []byte) error
 }
 
 // splitJSON is the splitFunc for objects.
 func (s source) splitJSON(add func(number, line int, text []byte) error) error {
-	ext := extension(s.name)
-	p := &jsonSplitter{source: s, text: s.in.Reader, isLines: ext == ".jsonl" || ext == ".ndjson", line: 1, add: add}
-	return p.sequence(true)
+	return s.newSplitter(add).sequence(true)
+}
+
+func (s source) newSplitter(add func(number, line int, text []byte) error) *jsonSplitter {
+	isLines := extension(s.name) == ".jsonl" || extension(s.name) == ".ndjson"
+	return &jsonSplitter{source: s, text: bufio.NewReaderSize(s.in, largeBytes), isLines: isLines, line: 1, add: add}
+}
+
+// emit adds a record.
+func (p *jsonSplitter) emit(line int, text []byte) error {
+	p.count++
+	return p.add(p.count, line, bytes.TrimRight(text, " \t\r\n"))
 }
 
 // sequence reads values up to the end of the text.
@@ -69,24 +79,62 @@ func (p *jsonSplitter) skipSpace() (byte, error) {
 }
 
 func (p *jsonSplitter) array() error {
-	for expected := byte('['); ; expected = ',' {
+	return p.eachElement(func() error { return p.object(true, false) })
+}
+
+// eachElement reads an array. fn must read the element.
+func (p *jsonSplitter) eachElement(fn func() error) error { return p.eachChild('[', ']', fn) }
+
+// eachMember reads an object. fn receives the key with its quotes, and must read the value.
+func (p *jsonSplitter) eachMember(fn func(key string) error) error {
+	return p.eachChild('{', '}', func() error {
+		head, _ := p.text.Peek(p.text.Buffered()) // the bytes are in the buffer
+		key := memberKey.Find(head[:min(len(head), 256)])
+		if key == nil {
+			head, _ = p.text.Peek(maxKeyBytes) // the check below reports a text that is too short
+			key = memberKey.Find(head)
+		}
+		if key == nil {
+			return p.errorAt(p.line, fmt.Errorf("invalid JSON: found %.30q where a key belongs", head))
+		}
+		name := string(key[:bytes.LastIndexByte(key, '"')+1])
+		p.line += bytes.Count(key, []byte("\n"))
+		_, _ = p.text.Discard(len(key)) // the bytes are in the buffer
+		if _, err := p.skipSpace(); err != nil {
+			return p.errorAt(p.line, fmt.Errorf("invalid JSON: the key %s has no value: %w", name, err))
+		}
+		return fn(name)
+	})
+}
+
+var memberKey = regexp.MustCompile(`^"(?:[^"\\\n]|\\.)*"\s*:`)
+
+// maxKeyBytes is the size of the longest key of a large object.
+const maxKeyBytes = 64 << 10
+
+func (p *jsonSplitter) eachChild(open, closing byte, fn func() error) error {
+	for expected := open; ; expected = ',' {
 		c, err := p.skipSpace()
-		if err == nil && c == expected {
+		switch {
+		case err != nil:
+		case c == expected:
 			_, _ = p.text.Discard(1) // the byte is in the buffer
 			c, err = p.skipSpace()
-		} else if err == nil && c != ']' {
-			err = fmt.Errorf("invalid JSON: a comma or ] must follow object %d, not %q", p.count, c)
+		case expected == open:
+			err = fmt.Errorf("found %q where %c belongs", c, open)
+		case c != closing:
+			err = fmt.Errorf("invalid JSON: a comma or %c must follow object %d, not %q", closing, p.count, c)
 		}
 		switch {
 		case errors.Is(err, io.EOF):
-			return p.errorAt(p.line, errors.New("invalid JSON: the file ends within an array, so it may be incomplete"))
+			return p.errorAt(p.line, errors.New("invalid JSON: the file ends within an array or object, so it may be incomplete"))
 		case err != nil:
 			return p.errorAt(p.line, err)
-		case c == ']':
+		case c == closing:
 			_, err := p.text.Discard(1)
 			return err
 		}
-		if err := p.object(true, false); err != nil {
+		if err := fn(); err != nil {
 			return err
 		}
 	}
@@ -96,9 +144,25 @@ var mutationStart = regexp.MustCompile(`^\{\s*"(?:set|delete|query|cond|mutation
 
 // object reads the next value, which should be an object.
 func (p *jsonSplitter) object(isInArray, mayBeMutation bool) error {
-	line := p.line
-	if err := p.readValue(isInArray); err != nil {
-		return p.errorAt(line, fmt.Errorf("object %d: %w", p.count+1, err))
+	line, isFirst := p.line, p.count == 0 && !isInArray && mayBeMutation
+	if isFirst && p.format == Neo4j && (p.outline.has("nodes") || p.outline.has("rels")) {
+		return p.neo4jElements()
+	}
+	head, isSmall, err := p.peekValue(isInArray)
+	switch {
+	case err != nil:
+		return err
+	case isSmall:
+		p.value, p.line = append(p.value[:0], head...), p.line+bytes.Count(head, []byte("\n"))
+		_, _ = p.text.Discard(len(head)) // the bytes are in the buffer
+	case isFirst && len(p.outline) == 1 && startOfObjects.Match(p.outline["set"]):
+		return p.eachMember(func(string) error { return p.array() })
+	case p.format == JSON && isDivisible(head, 0) && !(isFirst && p.outline.has("uid")) && !p.isMutation(head, isFirst):
+		return p.divide(0, nil)
+	default:
+		if err := p.readValue(isInArray); err != nil {
+			return err
+		}
 	}
 	if mayBeMutation && mutationStart.Match(p.value[:min(len(p.value), 200)]) {
 		set, err := setOf(p.value)
@@ -107,15 +171,30 @@ func (p *jsonSplitter) object(isInArray, mayBeMutation bool) error {
 		}
 		if set != nil {
 			inner := *p
-			inner.text, inner.value = bufio.NewReader(bytes.NewReader(set)), nil
+			inner.text, inner.value = bufio.NewReaderSize(bytes.NewReader(set), min(len(set)+1, largeBytes)), nil
 			inner.line = line + bytes.Count(p.value[:bytes.Index(p.value, set)], []byte("\n"))
 			err := inner.sequence(false)
-			p.count = inner.count
+			p.count, p.divided = inner.count, inner.divided
 			return err
 		}
 	}
-	p.count++
-	return p.add(p.count, line, bytes.TrimRight(p.value, " \t\r\n"))
+	return p.emit(line, p.value)
+}
+
+// isMutation reports whether a large object may be a mutation.
+func (p *jsonSplitter) isMutation(head []byte, isFirst bool) bool {
+	return mutationStart.Match(head[:200]) && (!isFirst || !p.outline.has(""))
+}
+
+// neo4jElements reads the object of the formats JSON and JSON_ID_AS_KEYS of APOC, in which each element is a record.
+func (p *jsonSplitter) neo4jElements() error {
+	element := func() error { return p.object(true, false) }
+	return p.eachMember(func(string) error {
+		if c, _ := p.skipSpace(); c == '{' { // the value has begun
+			return p.eachMember(func(string) error { return element() })
+		}
+		return p.eachElement(element)
+	})
 }
 
 // setOf returns the objects of a mutation such as {"set": […]}. It returns nil if the object is no mutation.
@@ -144,26 +223,59 @@ func setOf(object []byte) ([]byte, error) {
 	return fields["set"], nil
 }
 
+// peekValue returns the next value without reading it. If it is not small, head contains its first largeBytes.
+func (p *jsonSplitter) peekValue(isInArray bool) (head []byte, isSmall bool, err error) {
+	scan := valueScanner{isInArray: isInArray, isLines: p.isLines}
+	for scanned := 0; scanned < largeBytes; scanned = len(head) {
+		if head, err = p.text.Peek(max(scanned+1, p.text.Buffered())); errors.Is(err, io.EOF) {
+			return head, true, nil
+		} else if err != nil {
+			return nil, false, p.errorAt(p.line, err)
+		}
+		if n, isComplete := scan.advance(head[scanned:]); isComplete {
+			if scanned+n == 0 && isInArray {
+				return nil, false, p.errorAt(p.line, fmt.Errorf("invalid JSON: found %q where a value belongs", head[0]))
+			}
+			return head[:scanned+n], true, nil
+		}
+	}
+	return head, false, nil
+}
+
 // readValue reads a value into p.value. Outside of an array, a value that is not complete ends before the next line that must be another.
 func (p *jsonSplitter) readValue(isInArray bool) error {
 	p.value = p.value[:0]
-	scan := valueScanner{isInArray: isInArray, isLines: p.isLines}
-	for {
-		if _, err := p.text.Peek(1); errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return err
-		}
-		part, _ := p.text.Peek(p.text.Buffered()) // the bytes are in the buffer
-		n, isComplete := scan.advance(part)
-		if len(p.value)+n > textfile.MaxRecordBytes {
+	return p.scanValue(isInArray, func(part []byte) error {
+		if len(p.value)+len(part) > textfile.MaxRecordBytes {
 			return textfile.ErrTooLong
 		}
-		p.value, p.line = append(p.value, part[:n]...), p.line+bytes.Count(part[:n], []byte("\n"))
-		if _, err := p.text.Discard(n); err != nil || isComplete {
-			return err
+		p.value = append(p.value, part...)
+		return p.reserveRecord(len(p.value))
+	})
+}
+
+func (p *jsonSplitter) skipValue() error { return p.scanValue(true, func([]byte) error { return nil }) }
+
+// scanValue reads a value, and passes its parts to fn.
+func (p *jsonSplitter) scanValue(isInArray bool, fn func(part []byte) error) error {
+	scan, line := valueScanner{isInArray: isInArray, isLines: p.isLines}, p.line
+	for isComplete := false; !isComplete; {
+		_, err := p.text.Peek(1)
+		if errors.Is(err, io.EOF) {
+			return nil
 		}
+		part, _ := p.text.Peek(p.text.Buffered()) // the bytes are in the buffer
+		n := 0
+		if n, isComplete = scan.advance(part); err == nil {
+			err = fn(part[:n])
+		}
+		if err != nil {
+			return p.errorAt(line, fmt.Errorf("object %d: %w", p.count+1, err))
+		}
+		p.line += bytes.Count(part[:n], []byte("\n"))
+		_, _ = p.text.Discard(n) // the bytes are in the buffer
 	}
+	return nil
 }
 
 // valueScanner finds the end of a value.

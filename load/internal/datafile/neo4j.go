@@ -26,8 +26,6 @@ type neo4jElement struct {
 	Label      string                     `json:"label"`
 	Properties map[string]json.RawMessage `json:"properties"`
 	Start, End *neo4jElement
-	// Nodes and Rels are the elements of a file in the format JSON, which has only one object.
-	Nodes, Rels []neo4jElement
 }
 
 // neo4jRecord converts an element. Labels become types, properties become predicates, and relationships become edges with facets.
@@ -40,19 +38,6 @@ func neo4jRecord(r *record.Record) error {
 		return fmt.Errorf("invalid JSON: %w", err)
 	}
 	r.IsConverted = true
-	all := slices.Concat(e.Nodes, e.Rels)
-	if e.Nodes == nil && e.Rels == nil {
-		all = []neo4jElement{e}
-	}
-	for i := range all {
-		if err := all[i].convert(r); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (e *neo4jElement) convert(r *record.Record) error {
 	switch {
 	case e.Type == "node" && e.ID != nil:
 		return e.addNode(r)
@@ -78,7 +63,7 @@ func (e *neo4jElement) addNode(r *record.Record) error {
 	subject, of := e.node(), e.types()
 	r.AddTypes(subject, of)
 	for _, key := range slices.Sorted(maps.Keys(e.Properties)) {
-		if err := addProperty(r, subject, of, record.Name(key), e.Properties[key]); err != nil {
+		if err := addProperty(r, subject, of, record.Predicate(key), e.Properties[key]); err != nil {
 			return fmt.Errorf("property %s: %w", key, err)
 		}
 	}
@@ -169,22 +154,10 @@ func (e *neo4jElement) addRelationship(r *record.Record) error {
 	var facets []graph.Facet
 	for _, key := range slices.Sorted(maps.Keys(e.Properties)) {
 		raw := e.Properties[key]
-		v, written := neo4jValue(raw)
-		if v.Type() == types.Geo {
-			v = types.OfString(written)
-		}
 		if raw[0] != 'n' {
-			facets = addFacet(facets, record.Name(key), v)
+			facets = record.AddFacet(facets, record.Name(key), record.FacetValue(neo4jValue(raw)))
 		}
 	}
-	r.AddEdge(e.Start.node(), e.Start.types(), record.Name(e.Label), e.End.node(), facets)
+	r.AddEdge(e.Start.node(), e.Start.types(), record.Predicate(e.Label), e.End.node(), facets)
 	return nil
-}
-
-// addFacet adds a facet. If its key is taken, it gets an underscore.
-func addFacet(facets []graph.Facet, key string, v types.Value) []graph.Facet {
-	for slices.ContainsFunc(facets, func(f graph.Facet) bool { return f.Key == key }) {
-		key += "_"
-	}
-	return append(facets, graph.Facet{Key: key, Value: v})
 }

@@ -32,6 +32,9 @@ type splitFunc func(add func(number, line int, text []byte) error) error
 // parseFunc sets the statements or the error of a record. The record has room for one statement.
 type parseFunc func(r *record.Record)
 
+// isLarge reports whether a chunk needs so much memory that the next one waits until it is consumed.
+func (c *chunk) isLarge() bool { return len(c.text) > 3*chunkBytes }
+
 func (c *chunk) parse(parse parseFunc) {
 	text, start := string(c.text), 0
 	n := len(c.spans)
@@ -49,14 +52,21 @@ func parseInParallel(ctx context.Context, split splitFunc, parse parseFunc, fn f
 	eg, ctx := errgroup.WithContext(ctx)
 	parsers := min(runtime.GOMAXPROCS(0), 8)
 	unparsed, ordered := make(chan *chunk, parsers), make(chan *chunk, 2*parsers)
-	unused := make(chan *chunk, 2*parsers+2)
+	unused, consumed := make(chan *chunk, 2*parsers+2), make(chan struct{}, 1)
 	eg.Go(func() error {
 		defer close(unparsed)
 		defer close(ordered)
 		return readChunks(split, unused, func(c *chunk) error {
+			isLarge := c.isLarge()
 			for _, to := range []chan *chunk{unparsed, ordered} {
 				select {
 				case to <- c:
+				case <-ctx.Done():
+				}
+			}
+			if isLarge {
+				select {
+				case <-consumed:
 				case <-ctx.Done():
 				}
 			}
@@ -85,6 +95,10 @@ func parseInParallel(ctx context.Context, split splitFunc, parse parseFunc, fn f
 			}
 			if c.err != nil {
 				return c.err
+			}
+			if c.isLarge() {
+				consumed <- struct{}{}
+				continue
 			}
 			select {
 			case unused <- c:

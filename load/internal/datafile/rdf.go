@@ -35,7 +35,7 @@ func (s source) readRDF(ctx context.Context, fn func(*record.Record) error) erro
 		}
 	}, fn)
 	if hasGraphs.Load() {
-		s.notes.Add("%s: the names of graphs are left out, so their statements form one graph", s.name)
+		s.notes.Lost("%s: the names of graphs are left out, so their statements form one graph", s.name)
 	}
 	return err
 }

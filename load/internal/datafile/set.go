@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -37,6 +36,17 @@ type Config struct {
 	Encoding string
 	// MaxBytes is the maximum size of the text of a file; 0 if there is no limit.
 	MaxBytes int64
+	Options
+}
+
+// Options are the settings of the readers.
+type Options struct {
+	// UIDField is node or value if the key uid of JSON always or never identifies a graph node; "" to decide by its value.
+	UIDField string
+	// EdgeColumn is the attribute that has the predicate of each edge in GraphML and node-link JSON; "" if there is none.
+	EdgeColumn string
+	// Reserve adds to the memory that the load keeps, and ReserveRecord sets the memory for one record. Both may be nil.
+	Reserve, ReserveRecord func(bytes int) error
 }
 
 // Set is the files of a load. Call Close after the last read.
@@ -60,8 +70,9 @@ type File struct {
 	// Namespace is set if the file is in a directory of an export that contains one of several namespaces.
 	Namespace *graph.Namespace
 
-	set  *Set
-	copy string // the temporary file to read instead, or ""
+	set     *Set
+	copy    string  // the temporary file to read instead, or ""
+	outline outline // of JSON
 }
 
 var (
@@ -74,6 +85,9 @@ var (
 func Find(cfg Config) (_ *Set, err error) {
 	if cfg.Format != "" && !slices.Contains(formats, cfg.Format) {
 		return nil, fmt.Errorf("there is no format %q; the formats are %s", cfg.Format, strings.Trim(fmt.Sprint(formats), "[]"))
+	}
+	if !slices.Contains([]string{"", "node", "value"}, cfg.UIDField) {
+		return nil, fmt.Errorf("--uid-field must be node or value, not %q", cfg.UIDField)
 	}
 	s := &Set{cfg: cfg}
 	defer func() {
@@ -225,7 +239,7 @@ func (s *Set) addPath(root string) error {
 	if len(others) > 0 && len(others) == len(names) {
 		return fmt.Errorf("%s has no file with the extension of a known format: name the files to load, such as %s", root, others[0])
 	} else if len(others) > 0 {
-		s.Notes.Add("left out of %s, unless you name them: %s", root, record.Names(others))
+		s.Notes.Lost("left out of %s, unless you name them: %s", root, record.Names(others))
 	}
 	return nil
 }
@@ -294,7 +308,7 @@ type closer struct {
 
 func (c closer) Close() error {
 	if c.text.IsWindows1252() {
-		c.file.set.Notes.Add("%s is not UTF-8, and is read as Windows-1252; --encoding names another encoding", c.file.Path)
+		c.file.set.Notes.Guess("%s is not UTF-8, and is read as Windows-1252; --encoding names another encoding", c.file.Path)
 	}
 	return c.raw.Close()
 }
@@ -311,91 +325,3 @@ func (f *File) Text() (string, error) {
 	}
 	return string(text), nil
 }
-
-// Reader reads the records of the files of a Set.
-type Reader struct {
-	// Tables contains the files that are tables.
-	Tables *table.Group
-	tables map[*File]*table.File
-}
-
-// NewReader reads the tables of the set, because their records depend on all of their rows. It sets the mapping and the notes of cfg.
-func (s *Set) NewReader(ctx context.Context, cfg table.Config) (*Reader, error) {
-	var files []*File
-	var sources []table.Source
-	for _, f := range s.Data {
-		if f.Format == Table {
-			files, sources = append(files, f), append(sources, f)
-		}
-	}
-	cfg.Mapping, cfg.Notes = s.Mapping, &s.Notes
-	g, err := table.NewGroup(ctx, sources, cfg)
-	if err != nil {
-		return nil, err
-	}
-	r := &Reader{Tables: g, tables: map[*File]*table.File{}}
-	for i, f := range files {
-		r.tables[f] = g.Files[i]
-	}
-	return r, nil
-}
-
-// Description returns the format of a file, and for a table what its rows become.
-func (r *Reader) Description(f *File) string {
-	if t := r.tables[f]; t != nil {
-		return t.Description()
-	}
-	return f.Format.title()
-}
-
-// Each calls fn with the records of a file, in order. fn may change a record, and keep its texts and values.
-// The record and its statements are valid only during the call. Errors of fn are returned unchanged.
-func (r *Reader) Each(ctx context.Context, f *File, fn func(*record.Record) error) (err error) {
-	if t := r.tables[f]; t != nil {
-		return t.Each(ctx, fn)
-	}
-	in, closer, err := f.Open("")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, closer.Close()) }()
-	return Read(ctx, f.Path, f.Format, in, &f.set.Notes, func(rec *record.Record) error {
-		rec.Namespace = cmp.Or(rec.Namespace, f.Namespace)
-		return fn(rec)
-	})
-}
-
-// Read is like Each for a text in any format but Table. name is the name of its file.
-func Read(
-	ctx context.Context, name string, format Format, in *textfile.Reader, notes *record.Notes, fn func(*record.Record) error,
-) error {
-	src := source{name: name, in: in, notes: notes}
-	emit := func(r *record.Record) error {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		return fn(r)
-	}
-	switch format {
-	case RDF:
-		return src.readRDF(ctx, fn)
-	case Turtle:
-		return src.readTurtle(emit)
-	case GraphML:
-		return src.readGraphML(emit)
-	case Neo4j:
-		return src.readJSON(ctx, neo4jRecord, fn)
-	default:
-		return src.readJSON(ctx, src.jsonRecord, fn)
-	}
-}
-
-// source is an open file.
-type source struct {
-	name  string
-	in    *textfile.Reader
-	notes *record.Notes
-}
-
-// errorAt returns an error with its position.
-func (s source) errorAt(line int, err error) error { return fmt.Errorf("%s:%d: %w", s.name, line, err) }

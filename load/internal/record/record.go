@@ -2,7 +2,7 @@
 package record
 
 import (
-	"fmt"
+	"math"
 	"net/url"
 	"slices"
 	"strconv"
@@ -148,21 +148,60 @@ func IsIRI(name string) bool {
 // Name returns a column, label or property as the name of a predicate, type or facet.
 func Name(text string) string { return schema.NameFrom(strings.ReplaceAll(text, "|", "_")) }
 
-// Notes contains what a user must know about the way in which files were read.
-type Notes []string
-
-// Add adds a note, unless it is there already.
-func (n *Notes) Add(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); !slices.Contains(*n, text) {
-		*n = append(*n, text)
+// Predicate is like Name, but leaves the invalid characters to the survey, which keeps names such as "a b" and "a_b" apart.
+func Predicate(text string) string {
+	if name := Name(text); len(name) != len(text) || text[0] == '~' || strings.Contains(text, "|") {
+		return name
 	}
+	return text
 }
 
-// Names lists up to ten names, and counts the others.
-func Names(all []string) string {
-	const shown = 10
-	if len(all) > shown {
-		return fmt.Sprintf("%s and %d more", strings.Join(all[:shown], ", "), len(all)-shown)
+// MaxFacets is the number of the facets of a statement that servers accept.
+const MaxFacets = 256
+
+// AddFacet adds a facet. If its key is taken, it gets an underscore.
+func AddFacet(facets []graph.Facet, key string, v types.Value) []graph.Facet {
+	for len(facets) <= MaxFacets && slices.ContainsFunc(facets, func(f graph.Facet) bool { return f.Key == key }) {
+		key += "_"
 	}
-	return strings.Join(all, ", ")
+	return append(facets, graph.Facet{Key: key, Value: v})
+}
+
+// FacetValue returns a value if a facet can have it, and otherwise its text in the file.
+func FacetValue(v types.Value, written string) types.Value {
+	switch t := v.Type(); {
+	case t == types.Int, t == types.Bool, t == types.DateTime, t == types.String, t == types.Float && !math.IsInf(v.Float(), 0):
+		return v
+	}
+	return types.OfString(written)
+}
+
+// OtherEnds returns the usual names for the end of an edge whose start has the given name in lower case, such as toid for fromid.
+func OtherEnds(start string) (ends []string) {
+	for _, pair := range [...][2]string{
+		{"source", "target"},
+		{"source", "destination"},
+		{"src", "dst"},
+		{"src", "dest"},
+		{"from", "to"},
+		{"startid", "endid"},
+		{"startnode", "endnode"},
+		{"origin", "destination"},
+		{"origin", "dest"},
+		{"parent", "child"},
+		{"sender", "receiver"},
+		{"sender", "recipient"},
+		{"follower", "followee"},
+		{"subject", "object"},
+		{"head", "tail"},
+		{"node1", "node2"},
+	} {
+		if rest, ok := strings.CutPrefix(start, pair[0]); ok && !strings.Contains(rest, "date") && !strings.Contains(rest, "time") {
+			ends = append(ends, pair[1]+rest)
+		}
+	}
+	if strings.HasSuffix(start, "id") {
+		ends = append(ends, start+"2")
+	}
+	return ends
 }

@@ -2,6 +2,7 @@ package survey
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +11,40 @@ import (
 	"dragg/load/internal/cell"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
+	"dragg/schema/tok"
 )
+
+// Sizes of the largest value and index token that servers accept.
+const (
+	maxValueBytes = 32 << 20
+	maxTokenBytes = 64_900
+)
+
+// checkLimits returns an error for a statement that a server would refuse whatever it has stored.
+func checkLimits(st *record.Statement, u *usage) error {
+	size := st.Value.Size()
+	if size > maxValueBytes {
+		return fmt.Errorf("the value of %s has %d bytes; the limit is %d MiB", u.name, size, maxValueBytes>>20)
+	}
+	if len(st.Facets) > record.MaxFacets {
+		return fmt.Errorf("%s has %d facets; the limit is %d: omit some, or load the rows as nodes", u.name, len(st.Facets), record.MaxFacets)
+	}
+	for _, n := range [...]nquad.Node{st.Subject, st.Object} {
+		if uid, ok := record.UID(n); ok && uid == 0 {
+			return errors.New("a uid must be greater than 0: write a name such as _:0 for a new node")
+		}
+	}
+	if size < maxTokenBytes/8 || !u.exists || !u.def.Type.IsString() || !st.Value.Type().IsString() {
+		return nil
+	}
+	for _, t := range u.def.Index {
+		tokens, err := t.AppendTokens(nil, st.Value, "")
+		if errors.Is(err, tok.ErrTooLarge) || slices.ContainsFunc(tokens, func(t string) bool { return len(t)+len(u.name) > maxTokenBytes }) {
+			return fmt.Errorf("the value is too large for the index %s of %s: use the index hash", t.Name(), u.name)
+		}
+	}
+	return nil
+}
 
 // fit converts the value of a statement to the type of its predicate, as far as a server would do it differently.
 func (s *Survey) fit(st *record.Statement, u *usage) error {
@@ -47,7 +81,7 @@ func (s *Survey) fit(st *record.Statement, u *usage) error {
 			cmp.Or(st.Written, st.Value.Text()), u.name, def.Type)
 	}
 	if from.IsString() && def.Type == types.Int && len(st.Value.Str()) > 1 && st.Value.Str()[0] == '0' && !s.isDecided {
-		s.cfg.Notes.Add("%s has the type int, so its values lose their leading zeros", u.name)
+		s.cfg.Notes.Lost("%s has the type int, so its values lose their leading zeros", u.name)
 	}
 	st.Value, st.Digits = v, ""
 	return nil

@@ -26,17 +26,22 @@ type Config struct {
 	// TempDir is the directory for a temporary file; "" for the default one. With InMemory, there is no such file.
 	TempDir  string
 	InMemory bool
+	// FindsDuplicates makes the survey compare the values of the predicates with @unique.
+	FindsDuplicates bool
 }
 
 // Survey describes the statements of a load. It is not safe for concurrent use.
 type Survey struct {
-	cfg     Config
-	seed    maphash.Seed
-	usages  map[string]*usage          // by the name in the files, and by the name of the predicate
-	fields  map[string]map[string]bool // predicates by type
-	last    *usage                     // of the last statement
-	nodes   nodeKeys
-	repeats repeats
+	cfg      Config
+	seed     maphash.Seed
+	usages   map[string]*usage          // by the name of the predicate
+	aliases  map[string]*usage          // by a name in the files that is not valid
+	fields   map[string]map[*usage]bool // predicates by type
+	last     *usage                     // of the last name in the files
+	lastName string
+	fitted   []*usage // of each statement of the last record
+	nodes    nodeKeys
+	repeats  repeats
 	// hasMisfits is set if a text does not convert to the type of its predicate. Otherwise Fit need not convert texts again.
 	hasMisfits bool
 	isDecided  bool
@@ -48,7 +53,8 @@ func New(cfg Config) *Survey {
 	if cfg.Predicates[schema.TypePredicate] == nil {
 		cfg.Predicates[schema.TypePredicate] = &schema.Predicate{Name: graph.Pred(schema.TypePredicate), Type: types.String, List: true}
 	}
-	s := &Survey{cfg: cfg, seed: maphash.MakeSeed(), usages: map[string]*usage{}, fields: map[string]map[string]bool{}}
+	s := &Survey{cfg: cfg, seed: maphash.MakeSeed(), usages: map[string]*usage{}, aliases: map[string]*usage{}}
+	s.fields = map[string]map[*usage]bool{}
 	if s.repeats = (repeats{dir: cfg.TempDir, maxKeys: maxKeys}); !cfg.InMemory {
 		s.repeats.blockBytes = blockBytes
 	}
@@ -65,18 +71,17 @@ func (s *Survey) Add(r *record.Record) error {
 		return err
 	}
 	for i := range r.Statements {
-		st := &r.Statements[i]
-		u := s.last
-		if u.name != st.Predicate {
-			u = s.usages[st.Predicate]
-			s.last = u
-		}
+		st, u := &r.Statements[i], s.fitted[i]
 		u.add(st, r.IsConverted, s.seed, &s.repeats)
+		if s.cfg.FindsDuplicates && u.def.Unique && st.HasValue() {
+			value := types.Fingerprint(st.Value) ^ maphash.String(s.seed, st.Lang)
+			s.repeats.add(&u.owners, maphash.Comparable(s.seed, value), maphash.Comparable(s.seed, st.Subject))
+		}
 		for _, name := range st.Types {
 			if s.fields[name] == nil {
-				s.fields[name] = map[string]bool{}
+				s.fields[name] = map[*usage]bool{}
 			}
-			s.fields[name][u.name] = true
+			s.fields[name][u] = true
 		}
 		s.nodes.add(st, r, &s.cfg)
 	}
@@ -88,6 +93,7 @@ var errPattern = errors.New("wildcards and variables cannot be loaded")
 // Fit changes the statements of a record so that they fit their predicates. It returns an error if that would lose something.
 func (s *Survey) Fit(r *record.Record) error {
 	var elements map[element]bool
+	s.fitted = s.fitted[:0]
 	for i := 0; i < len(r.Statements); i++ {
 		st := &r.Statements[i]
 		if st.Subject.Kind > nquad.Blank || st.Object.Kind > nquad.Blank || st.StarPredicate || st.ValueOf != "" || st.FacetVars != nil {
@@ -97,9 +103,10 @@ func (s *Survey) Fit(r *record.Record) error {
 		if err != nil {
 			return err
 		}
-		if size := st.Value.Size(); size > maxValueBytes {
-			return fmt.Errorf("the value of %s has %d bytes; the limit is %d MiB", u.name, size, maxValueBytes>>20)
+		if err := checkLimits(st, u); err != nil {
+			return err
 		}
+		s.fitted = append(s.fitted, u)
 		if !u.exists && !s.isDecided {
 			continue
 		}
@@ -126,9 +133,6 @@ func (s *Survey) Fit(r *record.Record) error {
 	return nil
 }
 
-// maxValueBytes is the size of the largest value that servers accept.
-const maxValueBytes = 32 << 20
-
 // element identifies the values of a graph node that replace each other.
 type element struct {
 	subject   nquad.Node
@@ -138,11 +142,13 @@ type element struct {
 
 // usageOf returns the usage of the predicate that stores a statement, and sets its name in the statement.
 func (s *Survey) usageOf(st *record.Statement) (u *usage, err error) {
-	if u = s.last; u == nil || u.name != st.Predicate {
-		if u, err = s.usage(st.Predicate); err != nil {
+	if s.last == nil || s.lastName != st.Predicate {
+		if s.last, err = s.usageOfName(st.Predicate); err != nil {
 			return nil, err
 		}
+		s.lastName = st.Predicate
 	}
+	u = s.last
 	if st.HasValue() && (u.exists || s.isDecided) && u.def.IsUID() {
 		u = s.derived(u, valuesSuffix)
 	}
@@ -151,7 +157,7 @@ func (s *Survey) usageOf(st *record.Statement) (u *usage, err error) {
 			u, st.Lang = other, ""
 		}
 	}
-	s.last, st.Predicate = u, u.name
+	st.Predicate = u.name
 	return u, u.refusal
 }
 
@@ -171,33 +177,6 @@ func (s *Survey) derived(u *usage, suffix string) *usage {
 	return other
 }
 
-// usage returns the usage of a predicate. It replaces the characters that names cannot contain.
-func (s *Survey) usage(written string) (*usage, error) {
-	if u := s.usages[written]; u != nil {
-		return u, nil
-	}
-	written = strings.Clone(written)
-	name, known := written, s.cfg.Predicates[written]
-	if err := schema.CheckPredicateName(name); err != nil {
-		if name = schema.NameFrom(name); written == "" || written[0] == '~' || written == "uid" || schema.CheckName(name) != nil {
-			return nil, err
-		}
-		s.cfg.Notes.Add("%q is no valid name of a predicate, and becomes %s", written, name)
-		u, err := s.usage(name)
-		s.usages[written] = u
-		return u, err
-	}
-	if known == nil && schema.IsReserved(name) {
-		return nil, fmt.Errorf("the name %s is reserved for the system", name)
-	}
-	u := &usage{name: name, exists: known != nil, def: &schema.Predicate{Name: graph.Pred(name)}}
-	if u.exists {
-		u.def = known
-	}
-	s.usages[name] = u
-	return u, nil
-}
-
 // Refuse makes Fit return an error for the statements of a predicate.
 func (s *Survey) Refuse(name string, err error) { s.usages[name].refusal = err }
 
@@ -209,6 +188,8 @@ type Result struct {
 	// Overwritten contains the predicates that exist and are no lists, but get several values or edges for a graph node from converted
 	// records or from lists.
 	Overwritten []string
+	// Duplicated contains the predicates with @unique that get one value for several graph nodes, with Config.FindsDuplicates.
+	Duplicated []string
 	// Keys contains the keys that identify graph nodes.
 	Keys []Keys
 }
@@ -222,6 +203,7 @@ func (s *Survey) Decide(indexes map[string]string) (*Result, error) {
 	for _, u := range s.sorted() {
 		s.decide(u, out)
 	}
+	s.explainNames()
 	var err error
 	if out.Keys, err = s.decideKeys(); err != nil {
 		return nil, err
@@ -241,7 +223,7 @@ func (s *Survey) Decide(indexes map[string]string) (*Result, error) {
 		if old == nil && !schema.IsReserved(name) {
 			out.New.Types = append(out.New.Types, &schema.Type{Name: name, Fields: fields})
 		} else if old != nil {
-			if fields = slices.DeleteFunc(fields, func(f string) bool { return slices.Contains(old.Fields, f) }); len(fields) > 0 {
+			if fields = without(fields, old.Fields); len(fields) > 0 {
 				s.cfg.Notes.Add("the type %s exists and stays as it is, so expand and deletions omit %s; add them with dragg schema",
 					name, record.Names(fields))
 			}
@@ -249,6 +231,15 @@ func (s *Survey) Decide(indexes map[string]string) (*Result, error) {
 	}
 	s.isDecided = true
 	return out, nil
+}
+
+// without removes the other names from a list.
+func without(names, others []string) []string {
+	others = slices.Sorted(slices.Values(others))
+	return slices.DeleteFunc(names, func(name string) bool {
+		_, found := slices.BinarySearch(others, name)
+		return found
+	})
 }
 
 // sorted returns the usages that have statements.
@@ -262,12 +253,11 @@ func (s *Survey) sorted() (all []*usage) {
 }
 
 func (s *Survey) fieldsOf(typ string) (fields []string) {
-	for name := range s.fields[typ] {
-		u := s.usages[name]
-		if name != schema.TypePredicate && (u.exists || u.isDefined) {
-			fields = append(fields, name)
+	for u := range s.fields[typ] {
+		if u.name != schema.TypePredicate && (u.exists || u.isDefined) {
+			fields = append(fields, u.name)
 		}
-		if values := u.parts[valuesSuffix]; values != nil && values != u && !s.fields[typ][values.name] {
+		if values := u.parts[valuesSuffix]; values != nil && values != u && !s.fields[typ][values] {
 			fields = append(fields, values.name)
 		}
 	}

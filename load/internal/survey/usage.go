@@ -18,29 +18,53 @@ import (
 // usage describes the statements of one predicate.
 type usage struct {
 	name string
-	def  *schema.Predicate
+	naming
+	def *schema.Predicate
 	// exists is set if def is the definition in the database, and isDefined if Decide has chosen it.
 	exists, isDefined bool
 	isUsed            bool
 	refusal           error
 	parts             map[string]*usage // predicates for some of the statements, by the end of their names
 
-	values, edges         multiplicity
-	parallel              series // edges between the same graph nodes with different facets
+	comparisons
 	types                 uint32 // a bit for the type of each value
 	langs                 map[string]bool
 	hasPlain              bool // whether a value has no language
 	hasEdges, isConverted bool
 	hasFacets             bool // whether an edge has facets
-	hasText               bool // whether a value is anything but a number in quotes in JSON
+	quoted                quotedValues
 	needsBigFloat         bool // whether a float would round one of the numbers
 	list                  listCheck
+}
+
+// comparisons contains the series of a predicate.
+type comparisons struct {
+	values, edges multiplicity
+	parallel      series // edges between the same graph nodes with different facets
+	owners        series // graph nodes with the same value of a predicate with @unique
 }
 
 // multiplicity finds out whether a graph node has several values, or several edges.
 type multiplicity struct {
 	isList bool // whether a statement is written as an element of a list
 	series
+}
+
+// quotedValues finds out whether all values are numbers, or all are times, in quotes in JSON.
+type quotedValues struct{ hasNoNumber, hasNoTime bool }
+
+func (q *quotedValues) add(st *record.Statement, isConverted bool) {
+	if !st.Value.Type().IsString() || st.Origin == nquad.FromRDF || isConverted {
+		*q = quotedValues{true, true}
+	}
+	if !q.hasNoNumber {
+		_, ok := cell.Number(st.Value.Str(), '.', false)
+		q.hasNoNumber = !ok
+	}
+	if !q.hasNoTime {
+		_, ok := cell.ISOTime(st.Value.Str())
+		q.hasNoTime = !ok
+	}
 }
 
 func (u *usage) setPart(suffix string, part *usage) {
@@ -91,13 +115,7 @@ func (u *usage) addValue(st *record.Statement) {
 	}
 	v := st.Value
 	u.types |= 1 << v.Type()
-	if !u.hasText {
-		isQuotedNumber := false
-		if v.Type().IsString() && st.Origin != nquad.FromRDF && !u.isConverted {
-			_, isQuotedNumber = cell.Number(v.Str(), '.', false)
-		}
-		u.hasText = !isQuotedNumber
-	}
+	u.quoted.add(st, u.isConverted)
 	if u.hasPlain = u.hasPlain || st.Lang == ""; st.Lang != "" && !u.langs[st.Lang] {
 		if u.langs == nil {
 			u.langs = map[string]bool{}
@@ -115,12 +133,15 @@ func (u *usage) addValue(st *record.Statement) {
 
 // decide chooses the definition of a new predicate, and reports what a predicate cannot keep.
 func (s *Survey) decide(u *usage, out *Result) {
-	notes := s.cfg.Notes
-	if n := u.parallel.replaced; n > 0 {
-		notes.Add("%s: at least %d edges connect the same nodes as another one, with other facets; only the last one remains", u.name, n)
+	notes := s.cfg.Notes.About("", u.name)
+	if u.owners.replaced > 0 {
+		out.Duplicated = append(out.Duplicated, u.name)
 	}
-	if u.list.hasRepeats || u.list.isUnordered {
-		notes.Add("%s: a list keeps neither the order nor the repetitions of its elements; for vectors, define it as float32vector", u.name)
+	if n := u.parallel.replaced; n > 0 {
+		s.cfg.Notes.Lost("%s: at least %d edges connect the same nodes as another one, with other facets; only the last one remains", u.name, n)
+	}
+	if u.list.hasRepeats || u.list.isUnordered || u.list.hasSeveral && !u.exists && !u.isConverted {
+		notes.Lost("%s: a list keeps neither the order nor the repetitions of its elements; for vectors, define it as float32vector", u.name)
 	}
 	values, edges := u.values.replaced, u.edges.replaced
 	if u.exists {
@@ -128,7 +149,7 @@ func (s *Survey) decide(u *usage, out *Result) {
 			out.Overwritten = append(out.Overwritten, u.name)
 		}
 		if values+edges > 0 {
-			notes.Add("%s is no list, so later statements replace %d earlier ones of the same node", u.name, values+edges)
+			s.cfg.Notes.Lost("%s is no list, so later statements replace %d earlier ones of the same node", u.name, values+edges)
 		}
 		return
 	}
@@ -143,13 +164,15 @@ func (s *Survey) decide(u *usage, out *Result) {
 	}
 	typ, isList := u.widestType(), u.values.isList || values > 0
 	if typ == types.String && u.types&^(1<<types.String|1<<types.Default) != 0 {
-		notes.Add("%s has values of the types %s, so it stores all as text", target.name, u.typeNames())
+		s.cfg.Notes.Add("%s has values of the types %s, so it stores all as text", target.name, u.typeNames())
 	} else if isList && (typ == types.Bool || typ == types.Password) {
 		notes.Add("%s has several values for a node, and there are no lists of %s, so it stores them as text", target.name, typ)
 		typ = types.String
 	}
-	if u.types != 0 && !u.hasText && u.name != s.cfg.KeyPredicate {
-		notes.Add("%s has only numbers in quotes, so it stores and sorts them as text; for numbers, give it a type with --schema", target.name)
+	if u.types != 0 && !u.quoted.hasNoNumber && u.name != s.cfg.KeyPredicate {
+		notes.Guess("%s has only numbers in quotes, so it stores and sorts them as text; for numbers, give it a type with --schema", target.name)
+	} else if u.types != 0 && !u.quoted.hasNoTime {
+		notes.Guess("%s has only dates in quotes, so it stores them as text; --schema can give it the type datetime", target.name)
 	}
 	if len(u.langs) > 0 && isList {
 		for lang := range u.langs {
@@ -217,6 +240,7 @@ type listCheck struct {
 	seen                    map[uint64]bool
 	previous                float64
 	hasRepeats, isUnordered bool
+	hasSeveral              bool // whether an array has more than one element
 }
 
 func (c *listCheck) add(st *record.Statement) {
@@ -231,5 +255,6 @@ func (c *listCheck) add(st *record.Statement) {
 		c.isUnordered, c.previous = len(c.seen) > 0 && number.Float() < c.previous, number.Float()
 	}
 	hash := types.Fingerprint(st.Value)
+	c.hasSeveral = c.hasSeveral || len(c.seen) > 0
 	c.hasRepeats, c.seen[hash] = c.seen[hash] && st.Predicate != schema.TypePredicate, true
 }

@@ -16,13 +16,14 @@ import (
 type role uint8
 
 const (
-	asValue     role = iota // a value, or a facet in a row that is an edge
-	asNothing               // omitted
-	asReference             // an edge to the row with this key
-	asLabel                 // types of the graph node
-	asStart                 // key of the row at which an edge begins
-	asEnd                   // key of the row at which it ends
-	asEdgeName              // predicate of the edge
+	asValue      role = iota // a value, or a facet in a row that is an edge
+	asNothing                // omitted
+	asReference              // an edge to the row with this key
+	asLabel                  // types of the graph node
+	asStart                  // key of the row at which an edge begins
+	asEnd                    // key of the row at which it ends
+	asEdgeName               // predicate of the edge
+	asAttributes             // facets of the edge, as a dictionary of Python
 )
 
 // reading is a way to read the texts of a column.
@@ -44,6 +45,7 @@ const (
 // column is a column of a file.
 type column struct {
 	name      string // unique in the file
+	at        int    // position in the file, from 0
 	predicate string
 	role      role
 	list      string // separator of several values; "" for one
@@ -53,6 +55,8 @@ type column struct {
 	typ          types.ID
 	isFromSchema bool
 	isNeo4j      bool // whether the header has the type, and the values the forms of Neo4j
+	options      neo4jOptions
+	isVerbatim   bool // whether each text is a value, even \N
 
 	profile
 	reading reading
@@ -71,6 +75,9 @@ type profile struct {
 	hasNoDay    bool                // whether a number is no likely serial date
 	spelling    string              // of the booleans; "?" if they have several
 	booleans    [2]bool             // whether false and true occur
+	spellings   [readComma + 1]spellings
+	code        [readComma + 1]example // the first number that may be a code
+	noPoint     example                // the first point of Neo4j that is no place on the earth
 }
 
 // example is a value with its line, which is 0 if there is no such value.
@@ -88,17 +95,23 @@ func (e *example) keep(line int, text string) {
 // maxMisfits is the number of misfits after which a reading is no longer tried, unless it accepts more values than that.
 const maxMisfits = 100
 
-// observe adds a value to the profile.
-func (c *column) observe(line int, text string) {
-	if text = strings.TrimSpace(text); text == "" || c.typ == types.String {
+// observe adds a value to the profile. budget is the number of the spellings that the file may still keep.
+func (c *column) observe(line int, text string, budget *int) {
+	if text = strings.TrimSpace(text); text == "" || c.typ == types.String && text != `\N` {
 		return
 	}
 	if cell.IsMissing(text) {
+		if text == `\N` && c.missing.text != text { // the only word that a column of texts loses
+			c.missing = example{}
+		}
 		c.missing.keep(line, text)
 		return
 	}
 	c.values++
 	c.first.keep(line, text)
+	if c.typ == types.Geo && c.isNeo4j && pointAsGeoJSON(text, c.options.crs) == text {
+		c.noPoint.keep(line, text)
+	}
 	isPlain, isTime := !strings.ContainsAny(text, ".,"), false
 	var v types.Value
 	ok := false
@@ -117,6 +130,9 @@ func (c *column) observe(line int, text string) {
 		c.fits[r]++
 		isTime = isTime || r == readTime
 		c.count(r, v, line, text)
+		if r <= readComma && (c.typ == types.Default || c.isFromSchema) {
+			c.spellings[r].add(v, ".,"[r-readPoint], example{line, text}, budget)
+		}
 	}
 }
 
@@ -129,6 +145,9 @@ func (c *column) count(r reading, v types.Value, line int, text string) {
 	case r <= readComma:
 		if strings.ContainsAny(text, ".,") {
 			c.marked.keep(line, text)
+		}
+		if mayBeCode(v, text) {
+			c.code[r].keep(line, text)
 		}
 		isHuge := v.Type() == types.BigFloat && !strings.ContainsAny(text, ".,eE")
 		c.isHuge, c.hasNoDay = c.isHuge || isHuge, c.hasNoDay || !isLikelyDay(v)
@@ -185,7 +204,12 @@ type conventions struct {
 }
 
 // choose chooses the reading of the column.
-func (c *column) choose(in conventions, notes *record.Notes) error {
+func (c *column) choose(in conventions, all *record.Notes) error {
+	notes := all.About(in.file, c.name)
+	if p := c.noPoint; p.line > 0 {
+		c.typ = types.String
+		notes.Add("%s:%d: column %s is read as text, because %q is not just a longitude and a latitude", in.file, p.line, c.name, p.text)
+	}
 	number, numberDoubt := c.chooseNumber(in)
 	time, timeDoubt := c.chooseTime(in)
 	doubt := ""
@@ -209,15 +233,20 @@ func (c *column) choose(in conventions, notes *record.Notes) error {
 		return errors.New(doubt)
 	case doubt != "":
 		c.reading = readText
-		notes.Add("%s; the column is read as text", doubt)
+		all.Guess("%s; the column is read as text", doubt)
+	case c.reading == readBool && c.typ == types.Default && c.spelling != "true":
+		notes.Guess("%s:%d: column %s: %q is read as a boolean; --text %[3]s keeps the text", in.file, c.first.line, c.name, c.first.text)
+	case (c.reading == readDayFirst || c.reading == readMonthFirst) && !in.isOrderSet && c.fits[readDayFirst] == c.fits[readMonthFirst]:
+		notes.Guess("%s:%d: column %s: %q is read in the order of the other dates in the file; --dates dmy or mdy decides",
+			in.file, c.first.line, c.name, c.misfit[readTime].text)
 	case c.reading == readComma && c.marked.line > 0 && !in.isMarkSet && !in.isSemicolon:
-		notes.Add("%s:%d: column %s: %q is read with a decimal comma; --decimal point keeps it as text",
+		notes.Guess("%s:%d: column %s: %q is read with a decimal comma; --decimal point keeps it as text",
 			in.file, c.marked.line, c.name, c.marked.text)
 	}
 	if m := c.missing; m.line > 0 && c.isMissing(m.text) {
-		notes.Add("%s:%d: column %s: %q is read as a missing value", in.file, m.line, c.name, m.text)
+		notes.Lost("%s:%d: column %s: %q is read as a missing value; --text %[3]s keeps the text", in.file, m.line, c.name, m.text)
 	} else if strings.EqualFold(m.text, "null") {
-		notes.Add("%s:%d: column %s: %[4]q is read as text; --missing %[4]s leaves it out", in.file, m.line, c.name, m.text)
+		notes.Guess("%s:%d: column %s: %[4]q is read as text; --missing %[4]s leaves it out", in.file, m.line, c.name, m.text)
 	}
 	return nil
 }
@@ -264,7 +293,7 @@ func (c *column) chooseTime(in conventions) (r reading, doubt string) {
 }
 
 // explainText adds a note if a few values make a column of numbers or times a column of texts.
-func (c *column) explainText(file string, number, time reading, notes *record.Notes) {
+func (c *column) explainText(file string, number, time reading, notes record.Topic) {
 	for _, r := range []reading{number, time} {
 		if m := c.misfit[r]; m.line > 0 && 2*c.fits[r] >= c.values {
 			notes.Add("%s:%d: column %s is read as text because of %q; a mapping can set its type", file, m.line, c.name, m.text)
@@ -287,7 +316,7 @@ var (
 func (c *column) isMissing(text string) bool {
 	isText := c.reading == readText && (c.typ.Textual() || c.typ == types.Default)
 	text = strings.TrimSpace(text)
-	return text == `\N` || !isText && (text == "" || cell.IsMissing(text))
+	return text == `\N` && !c.isVerbatim || !isText && (text == "" || cell.IsMissing(text))
 }
 
 // value returns the value of a text.
@@ -300,9 +329,12 @@ func (c *column) value(text string) (types.Value, error) {
 	}
 	text = strings.TrimSpace(text)
 	if c.typ == types.Geo {
-		text = pointAsGeoJSON(text)
+		text = pointAsGeoJSON(text, c.options.crs)
 	}
 	v, ok := c.read(c.reading, text)
+	if ok && c.options.zone != nil && v.Type() == types.DateTime {
+		v = cell.InZone(v, text, c.options.zone)
+	}
 	if c.typ == types.Default && ok {
 		return v, nil
 	}

@@ -94,15 +94,14 @@ func (g *Group) Mapping(typeOf func(predicate string) (types.ID, bool)) Mapping 
 	for _, f := range g.Files {
 		t := f.table
 		t.Separator, t.Header, t.Columns = f.separator, f.header, map[string]Column{}
-		if f.header == 0 {
+		if t.Text = nil; f.header == 0 {
 			t.Names = f.names
 		}
-		isNeo4j := f.isAPOC || isNeo4jHeader(f.names)
 		if t.From != nil {
 			t.Edge = f.edgeName()
 			t.From = &Endpoint{f.start.name, cmp.Or(names[f.start.target], t.From.File)}
 			t.To = &Endpoint{f.end.name, cmp.Or(names[f.end.target], t.To.File)}
-		} else if !isNeo4j {
+		} else if !f.isNeo4j {
 			t.Key = f.keyNames()
 		}
 		if t.Of == "" && (f.start == nil || f.start.target.isImplied || f.end.target.isImplied) {

@@ -24,15 +24,18 @@ type File struct {
 	path   string
 	entry  string // name in the mapping; "" if there is none
 	table  Table
-	notes  record.Notes // about the layout
+	notes  *record.Notes // about the layout
 
 	layout
-	columns    []*column
-	types      []string  // of the graph nodes, unless a column has their labels
-	space      *keySpace // nil if the rows have no key
-	key        []*column
-	start, end *column // nil if no row is an edge
-	isAPOC     bool    // whether the file can have both nodes and edges
+	columns        []*column
+	types          []string  // of the graph nodes, unless a column has their labels
+	space          *keySpace // nil if the rows have no key
+	key            []*column
+	start, end     *column            // nil if no row is an edge
+	isAPOC         bool               // whether the file can have both nodes and edges
+	isNeo4j        bool               // whether the header has the roles of the columns
+	byName         map[string]*column // by each name, also in lower case after a line end
+	spellingBudget int
 }
 
 // Sizes of the beginning of a file from which its form is detected.
@@ -61,7 +64,7 @@ func (f *File) detect() (err error) {
 			n++
 		}
 	}
-	f.layout, err = detectLayout(f.path, lines, &f.table, &f.notes)
+	f.layout, err = detectLayout(f.path, lines, &f.table, f.notes)
 	if err == nil && !utf8.ValidString(strings.Join(f.names, "")) {
 		err = fmt.Errorf("%s:%d: %w", f.path, f.header, errEncoding)
 	}
@@ -72,31 +75,18 @@ func (f *File) detect() (err error) {
 func (f *File) describe() error {
 	t := &f.table
 	if len(f.names) > maxColumns {
-		return fmt.Errorf("the table has %d columns; the limit is %d", len(f.names), maxColumns)
+		return fmt.Errorf("the table has more columns than the limit of %d", maxColumns)
 	}
-	names, isAPOC := apocHeader(f.names)
-	isNeo4j := isNeo4jHeader(names)
-	f.isAPOC, f.types = isAPOC, []string{record.Name(cmp.Or(t.Type, typeName(cmp.Or(patternOf(f.entry), f.path))))}
-	taken := map[string]bool{}
-	for i, name := range names {
-		c := &column{predicate: name}
-		if isNeo4j {
-			f.addNeo4jKey(c, c.describeNeo4j(name))
+	names, isAPOC := typedHeader(f.names)
+	f.isAPOC, f.isNeo4j = isAPOC, isNeo4jHeader(names)
+	f.types = []string{record.Name(cmp.Or(t.Type, typeName(cmp.Or(patternOf(f.entry), f.path))))}
+	if err := f.addColumns(names); err != nil {
+		return err
+	}
+	for _, name := range t.Text {
+		if c := f.column(name); c != nil {
+			c.typ, c.isVerbatim = types.String, true
 		}
-		if name == schema.TypePredicate {
-			c.role = asLabel
-		}
-		base := cmp.Or(strings.Join(strings.Fields(c.predicate), " "), name, "column_"+strconv.Itoa(i+1))
-		c.name = base
-		for n := 2; taken[record.Name(c.name)]; n++ {
-			c.name = base + "_" + strconv.Itoa(n)
-		}
-		if isAPOC && slices.ContainsFunc(f.columns, func(c *column) bool { return c.role == asStart }) {
-			c.predicate = record.Name(base) // a property of relationships may have the name of a property of nodes
-		} else if c.predicate = record.Name(c.name); c.name != base && t.From == nil && t.Columns[c.name] == (Column{}) {
-			f.group.cfg.Notes.Add("%s:%d: the name %s is used twice; column %d is called %s", f.path, f.header, base, i+1, c.name)
-		}
-		taken[record.Name(c.name)], f.columns = true, append(f.columns, c)
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Columns)) {
 		c, err := f.needColumn(name)
@@ -105,17 +95,57 @@ func (f *File) describe() error {
 		}
 		c.apply(t.Columns[name])
 	}
-	if t.From == nil && !isNeo4j && (f.isEdgeList || isEdgeHeader(names) && t.Key == "" && !f.hasReferences()) {
-		t.From, t.To = &Endpoint{Column: f.columns[0].name}, &Endpoint{Column: f.columns[1].name}
-		f.group.cfg.Notes.Add("%s: each row is read as an edge from the first to the second column; --key or a mapping decides otherwise", f.path)
-		f.isEdgeList = true
+	if d := &f.group.cfg.Defaults; d.From != nil && f.entry == "" && f.column(d.From.Column) != nil && f.column(d.To.Column) != nil {
+		t.From, t.To, f.isEdgeList = &Endpoint{Column: d.From.Column}, &Endpoint{Column: d.To.Column}, true
+	} else if !f.isNeo4j {
+		f.findEdges(names)
 	}
-	if err := f.describeKeys(isNeo4j); err != nil {
+	if err := f.describeKeys(); err != nil {
+		return err
+	}
+	if err := f.nameEdges(); err != nil {
 		return err
 	}
 	for _, c := range f.columns {
 		if c.role == asValue && (f.start == nil || isAPOC) {
 			f.group.requireType(c)
+		}
+	}
+	return nil
+}
+
+// addColumns creates a column with a unique name for each name in the header.
+func (f *File) addColumns(names []string) error {
+	taken, counts, notes := map[string]bool{}, map[string]int{}, f.group.cfg.Notes
+	for i, name := range names {
+		c := &column{predicate: name, at: i}
+		if f.isNeo4j {
+			f.addNeo4jKey(c, c.describeNeo4j(name))
+		}
+		if name == schema.TypePredicate {
+			c.role = asLabel
+		} else if f.hasAttributes && i == 2 {
+			c.role = asAttributes
+		}
+		base := cmp.Or(strings.Join(strings.Fields(c.predicate), " "), strings.TrimSpace(name), "column_"+strconv.Itoa(i+1))
+		for c.name = base; taken[record.Name(c.name)]; {
+			counts[record.Name(base)]++
+			c.name = base + "_" + strconv.Itoa(counts[record.Name(base)]+1)
+		}
+		if f.isAPOC && f.start != nil {
+			c.predicate = record.Name(base) // a property of relationships may have the name of a property of nodes
+		} else if c.predicate = record.Name(c.name); c.name != base && f.table.From == nil && f.table.Columns[c.name] == (Column{}) {
+			notes.About(f.path, c.name).Add("%s:%d: the name %s is used twice; column %d is called %s", f.path, f.header, base, i+1, c.name)
+		}
+		if err := c.options.parse(f.path, c.name, notes); err != nil {
+			return err
+		}
+		taken[record.Name(c.name)], f.columns = true, append(f.columns, c)
+	}
+	f.byName = map[string]*column{}
+	for i, c := range slices.Backward(f.columns) {
+		for _, name := range []string{c.name, cmp.Or(f.names[i], c.name)} {
+			f.byName[name], f.byName["\n"+strings.ToLower(name)] = c, c
 		}
 	}
 	return nil
@@ -174,7 +204,7 @@ func (f *File) addNeo4jKey(c *column, group string) {
 }
 
 // describeKeys finds the columns of the key, or those for the ends of edges.
-func (f *File) describeKeys(isNeo4j bool) (err error) {
+func (f *File) describeKeys() (err error) {
 	t := &f.table
 	switch {
 	case t.From != nil:
@@ -191,7 +221,7 @@ func (f *File) describeKeys(isNeo4j bool) (err error) {
 		return nil
 	case (f.start == nil) != (f.end == nil):
 		return errors.New("the header needs both :START_ID and :END_ID")
-	case isNeo4j:
+	case f.isNeo4j:
 		return nil
 	case t.Edge != "":
 		return errors.New("a table of edges needs from and to")
@@ -220,14 +250,7 @@ func (f *File) describeKeys(isNeo4j bool) (err error) {
 
 // column returns the column with a name, preferably in the same letter case, or nil.
 func (f *File) column(name string) *column {
-	for _, equal := range []func(a, b string) bool{func(a, b string) bool { return a == b }, strings.EqualFold} {
-		for i, c := range f.columns {
-			if equal(c.name, name) || equal(f.names[i], name) && name != "" {
-				return c
-			}
-		}
-	}
-	return nil
+	return cmp.Or(f.byName[name], f.byName["\n"+strings.ToLower(name)])
 }
 
 func (f *File) needColumn(name string) (*column, error) {
@@ -306,10 +329,11 @@ func (f *File) eachRow(ctx context.Context, fn func(*row) error) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, closer.Close()) }()
-	rows := rowReader{separator: f.separator, read: func() (string, error) {
-		line, err := in.Line()
+	rows := rowReader{separator: f.separator, quotes: f.table.Quotes, width: len(f.columns), hasAttributes: f.hasAttributes}
+	rows.read = func() (string, error) {
+		line, err := in.LineWithCR()
 		return string(line), err
-	}}
+	}
 	for ctx.Err() == nil {
 		var r row
 		if r.line = rows.line + 1; r.line < f.first {
@@ -333,7 +357,10 @@ func (f *File) eachRow(ctx context.Context, fn func(*row) error) (err error) {
 
 // profile reads all rows, and chooses the readings of the columns.
 func (f *File) profile(ctx context.Context) error {
+	var forms rowForms
+	f.spellingBudget = maxSpellings
 	err := f.eachRow(ctx, func(r *row) error {
+		forms.add(r)
 		if omitted, err := f.checkRow(r); omitted == "" && err == nil {
 			f.observe(r)
 		}
@@ -345,6 +372,7 @@ func (f *File) profile(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	forms.explain(f, f.group.cfg.Notes)
 	in := f.conventions()
 	for _, c := range f.columns {
 		if c.role == asValue {
@@ -353,10 +381,10 @@ func (f *File) profile(ctx context.Context) error {
 			}
 		}
 	}
-	if !f.hasRows && !isNeo4jHeader(f.names) {
+	if !f.hasRows && !f.isNeo4j {
 		f.group.cfg.Notes.Add("%s has a header, but no rows", f.path)
 	}
-	return nil
+	return f.keepCellsApart(ctx)
 }
 
 // conventions returns the forms of numbers and dates that the user has set, or that the columns show.
@@ -368,7 +396,7 @@ func (f *File) conventions() conventions {
 		serial: map[string]reading{"excel": readSerial, "excel1904": readSerial1904}[f.table.Dates],
 	}
 	in.isOrderSet = in.order != readText
-	if !in.isMarkSet && isNeo4jHeader(f.names) {
+	if !in.isMarkSet && f.isNeo4j {
 		in.mark, in.isMarkSet = readPoint, true
 	}
 	only := func(a, b reading, shows func(*column, reading) bool) reading {

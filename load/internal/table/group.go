@@ -48,13 +48,16 @@ type Group struct {
 
 // NewGroup reads all tables, and chooses how their rows become records.
 func NewGroup(ctx context.Context, sources []Source, cfg Config) (*Group, error) {
-	if err := cfg.Defaults.check(); err != nil {
+	defaults := cfg.Defaults
+	defaults.Key = "" // it applies to other tables than From and To
+	if err := defaults.check(); err != nil {
 		return nil, err
 	}
 	g := &Group{cfg: cfg, spaces: map[string]*keySpace{}}
 	for _, s := range sources {
 		entry := cfg.Mapping.entryOf(s.Name())
-		f := &File{group: g, source: s, path: s.Name(), entry: entry, table: withDefaults(cfg.Mapping[entry], &cfg.Defaults)}
+		f := &File{group: g, source: s, path: s.Name(), entry: entry, notes: &record.Notes{}}
+		f.table = withDefaults(cfg.Mapping[entry], &cfg.Defaults)
 		g.Files = append(g.Files, f)
 	}
 	for _, step := range []func() error{g.detect, g.describe, g.checkEntries, g.link} {
@@ -78,6 +81,10 @@ func withDefaults(t, defaults *Table) (out Table) {
 	out.Type, out.Separator = cmp.Or(out.Type, defaults.Type), cmp.Or(out.Separator, defaults.Separator)
 	out.Decimal, out.Dates = cmp.Or(out.Decimal, defaults.Decimal), cmp.Or(out.Dates, defaults.Dates)
 	out.Header, out.Missing = cmp.Or(out.Header, defaults.Header), slices.Concat(out.Missing, defaults.Missing)
+	out.Quotes, out.Text = cmp.Or(out.Quotes, defaults.Quotes), slices.Concat(out.Text, defaults.Text)
+	if out.Edge == "" {
+		out.EdgeColumn = cmp.Or(out.EdgeColumn, defaults.EdgeColumn)
+	}
 	if out.From == nil {
 		out.Key = cmp.Or(out.Key, defaults.Key)
 	}
@@ -114,7 +121,7 @@ func (g *Group) detect() error {
 		err := f.detect()
 		if at >= 0 && f.table.Names == nil && !isNeo4jHeader(f.names) {
 			h := headers[at]
-			f.table.Names, f.table.Separator, f.notes = h.names, cmp.Or(f.table.Separator, h.separator), nil
+			f.table.Names, f.table.Separator, f.notes = h.names, cmp.Or(f.table.Separator, h.separator), &record.Notes{}
 			f.table.Type, f.table.Edge = cmp.Or(f.table.Type, prefixOf(h)), cmp.Or(f.table.Edge, prefixOf(h))
 			err = f.detect()
 		}
@@ -127,9 +134,24 @@ func (g *Group) detect() error {
 
 func (g *Group) describe() error {
 	for _, f := range g.Files {
-		*g.cfg.Notes = append(*g.cfg.Notes, f.notes...)
+		g.cfg.Notes.Append(f.notes)
 		if err := f.describe(); err != nil {
 			return fmt.Errorf("%s: %w", f.path, err)
+		}
+	}
+	return g.checkDefaults()
+}
+
+// checkDefaults returns an error if the defaults name a column that no table has.
+func (g *Group) checkDefaults() error {
+	d := &g.cfg.Defaults
+	names := slices.Clone(d.Text)
+	if d.From != nil {
+		names = append(names, d.From.Column, d.To.Column)
+	}
+	for _, name := range names {
+		if len(g.Files) > 0 && !slices.ContainsFunc(g.Files, func(f *File) bool { return f.column(name) != nil }) {
+			return fmt.Errorf("no table has a column %s; those of %s are %s", name, g.Files[0].path, g.Files[0].columnNames())
 		}
 	}
 	return nil
@@ -247,12 +269,13 @@ func (g *Group) finish() error {
 		case s.problem != "" && isTarget:
 			return fmt.Errorf("%s, but other rows refer to it: set key in the mapping, or describe a table of edges with from and to", s.problem)
 		case s.problem != "":
-			g.cfg.Notes.Add("%s, so each row becomes a node of its own; --key chooses a column by which rows merge", s.problem)
+			g.cfg.Notes.Guess("%s, so each row becomes a node of its own; --key chooses a column by which rows merge", s.problem)
 		case s.isImplied:
 			if err := s.key.choose(conventions{file: s.name, mark: readPoint, isMarkSet: true}, new(record.Notes)); err != nil {
 				return err
 			}
 		}
+		s.keepKeysApart(g.cfg.Notes)
 		if s.finish(g.cfg.Notes); !isTarget {
 			s.keys = nil
 		}

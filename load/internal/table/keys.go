@@ -1,8 +1,11 @@
 package table
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
+	"dragg/graph/types"
 	"dragg/load/internal/record"
 )
 
@@ -43,6 +46,31 @@ func (s *keySpace) resolve(key string) string {
 	return key
 }
 
+// keepKeysApart makes the keys texts if two of them would become one value. File.keepCellsApart has compared the numbers of rows.
+func (s *keySpace) keepKeysApart(notes *record.Notes) {
+	c := s.key
+	if c == nil || c.typ != types.Default || c.reading == readText {
+		return
+	}
+	keys := maps.Keys(s.keys)
+	if s.isImplied {
+		keys = maps.Keys(s.absent)
+	}
+	if c.reading <= readComma && (!s.isImplied || !c.spellings[c.reading].isMixed) {
+		return
+	}
+	seen := map[string]string{}
+	for _, key := range slices.Sorted(keys) {
+		v, ok := c.read(c.reading, key)
+		if other, isSeen := seen[v.Text()]; ok && isSeen {
+			c.reading = readText
+			notes.Add("%s: the keys are read as text, because %q and %q would become one value", s.name, other, key)
+			return
+		}
+		seen[v.Text()] = key
+	}
+}
+
 // finish reports the keys that several rows or no row has. All rows must have been read.
 func (s *keySpace) finish(notes *record.Notes) {
 	first := ""
@@ -54,7 +82,7 @@ func (s *keySpace) finish(notes *record.Notes) {
 		}
 	}
 	if s.merged > 0 {
-		notes.Add("%s: %d rows have the same key as an earlier row, and are merged with it", s.name, s.merged)
+		notes.Lost("%s: %d rows have the same key as an earlier row, and are merged with it", s.name, s.merged)
 	}
 	if at := s.absent[first]; len(s.absent) > 0 && !s.isImplied {
 		notes.Add("%s:%d: no row of %s in this load has the key %.60q; for %d such keys, a node without other values stands in",

@@ -23,6 +23,8 @@ type layout struct {
 	first      int      // rows begin at this line or later
 	isEdgeList bool
 	hasRows    bool
+	// hasAttributes is set if each line is an edge of NetworkX.
+	hasAttributes bool
 }
 
 // maxTitleRows is the maximum number of rows above the header that are detected.
@@ -41,14 +43,15 @@ func detectLayout(file string, lines []string, t *Table, notes *record.Notes) (l
 	if t.Header > 0 {
 		clear(lines[:min(t.Header-1, len(lines))])
 	}
-	ext := strings.ToLower(path.Ext(WithoutCompression(file)))
-	isCSV := ext == ".csv"
-	if l.separator == "" {
-		l.separator = detectSeparator(file, lines, !isCSV && ext != ".tsv", notes)
+	if t.Header == 0 && hasAttributes(lines) {
+		names := []string{"from", "to", "attributes"}
+		return layout{separator: blanks, names: names, isEdgeList: true, hasRows: true, hasAttributes: true}, nil
 	}
-	rows := sample(lines, l.separator)
+	if ext := extensionOf(file); l.separator == "" {
+		l.separator = detectSeparator(file, lines, t.Quotes, ext != ".csv" && ext != ".tsv", notes)
+	}
+	rows := sample(lines, l.separator, t.Quotes)
 	data := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.isComment() })
-	width, _ := usualWidth(data)
 	switch at := slices.IndexFunc(rows, func(r row) bool { return r.line == t.Header }); {
 	case t.Header > 0 && at < 0:
 		return l, fmt.Errorf("%s:%d: the line for the header is empty or does not exist", file, t.Header)
@@ -67,16 +70,31 @@ func detectLayout(file string, lines []string, t *Table, notes *record.Notes) (l
 		l.useHeader(rows[0], rows)
 		return l, nil
 	}
+	err = l.detectHeader(file, rows, data, t, notes)
+	return l, err
+}
+
+func extensionOf(file string) string { return strings.ToLower(path.Ext(WithoutCompression(file))) }
+
+// detectHeader finds the names of the columns in the first rows of a file. data contains the rows that are no comments.
+func (l *layout) detectHeader(file string, rows, data []row, t *Table, notes *record.Notes) error {
+	width, _ := usualWidth(data)
+	ext := extensionOf(file)
+	isCSV := ext == ".csv"
 	header, isComment := findHeader(rows, data, width)
+	if !isComment && t.Key == "" && areTriples(data) {
+		l.names, l.first, l.hasRows = []string{"subject", "predicate", "object"}, data[0].line, true
+		return nil
+	}
 	isPairs := width >= 2 && isInteger(data[0].cells[0]) && len(data[0].cells) >= 2 && isInteger(data[0].cells[1])
 	hasEdgeName := slices.Contains([]string{".edges", ".edgelist", ".el", ".e", ".ncol"}, ext) && !isEdgeHeader(header.cells)
 	if width >= 2 && (hasEdgeName || isPairs && (!isCSV && width <= 4 || width == 2 && !isComment)) {
 		l.names, l.first, l.isEdgeList, l.hasRows = []string{"from", "to", "weight"}[:min(width, 3)], data[0].line, true, true
 		l.names = append(l.names, make([]string, width-len(l.names))...)
-		return l, nil
+		return nil
 	}
 	if isValue(header.cells[0]) {
-		return l, fmt.Errorf("%s:%d: the row looks like data, not like the names of the columns: give the names with --names, "+
+		return fmt.Errorf("%s:%d: the row looks like data, not like the names of the columns: give the names with --names, "+
 			"or the line of the header with --header", file, header.line)
 	}
 	l.useHeader(header, rows)
@@ -84,15 +102,40 @@ func detectLayout(file string, lines []string, t *Table, notes *record.Notes) (l
 		l.names[0] = cmp.Or(strings.TrimSpace(strings.TrimPrefix(l.names[0], "#")), "#")
 	}
 	if data[0].line < header.line {
-		notes.Add("%s:%d: this line is read as the header, and the lines above it as a title; --header names another line", file, header.line)
-	} else if !isNames(header) {
-		notes.Add("%s:%d: this line is read as the header; if it is data, give the names of the columns with --names", file, header.line)
+		notes.Lost("%s:%d: this line is read as the header, and the lines above it as a title; --header names another line", file, header.line)
+	} else if doubt := headerDoubt(header, data); doubt != "" && !isComment {
+		notes.Guess("%s:%d: this line is read as the header, although %s; if it is data, give the names of the columns with --names",
+			file, header.line, doubt)
 	}
-	return l, nil
+	return nil
+}
+
+// headerDoubt returns the reason why a header may be a row of data, or "".
+func headerDoubt(header row, data []row) string {
+	if at := slices.IndexFunc(header.cells, isValue); at >= 0 {
+		return fmt.Sprintf("it has the value %.60q", header.cells[at])
+	}
+	names, _ := typedHeader(header.cells)
+	isEvident := isNeo4jHeader(names) || isEdgeHeader(names) || isTripleHeader(names) || strings.EqualFold(names[0], "id")
+	for _, r := range data {
+		if r.line <= header.line || slices.Equal(r.cells, header.cells) {
+			continue
+		}
+		for i, text := range r.cells[:min(len(r.cells), len(header.cells))] {
+			if text != "" && text == header.cells[i] {
+				return fmt.Sprintf("%.60q is also in line %d", text, r.line)
+			}
+			isEvident = isEvident || isValue(text) && header.cells[i] != "" && !cell.IsMissing(header.cells[i])
+		}
+	}
+	if isEvident {
+		return ""
+	}
+	return fmt.Sprintf("%.60q and the rows below it are all text", header.cells[0])
 }
 
 func (l *layout) useHeader(header row, rows []row) {
-	l.names, l.header, l.first = slices.Clone(header.cells), header.line, header.line+strings.Count(header.text, "\n")+1
+	l.names, l.header, l.first = slices.Clone(header.cells), header.line, header.last+1
 	l.hasRows = rows[len(rows)-1].line > header.line
 }
 
@@ -103,8 +146,8 @@ func namedSeparator(text string) string {
 }
 
 // sample returns the rows of some lines that are not empty.
-func sample(lines []string, separator string) (rows []row) {
-	r := rowReader{separator: separator, read: func() (line string, err error) {
+func sample(lines []string, separator, quotes string) (rows []row) {
+	r := rowReader{separator: separator, quotes: quotes, read: func() (line string, err error) {
 		if len(lines) == 0 {
 			return "", io.EOF
 		}
@@ -117,7 +160,7 @@ func sample(lines []string, separator string) (rows []row) {
 			return rows
 		}
 		if next.filled() > 0 {
-			rows = append(rows, next)
+			rows, r.width = append(rows, next), len(next.cells)
 		}
 	}
 }
@@ -138,10 +181,10 @@ func usualWidth(rows []row) (width, count int) {
 }
 
 // detectSeparator returns the separator that divides most rows into the same number of cells.
-func detectSeparator(file string, lines []string, mayBeBlanks bool, notes *record.Notes) string {
+func detectSeparator(file string, lines []string, quotes string, mayBeBlanks bool, notes *record.Notes) string {
 	best, bestWidth, bestCount, rival := ",", 1, 0, ""
 	for _, separator := range []string{"\t", ",", ";", "|", blanks} {
-		rows := slices.DeleteFunc(sample(lines, separator), func(r row) bool { return r.isComment() && !isCommentedHeader(r) })
+		rows := slices.DeleteFunc(sample(lines, separator, quotes), func(r row) bool { return r.isComment() && !isCommentedHeader(r) })
 		width, count := usualWidth(rows)
 		first := slices.IndexFunc(rows, func(r row) bool { return len(r.cells) == width })
 		switch {
@@ -160,7 +203,7 @@ func detectSeparator(file string, lines []string, mayBeBlanks bool, notes *recor
 		}
 	}
 	if rival != "" {
-		notes.Add("%s:1: the separator is read as %q, but %q fits too; --separator decides", file, best, rival)
+		notes.Guess("%s:1: the separator is read as %q, but %q fits too; --separator decides", file, best, rival)
 	}
 	return best
 }
@@ -213,18 +256,4 @@ func isValue(text string) bool {
 func isInteger(text string) bool {
 	_, err := strconv.ParseUint(text, 10, 64)
 	return err == nil
-}
-
-// isEdgeHeader reports whether the first two columns have the usual names for the ends of edges.
-func isEdgeHeader(names []string) bool {
-	if len(names) < 2 {
-		return false
-	}
-	switch strings.NewReplacer("_", "", " ", "").Replace(strings.ToLower(names[0] + "," + names[1])) {
-	case "source,target", "src,dst", "sourceid,targetid", "fromnodeid,tonodeid", "node1,node2", "id1,id2":
-		return true
-	case "from,to":
-		return len(names) == 2 || len(names) == 3 && strings.EqualFold(names[2], "weight")
-	}
-	return false
 }

@@ -25,17 +25,21 @@ type Table struct {
 	Key  string `yaml:"key,omitempty"`  // columns that identify a row, with commas; default: the first one, if it is unique
 	Of   string `yaml:"of,omitempty"`   // file with the graph nodes to which the rows add values
 
-	Edge string    `yaml:"edge,omitempty"` // predicate of the edges; default: the name of the file
-	From *Endpoint `yaml:"from,omitempty,flow"`
-	To   *Endpoint `yaml:"to,omitempty,flow"`
+	Edge string `yaml:"edge,omitempty"` // predicate of the edges; default: the name of the file
+	// EdgeColumn is the column that has the predicate of each edge.
+	EdgeColumn string    `yaml:"edge_column,omitempty"`
+	From       *Endpoint `yaml:"from,omitempty,flow"`
+	To         *Endpoint `yaml:"to,omitempty,flow"`
 
 	Separator string   `yaml:"separator,omitempty"`
+	Quotes    string   `yaml:"quotes,omitempty"` // double if quotes enclose cells, or none if they are text
 	Encoding  string   `yaml:"encoding,omitempty"`
 	Header    int      `yaml:"header,omitempty"`       // line with the names of the columns
 	Names     []string `yaml:"names,omitempty,flow"`   // names of the columns of a file without a header
 	Decimal   string   `yaml:"decimal,omitempty"`      // point or comma
 	Dates     string   `yaml:"dates,omitempty"`        // dmy or mdy; excel or excel1904 for numbers of days
 	Missing   []string `yaml:"missing,omitempty,flow"` // texts that stand for no value
+	Text      []string `yaml:"text,omitempty,flow"`    // columns whose cells stay text
 
 	Columns map[string]Column `yaml:"columns,omitempty"`
 }
@@ -90,6 +94,8 @@ func (t *Table) check() error {
 		return fmt.Errorf("dates must be dmy, mdy, excel or excel1904, not %q", t.Dates)
 	case strings.ContainsAny(t.Separator, "\"\r\n"):
 		return fmt.Errorf("%q cannot be the separator", t.Separator)
+	case !slices.Contains([]string{"", "double", "none"}, t.Quotes):
+		return fmt.Errorf("quotes must be double or none, not %q", t.Quotes)
 	case t.Header < 0:
 		return errors.New("header must be the number of a line, from 1")
 	case (t.From == nil) != (t.To == nil):

@@ -25,8 +25,9 @@ func (f *File) checkRow(r *row) (omitted string, err error) {
 	width := len(f.columns)
 	isEmpty := func(cells []string) bool { return strings.Join(cells, "") == "" }
 	fits := len(r.cells) >= width && isEmpty(r.cells[width:]) || len(r.cells) < width && isEmpty(f.names[len(r.cells):])
+	isRemark := f.isEdgeList && (f.header == 0 || strings.HasPrefix(strings.TrimLeft(r.text, "#%/"), " "))
 	switch {
-	case r.isComment() && (!fits || r.err != nil || f.isEdgeList || strings.HasPrefix(r.text, "```")):
+	case r.isComment() && (!fits || r.err != nil || isRemark || strings.HasPrefix(r.text, "```")):
 		return "comments", nil //nolint:nilerr // a comment may have any quotes
 	case r.err != nil:
 		return "", r.err
@@ -50,7 +51,7 @@ func (f *File) checkRow(r *row) (omitted string, err error) {
 }
 
 func (f *File) cellOf(r *row, c *column) string {
-	return strings.TrimSpace(r.cells[slices.Index(f.columns, c)])
+	return strings.TrimSpace(r.cells[c.at])
 }
 
 // keyOf returns the key of a row, or "" if a part of it is empty.
@@ -73,11 +74,21 @@ func (f *File) isEdge(r *row) bool {
 
 // elements returns the values in a cell.
 func (c *column) elements(text string) []string {
-	if c.list == "" && text != "" {
+	if text == "" {
+		return nil
+	}
+	if c.list == "" {
 		return []string{text}
 	}
 	var out []string
+	isEscaped := c.isNeo4j && strings.Contains(text, `\;`) // as Neptune writes a semicolon within an element
+	if isEscaped {
+		text = strings.ReplaceAll(text, `\;`, "\xff") // the row is valid UTF-8
+	}
 	for one := range strings.SplitSeq(text, cmp.Or(c.list, ",")) {
+		if isEscaped {
+			one = strings.ReplaceAll(one, "\xff", ";")
+		}
 		if one = strings.TrimSpace(one); one != "" {
 			out = append(out, one)
 		}
@@ -92,11 +103,11 @@ func (f *File) observe(r *row) {
 		for _, text := range c.elements(r.cells[i]) {
 			switch {
 			case c.role == asValue:
-				c.observe(r.line, text)
+				c.observe(r.line, text, &f.spellingBudget)
 			case c.target == nil, c.role == asReference && cell.IsMissing(text):
 			default:
 				if c.target.refer(strings.TrimSpace(text), at); c.target.isImplied {
-					c.target.key.observe(r.line, text)
+					c.target.key.observe(r.line, text, &f.spellingBudget)
 				}
 			}
 		}
@@ -174,6 +185,9 @@ func (f *File) node(r *row, out *record.Record) error {
 // labels returns the types in the cells of a row, or nil.
 func (f *File) labels(r *row) (names []string) {
 	for i, c := range f.columns {
+		if c.options.label != "" {
+			names = append(names, record.Name(c.options.label))
+		}
 		if c.role != asLabel {
 			continue
 		}
@@ -251,7 +265,13 @@ func (f *File) edge(r *row, out *record.Record) error {
 	for i, c := range f.columns {
 		text := r.cells[i]
 		if c.role == asEdgeName && text != "" {
-			name = record.Name(text)
+			name = record.Predicate(strings.TrimSpace(text))
+		}
+		if c.role == asAttributes {
+			var err error
+			if facets, err = attributeFacets(text); err != nil {
+				return err
+			}
 		}
 		if c.role != asValue || text == "" || c.isMissing(text) {
 			continue

@@ -1,12 +1,14 @@
 package table
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"slices"
 	"strings"
 
 	"dragg/internal/textfile"
+	"dragg/load/internal/record"
 )
 
 // blanks is the separator of a table whose cells are separated by any number of spaces and tabs.
@@ -15,10 +17,15 @@ const blanks = " "
 // rowReader splits lines into rows as in RFC 4180. Unlike encoding/csv, it keeps the text of a row, continues at the next line after a
 // quote that is not closed, and accepts quotes within a cell without accepting such a quote.
 type rowReader struct {
-	read      func() (string, error) // returns the next line, or io.EOF
+	read      func() (string, error) // returns the next line with the CR of its end, or io.EOF
 	separator string
-	unread    []string // lines that a broken row has returned
-	line      int      // number of the last line that was read
+	quotes    string // as in Table
+	// width is the number of the cells that a row should have; 0 if it is unknown.
+	width int
+	// hasAttributes is set if each line is an edge of NetworkX.
+	hasAttributes bool
+	unread        []string // lines that a broken row has returned
+	line          int      // number of the last line that was read
 }
 
 // row is a row with its cells. White space around a cell is removed, unless it is within quotes.
@@ -27,6 +34,11 @@ type row struct {
 	text  string
 	cells []string
 	err   error
+	last  int // line on which the row ends
+	// isJoined is set if quotes join lines that look like rows, and isSplit if such quotes are read as text.
+	isJoined, isSplit bool
+	// hasQuoted is set if a cell is in quotes, hasQuote if another cell contains one, and isTrimmed if a cell has lost white space.
+	hasQuoted, hasQuote, isTrimmed bool
 }
 
 var errQuote = errors.New(`a cell begins with a quote that is not closed: close it, and write a quote within the cell as ""`)
@@ -47,17 +59,31 @@ func (r *rowReader) next() (row, error) {
 	if err != nil {
 		return row{line: r.line + 1}, err
 	}
-	out, lines := row{line: r.line, text: first}, []string{first}
-	for rest, hasMore := first, true; hasMore; {
-		if rest = r.skipSpace(rest); strings.HasPrefix(rest, `"`) {
+	text := strings.TrimRight(first, "\r")
+	out, lines := row{line: r.line, last: r.line, text: text}, []string{first}
+	if r.hasAttributes {
+		if m := attributesLine.FindStringSubmatch(text); m != nil {
+			out.cells = m[1:]
+		} else if out.cells = []string{strings.TrimSpace(text)}; out.cells[0] != "" {
+			out.err = errAttributes
+		}
+		return out, nil
+	}
+	out.cells = make([]string, 0, min(r.width, len(text)+1))
+	for rest, hasMore := text, true; hasMore && len(out.cells) <= maxColumns; {
+		isIndented := strings.HasPrefix(rest, " ") && r.separator != blanks
+		if rest = r.skipSpace(rest); strings.HasPrefix(rest, `"`) && r.quotes != "none" {
 			before := len(lines)
 			cell, after, err := r.quoted(rest[1:], &lines, false)
 			if errors.Is(err, errQuote) && strings.Contains(rest, `\"`) {
 				r.giveBack(&lines, before)
 				cell, after, err = r.quoted(rest[1:], &lines, true)
 			}
+			if err == nil && len(lines) > before && r.quotes == "" && r.joinsRows(&out, cell, lines) {
+				err = errQuote
+			}
 			if err == nil {
-				out.cells = append(out.cells, cell)
+				out.cells, out.hasQuoted = append(out.cells, cell), true
 				_, rest, hasMore = r.cut(after)
 				continue
 			}
@@ -72,10 +98,24 @@ func (r *rowReader) next() (row, error) {
 		}
 		var cell string
 		cell, rest, hasMore = r.cut(rest)
-		out.cells = append(out.cells, strings.TrimSpace(cell))
+		trimmed := strings.TrimSpace(cell)
+		out.cells, out.isTrimmed = append(out.cells, trimmed), out.isTrimmed || isIndented || trimmed != cell
+		out.hasQuote = out.hasQuote || r.separator == "\t" && strings.Contains(cell, `"`)
 	}
-	out.text = strings.Join(lines, "\n")
+	out.text, out.last = strings.TrimRight(strings.Join(lines, "\n"), "\r"), r.line
 	return out, nil
+}
+
+// joinsRows reports whether the quotes around a cell of several lines are text, because the lines are rows of their own. That is only
+// assumed for tabs, which are rare within cells. It marks the row if the lines look like rows.
+func (r *rowReader) joinsRows(out *row, cell string, lines []string) bool {
+	if r.width < 2 || !strings.Contains(cell, r.separator) {
+		return false
+	}
+	isRow := func(line string) bool { return strings.Count(line, r.separator) == r.width-1 }
+	areRows, isTab := isRow(lines[0]) && isRow(lines[len(lines)-1]), r.separator == "\t"
+	out.isSplit, out.isJoined = out.isSplit || areRows && isTab, out.isJoined || areRows != isTab
+	return areRows && isTab
 }
 
 // giveBack makes all lines but the first n unread.
@@ -118,7 +158,9 @@ func (r *rowReader) quoted(text string, lines *[]string, hasBackslashes bool) (c
 	for {
 		at := strings.IndexAny(text, special)
 		if at < 0 {
+			last := (*lines)[len(*lines)-1]
 			b.WriteString(text)
+			b.WriteString(last[len(strings.TrimRight(last, "\r")):])
 			b.WriteByte('\n')
 			if text, err = r.nextLine(); errors.Is(err, io.EOF) {
 				return "", "", errQuote
@@ -128,6 +170,7 @@ func (r *rowReader) quoted(text string, lines *[]string, hasBackslashes bool) (c
 			if *lines = append(*lines, text); b.Len()+16*len(*lines) > textfile.MaxRecordBytes {
 				return "", "", errQuote
 			}
+			text = strings.TrimRight(text, "\r")
 			continue
 		}
 		b.WriteString(text[:at])
@@ -162,4 +205,39 @@ func (r *row) filled() (n int) {
 func (r *row) isComment() bool {
 	text := strings.TrimLeft(r.text, " ")
 	return strings.HasPrefix(text, "#") || strings.HasPrefix(text, "%") || strings.HasPrefix(text, "//") || strings.HasPrefix(text, "```")
+}
+
+// rowForms contains the first line of each kind of row whose reading needs a note, or 0.
+type rowForms struct{ joined, joinedEnd, split, quoted, quote, trimmed int }
+
+func (k *rowForms) add(r *row) {
+	first := func(line *int, is bool) {
+		if is {
+			*line = cmp.Or(*line, r.line)
+		}
+	}
+	if r.isJoined && k.joined == 0 {
+		k.joined, k.joinedEnd = r.line, r.last
+	}
+	first(&k.split, r.isSplit)
+	first(&k.quoted, r.hasQuoted)
+	first(&k.quote, r.hasQuote)
+	first(&k.trimmed, r.isTrimmed && !r.isComment() && r.filled() > 0)
+}
+
+func (k *rowForms) explain(f *File, notes *record.Notes) {
+	if k.joined > 0 {
+		notes.Guess("%s:%d: quotes join the lines up to %d into one row, although they look like rows; --quotes none keeps them apart",
+			f.path, k.joined, k.joinedEnd)
+	}
+	if k.split > 0 {
+		notes.Guess("%s:%d: a quote is read as text, because it would join several rows; --quotes double or none decides", f.path, k.split)
+	}
+	if k.quoted > 0 && k.quote > 0 && f.table.Quotes == "" {
+		notes.Guess("%s:%d: the quotes around a cell are removed, although line %d has a quote as text; --quotes none keeps all",
+			f.path, k.quoted, k.quote)
+	}
+	if k.trimmed > 0 {
+		notes.Add("%s:%d: white space around a cell is removed, unless it is within quotes", f.path, k.trimmed)
+	}
 }

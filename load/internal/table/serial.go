@@ -31,7 +31,7 @@ func isLikelyDay(v types.Value) bool {
 
 // chooseSerial reports whether the numbers of the column are read as serial dates. That is never a guess: without the user's choice, a
 // column that looks like dates only gets a note.
-func (c *column) chooseSerial(in conventions, notes *record.Notes) bool {
+func (c *column) chooseSerial(in conventions, notes record.Topic) bool {
 	numbers := max(c.fits[readPoint], c.fits[readComma])
 	if numbers == 0 || c.typ != types.Default {
 		return numbers > 0 && c.typ == types.DateTime && in.serial != readText
@@ -42,7 +42,7 @@ func (c *column) chooseSerial(in conventions, notes *record.Notes) bool {
 		return false
 	}
 	if in.serial == readText {
-		notes.Add("%s:%d: column %s: %q is read as a number, but may be the date %.10s of a spreadsheet: --dates excel reads it so",
+		notes.Guess("%s:%d: column %s: %q is read as a number, but may be the date %.10s of a spreadsheet: --dates excel reads it so",
 			in.file, c.first.line, c.name, c.first.text, v.Text())
 		return false
 	}

@@ -1,0 +1,76 @@
+package datafile
+
+import (
+	"bytes"
+	"errors"
+	"regexp"
+)
+
+// outline contains the beginning of each member of the first object of a JSON file, by key. Only the keys that show a format are kept,
+// and "" stands for the others.
+type outline map[string][]byte
+
+var (
+	outlineKey = regexp.MustCompile(`^(?:nodes|links|edges|rels|directed|uid|set|delete|query|cond|mutations|@context|@graph|@id)$`)
+	// neo4jStart matches an array of elements of Neo4j, or an object with their ids as keys.
+	neo4jStart = regexp.MustCompile(`^(?:\[|\{\s*"[^"]*"\s*:)\s*\{\s*(?:"id"\s*:[^,]*,\s*)?"type"\s*:\s*"(?:node|relationship)"`)
+	linkStart  = regexp.MustCompile(`(?s)^\[\s*\{.*"(?:source|from)"\s*:`)
+	errEnough  = errors.New("the outline is complete")
+)
+
+// readOutline returns the outline of a text, as far as it is valid.
+func (s source) readOutline() outline {
+	p, o := s.newSplitter(nil), outline{}
+	object := func() error {
+		if c, err := p.skipSpace(); err != nil || c != '{' {
+			return errEnough
+		}
+		_ = p.eachMember(func(key string) error { // the records report errors
+			if key = unquote(key); !outlineKey.MatchString(key) {
+				key = ""
+			}
+			head, _ := p.text.Peek(4 << 10) // it may be shorter
+			o[key] = bytes.Clone(head)
+			return p.skipValue()
+		})
+		return errEnough
+	}
+	if c, _ := p.skipSpace(); c != '[' {
+		_ = object()
+		return o
+	}
+	_ = p.eachElement(object)
+	if o.format() == JSONLD {
+		return outline{"@id": nil}
+	}
+	return nil
+}
+
+func (o outline) has(key string) bool {
+	_, ok := o[key]
+	return ok
+}
+
+// format returns the format that the keys show.
+func (o outline) format() Format {
+	switch {
+	case o.has("@context") || o.has("@graph") || o.has("@id"):
+		return JSONLD
+	case o.has("uid"):
+	case !o.has("") && (neo4jStart.Match(o["nodes"]) || neo4jStart.Match(o["rels"])):
+		return Neo4j
+	case bytes.HasPrefix(o["nodes"], []byte("[")) && o.linksKey() != "":
+		return NodeLink
+	}
+	return JSON
+}
+
+// linksKey returns the key of the edges in node-link JSON, or "".
+func (o outline) linksKey() string {
+	for _, key := range []string{"links", "edges"} {
+		if linkStart.Match(o[key]) || o.has("directed") && bytes.HasPrefix(o[key], []byte("[")) {
+			return key
+		}
+	}
+	return ""
+}

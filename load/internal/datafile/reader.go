@@ -1,0 +1,136 @@
+package datafile
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"dragg/internal/textfile"
+	"dragg/load/internal/record"
+	"dragg/load/internal/table"
+)
+
+// Reader reads the records of the files of a Set.
+type Reader struct {
+	// Tables contains the files that are tables.
+	Tables *table.Group
+	tables map[*File]*table.File
+}
+
+// NewReader reads the tables of the set, because their records depend on all of their rows. It sets the mapping and the notes of cfg.
+func (s *Set) NewReader(ctx context.Context, cfg table.Config) (*Reader, error) {
+	var files []*File
+	var sources []table.Source
+	for _, f := range s.Data {
+		if f.Format == Table {
+			files, sources = append(files, f), append(sources, f)
+		}
+	}
+	cfg.Mapping, cfg.Notes = s.Mapping, &s.Notes
+	g, err := table.NewGroup(ctx, sources, cfg)
+	if err != nil {
+		return nil, err
+	}
+	r := &Reader{Tables: g, tables: map[*File]*table.File{}}
+	for i, f := range files {
+		r.tables[f] = g.Files[i]
+	}
+	return r, nil
+}
+
+// Description returns the format of a file, and for a table what its rows become.
+func (r *Reader) Description(f *File) string {
+	if t := r.tables[f]; t != nil {
+		return t.Description()
+	}
+	return f.Format.title()
+}
+
+// Each calls fn with the records of a file, in order. fn may change a record, and keep its texts and values.
+// The record and its statements are valid only during the call. Errors of fn are returned unchanged.
+func (r *Reader) Each(ctx context.Context, f *File, fn func(*record.Record) error) error {
+	if t := r.tables[f]; t != nil {
+		return t.Each(ctx, fn)
+	}
+	return f.withSource(func(s source) error {
+		return s.read(ctx, func(rec *record.Record) error {
+			rec.Namespace = cmp.Or(rec.Namespace, f.Namespace)
+			return fn(rec)
+		})
+	})
+}
+
+// source is an open file.
+type source struct {
+	name    string
+	format  Format
+	in      *textfile.Reader
+	notes   *record.Notes
+	options Options
+	outline outline
+	// readAgain calls a function with the file from its beginning.
+	readAgain func(func(source) error) error
+}
+
+func (f *File) withSource(fn func(source) error) (err error) {
+	in, closer, err := f.Open("")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closer.Close()) }()
+	return fn(source{
+		name: f.Path, format: f.Format, in: in, notes: &f.set.Notes, options: f.set.cfg.Options, outline: f.outline, readAgain: f.withSource,
+	})
+}
+
+// read calls fn with the records of any format but Table.
+func (s source) read(ctx context.Context, fn func(*record.Record) error) error {
+	emit := func(r *record.Record) error {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		return fn(r)
+	}
+	switch s.format {
+	case RDF:
+		return s.readRDF(ctx, fn)
+	case Turtle:
+		return s.readTurtle(emit)
+	case GraphML:
+		return s.readGraphML(emit)
+	case NodeLink:
+		return s.readNodeLink(emit)
+	case Neo4j:
+		return s.readJSON(ctx, neo4jRecord, fn)
+	default:
+		return s.readJSON(ctx, s.jsonRecord, fn)
+	}
+}
+
+// errorAt returns an error with its position.
+func (s source) errorAt(line int, err error) error { return fmt.Errorf("%s:%d: %w", s.name, line, err) }
+
+func (s source) reserve(bytes int) error {
+	if s.options.Reserve == nil {
+		return nil
+	}
+	return s.options.Reserve(bytes)
+}
+
+// reserveRecord reserves the memory for the statements of a record, whose text has the given size.
+func (s source) reserveRecord(textBytes int) error {
+	const expansion = 40
+	if s.options.ReserveRecord == nil || textBytes < largeBytes {
+		return nil
+	}
+	return s.options.ReserveRecord(textBytes * expansion)
+}
+
+// suggestEdgeName adds a note if an attribute of an edge is named as if it were its predicate.
+func (s source) suggestEdgeName(attribute string) {
+	if s.options.EdgeColumn == "" && table.MayNameEdges(attribute) {
+		s.notes.About(s.name, attribute).Guess("%s: all edges are called edge, and %s is a facet; --edge-column %[2]s names each edge by it",
+			s.name, attribute)
+	}
+}
