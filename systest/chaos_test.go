@@ -60,7 +60,8 @@ type chaos struct {
 func TestChaos(t *testing.T) {
 	t.Parallel()
 	c, clients := startMeshCluster(t, Size{Zeros: 3, Alphas: 2 * *chaosReplicas, Replicas: *chaosReplicas})
-	runChaos(t, c, clients, append(workload.All(firstOwnUID), workload.Serializable(firstOwnUID)...), (*chaos).injectFaults)
+	workloads := append(workload.All(firstOwnUID), workload.Serializable(firstOwnUID)...)
+	runChaos(t, c, clients, append(workloads, workload.NewCareless(firstOwnUID)), (*chaos).injectFaults)
 }
 
 // runChaos runs the selected ones of the workloads while disturb injects faults, and then checks everything. It stops the cluster.
@@ -151,6 +152,7 @@ func (k *chaos) prepare(ctx context.Context, workloads []workload.Workload) {
 		alphas = append(alphas, c.Dgraph)
 	}
 	k.crowd = workload.NewClientPool(workloads, *chaosClients, alphas, k.seed)
+	k.crowd.UseWeb(workload.Web{URLs: k.c.alphaURLs()})
 	faults := strings.FieldsFunc(*chaosFaults, func(r rune) bool { return r == ',' })
 	if slices.Contains(faults, "move") {
 		k.mover = &mover{z: k.c.Zero(), groups: []uint32{1, 2}, splitUpto: 100}

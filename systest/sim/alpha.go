@@ -26,6 +26,8 @@ type alpha struct {
 	group  graph.GroupID
 	engine *memkv.Engine
 	skew   time.Duration // deviation of its clock
+	// writing contains the transactions with a running prewrite. The shard's own lock for them would block the whole simulation.
+	writing map[graph.Timestamp]bool
 }
 
 // proposer proposes commands of a node to its group.
@@ -51,7 +53,7 @@ func (c *cluster) openAlpha(n *node) error {
 	if err != nil {
 		return err
 	}
-	a.Writer, n.machine = s.Writer(proposer{n.g, n}), s
+	a.Writer, n.machine, a.writing = s.Writer(proposer{n.g, n}), s, map[graph.Timestamp]bool{}
 	return nil
 }
 

@@ -270,6 +270,9 @@ func (x *txn) transfer() error {
 	n := 1 + rng.IntN(5)
 	x.set(from, got[from]-n)
 	x.set(to, got[to]+n)
+	if x.c.plan.Careless && x.c.w.chance(2) {
+		return (&carelessTxn{txn: x}).commit()
+	}
 	return x.commit()
 }
 
@@ -279,15 +282,9 @@ func (x *txn) commit() error {
 		return errResponseLost
 	}
 	r := &pb.CommitRequest{StartTs: uint64(x.startTs)}
-	parts := make([][]graph.Edge, len(x.c.groups))
-	var known graph.Timestamp
-	for _, e := range x.n.alpha.State().Locate([][]graph.Edge{x.edges})[0] {
-		g, ok := x.n.alpha.State().Route(e.Predicate, graph.MaxTimestamp)
-		if !ok {
-			return fault.New(fault.Aborted, "predicate %s does not exist", e.Predicate)
-		}
-		parts[g-1] = append(parts[g-1], e)
-		known = max(known, x.n.alpha.State().TabletChangedAt(e.Predicate))
+	parts, known, err := x.divide(x.edges)
+	if err != nil {
+		return err
 	}
 	for g, part := range parts {
 		if len(part) == 0 {
@@ -297,14 +294,18 @@ func (x *txn) commit() error {
 		if leader == nil {
 			return errUnreachable
 		}
-		err := x.c.w.call(x.t, x.n, leader, false, func(t *fiber) error { return x.prewrite(t, leader, part, known, r) })
+		err := x.c.w.call(x.t, x.n, leader, false, func(t *fiber) error {
+			w, err := x.prewrite(t, leader, shard.PrewriteRequest{Steps: [][]graph.Edge{part}, TabletTs: known, Final: true})
+			r.Keys, r.Epochs = append(r.Keys, w.Keys...), append(r.Epochs, w.Epochs...)
+			return err
+		})
 		if err != nil {
 			return notCommitted(err)
 		}
 		r.Groups = append(r.Groups, uint32(g+1))
 	}
 	var reply *pb.CommitReply
-	err := x.c.zeroCall(x.t, x.n, true, func(_ *fiber, z *node) error {
+	err = x.c.zeroCall(x.t, x.n, true, func(_ *fiber, z *node) error {
 		got, err := x.c.commit(z, r)
 		if reply == nil { // a repeated call may return another reply
 			reply = got
@@ -323,6 +324,20 @@ func (x *txn) commit() error {
 	return nil
 }
 
+// divide returns the edges for each group, and the timestamp of the last change of their tablets.
+func (x *txn) divide(edges []graph.Edge) (parts [][]graph.Edge, known graph.Timestamp, err error) {
+	parts = make([][]graph.Edge, len(x.c.groups))
+	for _, e := range x.n.alpha.State().Locate([][]graph.Edge{edges})[0] {
+		g, ok := x.n.alpha.State().Route(e.Predicate, graph.MaxTimestamp)
+		if !ok {
+			return nil, 0, fault.New(fault.Aborted, "predicate %s does not exist", e.Predicate)
+		}
+		parts[g-1] = append(parts[g-1], e)
+		known = max(known, x.n.alpha.State().TabletChangedAt(e.Predicate))
+	}
+	return parts, known, nil
+}
+
 // notCommitted converts an error that occurred before the request for the decision to class Aborted, because the transaction
 // cannot commit.
 func notCommitted(err error) error {
@@ -332,27 +347,27 @@ func notCommitted(err error) error {
 	return fault.New(fault.Aborted, "%w", err)
 }
 
-func (x *txn) prewrite(t *fiber, n *node, part []graph.Edge, known graph.Timestamp, r *pb.CommitRequest) error {
+// prewrite adds the timestamps of the transaction to p, and executes it at the leader n.
+func (x *txn) prewrite(t *fiber, n *node, p shard.PrewriteRequest) (shard.WriteSet, error) {
 	life, maxCommitTs := n.startCount, x.maxCommitTs
 	if x.c.planted(bugUnapplied) {
 		maxCommitTs = 0
 	}
 	open := func() bool {
-		for _, e := range part {
+		for _, e := range p.Steps[0] {
 			if tb, ok := n.alpha.State().TabletInZero(e.Predicate); ok && tb.Group == uint32(n.alpha.group) && tb.Move.GetFence() != 0 {
 				return false
 			}
 		}
-		return n.alpha.State().Watermark() >= max(known, maxCommitTs)
+		return n.alpha.State().Watermark() >= max(p.TabletTs, maxCommitTs) && !n.alpha.writing[x.startTs]
 	}
 	if !t.wait(2*time.Second, func() bool { return open() || n.startCount != life }) || n.startCount != life {
-		return errUnreachable
+		return shard.WriteSet{}, errUnreachable
 	}
-	w, err := n.alpha.Prewrite(x.c.ctx, shard.PrewriteRequest{
-		StartTs: x.startTs, MaxCommitTs: maxCommitTs, Steps: [][]graph.Edge{part}, TabletTs: known, Final: true,
-	})
-	r.Keys, r.Epochs = append(r.Keys, w.Keys...), append(r.Epochs, w.Epochs...)
-	return err
+	p.StartTs, p.MaxCommitTs = x.startTs, maxCommitTs
+	n.alpha.writing[x.startTs] = true
+	defer delete(n.alpha.writing, x.startTs)
+	return n.alpha.Prewrite(x.c.ctx, p)
 }
 
 var errImpossible = errors.New("history violates snapshot isolation")

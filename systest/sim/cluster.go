@@ -30,6 +30,7 @@ type cluster struct {
 	counts  map[string]int // number of events by name, to verify that the simulation covers them
 	closed  bool           // clients begin no new transactions
 
+	turns         uint64   // number of turns that were requested
 	ignoredEpochs []uint64 // see bugUnfencedUpperPart
 }
 
@@ -44,6 +45,8 @@ type Plan struct {
 	Lasting time.Duration
 	// Parts adds splits and joins to the moves.
 	Parts bool
+	// Careless makes half of the transfers careless.
+	Careless bool
 	// Trace receives a line for each event; it may be nil.
 	Trace func(string)
 	// Bug is a bug to inject.
@@ -70,6 +73,9 @@ const (
 	bugRepeatedDrop          // a schema change whose response was lost is retried as a new change
 	bugEmptyUpperPart        // a split copies nothing to the upper part, and Zero does not compare the copies
 	bugUnfencedUpperPart     // a join has no fence on its upper part
+	bugTrustedToken          // a commit includes only the groups that the client names
+	bugForgottenGroups       // a new leader of the Zeros does not name all groups for a transaction of an earlier term
+	bugIgnoredShares         // a transaction of an earlier term commits although a request has reached only some of its groups
 	bugs
 )
 

@@ -6,6 +6,9 @@
 // storage/memkv. It replaces the rest: each group has a log on which a majority agrees (package raftgroup has its own
 // simulation), the network delays, loses, repeats and blocks calls, and the clock advances to the next event.
 //
+// Careless clients send a transfer in several requests, as carelessTxn describes. These use the real table of turns and the real shares.
+// Logins and HTTP are not simulated; the workload of the same name in package workload has them.
+//
 // Blocking code runs in coroutines. A coroutine yields to the scheduler until its condition holds. Code that blocks, such as
 // the mover, therefore runs unchanged.
 //

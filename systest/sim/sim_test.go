@@ -23,7 +23,7 @@ func TestSeeds(t *testing.T) {
 	}
 	first := seed.Of(t)
 	for seed := first; seed < first+uint64(*seeds); seed++ {
-		r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%3 != 0, Trace: trace})
+		r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%3 != 0, Careless: seed%2 == 0, Trace: trace})
 		if err != nil {
 			t.Fatalf("seed %d: %v\n%v", seed, err, r)
 		}
@@ -32,7 +32,10 @@ func TestSeeds(t *testing.T) {
 		}
 	}
 	t.Log(Result{Counts: total})
-	for _, what := range []string{"moves completed", "splits completed", "joins completed", "reads from before a split or join"} {
+	for _, what := range []string{
+		"moves completed", "splits completed", "joins completed", "reads from before a split or join",
+		"careless commits", "repeated commits", "waits for a turn",
+	} {
 		if *seeds >= 100 && total[what] < *seeds/10 {
 			t.Errorf("only %d %s in %d seeds", total[what], what, *seeds)
 		}
@@ -44,7 +47,7 @@ func TestReplay(t *testing.T) {
 	for seed := range uint64(5) {
 		var once string
 		for i := range 2 {
-			r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%2 == 0})
+			r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%2 == 0, Careless: seed > 2})
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
@@ -81,11 +84,14 @@ func TestPlantedBugs(t *testing.T) {
 		{bugRepeatedDrop, 1, "note .* is missing"},
 		{bugEmptyUpperPart, 1, "the accounts hold"},
 		{bugUnfencedUpperPart, 1, "the accounts hold"},
+		{bugTrustedToken, 1, "the accounts hold"},
+		{bugForgottenGroups, 1, "the accounts hold"},
+		{bugIgnoredShares, 355, "the accounts hold"},
 	} {
 		found := false
 		for seed := c.from; seed < c.from+400 && !found; seed++ {
 			needsParts := c.bug == bugEmptyUpperPart || c.bug == bugUnfencedUpperPart
-			_, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Bug: c.bug, Parts: needsParts})
+			_, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Bug: c.bug, Parts: needsParts, Careless: c.bug >= bugTrustedToken})
 			if err == nil {
 				continue
 			}

@@ -8,6 +8,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/turn"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/schema"
@@ -22,6 +23,7 @@ type zero struct {
 	// another change.
 	term, next, bound, maxCommitTs uint64
 	firstTs                        uint64 // first timestamp of the term
+	turns                          turn.Table
 }
 
 // openZero opens a Zero's state machine from its last snapshot.
@@ -45,6 +47,7 @@ func (c *cluster) leadZero(n *node, term int) {
 	}
 	z := n.zero
 	z.term, z.next, z.bound, z.maxCommitTs, z.firstTs = uint64(term), uint64(bound), limit, uint64(bound)-1, uint64(bound)
+	z.turns.Reset(bound)
 	life := n.startCount
 	c.w.start("move guard", func(t *fiber) { c.guard(t, n, life, term) })
 }
@@ -120,10 +123,15 @@ func (c *cluster) commit(n *node, r *pb.CommitRequest) (*pb.CommitReply, error) 
 	if c.planted(bugLostConflicts) && r.StartTs < n.zero.firstTs {
 		r.Keys = nil
 	}
+	if !r.Abort && !n.zero.turns.Close(graph.Timestamp(r.StartTs), r.Turn, r.Groups) {
+		r.Keys, r.Epochs = nil, []uint64{endedEpoch}
+	}
+	r.Turn = 0 // the log has no turns
 	res, err := c.toZero(n, &pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: []*pb.CommitRequest{r}}})
 	if err != nil {
 		return nil, err
 	}
+	n.zero.turns.Remove(graph.Timestamp(r.StartTs))
 	reply := res.([]*pb.CommitReply)[0]
 	c.w.trace("%s: decision on %d: %v", n.name, r.StartTs, reply)
 	return reply, nil

@@ -53,6 +53,13 @@ func NewClientPool(workloads []Workload, clients int, alphas []*dgo.Dgraph, seed
 	return crowd
 }
 
+// UseWeb gives all clients the HTTP APIs and a login. It must be called before Run.
+func (c *ClientPool) UseWeb(w Web) {
+	for _, m := range c.members {
+		m.c.Web = w
+	}
+}
+
 // Run runs all clients until ctx ends.
 func (c *ClientPool) Run(ctx context.Context) {
 	var all sync.WaitGroup

@@ -64,6 +64,8 @@ type Client struct {
 	RNG     *rand.Rand
 	Alphas  []*dgo.Dgraph
 	Errors  *Errors
+	// Web is used by the workload Careless.
+	Web Web
 	// MaxLinger is the maximum time for which the client may keep a transaction open without a request.
 	MaxLinger time.Duration
 }
