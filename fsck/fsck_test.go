@@ -521,6 +521,14 @@ func TestZeroAndReplicaAgree(t *testing.T) {
 	if lines := findings(); len(lines) != 0 {
 		t.Errorf("pending transaction: %v", lines)
 	}
+	_, err = r.shard.Prewrite(t.Context(), shard.PrewriteRequest{StartTs: 1400, Steps: [][]graph.Edge{r.edges("2 plain x")}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	z.apply(&pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: []*pb.CommitRequest{{StartTs: 1400, CommitTs: 1401, Abort: true}}}})
+	if lines := findings(); len(lines) != 0 {
+		t.Errorf("abort that was sent only to other groups: %v", lines)
+	}
 	commit := &pb.CommitRequest{StartTs: 1500, CommitTs: 1501, Keys: w.Keys, Epochs: w.Epochs, Groups: []uint32{1}}
 	z.apply(&pb.ZeroEntry{Commits: &pb.CommitBatch{Requests: []*pb.CommitRequest{commit}}})
 	if lines := findings(); len(lines) != 0 {
