@@ -25,10 +25,16 @@ var scenarios = []scenario{
 	{"txn.pml", "MIXED_ISOLATION", "serializable_commit read_conflict untracked late_proposal commit_across_failover"},
 	{"txn.pml", "VALIDATED_MOVE", "serializable_commit read_conflict cutover_after_failover commit_after_cutover"},
 	{"txn.pml", "SEAL", "serializable_commit sealed read_conflict untracked"},
+	{"txn.pml", "CARELESS_CLIENT", "commit_of_all_mutations conflict refusal"},
+	{"txn.pml", "CARELESS_FAILOVER", "commit_of_all_mutations commit_across_failover repeated_commit repeated_request abort"},
+	{"txn.pml", "HALF_MUTATION", "commit_of_all_mutations commit_across_failover incomplete_shares repeated_commit"},
 	{"lease.pml", "HOME_FAILOVER", "commit lease_ended handover_after_delay early_handover commit_at_new_home"},
 	{"lease.pml", "FOUR_SITES", "commit lease_ended handover_after_delay commit_at_new_home"},
 	{"lease.pml", "PLANNED_CHANGE", "commit early_handover commit_at_new_home"},
 }
+
+// quick has the scenarios and switches that every run of the tests checks. Each takes a second or two, mostly for its compilation.
+var quick = []string{"LATE_WRITE", "CARELESS_CLIENT", "HALF_MUTATION", "NO_GROUPS_AT_ZERO"}
 
 // violation is a switch of the preprocessor with which a scenario must violate a property.
 type violation struct{ name, scenario, property string }
@@ -62,6 +68,13 @@ var safeguards = []violation{
 	{"NO_READS_FOR_RETRY", "REPEATED_VALIDATION", "SERIALIZABILITY"},
 	{"NO_SEALS", "SEAL", "SEALED_MARKS"},
 	{"NO_SEAL_TRACKING", "SEAL", "SEALED_MARKS"},
+	{"NO_GROUPS_AT_ZERO", "CARELESS_CLIENT", "WHOLE_TRANSACTIONS"},
+	{"NO_TURN_WAIT", "CARELESS_CLIENT", "ORDERED_MUTATIONS"},
+	{"NO_TURN_CHECK", "CARELESS_CLIENT", "WHOLE_TRANSACTIONS"},
+	{"NO_CLOSED_TURNS", "CARELESS_CLIENT", "WHOLE_TRANSACTIONS"},
+	{"NO_TURN_CONFIRMATION", "CARELESS_FAILOVER", "ORDERED_MUTATIONS"},
+	{"NO_ALL_GROUPS", "CARELESS_FAILOVER", "WHOLE_TRANSACTIONS"},
+	{"NO_SHARES", "HALF_MUTATION", "WHOLE_TRANSACTIONS"},
 	{"NO_LEASE", "HOME_FAILOVER", "SINGLE_HOME"},
 	{"NO_LEASE_END", "HOME_FAILOVER", "SINGLE_HOME"},
 	{"NO_TOPOLOGY_CHECK", "HOME_FAILOVER", "SINGLE_HOME"},
@@ -75,9 +88,9 @@ var safeguards = []violation{
 
 // All properties hold in all states of each scenario, its goals are reachable, and the page has its number of states.
 func TestPropertiesHold(t *testing.T) {
-	requireSpin(t)
 	for _, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
+			requireSpin(t, s.name)
 			t.Parallel()
 			out := runSearch(t, s, maxDepth)
 			if !out.hasPassed() {
@@ -98,9 +111,9 @@ func TestPropertiesHold(t *testing.T) {
 
 // Without one of its safeguards, a model violates the expected property. The search checks no other one.
 func TestRemovalsViolateProperties(t *testing.T) {
-	requireSpin(t)
 	for _, v := range safeguards {
 		t.Run(v.name, func(t *testing.T) {
+			requireSpin(t, v.name)
 			t.Parallel()
 			i := slices.IndexFunc(scenarios, func(s scenario) bool { return s.name == v.scenario })
 			if i < 0 {
@@ -115,7 +128,7 @@ func TestRemovalsViolateProperties(t *testing.T) {
 
 // A search that reaches its depth limit does not pass, although it finds no error.
 func TestIncompleteSearchFails(t *testing.T) {
-	requireSpin(t)
+	requireSpin(t, "HOME_FAILOVER")
 	out := runSearch(t, scenario{file: "lease.pml", name: "HOME_FAILOVER"}, 10)
 	if out.hasPassed() || out.hasViolation() || out.states() == 0 {
 		t.Errorf("the search must be incomplete, without a violation:\n%s", out)

@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -12,10 +13,10 @@ import (
 	"dragg/internal/seed"
 )
 
-// requireSpin skips a test that is not part of this run, or that lacks a program outside of CI.
-func requireSpin(t *testing.T) {
+// requireSpin skips the test of a scenario or switch that is not part of this run, or that lacks a program outside of CI.
+func requireSpin(t *testing.T, name string) {
 	t.Helper()
-	if !seed.Long() {
+	if testing.Short() || !seed.Long() && !slices.Contains(quick, name) {
 		t.Skip("runs in make test-models and make test-long")
 	}
 	for _, program := range []string{"spin", "gcc"} {
@@ -24,7 +25,7 @@ func requireSpin(t *testing.T) {
 			t.Skipf("%v: install the package %s", err, program)
 		}
 		if err != nil {
-			t.Fatalf("%v: install the package %s, as .ci/run test-long does", err, program)
+			t.Fatalf("%v: install the package %s, as .ci/run does", err, program)
 		}
 	}
 }
@@ -58,8 +59,8 @@ func runSearch(t *testing.T, s scenario, depthLimit int, definitions ...string) 
 		args = append(args, "-D"+d)
 	}
 	optimization := "-O1"
-	if len(definitions) > 0 {
-		optimization = "-O0" // a search that ends at a violation takes less time than its compilation
+	if len(definitions) > 0 || slices.Contains(quick, s.name) {
+		optimization = "-O0" // a search that is small or ends at a violation takes less time than its compilation
 	}
 	run("spin", append(args, "-a", s.file)...)
 	run("gcc", optimization, "-w", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=2000", "-o", "pan", "pan.c")

@@ -46,12 +46,22 @@ byte faults = FAULTS;
 #include "txn_group.pml"
 #include "txn_move.pml"
 #include "txn_client.pml"
+#ifdef FIRST_MUTATION
+#include "txn_careless.pml"
+#endif
 #include "txn_properties.pml"
 
 init {
 	atomic {
 		begin_term(0);
-		run zero(0); run group(0); run client(0); run client(1); run properties();
+		run zero(0); run group(0);
+#ifdef FIRST_MUTATION
+		run careless_client();
+#else
+		run client(0);
+#endif
+		when(keysOf(1, READS) | keysOf(1, WRITES), run client(1));
+		run properties();
 		when(TXNS > 2, run client(2));
 		when(GROUP_OF_Y == 1 || FENCES > 0, run group(1));
 		when(FAILOVERS > 0, run zero(1));

@@ -6,6 +6,8 @@
 #define FIRST_COMMIT_WINS 8
 #define SERIALIZABILITY 16
 #define SEALED_MARKS 32
+#define WHOLE_TRANSACTIONS 64
+#define ORDERED_MUTATIONS 128
 
 #define commits(t, key) (outcome[t] != 0 && has(txns[t].keys, key))
 #define hasSeen(t, key) has(txns[t].read, key)
@@ -36,6 +38,16 @@ inline check_pair(a, b) {
 	check(SEALED_MARKS, !(has(keysOf(a, SEALS), k) && commits(b, k) && txns[b].startTs < outcome[a] && outcome[a] < outcome[b]))
 }
 
+#ifdef FIRST_MUTATION
+/* A commit has all acknowledged mutations, and no part of a mutation. Of two acknowledged mutations, one has seen the other. */
+inline check_careless() {
+	check(WHOLE_TRANSACTIONS, outcome[0] == 0 || (acknowledged & ~careless.keys) == 0 && isWhole(0) && isWhole(1));
+	check(ORDERED_MUTATIONS, phase[0] != SENT || phase[1] != SENT || hasSeenOther[0] || hasSeenOther[1]);
+	when(outcome[0] != 0 && acknowledged == XY, reached(commit_of_all_mutations));
+	when(isIncomplete, reached(incomplete_shares))
+}
+#endif
+
 proctype properties() {
 	do
 	:: d_step {
@@ -45,6 +57,9 @@ proctype properties() {
 				for (j : 0 .. TXNS - 1) { when(i != j, check_pair(i, j)) }
 			}
 		}
+#ifdef FIRST_MUTATION
+		check_careless();
+#endif
 		skip
 	}
 	od

@@ -1,7 +1,7 @@
 /*
  * The scenarios of txn.pml. READS, WRITES and SEALS list a set of keys for each transaction. SERIALIZABLE is a set of transactions.
  * LATE_WRITES are written by requests whose responses the client does not await. FENCES is the number of attempts to move x from
- * group 0 to group 1.
+ * group 0 to group 1. With FIRST_MUTATION and SECOND_MUTATION, which are sets of keys, the first transaction has a careless client.
  */
 #define X 1
 #define Y 2
@@ -83,6 +83,28 @@
 #define READS X, 0, 0
 #define SEALS X, 0, 0
 #define SERIALIZABLE 1
+#define FAILOVERS 1
+#define FAULTS 1
+
+#elif defined(CARELESS_CLIENT)
+#define FIRST_MUTATION X
+#define SECOND_MUTATION Y
+#define WRITES 0, X, 0
+#define READS 0, 0, 0
+
+#elif defined(CARELESS_FAILOVER)
+#define FIRST_MUTATION X
+#define SECOND_MUTATION Y
+#define WRITES 0, 0, 0
+#define READS 0, 0, 0
+#define FAILOVERS 2
+#define FAULTS 1
+
+#elif defined(HALF_MUTATION)
+#define FIRST_MUTATION XY
+#define SECOND_MUTATION 0
+#define WRITES 0, 0, 0
+#define READS 0, 0, 0
 #define FAILOVERS 1
 #define FAULTS 1
 

@@ -32,6 +32,28 @@ Node nodes[2];
 
 #include "txn_validation.pml"
 
+/* The turns of a careless transaction, in the memory of each node. Its requests 0 and 1 are mutations. */
+#ifdef FIRST_MUTATION
+#define THE_COMMIT 2
+
+typedef Turns { byte holders; byte groups; bit isClosed }
+Turns turns[2];
+bit isIncomplete; /* the commit request has an invalid epoch, because the shares do not add up */
+
+#define reset_turns(n) turns[n].holders = 0; turns[n].groups = 0; turns[n].isClosed = false
+
+#ifdef NO_TURN_CHECK
+#define holdsTurn true
+#else
+#define holdsTurn has(turns[n].holders, THE_COMMIT)
+#endif
+
+#define check_turn(t) when(t == 0, when(holdsTurn, turns[n].isClosed = true); node.isRefused = !holdsTurn || isIncomplete)
+#else
+#define reset_turns(n) skip
+#define check_turn(t) skip
+#endif
+
 inline begin_term(n) {
 	leader = n;
 #ifdef NO_TIMESTAMP_LEASE
@@ -40,6 +62,7 @@ inline begin_term(n) {
 	nodes[n].firstTs = tsBound; nodes[n].next = tsBound; nodes[n].maxCommitTs = tsBound - 1;
 	decided = max(decided, tsBound - 1);
 	tsBound = tsBound + TERM_TIMESTAMPS;
+	reset_turns(n);
 	begin_validation(n)
 }
 
@@ -69,6 +92,7 @@ inline receive_commit(t, isRepeated) {
 		txns[t].isRequested = isRepeated;
 		enqueue(n, COMMIT);
 		node.txn = t;
+		check_turn(t);
 		validate(t);
 #ifdef NO_LOG_BEFORE_RESPONSE
 		when(txns[t].acknowledgedTs == 0 && !has(hasOutcome, t), txns[t].acknowledgedTs = node.ts)
