@@ -68,7 +68,8 @@ func (s httpSender) do(ctx context.Context, r *api.Request) (*api.TxnContext, er
 	for _, m := range r.Mutations {
 		body = fmt.Appendf(body, "mutation %s { set {\n%s\n} }\n", m.Cond, m.SetNquads)
 	}
-	return s.post(ctx, fmt.Sprintf("/mutate?startTs=%d&hash=%s&commitNow=%t", r.StartTs, r.Hash, r.CommitNow), "application/rdf", append(body, '}'))
+	path := fmt.Sprintf("/mutate?startTs=%d&hash=%s&commitNow=%t", r.StartTs, r.Hash, r.CommitNow)
+	return s.post(ctx, path, "application/rdf", append(body, '}'))
 }
 
 func (s httpSender) commit(ctx context.Context, t *api.TxnContext) (*api.TxnContext, error) {
