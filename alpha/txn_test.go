@@ -20,10 +20,12 @@ import (
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/internal/simtime"
 	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // gate is a lock that lets simulated time advance while a goroutine waits for it, which a mutex does not.
@@ -497,4 +499,24 @@ func TestTypeChangeDuringTransaction(t *testing.T) {
 		_, err := execute(&api.Request{Query: q, StartTs: old.Txn.StartTs, Hash: old.Txn.Hash})
 		wantCode(t, q, err, codes.Aborted, "size")
 	}
+}
+
+// A deletion takes effect even if this replica has not yet applied the creation of its predicate.
+func TestDeletionWaitsForNewPredicate(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		gate := newGate()
+		n := testConfig{wrapZero: func(z cluster.Zero) cluster.Zero { return pausedEvents{z, gate} }}.start(t)
+		n.leaseUIDs(t, 10)
+		gate.Lock()
+		def := &schema.Predicate{Name: graph.Pred("fresh"), Type: types.String}
+		created := &pb.AlterRequest{Predicates: []*pb.PredicateChange{{Predicate: "fresh", Schema: def.AppendBinary(nil)}}}
+		if _, err := n.zero.ChangeSchema(t.Context(), created); err != nil { // as if through another Alpha
+			t.Fatal(err)
+		}
+		time.AfterFunc(time.Second, gate.Unlock)
+		resp, err := n.txns.Execute(t.Context(), access.System(0), &api.Request{Mutations: mutationOf("-<1> <fresh> * .")}, txn.Options{})
+		if err != nil || resp.Metrics.NumUids["mutation_cost"] != 1 {
+			t.Errorf("got %v, %v, want one edge", resp, err)
+		}
+	})
 }

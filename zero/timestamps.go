@@ -97,6 +97,13 @@ func (c *timestampAllocator) allocatedAbove(ts uint64) bool {
 	return c.next != 0 && c.maxCommitTs > ts
 }
 
+// newestCommitTs returns the highest commit timestamp that was allocated.
+func (c *timestampAllocator) newestCommitTs() uint64 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.maxCommitTs
+}
+
 // setLeaseEnd sets the new end of the lease. It must be called after the lease was replicated.
 func (c *timestampAllocator) setLeaseEnd(leaseEnd uint64) {
 	c.mu.Lock()

@@ -33,9 +33,14 @@ func (s *Server) TakeTurn(ctx context.Context, r *pb.TurnRequest) (*pb.TurnReply
 		// The outcome is read after Take, because the table forgets a transaction as soon as it is decided.
 		if commitTs, known := s.machine.Outcome(startTs); known {
 			s.commits.turns.Remove(startTs)
-			return &pb.TurnReply{State: pb.TurnState_DECIDED, CommitTs: uint64(commitTs), HasOlderAlphas: reply.HasOlderAlphas}, nil
+			return &pb.TurnReply{
+				State: pb.TurnState_DECIDED, CommitTs: uint64(commitTs), HasOlderAlphas: reply.HasOlderAlphas,
+				MayRepeat: r.Digest != 0 && s.commits.turns.SetDigest(startTs, r.Id, r.Digest),
+			}, nil
 		}
 		if free == nil {
+			reply.MayRepeat = r.Digest != 0 && s.commits.turns.SetDigest(startTs, r.Id, r.Digest)
+			reply.MaxCommitTs = s.timestamps.newestCommitTs()
 			return s.withAllGroups(reply, startTs), nil
 		}
 		if timeout == nil {

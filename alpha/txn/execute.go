@@ -4,7 +4,9 @@ import (
 	"context"
 	"time"
 
+	"github.com/cespare/xxhash/v2"
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha/access"
 	"dragg/alpha/internal/gate"
@@ -58,7 +60,17 @@ func transactionOptions(req *api.Request, opts *Options) transaction.Options {
 	if p := opts.Program; p != nil {
 		o.Snapshot, o.Writes = &p.Start, len(p.Steps) > 0
 	}
+	if req.CommitNow && req.StartTs != 0 && !req.ReadOnly { // commits the earlier writes, even if it has only a query
+		o.Writes, o.Digest = true, digestOf(req)
+	}
 	return o
+}
+
+// digestOf returns a hash of the query and the mutations of a request, which is never 0.
+func digestOf(req *api.Request) uint64 {
+	content := &api.Request{Query: req.Query, Vars: req.Vars, Mutations: req.Mutations}
+	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(content) // text that is not UTF-8 only makes the hash less specific
+	return xxhash.Sum64(b) | 1
 }
 
 // CommitOrAbort commits a transaction, or aborts it if t.Aborted is set (docs/dql-facts.md, facts 126 to 128).

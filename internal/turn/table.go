@@ -39,12 +39,14 @@ type Table struct {
 	// olderAlphaTs is the last timestamp that an Alpha without turns has received; guarded by mu. Such an Alpha allocates a timestamp
 	// before each write, so it has not written for transactions that started later.
 	olderAlphaTs graph.Timestamp
+	commits      commitDigests // guarded by mu
 }
 
 type txn struct {
 	groups   []uint32
 	holder   uint64        // id of the turn; 0 if no request holds it
 	renewed  time.Time     // time at which the holder took or renewed the turn
+	digest   uint64        // of the holder's request; see pb.TurnRequest
 	isClosed bool          // a commit request was accepted, and may have been decided
 	free     chan struct{} // closed when the turn ends; nil if no request waits
 }
@@ -56,7 +58,7 @@ func (t *Table) Reset(since graph.Timestamp) {
 	for startTs := range t.txns {
 		t.remove(startTs)
 	}
-	t.since = since
+	t.since, t.commits = since, commitDigests{floor: since}
 }
 
 // AddOlderAlpha records that an Alpha which takes no turns has received the timestamp ts.
@@ -86,6 +88,17 @@ func (t *Table) Take(startTs graph.Timestamp, id uint64, now time.Time) (reply *
 		x.free = make(chan struct{})
 	}
 	return &pb.TurnReply{State: pb.TurnState_BUSY}, x.free
+}
+
+// SetDigest records the digest of the request that holds a turn. It reports whether an earlier request with the same digest may have asked
+// for the commit.
+func (t *Table) SetDigest(startTs graph.Timestamp, id, digest uint64) (mayRepeat bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if x := t.txns[startTs]; x != nil && x.holder == id {
+		x.digest = digest
+	}
+	return t.commits.mayHave(startTs, digest)
 }
 
 // Renew records that the holder of a turn is alive. It returns false if id does not hold the turn.
@@ -135,6 +148,9 @@ func (t *Table) Close(startTs graph.Timestamp, id uint64, groups []uint32) bool 
 		return false
 	}
 	x.addGroups(groups)
+	if !x.isClosed {
+		t.commits.add(startTs, x.digest)
+	}
 	x.isClosed = true
 	return true
 }
@@ -191,7 +207,7 @@ func (x *txn) addGroups(groups []uint32) {
 
 // release ends the turn, and wakes the requests that wait for it.
 func (x *txn) release() {
-	x.holder = 0
+	x.holder, x.digest = 0, 0
 	if x.free != nil {
 		close(x.free)
 		x.free = nil

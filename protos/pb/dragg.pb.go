@@ -1337,6 +1337,7 @@ type TurnRequest struct {
 	StartTs       uint64                 `protobuf:"varint,1,opt,name=start_ts,json=startTs,proto3" json:"start_ts,omitempty"`
 	Id            uint64                 `protobuf:"fixed64,2,opt,name=id,proto3" json:"id,omitempty"`               // random; 0 for the request that begins the transaction
 	Groups        []uint32               `protobuf:"varint,3,rep,packed,name=groups,proto3" json:"groups,omitempty"` // at the end of the turn: the groups to which the request has written
+	Digest        uint64                 `protobuf:"fixed64,4,opt,name=digest,proto3" json:"digest,omitempty"`       // hash of the content of a request that writes and commits; otherwise 0
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1392,6 +1393,13 @@ func (x *TurnRequest) GetGroups() []uint32 {
 	return nil
 }
 
+func (x *TurnRequest) GetDigest() uint64 {
+	if x != nil {
+		return x.Digest
+	}
+	return 0
+}
+
 type TurnReply struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	State          TurnState              `protobuf:"varint,1,opt,name=state,proto3,enum=dragg.TurnState" json:"state,omitempty"`
@@ -1400,6 +1408,8 @@ type TurnReply struct {
 	IsInherited    bool                   `protobuf:"varint,4,opt,name=is_inherited,json=isInherited,proto3" json:"is_inherited,omitempty"`            // the transaction began under an earlier leader, who may have granted a turn that never ended
 	HasOlderAlphas bool                   `protobuf:"varint,5,opt,name=has_older_alphas,json=hasOlderAlphas,proto3" json:"has_older_alphas,omitempty"` // an Alpha that takes no turns may have written for the transaction
 	CommitTs       uint64                 `protobuf:"varint,6,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"`                     // if the state is DECIDED; 0 after an abort
+	MayRepeat      bool                   `protobuf:"varint,7,opt,name=may_repeat,json=mayRepeat,proto3" json:"may_repeat,omitempty"`                  // the request that has asked for the commit had the same digest, or is unknown
+	MaxCommitTs    uint64                 `protobuf:"varint,8,opt,name=max_commit_ts,json=maxCommitTs,proto3" json:"max_commit_ts,omitempty"`          // the highest commit timestamp so far; it covers the predicates that earlier requests have created
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1472,6 +1482,20 @@ func (x *TurnReply) GetHasOlderAlphas() bool {
 func (x *TurnReply) GetCommitTs() uint64 {
 	if x != nil {
 		return x.CommitTs
+	}
+	return 0
+}
+
+func (x *TurnReply) GetMayRepeat() bool {
+	if x != nil {
+		return x.MayRepeat
+	}
+	return false
+}
+
+func (x *TurnReply) GetMaxCommitTs() uint64 {
+	if x != nil {
+		return x.MaxCommitTs
 	}
 	return 0
 }
@@ -12382,18 +12406,22 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05reads\x18\n" +
 	" \x01(\v2\x0e.dragg.ReadSetR\x05reads\x12#\n" +
 	"\rignores_seals\x18\v \x01(\bR\fignoresSeals\x12\x12\n" +
-	"\x04turn\x18\f \x01(\x06R\x04turn\"P\n" +
+	"\x04turn\x18\f \x01(\x06R\x04turn\"h\n" +
 	"\vTurnRequest\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x06R\x02id\x12\x16\n" +
-	"\x06groups\x18\x03 \x03(\rR\x06groups\"\xd2\x01\n" +
+	"\x06groups\x18\x03 \x03(\rR\x06groups\x12\x16\n" +
+	"\x06digest\x18\x04 \x01(\x06R\x06digest\"\x95\x02\n" +
 	"\tTurnReply\x12&\n" +
 	"\x05state\x18\x01 \x01(\x0e2\x10.dragg.TurnStateR\x05state\x12\x16\n" +
 	"\x06groups\x18\x02 \x03(\rR\x06groups\x12\x1b\n" +
 	"\tis_closed\x18\x03 \x01(\bR\bisClosed\x12!\n" +
 	"\fis_inherited\x18\x04 \x01(\bR\visInherited\x12(\n" +
 	"\x10has_older_alphas\x18\x05 \x01(\bR\x0ehasOlderAlphas\x12\x1b\n" +
-	"\tcommit_ts\x18\x06 \x01(\x04R\bcommitTs\"\x98\x01\n" +
+	"\tcommit_ts\x18\x06 \x01(\x04R\bcommitTs\x12\x1d\n" +
+	"\n" +
+	"may_repeat\x18\a \x01(\bR\tmayRepeat\x12\"\n" +
+	"\rmax_commit_ts\x18\b \x01(\x04R\vmaxCommitTs\"\x98\x01\n" +
 	"\aReadSet\x12\x19\n" +
 	"\bstart_ts\x18\x01 \x01(\x04R\astartTs\x12.\n" +
 	"\tisolation\x18\x02 \x01(\x0e2\x10.dragg.IsolationR\tisolation\x12\x14\n" +

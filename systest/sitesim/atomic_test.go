@@ -220,3 +220,38 @@ func TestCommitWaitsForASlowRequest(t *testing.T) {
 		s.wantBalances(100, 110)
 	})
 }
+
+// A client that repeats the request that has committed is never told to run its transaction again, also after a restart of Zero.
+func TestRepeatedCommitNowIsNoAbort(t *testing.T) {
+	withAccounts(t, func(w *simulation, s *site) {
+		first := s.beginTxn()
+		for i, want := range []string{"<nil>", "committed at", "committed at"} {
+			if i == 2 {
+				s.restart()
+			}
+			_, err := s.send(1+i%groups, first, `<0x1> <checking> "90" .`, true)
+			if !strings.Contains(fmt.Sprint(err), want) || err != nil && fault.ClassOf(err) != fault.Unknown {
+				w.Errorf("copy %d: got %v, want %q and no abort", i+1, err, want)
+			}
+		}
+		s.wantBalances(90, 100)
+	})
+}
+
+// CommitNow commits the earlier mutations, even if its own request has none.
+func TestCommitNowWithOnlyAQuery(t *testing.T) {
+	withAccounts(t, func(w *simulation, s *site) {
+		for group := range groups {
+			first := s.beginTxn()
+			if _, err := s.send(1, first, fmt.Sprintf(`<0x1> <checking> "%d" .`, group), false); err != nil {
+				w.Fatal(err)
+			}
+			last := &api.Request{StartTs: first.StartTs, CommitNow: true, Query: "{ q(func: uid(1)) { checking } }"}
+			resp, err := s.alphas[group].Executor().Execute(w.Context(), access.System(0), last, txn.Options{})
+			if err != nil || resp.Txn.CommitTs == 0 {
+				w.Errorf("at group %d: got %v, %v, want a commit", group+1, resp, err)
+			}
+			s.wantBalances(group, 100)
+		}
+	})
+}

@@ -38,13 +38,14 @@ func (c *Committer) turnKeeper() cluster.TurnKeeper {
 	return nil
 }
 
-// TakeTurn waits for the turn of a transaction, or for its decision. The caller must end the turn or give it up.
-func (c *Committer) TakeTurn(ctx context.Context, startTs graph.Timestamp) (*Turn, error) {
+// TakeTurn waits for the turn of a transaction, or for its decision. The caller must end the turn or give it up. digest is that of
+// pb.TurnRequest.
+func (c *Committer) TakeTurn(ctx context.Context, startTs graph.Timestamp, digest uint64) (*Turn, error) {
 	zero := c.turnKeeper()
 	if zero == nil {
 		return &Turn{startTs: startTs, reply: &pb.TurnReply{HasOlderAlphas: true, Groups: c.replica.Peers.AllGroups()}}, nil
 	}
-	r := &pb.TurnRequest{StartTs: uint64(startTs), Id: rand.Uint64() | 1}
+	r := &pb.TurnRequest{StartTs: uint64(startTs), Id: rand.Uint64() | 1, Digest: digest}
 	for {
 		reply, err := zero.TakeTurn(ctx, r)
 		if err != nil {
@@ -97,6 +98,15 @@ func (t *Turn) GiveUp() bool {
 // Groups returns all groups that may have pending changes of earlier requests.
 func (t *Turn) Groups() []uint32 { return t.reply.Groups }
 
+// MaxCommitTs returns a timestamp up to which the replica must have applied all changes to know the predicates that earlier requests have
+// created. t may be nil.
+func (t *Turn) MaxCommitTs() graph.Timestamp {
+	if t == nil {
+		return 0
+	}
+	return graph.Timestamp(t.reply.MaxCommitTs)
+}
+
 // IsInherited reports whether the transaction began under an earlier leader of the Zeros. A request with a turn of that leader may still
 // be writing. t may be nil.
 func (t *Turn) IsInherited() bool { return t != nil && t.reply.IsInherited }
@@ -104,9 +114,14 @@ func (t *Turn) IsInherited() bool { return t != nil && t.reply.IsInherited }
 // CheckWritable returns an error if the transaction accepts no more writes.
 func (t *Turn) CheckWritable() error {
 	switch {
+	case t.reply.MayRepeat && t.reply.CommitTs != 0:
+		return fault.New(fault.Unknown, "the transaction was committed at %d, probably by an earlier copy of this request. "+
+			"Nothing was executed again: do not repeat the transaction", t.reply.CommitTs)
+	case t.reply.MayRepeat && t.reply.IsClosed:
+		return fault.New(fault.Unknown, "an earlier copy of this request may have committed the transaction: send a commit to learn the outcome")
 	case t.reply.CommitTs != 0:
 		return fault.New(fault.Aborted, "the transaction has ended already: it was committed at %d, without this mutation. "+
-			"Please retry with a new one", t.reply.CommitTs)
+			"Please retry the mutation with a new one", t.reply.CommitTs)
 	case t.reply.IsClosed || t.reply.State == pb.TurnState_DECIDED:
 		return fault.New(fault.Aborted, "the transaction has ended already. Please retry with a new one")
 	}

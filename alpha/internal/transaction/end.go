@@ -54,7 +54,7 @@ func (r *Runner) end(ctx context.Context, sender access.Identity, e Ending) (gra
 	if unknown := peers.Subtract(e.Groups, r.replica.Peers.AllGroups()); len(unknown) > 0 {
 		return 0, fault.New(fault.Invalid, "the transaction refers to group %d, which does not exist", unknown[0])
 	}
-	turn, err := r.commits.TakeTurn(ctx, e.StartTs)
+	turn, err := r.commits.TakeTurn(ctx, e.StartTs, 0)
 	if err != nil {
 		return 0, err
 	}

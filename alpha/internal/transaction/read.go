@@ -51,7 +51,11 @@ type Reader struct {
 // Reader returns the snapshot of the transaction, with its writes so far. The result is valid until the next call of Write.
 func (t *Txn) Reader(ctx context.Context) (_ Reader, err error) {
 	r := t.runner.replica
-	if err := r.Shard.WaitTimestamp(ctx, t.start.MaxCommitTs); err != nil {
+	ts := t.start.MaxCommitTs
+	if t.opts.StartTs != 0 && !t.opts.ReadOnly { // an earlier request may have created the predicates of its writes through another Alpha
+		ts = t.schemaTs()
+	}
+	if err := r.Shard.WaitTimestamp(ctx, ts); err != nil {
 		return Reader{}, err
 	}
 	// Access control may have been enabled before the request began, although this replica had not applied the change at that time.

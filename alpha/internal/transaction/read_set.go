@@ -106,6 +106,16 @@ func (r *Runner) trackedBelow() graph.Timestamp {
 	return 0
 }
 
+// addMisses records that the request depends on predicates that do not exist.
+func (t *trackedReads) addMisses(predicates []graph.Predicate) {
+	if t.all == nil {
+		return
+	}
+	for _, p := range predicates {
+		t.all.AddMiss(p)
+	}
+}
+
 // SealIncoming implements mutation.Sealer.
 func (t *trackedReads) SealIncoming(ns graph.Namespace, nodes []graph.UID) {
 	t.seals.AddNodes(mark.NewEdges(ns), mark.Mark.Reverse, nodes)

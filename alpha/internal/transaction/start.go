@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"dragg/cluster"
+	"dragg/graph"
 	"dragg/internal/fault"
 )
+
 
 // begin sets the timestamps of the request, and then the fields that depend on them: the user and the isolation level.
 func (t *Txn) begin(ctx context.Context) (err error) {
@@ -71,12 +73,15 @@ func (t *Txn) allocatesStartTs() bool {
 	return t.opts.StartTs == 0 && (t.opts.Snapshot == nil || t.opts.Snapshot.start.Ts == 0)
 }
 
+// schemaTs returns the timestamp up to which the replica must have applied all changes to know every predicate that the request can expect.
+func (t *Txn) schemaTs() graph.Timestamp { return max(t.newest.MaxCommitTs, t.turn.MaxCommitTs()) }
+
 // awaitEarlierWrites lets the request read the writes of the earlier requests of its transaction. A request that writes first takes the
 // turn, unless the Alpha that has forwarded it holds the turn.
 func (t *Txn) awaitEarlierWrites(ctx context.Context) (err error) {
 	isContinued := t.opts.StartTs != 0 && !t.opts.ReadOnly
 	if isContinued && t.opts.Writes && t.origin == nil {
-		if t.turn, err = t.runner.commits.TakeTurn(ctx, t.start.Ts); err != nil {
+		if t.turn, err = t.runner.commits.TakeTurn(ctx, t.start.Ts, t.opts.Digest); err != nil {
 			return err
 		}
 		if err := t.turn.CheckWritable(); err != nil {

@@ -160,7 +160,7 @@ func (t *Txn) abort(ctx context.Context, failure error) error {
 
 // asClientsExpect returns the error for a write to an aborted transaction. Unless they commit, clients expect a failed precondition.
 func (t *Txn) asClientsExpect(aborted error) error {
-	if t.opts.Commits {
+	if t.opts.Commits || fault.ClassOf(aborted) != fault.Aborted {
 		return aborted
 	}
 	return fault.New(fault.Conflict, "%w", aborted)

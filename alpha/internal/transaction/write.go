@@ -124,7 +124,7 @@ func (w *write) prepare(ctx context.Context) error {
 		return err
 	}
 	if slices.ContainsFunc(w.Steps, mutation.Step.DependsOnSchema) {
-		if err := r.Shard.WaitTimestamp(ctx, t.start.MaxCommitTs); err != nil {
+		if err := r.Shard.WaitTimestamp(ctx, t.schemaTs()); err != nil {
 			return err
 		}
 	}
@@ -133,14 +133,16 @@ func (w *write) prepare(ctx context.Context) error {
 		known := r.Shard.State()
 		w.builder.Schema, w.schemaTs = t.user.View(known.Schema(), access.Write), min(t.start.Ts, known.Watermark())
 		err := w.check(ctx)
+		unknown := w.unknownDeletions(known.Schema())
 		switch {
-		case err != nil && known.Watermark() < t.newest.MaxCommitTs:
-			// Writes do not wait for the newest commits. One of them may have changed the schema so that this write is valid.
-			err = r.Shard.WaitTimestamp(ctx, t.newest.MaxCommitTs)
+		case (err != nil || len(unknown) > 0) && known.Watermark() < t.schemaTs():
+			// Writes do not wait for the newest commits. One of them may have changed the schema so that this write is valid, or may have
+			// created a predicate from which it deletes.
+			err = r.Shard.WaitTimestamp(ctx, t.schemaTs())
 		case err == nil && len(w.built.NewPredicates) > 0:
 			err = r.Alterer.CreatePredicates(ctx, w.built.NewPredicates)
 		case err == nil:
-			w.recordUnknownDeletions(known.Schema())
+			t.reads.addMisses(unknown)
 			return nil
 		}
 		if err != nil {
@@ -203,18 +205,16 @@ func (w *write) authorize(ctx context.Context) error {
 	return nil
 }
 
-// recordUnknownDeletions adds the predicates to the read set whose deletion has no effect because they do not exist.
-func (w *write) recordUnknownDeletions(all schema.Snapshot) {
-	if w.t.reads.all == nil {
-		return
-	}
+// unknownDeletions returns the predicates whose deletion has no effect because they do not exist.
+func (w *write) unknownDeletions(all schema.Snapshot) (unknown []graph.Predicate) {
 	for _, s := range w.Steps {
 		for i := range s.Delete {
 			if p := w.builder.Schema.Resolve(s.Delete[i].Predicate); !s.Delete[i].StarPredicate && !all.Has(p) {
-				w.t.reads.all.AddMiss(p)
+				unknown = append(unknown, p)
 			}
 		}
 	}
+	return unknown
 }
 
 // derivedFactor is the approximate ratio of the memory that derived changes need until they are replicated, to the size of the
