@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"net/http"
 	"path"
+	"strings"
 	"sync"
 	"time"
 
@@ -67,7 +68,8 @@ func (s *Server) httpImport(w http.ResponseWriter, r *http.Request) {
 		OnProgress:    func(s live.Summary) { send("progress", counts(s)) },
 		OnNote:        func(text string) { send("note", text) },
 		OnPlan: func(plan *live.Plan) error {
-			send("plan", map[string]any{"file": plan.Files[0], "predicates": plan.New, "notes": plan.Notes, "records": plan.Records})
+			file := strings.Join(plan.Files, "\n") // an archive or a workbook has several
+			send("plan", map[string]any{"file": file, "predicates": plan.New, "notes": plan.Notes, "records": plan.Records})
 			return nil
 		},
 		OnSkip: func(b *live.BadLine) {
@@ -78,7 +80,7 @@ func (s *Server) httpImport(w http.ResponseWriter, r *http.Request) {
 	}
 	summary, err := live.Run(ctx, live.Config{
 		Files: upload{bytes.NewReader(body), name, body}, Paths: []string{name}, Hooks: hooks, DryRun: isDryRun, SkipErrors: true,
-		Reading:      live.Reading{Table: live.Table{Type: p.text("type")}, MaxFileBytes: maxImportBytes},
+		Reading:      live.Reading{Table: live.Table{Type: p.text("type"), EdgeColumn: p.text("edgeColumn")}, MaxFileBytes: maxImportBytes},
 		RequestBytes: s.cfg.RequestBytes, ProgressInterval: 200 * time.Millisecond,
 	}, userLoader{s, identityOf(r), s.checkAdminToken(r.Header.Get("X-Dgraph-AuthToken")) == nil})
 	if err != nil {

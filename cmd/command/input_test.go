@@ -21,7 +21,7 @@ func TestFilesForMutateAndSchema(t *testing.T) {
 		{both, "a.ttl", "@prefix : <e:> .\n:a :b 1 .", "Turtle: load it with dragg live", false},
 		{both, "a.json", `[{"name":"Ann"}]`, "JSON: load it with dragg live", false},
 		{both, "a.json", `{"name":"Ann"}`, "JSON: load it with dragg live", false},
-		{both, "a.xlsx", "PK\x03\x04", "save each sheet as CSV", false},
+		{both, "a.xlsx", "PK\x03\x04", "load its data with dragg live", false},
 		{both, "a", "type P { name: String! @search }", "GraphQL schema", false},
 		{both, "g01.schema", "[0x0] <dgraph.xid>:string .", "dragg live -s ", false},
 		{mutate, "a.jsonl", `{"set":{"n":1}}` + "\n" + `{"set":{"n":2}}`, "several JSON objects", false},

@@ -34,7 +34,7 @@ type Reader struct {
 // NewReader returns a Reader for the content of a file. encoding is a name such as "shift_jis", or "" to detect UTF-8, UTF-16, UTF-32 and
 // Windows-1252. A byte order mark has priority.
 func NewReader(file io.Reader, encoding string) (*Reader, error) {
-	in, err := decompress(bufio.NewReaderSize(file, headBytes))
+	in, _, err := Decompress(file)
 	if err != nil {
 		return nil, err
 	}
@@ -123,8 +123,9 @@ func peek(in *bufio.Reader) ([]byte, error) {
 
 var bzip2Start = regexp.MustCompile(`^BZh[1-9](1AY&SY|\x17rE8P)`)
 
-// decompress detects the compression by the first bytes, and returns the content.
-func decompress(in *bufio.Reader) (*bufio.Reader, error) {
+// Decompress detects the compression of a file by its first bytes, and returns the content.
+func Decompress(file io.Reader) (_ *bufio.Reader, isCompressed bool, err error) {
+	in := bufio.NewReaderSize(file, headBytes)
 	head, err := peek(in)
 	var content io.Reader
 	switch {
@@ -136,12 +137,12 @@ func decompress(in *bufio.Reader) (*bufio.Reader, error) {
 	case bzip2Start.Match(head):
 		content = bzip2.NewReader(in)
 	default:
-		return in, nil
+		return in, false, nil
 	}
 	if err != nil {
-		return nil, damaged(err)
+		return nil, false, damaged(err)
 	}
-	return bufio.NewReaderSize(decompressed{content}, headBytes), nil
+	return bufio.NewReaderSize(decompressed{content}, headBytes), true, nil
 }
 
 // decompressed explains the errors of a decompression.
@@ -161,14 +162,15 @@ func damaged(err error) error {
 
 // binaryFormat returns the name of a format that is not text, with the next step. It returns "" for other files.
 func binaryFormat(head []byte) string {
-	const export, unpack = ", which Dragg does not read: export the data as CSV or JSON", ": unpack it first"
+	const export, unpack = ", which Dragg does not read: export the data as Parquet, CSV or JSON", ": unpack it first"
 	for _, f := range []struct {
 		at          int
 		magic, name string
 	}{
-		{0, "PK\x03\x04", "a ZIP archive, or a workbook of Excel or LibreOffice: unpack the archive, or save each sheet as CSV"},
-		{0, "\xd0\xcf\x11\xe0", "a workbook of Excel 97-2003: save each sheet as CSV"},
-		{0, "PAR1\x15", "Parquet" + export},
+		{0, "PK\x03\x04", "a ZIP archive or a workbook of Excel: load its data with dragg live"},
+		{0, "\xd0\xcf\x11\xe0", "a workbook of Excel 97-2003, or one with a password: save it as xlsx without a password"},
+		{0, "PAR1\x15", "Parquet: load its data with dragg live"},
+
 		{0, "ARROW1\x00", "Arrow" + export},
 		{0, "Obj\x01", "Avro" + export},
 		{0, "ORC\x11", "ORC" + export},

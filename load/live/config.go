@@ -103,11 +103,14 @@ type Config struct {
 type Reading struct {
 	// Input is the content of the path -, such as the standard input. It may be nil.
 	Input io.Reader
-	// Format is rdf, turtle, json, neo4j, graphml or csv, and Encoding a name such as windows-1250. By default, both are detected.
+	// Format is rdf, turtle, rdf-xml, json, json-ld, neo4j, graphml, node-link or csv, and Encoding a name such as windows-1250. By
+	// default, both are detected. Parquet, workbooks and ZIP archives are always detected.
 	Format, Encoding string
 	// Mapping is a YAML file that describes tables; "" if there is none. Table describes all tables, as far as the mapping does not.
 	Mapping string
 	Table   Table
+	// Sheets selects the sheets of workbooks; nil for all.
+	Sheets []string
 	// UpsertPredicate identifies graph nodes, so that the load updates those that exist. If the files lack this predicate, it stores the
 	// names that the nodes have in the files.
 	UpsertPredicate string

@@ -232,7 +232,7 @@ func TestFormats(t *testing.T) {
 			query: "q(func: type(A)) { v n @facets R @facets { dgraph.type } }",
 			want:  `"q":[{"v":[5E-01,2.5E-01,5E-01],"n":[3],"n|index":{"0":0},"n|repeats":{"0":"1"},"R":[{"dgraph.type":["A"],"R|roles":"[\"Neo\"]"}]}]`,
 		},
-		"RDF/XML": {loads: one("d.rdf", xml+`<rdf:RDF xmlns:rdf="x"/>`), says: "RDF/XML", fails: true},
+		"GEXF":    {loads: one("d.gexf", xml+`<gexf version="1.3"/>`), says: "GEXF", fails: true},
 		"Excel":   {loads: one("d.xlsx", "PK\x03\x04..."), says: "Excel", fails: true},
 		"tenants": {loads: one("g01.rdf", tenants), says: "--namespaces", fails: true},
 		"one tenant": {

@@ -16,12 +16,14 @@ type loadFlags struct{ onError, mappingTo, from, to string }
 
 // add adds the flags of the commands that load any files.
 func (l *loadFlags) add(f *pflag.FlagSet, cfg *live.Config, xidUse string) {
-	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files and directories with RDF, JSON, CSV or GraphML; - for standard input")
+	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files and directories with RDF, JSON, CSV, Parquet, xlsx, GraphML or ZIP; - for standard input")
 	f.StringVarP(&cfg.Schema, "schema", "s", "", "file with schema text, applied before the data")
 	f.StringVarP(&cfg.XIDDir, "xidmap", "x", "", xidUse)
-	f.StringVar(&cfg.Format, "input-format", "", "rdf, turtle, json, neo4j, graphml, node-link or csv; detected by default")
+	f.StringVar(&cfg.Format, "input-format", "",
+		"rdf, turtle, rdf-xml, json, json-ld, neo4j, graphml, node-link or csv; detected by default")
 	f.StringVar(&cfg.IRIPredicate, "iri-predicate", "iri", "predicate that stores the IRI of each node; - for none")
 	f.StringVar(&cfg.Namespaces, "namespaces", "", "namespaces of an export to load: one number, pairs such as 0=0,2=1, or all")
+	f.StringArrayVar(&cfg.Sheets, "sheet", nil, "sheet of a workbook to load; repeat it for several; by default all")
 	f.StringVar(&cfg.UIDField, "uid-field", "", "meaning of the key uid in JSON: node or value; by default a decimal number is a value")
 	addEncoding(f, cfg)
 	l.addCommon(f, cfg)

@@ -8,10 +8,13 @@ import { formatBytes, formatSeconds } from "./format.ts";
 
 const maxBytes = 200e6; // larger files are faster with the command
 
+/** Choices are the settings of an import that the user can change. */
+type Choices = Pick<ToImporter, "type" | "edgeColumn">;
+
 /** send sends a file to the server. It returns a function that stops the request. */
-function send(file: File, type: string, isDryRun: boolean, report: (progress: Progress) => void): () => void {
+function send(file: File, choices: Choices, isDryRun: boolean, report: (progress: Progress) => void): () => void {
   const worker = new Worker("/ui/dist/importer.js", { type: "module" });
-  const message: ToImporter = { kind: "start", file, type, isDryRun, headers: headersOfSession() };
+  const message: ToImporter = { kind: "start", file, ...choices, isDryRun, headers: headersOfSession() };
   worker.onmessage = ({ data }: MessageEvent<Progress>) => report(data);
   worker.postMessage(message);
   return () => worker.terminate();
@@ -21,11 +24,11 @@ function send(file: File, type: string, isDryRun: boolean, report: (progress: Pr
 export function ImportView() {
   const [file, choose] = useState<File>();
   const [isOver, setOver] = useState(false);
-  const [type, setType] = useState<string>(); // set when the import starts
+  const [choices, setChoices] = useState<Choices>(); // set when the import starts
   const input = useRef<HTMLInputElement>(null);
 
   if (!may(canWrite)) return <p class="import dim">You may read data, but not change it.</p>;
-  if (file && type !== undefined) return <ProgressView file={file} type={type} again={() => (setType(undefined), choose(undefined))} />;
+  if (file && choices) return <ProgressView file={file} choices={choices} again={() => (setChoices(undefined), choose(undefined))} />;
   return (
     <div
       class={`import ${isOver ? "over" : ""}`}
@@ -33,7 +36,7 @@ export function ImportView() {
       onDragLeave={() => setOver(false)}
       onDrop={(e) => (e.preventDefault(), setOver(false), choose(e.dataTransfer?.files[0]))}
     >
-      <p>Drop a file here: CSV, JSON, N-Quads, Turtle or GraphML, also compressed.</p>
+      <p>Drop a file here: CSV, Excel, Parquet, JSON, RDF or GraphML, also compressed or in a ZIP archive.</p>
       <button class="framed" onClick={() => input.current?.click()}>
         Choose a file
       </button>
@@ -43,19 +46,24 @@ export function ImportView() {
           This file has {formatBytes(file.size)}. Load it with the command, which is faster: <code>dragg live -f {file.name}</code>
         </p>
       )}
-      {file && file.size <= maxBytes && <PlanView file={file} start={setType} />}
+      {file && file.size <= maxBytes && <PlanView file={file} start={setChoices} />}
     </div>
   );
 }
 
-function PlanView({ file, start }: { file: File; start: (type: string) => void }) {
+function PlanView({ file, start }: { file: File; start: (choices: Choices) => void }) {
   const [checked, setChecked] = useState<Progress>();
   const [type, setType] = useState("");
+  const [named, setNamed] = useState<{ file: File; column: string }>();
+  const edgeColumn = named?.file === file ? named.column : "";
   useEffect(() => {
     setChecked(undefined);
-    return send(file, "", true, setChecked);
-  }, [file]);
+    return send(file, { type: "", edgeColumn }, true, setChecked);
+  }, [file, edgeColumn]);
   const plan = checked?.plan;
+  const [first = "", ...more] = plan?.file.split("\n") ?? [];
+  const isOneFile = more.length === 0 && first.startsWith(`${file.name}: `);
+  const column = edgeColumn || /--edge-column (.+?) names each edge/.exec(plan?.notes?.join("\n") ?? "")?.[1];
   return (
     <div class="chosen">
       <h2>
@@ -65,9 +73,10 @@ function PlanView({ file, start }: { file: File; start: (type: string) => void }
       {!plan && !checked?.error && <p role="status">Checking the file…</p>}
       {plan && (
         <p>
-          {plan.records.toLocaleString("en")} records, {plan.file.slice(file.name.length + 2)}.
+          {plan.records.toLocaleString("en")} records{isOneFile && `, ${first.slice(file.name.length + 2)}`}.
         </p>
       )}
+      {plan && !isOneFile && [first, ...more].map((line) => <p>{line}</p>)}
       {plan?.predicates && <p class="dim">New predicates. Their types follow from all values; define them in Schema to choose others.</p>}
       {plan?.predicates && (
         <pre class="mono" tabIndex={0} aria-label="New predicates">
@@ -82,13 +91,19 @@ function PlanView({ file, start }: { file: File; start: (type: string) => void }
           The flags are those of <code>dragg live -f {file.name}</code>.
         </p>
       )}
-      {plan?.file.includes(": table ") && (
+      {column && (
+        <label class="row">
+          <input type="checkbox" checked={edgeColumn !== ""} onChange={() => setNamed({ file, column: edgeColumn ? "" : column })} />
+          Name each edge by its {column}
+        </label>
+      )}
+      {more.length === 0 && plan?.file.includes(": table ") && (
         <label class="row">
           Type of the new nodes <input value={type} onInput={(e) => setType(e.currentTarget.value)} />
         </label>
       )}
       {plan && (
-        <button class="run" onClick={() => start(type)}>
+        <button class="run" onClick={() => start({ type: more.length === 0 ? type : "", edgeColumn })}>
           Import
         </button>
       )}
@@ -96,12 +111,12 @@ function PlanView({ file, start }: { file: File; start: (type: string) => void }
   );
 }
 
-function ProgressView({ file, type, again }: { file: File; type: string; again: () => void }) {
+function ProgressView({ file, choices, again }: { file: File; choices: Choices; again: () => void }) {
   const [progress, setProgress] = useState<Progress>();
   const [isStopped, setStopped] = useState(false);
   const started = useRef(Date.now()).current;
   const isOver = isStopped || progress?.isDone === true; // each change runs the effect, so it is never undefined
-  useEffect(() => (isOver ? void loadSchema() : send(file, type, false, setProgress)), [isOver]);
+  useEffect(() => (isOver ? void loadSchema() : send(file, choices, false, setProgress)), [isOver]);
   const { facts = 0, skipped = [], notes = [], error = "", counts, plan } = progress ?? {};
   const seconds = (Date.now() - started) / 1000;
   const part = counts && plan?.records ? (counts.loaded + counts.skipped) / plan.records : 0;

@@ -4,13 +4,14 @@ export interface ToImporter {
   kind: "start";
   file: File;
   type: string; // of the rows of a table; "" for the name of the file
+  edgeColumn: string; // that names each edge; "" if there is none
   headers: Record<string, string>;
   isDryRun?: boolean; // only requests the plan
 }
 
 /** Plan contains the choices of the server, after it has read the whole file. */
 export interface Plan {
-  file: string; // the format, and for a table its key
+  file: string; // a line for each file or sheet: its name, its format, and for a table its key
   predicates: string[] | null; // definitions of the new ones
   notes: string[] | null;
   records: number;
@@ -56,10 +57,10 @@ onmessage = ({ data }: MessageEvent<ToImporter>) => {
     .finally(() => postMessage({ ...progress, isDone: true }));
 };
 
-async function load({ file, type, headers, isDryRun = false }: ToImporter, progress: Progress): Promise<void> {
-  const isPlain = file.size > plainBytes && !/\.(gz|bz2|zst)$/i.test(file.name);
+async function load({ file, type, edgeColumn, headers, isDryRun = false }: ToImporter, progress: Progress): Promise<void> {
+  const isPlain = file.size > plainBytes && !/\.(gz|bz2|zst|zip|xlsx|xlsm|parquet)$/i.test(file.name);
   const body = isPlain ? await new Response(file.stream().pipeThrough(new CompressionStream("gzip"))).blob() : file;
-  const parameters = new URLSearchParams({ name: file.name, type, dryRun: String(isDryRun) });
+  const parameters = new URLSearchParams({ name: file.name, type, edgeColumn, dryRun: String(isDryRun) });
   const response = await fetch(`/import?${parameters}`, { method: "POST", headers, body });
   const parts = response.body!.pipeThrough(new TextDecoderStream()).getReader();
   for (let rest = ""; ;) {

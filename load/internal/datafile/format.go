@@ -3,12 +3,15 @@ package datafile
 import (
 	"bytes"
 	"cmp"
+	"encoding/xml"
 	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
+	"dragg/internal/textfile"
 	"dragg/load/internal/record"
 	"dragg/load/internal/table"
 )
@@ -26,13 +29,15 @@ const (
 	Table    Format = "csv"
 	NodeLink Format = "node-link" // the JSON of D3 and NetworkX
 	JSONLD   Format = "json-ld"
+	RDFXML   Format = "rdf-xml"
 )
 
-var formats = []Format{RDF, Turtle, JSON, Neo4j, GraphML, Table, NodeLink}
+var formats = []Format{RDF, Turtle, JSON, Neo4j, GraphML, Table, NodeLink, JSONLD, RDFXML}
 
 func (f Format) title() string {
 	return map[Format]string{
 		RDF: "N-Quads", Turtle: "Turtle", JSON: "JSON", Neo4j: "export of Neo4j", GraphML: "GraphML", NodeLink: "node-link JSON",
+		JSONLD: "JSON-LD", RDFXML: "RDF/XML",
 	}[f]
 }
 
@@ -51,7 +56,11 @@ func formatOfName(name string) Format {
 		return JSON
 	case ".graphml":
 		return GraphML
-	case ".csv", ".tsv", ".tab", ".psv", ".edges", ".edgelist":
+	case ".jsonld":
+		return JSONLD
+	case ".owl", ".rdfs":
+		return RDFXML
+	case ".csv", ".tsv", ".tab", ".psv", ".edges", ".edgelist", ".parquet", ".xlsx", ".xlsm":
 		return Table
 	}
 	return ""
@@ -59,6 +68,9 @@ func formatOfName(name string) Format {
 
 // detect returns the format of a file from its name and its first characters.
 func (f *File) detect() (_ Format, err error) {
+	if f.grid != nil {
+		return Table, nil
+	}
 	encoding := ""
 	if t := f.set.Mapping.Of(f.Path); t != nil {
 		encoding = t.Encoding
@@ -77,12 +89,9 @@ func (f *File) detect() (_ Format, err error) {
 		head = append(s.xmlRoot(), head...)
 	}
 	format, other := formatOf(f.Path, head)
-	if format == JSON || format == Neo4j {
+	if slices.Contains([]Format{JSON, Neo4j, NodeLink, JSONLD}, cmp.Or(f.set.cfg.Format, format)) || format == JSON {
 		if f.outline = s.readOutline(); format == JSON {
 			format = f.outline.format()
-		}
-		if format == JSONLD {
-			format, other = "", "JSON-LD"+toTriples
 		}
 	}
 	switch forced := f.set.cfg.Format; {
@@ -99,6 +108,24 @@ func (f *File) detect() (_ Format, err error) {
 }
 
 var xmlProlog = regexp.MustCompile(`^\s*<(?:\?xml\s|!--|!DOCTYPE)`)
+
+// xmlRoot returns the name of the first element in the form of a document, or nil. The comments and declarations before it may be long.
+func (s source) xmlRoot() []byte {
+	d := textfile.NewXMLDecoder(s.in)
+	for d.Strict = false; ; {
+		t, err := d.RawToken()
+		if err != nil {
+			return nil
+		}
+		if root, ok := t.(xml.StartElement); ok {
+			space := ""
+			if slices.ContainsFunc(root.Attr, func(a xml.Attr) bool { return a.Value == rdfNamespace }) {
+				space = rdfNamespace
+			}
+			return fmt.Appendf(nil, "<?xml ?><%s xmlns=%q>", strings.TrimPrefix(root.Name.Space+":"+root.Name.Local, ":"), space)
+		}
+	}
+}
 
 // Advice returns the format of a file with the next step, or "" if neither its name nor its text shows a format of data.
 func Advice(path, text string) string {
@@ -138,13 +165,14 @@ const xmlStart = `(?s)^(?:<\?.*?\?>\s*|<!--.*?-->\s*|<!DOCTYPE[^\[>]*(?:\[.*?\])
 // signatures apply to the text after comments, in this order.
 var signatures = []signature{
 	{regexp.MustCompile(xmlStart + `(?:\w+:)?graphml[\s>]`), GraphML, ""},
-	{regexp.MustCompile(xmlStart + `(?:\w+:)?RDF\s`), "", "RDF/XML" + toTriples},
+	{regexp.MustCompile(xmlStart + `(?:\w+:)?RDF\s`), RDFXML, ""},
 	{regexp.MustCompile(xmlStart + `gexf\s`), "", "GEXF" + toGraphML},
 	{regexp.MustCompile(xmlStart + `(?i:html)[\s>]`), "", "HTML, perhaps the page of a failed download: download the data again"},
-	{regexp.MustCompile(`^<\?xml\s|^<[\w:]+\s+[\w:]+="|^<\w+>\s*<\w+>[^<]*</`), "", "XML, but not GraphML" + toTable},
+	{regexp.MustCompile(xmlStart + `\w+:\w+\s[^>]*"` + rdfNamespace), RDFXML, ""},
+	{regexp.MustCompile(`^<\?xml\s|^<[\w:]+\s+[\w:]+="|^<\w+>\s*<\w+>[^<]*</`), "", "XML, but neither GraphML nor RDF/XML" + toTable},
 	{regexp.MustCompile(`^(?:@prefix|@base|(?i:prefix)\s+[\w.-]*:|(?i:base)\s)\s*\S*\s*<`), Turtle, ""},
 	{regexp.MustCompile(`^\[\s*\]\s*[<:a]`), Turtle, ""},
-	{regexp.MustCompile(`^(?:\[\s*)?\{\s*"@(?:context|graph|id)"`), "", "JSON-LD" + toTriples},
+	{regexp.MustCompile(`^(?:\[\s*)?\{\s*"@(?:context|graph|id)"`), JSONLD, ""},
 	{
 		regexp.MustCompile(`^(?:\[\s*)?\{\s*(?:"id"\s*:\s*"?[^",]*"?\s*,\s*)?"type"\s*:\s*"` +
 			`(?:node"\s*,\s*(?:"id"\s*:[^,]*,\s*)?"(?:labels|properties)` +
@@ -177,7 +205,7 @@ var leadingComments = regexp.MustCompile(`^(?:\s|#.*)*`)
 func formatOf(name string, head []byte) (format Format, other string) {
 	byName, ext := formatOfName(name), extension(name)
 	if other := map[string]string{
-		".trig": "TriG" + toTriples, ".jsonld": "JSON-LD" + toTriples, ".yaml": "YAML" + toTable, ".yml": "YAML" + toTable,
+		".trig": "TriG" + toTriples, ".yaml": "YAML" + toTable, ".yml": "YAML" + toTable,
 		".toml": "TOML" + toTable, ".md": "Markdown" + toTable, ".schema": "a schema: give it with --schema",
 		".graphql": "GraphQL: upload a schema to /admin/schema", ".gql_schema": "a GraphQL schema: load the directory of its export",
 	}[ext]; other != "" {
@@ -194,11 +222,16 @@ func formatOf(name string, head []byte) (format Format, other string) {
 		case !s.pattern.Match(head):
 		case isStrict:
 			return "", "Turtle, although its name is that of N-Triples: rename it to .ttl, or use --input-format turtle"
+		case s.format == JSON && byName == JSONLD:
+			return JSONLD, ""
 		case s.format == RDF && (byName == Turtle || ext == ".n3"):
 			return Turtle, ""
 		default:
 			return s.format, s.other
 		}
+	}
+	if ext == ".parquet" || ext == ".xlsx" && len(head) == 0 {
+		return "", "damaged or encrypted, because it does not begin like its format: write or download it again"
 	}
 	if byName == "" {
 		return Table, ""

@@ -13,6 +13,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/textfile"
 	"dragg/load/internal/cell"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
@@ -45,7 +46,7 @@ type graphMLData struct {
 // graphMLReader reads GraphML. Each node and each edge is a record.
 type graphMLReader struct {
 	source
-	xml      *xmlDecoder
+	xml      *textfile.XMLDecoder
 	keys     map[[2]string]*graphMLKey // by id and kind of element
 	defaults []*graphMLKey
 	hasID    bool              // whether nodes have an attribute id
@@ -58,7 +59,7 @@ type graphMLReader struct {
 const maxGraphMLDepth = 1000
 
 func (s source) readGraphML(fn func(*record.Record) error) error {
-	r := &graphMLReader{source: s, xml: s.newXMLDecoder(), emit: fn, keys: map[[2]string]*graphMLKey{}}
+	r := &graphMLReader{source: s, xml: textfile.NewXMLDecoder(s.in), emit: fn, keys: map[[2]string]*graphMLKey{}}
 	for isGraphML := false; ; {
 		t, err := r.xml.Token()
 		switch t := t.(type) {

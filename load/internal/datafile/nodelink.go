@@ -93,12 +93,12 @@ func (r *nodeLinkReader) findEnds() error {
 			if key != "nodes" {
 				from, to := endsOf(t)
 				ends[idOf(t, from)], ends[idOf(t, to)] = true, true
-				return r.reserve(elementBytes)
+				return r.options.reserve(elementBytes)
 			}
 			id := idOf(t, t.member(0, "id"))
 			ids[id], names[idOf(t, t.member(0, "name"))] = len(r.keys), len(r.keys)
 			r.keys = append(r.keys, cmp.Or(id, "#"+strconv.Itoa(len(r.keys))))
-			return r.reserve(elementBytes)
+			return r.options.reserve(elementBytes)
 		})
 	})
 	areIDs, areNames, arePositions := true, true, true

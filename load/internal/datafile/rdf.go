@@ -35,10 +35,12 @@ func (s source) readRDF(ctx context.Context, fn func(*record.Record) error) erro
 		}
 	}, fn)
 	if hasGraphs.Load() {
-		s.notes.Lost("%s: the names of graphs are left out, so their statements form one graph", s.name)
+		s.notes.Lost(graphsNote, s.name)
 	}
 	return err
 }
+
+const graphsNote = "%s: the names of graphs are left out, so their statements form one graph"
 
 // splitLines is the splitFunc for the lines that are neither empty nor comments.
 func (s source) splitLines(add func(number, line int, text []byte) error) error {

@@ -101,6 +101,10 @@ func (s source) read(ctx context.Context, fn func(*record.Record) error) error {
 		return s.readGraphML(emit)
 	case NodeLink:
 		return s.readNodeLink(emit)
+	case JSONLD:
+		return s.readJSONLD(emit)
+	case RDFXML:
+		return s.readRDFXML(emit)
 	case Neo4j:
 		return s.readJSON(ctx, neo4jRecord, fn)
 	default:
@@ -111,11 +115,11 @@ func (s source) read(ctx context.Context, fn func(*record.Record) error) error {
 // errorAt returns an error with its position.
 func (s source) errorAt(line int, err error) error { return fmt.Errorf("%s:%d: %w", s.name, line, err) }
 
-func (s source) reserve(bytes int) error {
-	if s.options.Reserve == nil {
+func (o Options) reserve(bytes int) error {
+	if o.Reserve == nil {
 		return nil
 	}
-	return s.options.Reserve(bytes)
+	return o.Reserve(bytes)
 }
 
 // reserveRecord reserves the memory for the statements of a record, whose text has the given size.

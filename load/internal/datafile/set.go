@@ -1,6 +1,8 @@
 package datafile
 
 import (
+	"archive/zip"
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -45,6 +47,8 @@ type Options struct {
 	UIDField string
 	// EdgeColumn is the attribute that has the predicate of each edge in GraphML and node-link JSON; "" if there is none.
 	EdgeColumn string
+	// Sheets selects the sheets of workbooks; nil for all.
+	Sheets []string
 	// Reserve adds to the memory that the load keeps, and ReserveRecord sets the memory for one record. Both may be nil.
 	Reserve, ReserveRecord func(bytes int) error
 }
@@ -57,8 +61,11 @@ type Set struct {
 	Mapping table.Mapping
 	Notes   record.Notes
 
-	cfg    Config
-	copies []string // temporary files with the content of pipes
+	cfg      Config
+	copies   []string // temporary files with the content of pipes
+	archives []io.Closer
+	entries  map[string]*zip.File // the files in the archives, by path
+	unpacked int64                // size of the content of the archives and of Parquet
 }
 
 // File is a file that can be read several times.
@@ -71,8 +78,11 @@ type File struct {
 	Namespace *graph.Namespace
 
 	set     *Set
-	copy    string  // the temporary file to read instead, or ""
-	outline outline // of JSON
+	copy    string      // the temporary file to read instead, or ""
+	outline outline     // of JSON
+	entry   *zip.File   // nil outside of an archive
+	content []byte      // to read instead; nil if there is none
+	grid    *table.Grid // nil for a text
 }
 
 var (
@@ -89,7 +99,7 @@ func Find(cfg Config) (_ *Set, err error) {
 	if !slices.Contains([]string{"", "node", "value"}, cfg.UIDField) {
 		return nil, fmt.Errorf("--uid-field must be node or value, not %q", cfg.UIDField)
 	}
-	s := &Set{cfg: cfg}
+	s := &Set{cfg: cfg, entries: map[string]*zip.File{}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, s.Close())
@@ -165,6 +175,10 @@ func (s *Set) file(name string) (f *File, isDir bool, err error) {
 	if s.cfg.Input != nil && name == "-" {
 		return f, false, f.copyFrom(s.cfg.Input)
 	}
+	if f.entry = s.entries[name]; f.entry != nil {
+		f.Size, f.Modified = int64(f.entry.UncompressedSize64), f.entry.Modified
+		return f, false, nil
+	}
 	var info fs.FileInfo
 	if s.cfg.Files != nil {
 		info, err = fs.Stat(s.cfg.Files, name)
@@ -201,13 +215,17 @@ func (s *Set) addPath(root string) error {
 		return err
 	}
 	if !isDir {
-		add(&s.Data, f)
-		return nil
+		return s.addData(f)
 	}
 	names, err := s.list(root)
 	if err != nil {
 		return err
 	}
+	return s.addDirectory(root, names)
+}
+
+// addDirectory adds the files of a directory or an archive that have data.
+func (s *Set) addDirectory(root string, names []string) error {
 	// Tables next to RDF or JSON are usually their sources.
 	withTables := s.cfg.Format == Table || s.Mapping == nil && !slices.ContainsFunc(names, func(name string) bool {
 		return !slices.Contains([]Format{"", Table}, formatOfName(name))
@@ -227,19 +245,28 @@ func (s *Set) addPath(root string) error {
 			others = append(others, name)
 			continue
 		}
-		if f, _, err = s.file(name); err != nil {
+		f, _, err := s.file(name)
+		if err != nil {
 			return err
 		}
 		if m := namespaceDirectory.FindStringSubmatch(filepath.Base(filepath.Dir(name))); m != nil {
 			n, _ := strconv.ParseUint(m[1], 10, 64)
 			f.Namespace = new(graph.Namespace(n))
 		}
-		add(list, f)
+		if list != &s.Data {
+			add(list, f)
+		} else if err := s.addData(f); err != nil {
+			return err
+		}
+	}
+	advice := "name them"
+	if len(names) > 0 && s.entries[names[0]] != nil {
+		advice = "unpack the archive and name them"
 	}
 	if len(others) > 0 && len(others) == len(names) {
-		return fmt.Errorf("%s has no file with the extension of a known format: name the files to load, such as %s", root, others[0])
+		return fmt.Errorf("%s has no file with the extension of a known format: to load files such as %s, %s", root, others[0], advice)
 	} else if len(others) > 0 {
-		s.Notes.Lost("left out of %s, unless you name them: %s", root, record.Names(others))
+		s.Notes.Lost("left out of %s, unless you %s: %s", root, advice, record.Names(others))
 	}
 	return nil
 }
@@ -265,8 +292,11 @@ func (s *Set) list(root string) (names []string, err error) {
 	return names, err
 }
 
-// Close removes the temporary files.
+// Close closes the archives, and removes the temporary files.
 func (s *Set) Close() (err error) {
+	for _, archive := range s.archives {
+		err = errors.Join(err, archive.Close())
+	}
 	for _, name := range s.copies {
 		err = errors.Join(err, os.Remove(name))
 	}
@@ -277,7 +307,13 @@ func (s *Set) Close() (err error) {
 func (f *File) Name() string { return f.Path }
 
 func (f *File) openRaw() (io.ReadCloser, error) {
-	if f.copy == "" && f.set.cfg.Files != nil {
+	switch {
+	case f.content != nil:
+		return memoryFile{bytes.NewReader(f.content)}, nil
+	case f.copy != "":
+	case f.entry != nil:
+		return f.entry.Open()
+	case f.set.cfg.Files != nil:
 		return f.set.cfg.Files.Open(f.Path)
 	}
 	return os.Open(cmp.Or(f.copy, f.Path))

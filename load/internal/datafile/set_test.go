@@ -3,6 +3,8 @@ package datafile
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -20,6 +22,7 @@ func open(t *testing.T, name, text string) (*Set, *Reader, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	t.Cleanup(func() { _ = s.Close() })
 	r, err := s.NewReader(t.Context(), table.Config{})
 	return s, r, err
 }
@@ -57,6 +60,16 @@ func FuzzFiles(f *testing.F) {
 		`<graphml><node id="a"><data key="k">1</data></node><edge source="a" target="a"/></graphml>`, `<e:a> <b> "1"^^<e:t> <g> .`, "# x\n1 2 0.5\n",
 	} {
 		f.Add(uint8(i), text)
+	}
+	f.Add(uint8(2), `{"nodes":[{"id":1,"a":[1.5]}],"links":[{"source":1,"target":"b","w":NaN}]}`)
+	f.Add(uint8(5), "a b {'w': 1, 'x': 'y'}\n")
+	produced, _ := filepath.Glob("../../live/testdata/produced/*") // the pattern is valid
+	for _, name := range produced {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			f.Fatal(err)
+		}
+		f.Add(uint8(5), string(data))
 	}
 	f.Fuzz(func(t *testing.T, kind uint8, text string) {
 		s, reader, err := open(t, names[int(kind)%len(names)], text)

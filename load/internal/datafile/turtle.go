@@ -40,7 +40,7 @@ type turtleParser struct {
 }
 
 func (s source) readTurtle(fn func(*record.Record) error) error {
-	p := &turtleParser{source: s, base: "file:///" + url.PathEscape(filepath.Base(s.name)), prefixes: map[string]string{}}
+	p := &turtleParser{source: s, base: baseOfFile(s.name), prefixes: map[string]string{}}
 	for n := 1; ; {
 		if p.peek(); p.isAtEnd {
 			return p.err

@@ -56,10 +56,18 @@ type column struct {
 	isFromSchema bool
 	isNeo4j      bool // whether the header has the type, and the values the forms of Neo4j
 	options      neo4jOptions
-	isVerbatim   bool // whether each text is a value, even \N
+	declaration
 
 	profile
 	reading reading
+}
+
+// declaration is the knowledge about a column that does not come from the texts of its cells.
+type declaration struct {
+	declared     types.ID // type in the file; Default if it has none
+	isVerbatim   bool     // whether each text is a value, even \N
+	isArray      bool     // whether each cell is a JSON array
+	hasOnlyTexts bool     // whether a sheet has no number, date or boolean in the column
 }
 
 // profile describes the values of a column.
@@ -206,6 +214,10 @@ type conventions struct {
 // choose chooses the reading of the column.
 func (c *column) choose(in conventions, all *record.Notes) error {
 	notes := all.About(in.file, c.name)
+	if c.isDeclared() {
+		c.explainDeclared(in.file, notes)
+		return nil
+	}
 	if p := c.noPoint; p.line > 0 {
 		c.typ = types.String
 		notes.Add("%s:%d: column %s is read as text, because %q is not just a longitude and a latitude", in.file, p.line, c.name, p.text)
@@ -216,6 +228,9 @@ func (c *column) choose(in conventions, all *record.Notes) error {
 	switch isNumber := c.typ == types.Int || c.typ == types.Float || c.typ == types.BigFloat; {
 	case c.chooseSerial(in, notes):
 		c.reading = in.serial
+	case c.hasOnlyTexts && c.typ == types.Default && c.values > 0 && c.fits[number] == c.values:
+		notes.Guess("%s:%d: column %s has only numbers that are saved as text, and stays text; a mapping can set its type",
+			in.file, c.first.line, c.name)
 	case c.typ == types.Bool:
 		c.reading = readBool
 	case isNumber || c.typ == types.Default && c.values > 0 && c.fits[number] == c.values && (!c.isHuge || c.hasFraction[number]):
@@ -314,6 +329,9 @@ var (
 
 // isMissing reports whether a text stands for no value. In a column of texts, NA may be Namibia.
 func (c *column) isMissing(text string) bool {
+	if c.isDeclared() {
+		return c.typ == types.Float && text == "NaN"
+	}
 	isText := c.reading == readText && (c.typ.Textual() || c.typ == types.Default)
 	text = strings.TrimSpace(text)
 	return text == `\N` && !c.isVerbatim || !isText && (text == "" || cell.IsMissing(text))
@@ -326,6 +344,13 @@ func (c *column) value(text string) (types.Value, error) {
 			return types.OfPassword(text), nil
 		}
 		return types.OfString(text), nil
+	}
+	if c.isDeclared() {
+		v, err := c.declaredValue(text)
+		if err != nil {
+			err = fmt.Errorf("column %s: %.60q is no %s; --text %[1]s keeps the text", c.name, text, c.typ)
+		}
+		return v, err
 	}
 	text = strings.TrimSpace(text)
 	if c.typ == types.Geo {

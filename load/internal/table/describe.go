@@ -13,6 +13,9 @@ import (
 // Description returns what the rows of the file become, as one line.
 func (f *File) Description() string {
 	text := fmt.Sprintf("table with the separator %q: ", f.separator)
+	if f.grid != nil {
+		text = "table in " + f.grid.Format + ": "
+	}
 	var parts []string
 	if f.start == nil || f.isAPOC {
 		parts = append(parts, f.describeNodes())
@@ -94,7 +97,7 @@ func (g *Group) Mapping(typeOf func(predicate string) (types.ID, bool)) Mapping 
 	for _, f := range g.Files {
 		t := f.table
 		t.Separator, t.Header, t.Columns = f.separator, f.header, map[string]Column{}
-		if t.Text = nil; f.header == 0 {
+		if t.Text = nil; f.header == 0 && (f.grid == nil || f.grid.Fields == nil) {
 			t.Names = f.names
 		}
 		if t.From != nil {

@@ -21,6 +21,7 @@ import (
 type File struct {
 	group  *Group
 	source Source
+	grid   *Grid // nil for a text
 	path   string
 	entry  string // name in the mapping; "" if there is none
 	table  Table
@@ -45,6 +46,9 @@ const (
 )
 
 func (f *File) detect() (err error) {
+	if f.grid != nil {
+		return f.detectGrid()
+	}
 	in, closer, err := f.source.Open(f.table.Encoding)
 	if err != nil {
 		return err
@@ -83,6 +87,9 @@ func (f *File) describe() error {
 	if err := f.addColumns(names); err != nil {
 		return err
 	}
+	if f.grid != nil {
+		f.declare()
+	}
 	for _, name := range t.Text {
 		if c := f.column(name); c != nil {
 			c.typ, c.isVerbatim = types.String, true
@@ -95,6 +102,7 @@ func (f *File) describe() error {
 		}
 		c.apply(t.Columns[name])
 	}
+	f.findVectors()
 	if d := &f.group.cfg.Defaults; d.From != nil && f.entry == "" && f.column(d.From.Column) != nil && f.column(d.To.Column) != nil {
 		t.From, t.To, f.isEdgeList = &Endpoint{Column: d.From.Column}, &Endpoint{Column: d.To.Column}, true
 	} else if !f.isNeo4j {
@@ -324,6 +332,9 @@ func (f *File) endpoint(e *Endpoint) (*keySpace, error) {
 
 // eachRow calls fn with each row below the header that is not empty.
 func (f *File) eachRow(ctx context.Context, fn func(*row) error) (err error) {
+	if f.grid != nil {
+		return f.eachGridRow(ctx, fn)
+	}
 	in, closer, err := f.source.Open(f.table.Encoding)
 	if err != nil {
 		return err
@@ -396,7 +407,7 @@ func (f *File) conventions() conventions {
 		serial: map[string]reading{"excel": readSerial, "excel1904": readSerial1904}[f.table.Dates],
 	}
 	in.isOrderSet = in.order != readText
-	if !in.isMarkSet && f.isNeo4j {
+	if !in.isMarkSet && f.isNeo4j || f.grid != nil {
 		in.mark, in.isMarkSet = readPoint, true
 	}
 	only := func(a, b reading, shows func(*column, reading) bool) reading {

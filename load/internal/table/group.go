@@ -21,6 +21,8 @@ type Source interface {
 	Name() string
 	// Open returns the text of the file. encoding is "" unless a mapping names it.
 	Open(encoding string) (*textfile.Reader, io.Closer, error)
+	// Grid returns the cells of a file that is no text, or nil.
+	Grid() *Grid
 }
 
 // Config describes the tables of a load.
@@ -56,7 +58,7 @@ func NewGroup(ctx context.Context, sources []Source, cfg Config) (*Group, error)
 	g := &Group{cfg: cfg, spaces: map[string]*keySpace{}}
 	for _, s := range sources {
 		entry := cfg.Mapping.entryOf(s.Name())
-		f := &File{group: g, source: s, path: s.Name(), entry: entry, notes: &record.Notes{}}
+		f := &File{group: g, source: s, grid: s.Grid(), path: s.Name(), entry: entry, notes: &record.Notes{}}
 		f.table = withDefaults(cfg.Mapping[entry], &cfg.Defaults)
 		g.Files = append(g.Files, f)
 	}

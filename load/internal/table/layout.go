@@ -50,7 +50,11 @@ func detectLayout(file string, lines []string, t *Table, notes *record.Notes) (l
 	if ext := extensionOf(file); l.separator == "" {
 		l.separator = detectSeparator(file, lines, t.Quotes, ext != ".csv" && ext != ".tsv", notes)
 	}
-	rows := sample(lines, l.separator, t.Quotes)
+	return layoutOfRows(file, l, sample(lines, l.separator, t.Quotes), t, notes)
+}
+
+// layoutOfRows completes a layout from the first rows of a file that are not empty.
+func layoutOfRows(file string, l layout, rows []row, t *Table, notes *record.Notes) (_ layout, err error) {
 	data := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.isComment() })
 	switch at := slices.IndexFunc(rows, func(r row) bool { return r.line == t.Header }); {
 	case t.Header > 0 && at < 0:

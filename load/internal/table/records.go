@@ -80,6 +80,9 @@ func (c *column) elements(text string) []string {
 	if c.list == "" {
 		return []string{text}
 	}
+	if c.isArray {
+		return arrayElements(text)
+	}
 	var out []string
 	isEscaped := c.isNeo4j && strings.Contains(text, `\;`) // as Neptune writes a semicolon within an element
 	if isEscaped {
@@ -100,6 +103,10 @@ func (c *column) elements(text string) []string {
 func (f *File) observe(r *row) {
 	at := position{f, r.line}
 	for i, c := range f.columns {
+		if c.role == asValue && c.isDeclared() {
+			c.observeDeclared(r.line, r.cells[i])
+			continue
+		}
 		for _, text := range c.elements(r.cells[i]) {
 			switch {
 			case c.role == asValue:
@@ -215,7 +222,7 @@ func (c *column) addValues(text string, subject nquad.Node, of []string, out *re
 		out.AddValue(subject, of, c.predicate, v, one)
 	}
 	switch {
-	case c.list != "" && c.isNeo4j:
+	case c.list != "" && (c.isNeo4j || c.isArray):
 		out.MakeSequence(from)
 	case c.list != "":
 		out.MakeList(from)

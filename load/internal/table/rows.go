@@ -30,11 +30,12 @@ type rowReader struct {
 
 // row is a row with its cells. White space around a cell is removed, unless it is within quotes.
 type row struct {
-	line  int
-	text  string
-	cells []string
-	err   error
-	last  int // line on which the row ends
+	line   int
+	text   string
+	cells  []string
+	err    error
+	last   int  // line on which the row ends
+	isData bool // whether the row comes from a grid, which has no comments
 	// isJoined is set if quotes join lines that look like rows, and isSplit if such quotes are read as text.
 	isJoined, isSplit bool
 	// hasQuoted is set if a cell is in quotes, hasQuote if another cell contains one, and isTrimmed if a cell has lost white space.
@@ -203,6 +204,9 @@ func (r *row) filled() (n int) {
 
 // isComment reports whether the row begins like a comment, or is the fence around a table in Markdown.
 func (r *row) isComment() bool {
+	if r.isData {
+		return false
+	}
 	text := strings.TrimLeft(r.text, " ")
 	return strings.HasPrefix(text, "#") || strings.HasPrefix(text, "%") || strings.HasPrefix(text, "//") || strings.HasPrefix(text, "```")
 }
