@@ -206,6 +206,7 @@ func (q *commitQueue) commitBatch(ctx context.Context, batch []pendingCommit) {
 		}
 		if !r.Abort && !q.turns.Close(graph.Timestamp(r.StartTs), c.request.Turn, r.Groups) {
 			results[i].Refusal = pb.AbortReason_UNTRACKED
+			r.Groups = q.withAlphaGroups(r.Groups) // another request may have written to any group
 		}
 		if results[i].Refusal != pb.AbortReason_NOT_ABORTED {
 			r.Keys, r.Epochs = nil, []uint64{invalidEpoch}

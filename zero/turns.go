@@ -65,12 +65,19 @@ func (s *Server) withAllGroups(reply *pb.TurnReply, startTs graph.Timestamp) *pb
 	if s.machine.HasRemovedGroupSince(startTs) {
 		return &pb.TurnReply{State: pb.TurnState_ABANDONED}
 	}
-	for _, m := range s.machine.Members() {
-		if m.Group != 0 && !slices.Contains(reply.Groups, m.Group) {
-			reply.Groups = append(reply.Groups, m.Group)
+	reply.Groups = s.withAlphaGroups(reply.Groups)
+	return reply
+}
+
+// withAlphaGroups returns groups together with all groups of Alphas. It does not change its argument.
+func (r *replica) withAlphaGroups(groups []uint32) []uint32 {
+	groups = slices.Clip(groups)
+	for _, m := range r.machine.Members() {
+		if m.Group != 0 && !slices.Contains(groups, m.Group) {
+			groups = append(groups, m.Group)
 		}
 	}
-	return reply
+	return groups
 }
 
 // RenewTurn implements cluster.TurnKeeper.

@@ -80,6 +80,10 @@ func (c *conflicts) explain(user *access.User, reply *pb.CommitReply) error {
 		c.count(conflictLabels{kind: "deletion"})
 		return fault.New(fault.Aborted, "%w (one transaction deletes a node, and another adds an edge to it)", err)
 	}
+	if kind != "write" && len(marks) == 1 && mark.Mark(marks[0]).Predicate() == mark.Of(mark.AnyField(ns)) {
+		c.count(conflictLabels{kind: "deletion"})
+		return fault.New(fault.Aborted, "%w (one transaction deletes an owned node, and another changes it)", err)
+	}
 	names := c.predicatesOf(state.Schema(), ns, marks, kind == "write")
 	labels := conflictLabels{kind: kind}
 	if len(names) == 1 && !state.Access().GetEnabled() { // everybody may read the metrics
