@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"go/constant"
 	"go/token"
@@ -105,16 +106,26 @@ func (c *comparison) compareDefinitions(old *types.Named, now types.Type) {
 	default:
 		c.compareTypes(name, content, now.Underlying())
 	}
-	for _, receivers := range [][2]types.Type{{old, now}, {types.NewPointer(old), types.NewPointer(now)}} {
-		methods := types.NewMethodSet(receivers[1])
-		for m := range types.NewMethodSet(receivers[0]).Methods() {
+	c.compareMethods(name, old, now)
+}
+
+// compareMethods checks that a type and its pointer have kept their exported methods.
+func (c *comparison) compareMethods(name string, old, now types.Type) {
+	ofValue, ofPointer := types.NewMethodSet(now), types.NewMethodSet(types.NewPointer(now))
+	for _, receiver := range []types.Type{old, types.NewPointer(old)} {
+		for m := range types.NewMethodSet(receiver).Methods() {
 			if !m.Obj().Exported() {
 				continue
 			}
-			if current := methods.Lookup(nil, m.Obj().Name()); current == nil {
-				c.report(name+"."+m.Obj().Name(), "removed")
-			} else {
-				c.compareTypes(name+"."+m.Obj().Name(), m.Type(), current.Type())
+			method := m.Obj().Name()
+			current := cmp.Or(ofValue.Lookup(nil, method), ofPointer.Lookup(nil, method))
+			if current == nil {
+				c.report(name+"."+method, "removed")
+				continue
+			}
+			c.compareTypes(name+"."+method, m.Type(), current.Type())
+			if receiver == old && ofValue.Lookup(nil, method) == nil {
+				c.report(name+"."+method, "now needs a pointer as its receiver")
 			}
 		}
 	}
