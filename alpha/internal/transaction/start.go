@@ -10,7 +10,6 @@ import (
 	"dragg/internal/fault"
 )
 
-
 // begin sets the timestamps of the request, and then the fields that depend on them: the user and the isolation level.
 func (t *Txn) begin(ctx context.Context) (err error) {
 	startTime := time.Now()
