@@ -46,6 +46,9 @@ type Config struct {
 	Fast           bool // do not leave most of the time to other requests
 	FileBytes      int  // size of a file before compression, approximately. Default 64 MiB
 	Logger         *slog.Logger
+
+	// onBegin is called before the first file of a new backup is written, once the source is known to own the destination. It may be nil.
+	onBegin func(ctx context.Context, cluster string) error
 }
 
 // Selection is a part of the data that can be restored into a running cluster.
@@ -97,6 +100,10 @@ func run(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Ma
 	if n := len(complete); n > 0 {
 		last := complete[n-1]
 		next.Cluster, next.Follower, next.After = last.Cluster, last.Follower, last.Upto
+		if chainOf(complete, last) == nil {
+			cfg.Logger.Warn("the last backup cannot be restored, because an earlier one is missing; making a full one", "directory", last.dir)
+			cfg.Full = true
+		}
 	}
 	next.Follower = cmp.Or(cfg.Follower, next.Follower)
 	if cfg.Full {
@@ -186,6 +193,11 @@ func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 			return errUnchanged
 		}
 		w.m.Cluster, w.m.Upto = b.Cluster, graph.Timestamp(b.Upto)
+		if w.cfg.onBegin != nil {
+			if err := w.cfg.onBegin(ctx, b.Cluster); err != nil {
+				return err
+			}
+		}
 	}
 	parts, err := w.parts.with(part)
 	if err != nil {
@@ -262,7 +274,7 @@ func (w *writer) finish(ctx context.Context, incomplete []*Manifest) error {
 		return fmt.Errorf("the backup is complete, but the cluster did not receive its position: %w", err)
 	}
 	for _, old := range incomplete {
-		if old.dir != w.m.directory() && time.Since(old.Upto.Time()) > incompleteRetention {
+		if old.dir != w.m.directory() && old.Cluster == w.m.Cluster && time.Since(old.Upto.Time()) > incompleteRetention {
 			names, err := w.cfg.Store.List(ctx)
 			if err == nil {
 				err = remove(ctx, w.cfg.Store, names, old.dir+"/", progressName)

@@ -7,13 +7,17 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net"
 	"net/url"
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"dragg/internal/retry"
 )
 
 // bucket is a Store in an S3 service.
@@ -94,6 +98,9 @@ func openBucket(location string, c Credentials) (*bucket, error) {
 	if err != nil || u.Host == "" {
 		return nil, fmt.Errorf("AWS_ENDPOINT_URL: %q is not a URL such as https://s3.example.com", l.service)
 	}
+	if strings.Trim(u.Path, "/") != "" { // the library would drop the path, and use whatever serves the root of the host
+		return nil, fmt.Errorf("AWS_ENDPOINT_URL: %q has a path, which is not supported: use an address at which S3 is the root", l.service)
+	}
 	client, err := minio.New(u.Host, &minio.Options{Creds: c.provider(), Secure: u.Scheme == "https", Region: l.region})
 	if err != nil {
 		return nil, err
@@ -143,14 +150,23 @@ func (b *bucket) put(ctx context.Context, name string, data []byte, o minio.PutO
 	return b.explain(name, err)
 }
 
-// Get implements Store.
-func (b *bucket) Get(ctx context.Context, name string) ([]byte, error) {
-	object, err := b.client.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{})
-	if err != nil {
-		return nil, b.explain(name, err)
-	}
-	data, err := io.ReadAll(object)
-	return data, b.explain(name, errors.Join(err, object.Close()))
+// Get implements Store. It repeats a download whose connection breaks after its beginning, which the library does not.
+func (b *bucket) Get(ctx context.Context, name string) (data []byte, err error) {
+	policy := retry.Policy{Delay: 100 * time.Millisecond, MaxDelay: 5 * time.Second, Attempts: 8, If: isBrokenDownload}
+	err = policy.Do(ctx, func(*retry.Attempt) error {
+		object, err := b.client.GetObject(ctx, b.name, b.prefix+name, minio.GetObjectOptions{})
+		if err != nil {
+			return err
+		}
+		data, err = io.ReadAll(object)
+		return errors.Join(err, object.Close())
+	})
+	return data, b.explain(name, err)
+}
+
+func isBrokenDownload(err error) bool {
+	op, isNetwork := errors.AsType[*net.OpError](err)
+	return errors.Is(err, io.ErrUnexpectedEOF) || isNetwork && op.Op == "read"
 }
 
 // List implements Store.

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"regexp"
 	"slices"
 
 	"dragg/graph"
@@ -21,6 +22,10 @@ const (
 	manifestName = "manifest.json" // name of the manifest of a complete backup
 	progressName = "progress.json" // name of the manifest of an incomplete backup
 )
+
+// ownFile matches the names of the files of a destination's backups. A listing also has the files of all destinations below this one, and
+// whatever else the user keeps there. These must be neither read nor deleted.
+var ownFile = regexp.MustCompile(`^\d+(-full)?/(manifest\.json|progress\.json|\d{6,}(-[a-z0-9]+)?\.changes)$`)
 
 // Manifest describes one backup.
 type Manifest struct {
@@ -109,6 +114,9 @@ func Manifests(ctx context.Context, s Store) (complete, incomplete []*Manifest, 
 		return m, nil
 	}
 	for _, name := range names {
+		if !ownFile.MatchString(name) {
+			continue
+		}
 		isComplete := path.Base(name) == manifestName
 		if !isComplete && (path.Base(name) != progressName || slices.Contains(names, path.Dir(name)+"/"+manifestName)) {
 			continue

@@ -18,9 +18,6 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 	if retention == 0 {
 		return Run(ctx, cfg)
 	}
-	if err := prune(ctx, cfg.Store, retention); err != nil { // the new backup may need the space
-		return nil, err
-	}
 	all, incomplete, err := Manifests(ctx, cfg.Store)
 	if err != nil {
 		return nil, err
@@ -28,41 +25,67 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 	if full := lastFull(all); full != nil && time.Since(full.Upto.Time()) > retention {
 		cfg.Full = true
 	}
+	// The new backup may need the space. But nothing is deleted before the source has shown that the destination is its own.
+	cfg.onBegin = func(ctx context.Context, cluster string) error { return prune(ctx, cfg.Store, cluster, retention) }
 	m, err := runAfter(ctx, cfg, all, incomplete)
 	if err != nil {
 		return nil, err
 	}
-	return m, prune(ctx, cfg.Store, retention)
+	return m, prune(ctx, cfg.Store, m.Cluster, retention)
 }
 
-// prune deletes the backups that are not needed to restore any time within the retention before the newest backup. It does not use
-// the clock of this machine, of which one wrong jump would delete all others.
-func prune(ctx context.Context, s Store, retention time.Duration) error {
+// PreviewPrune returns the backups that RunAndPrune would delete at the time now, if the cluster has new commits. It changes nothing.
+func PreviewPrune(ctx context.Context, s Store, retention time.Duration, now time.Time) ([]*Manifest, error) {
 	all, _, err := Manifests(ctx, s)
 	if err != nil || len(all) == 0 {
-		return err
+		return nil, err
 	}
+	last := all[len(all)-1]
+	next := &Manifest{After: last.Upto, Upto: max(graph.TimestampAt(now), last.Upto+1)}
+	return expiredOf(append(all, next), retention), nil
+}
+
+// expiredOf returns the backups that are not needed to restore any time within the retention before the last one. all is sorted by
+// the ends of the backups. The newest backup that can be restored is always needed.
+func expiredOf(all []*Manifest, retention time.Duration) []*Manifest {
 	oldest := graph.TimestampAt(all[len(all)-1].Upto.Time().Add(-retention))
 	needed := map[*Manifest]bool{}
-	newest := slices.IndexFunc(all, func(m *Manifest) bool { return m.Upto == all[len(all)-1].Upto })
-	for i, m := range all {
-		if m.Upto >= oldest || i == newest {
-			for _, o := range chainOf(all, m) {
+	var newest []*Manifest
+	for _, m := range all {
+		chain := chainOf(all, m)
+		if chain != nil && (newest == nil || m.Upto > newest[len(newest)-1].Upto) {
+			newest = chain
+		}
+		if m.Upto >= oldest {
+			needed[m] = true // also without its chain, whose missing part may return
+			for _, o := range chain {
 				needed[o] = true
 			}
 		}
 	}
-	if len(needed) == len(all) {
+	if newest == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(m *Manifest) bool { return needed[m] || slices.Contains(newest, m) })
+}
+
+// prune deletes the backups of a cluster that have expired as of its newest backup. It does not use the clock of this machine, of which
+// one wrong jump would delete all others.
+func prune(ctx context.Context, s Store, cluster string, retention time.Duration) error {
+	all, _, err := Manifests(ctx, s)
+	all = slices.DeleteFunc(all, func(m *Manifest) bool { return m.Cluster != cluster })
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	expired := expiredOf(all, retention)
+	if len(expired) == 0 {
 		return nil
 	}
 	names, err := s.List(ctx)
 	if err != nil {
 		return err
 	}
-	for _, m := range slices.Backward(all) {
-		if needed[m] {
-			continue
-		}
+	for _, m := range slices.Backward(expired) {
 		if err := remove(ctx, s, names, m.dir+"/", manifestName); err != nil {
 			return err
 		}
@@ -70,11 +93,11 @@ func prune(ctx context.Context, s Store, retention time.Duration) error {
 	return nil
 }
 
-// remove deletes the directory of a backup, its manifest last. It can be repeated after an interruption. names are the files of
+// remove deletes the files of a backup, its manifest last. It can be repeated after an interruption. names are the files of
 // the store.
 func remove(ctx context.Context, s Store, names []string, dir, manifest string) error {
 	for _, name := range names {
-		if strings.HasPrefix(name, dir) && name != dir+manifest {
+		if strings.HasPrefix(name, dir) && name != dir+manifest && ownFile.MatchString(name) {
 			if err := s.Remove(ctx, name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}

@@ -73,7 +73,11 @@ func chainTo(all []*Manifest, ts graph.Timestamp) ([]*Manifest, error) {
 	}
 	for _, m := range slices.Backward(all) {
 		if m.Upto < ts {
-			return nil, fmt.Errorf("the backups before %s end at %s: choose an earlier time", timeOf(ts), timeOf(m.Upto))
+			if m != all[len(all)-1] {
+				return nil, fmt.Errorf("the backups before %s end at %s: choose an earlier time, or that of a later backup", timeOf(ts), timeOf(m.Upto))
+			}
+			return nil, fmt.Errorf("the backups before %s end at %s: if the cluster still runs, add its later commits with dragg backup, and "+
+				"repeat this command; an earlier time would lose them", timeOf(ts), timeOf(m.Upto))
 		}
 	}
 	return nil, fmt.Errorf("there is no full backup before %s", timeOf(ts))

@@ -2,6 +2,7 @@ package operator
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -53,7 +54,7 @@ func (b *backupFlags) run(cmd *cobra.Command, flag string, fn func(context.Conte
 // Backup returns the command that backs up a running cluster.
 func Backup() *cobra.Command {
 	b, rate := &backupFlags{}, cli.Size(0)
-	keep := time.Duration(0)
+	keep, isDryRun := time.Duration(0), false
 	cmd := &cobra.Command{
 		Use: "backup", Short: "Back up a running cluster", Args: cobra.NoArgs,
 		Long: "Back up all data, definitions, users and groups of a running cluster.\n\n" +
@@ -64,6 +65,9 @@ func Backup() *cobra.Command {
 			"  dragg backup schedule add nightly --to s3://backups/shop --every 24h --keep 720h\n" +
 			"  dragg restore --from /backup/shop --at 2026-12-01T09:59:30Z",
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if isDryRun {
+				return printExpired(cmd, b.store, keep)
+			}
 			b.cfg.BytesPerSecond = int(rate)
 			return b.run(cmd, "to", func(ctx context.Context, cfg backup.Config) error {
 				m, err := backup.RunAndPrune(ctx, cfg, keep)
@@ -81,8 +85,32 @@ func Backup() *cobra.Command {
 	cmd.Flags().Var(&rate, "rate", "maximum bytes per second, before compression; 0 for no limit")
 	cmd.Flags().DurationVar(&keep, "keep", 0,
 		"time for which every past state can be restored; deletes backups that this does not need; 0 keeps all backups")
+	cmd.Flags().BoolVar(&isDryRun, "dry-run", false, "only list the backups that --keep would delete")
 	cmd.AddCommand(listBackups(), checkBackup(), scheduleBackups())
 	return cli.Configurable(cmd)
+}
+
+// printExpired prints the backups that a successful backup with the retention keep would delete now.
+func printExpired(cmd *cobra.Command, location string, keep time.Duration) error {
+	if location == "" || keep <= 0 {
+		return errors.New("--dry-run lists the backups that --keep would delete: specify --to and --keep")
+	}
+	s, err := backup.OpenStore(location)
+	if err != nil {
+		return fmt.Errorf("--to: %w", err)
+	}
+	expired, err := backup.PreviewPrune(cmd.Context(), s, keep, time.Now())
+	if err != nil {
+		return err
+	}
+	if len(expired) == 0 {
+		_, err := fmt.Fprintln(cmd.OutOrStdout(), "A backup would delete nothing.")
+		return err
+	}
+	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "A backup would delete %s:\n\n", counted(len(expired), "backup")); err != nil {
+		return err
+	}
+	return printBackups(cmd.OutOrStdout(), expired, nil)
 }
 
 func kindOf(m *backup.Manifest) string {
@@ -144,7 +172,11 @@ func checkBackup() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return printBackups(cmd.OutOrStdout(), all, nil)
+			if err := printBackups(cmd.OutOrStdout(), all, nil); err != nil {
+				return err
+			}
+			_, err = fmt.Fprintln(cmd.OutOrStdout(), "\nAll files are intact, and each backup can be restored.")
+			return err
 		},
 	}
 	cmd.Flags().StringVar(&keyFile, "encryption-key", "", "file with the key of an encrypted backup")

@@ -1,0 +1,123 @@
+package backup
+
+import (
+	"context"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"dragg/graph"
+	"dragg/protos/pb"
+)
+
+var testStart = time.Now()
+
+// emptyCluster is a Source without data whose last commit was age ago.
+type emptyCluster struct {
+	name string
+	age  time.Duration
+}
+
+func (c emptyCluster) Backup(_ context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error {
+	upto := graph.TimestampAt(testStart.Add(-c.age))
+	return onPart(&pb.BackupPart{Begin: &pb.BackupBegin{Cluster: c.name, After: r.After, Upto: uint64(upto)}})
+}
+
+func (emptyCluster) Confirm(context.Context, string, graph.Timestamp) error { return nil }
+
+func backUp(t *testing.T, dir string, source emptyCluster, isFull bool, keep time.Duration) (*Manifest, error) {
+	cfg := Config{Store: directory(dir), Source: source, Full: isFull, Logger: slog.New(slog.DiscardHandler)}
+	return RunAndPrune(t.Context(), cfg, keep)
+}
+
+// fill makes two full backups of a cluster, 30 and 20 days ago, and returns the directory of the first.
+func fill(t *testing.T, dir, cluster string) string {
+	t.Helper()
+	first, err := backUp(t, dir, emptyCluster{cluster, 30 * 24 * time.Hour}, false, 0)
+	if err == nil {
+		_, err = backUp(t, dir, emptyCluster{cluster, 20 * 24 * time.Hour}, true, 0)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Join(dir, first.directory())
+}
+
+func filesOf(t *testing.T, dir string) []string {
+	t.Helper()
+	names, err := directory(dir).List(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
+}
+
+// A backup neither builds on the destinations below its own nor deletes them, and it leaves the user's files.
+func TestPruneKeepsNeighbors(t *testing.T) {
+	dir := t.TempDir()
+	fill(t, filepath.Join(dir, "shop"), "other")
+	fill(t, filepath.Join(dir, "2026"), "own")
+	neighbors := filesOf(t, dir)
+	old := fill(t, dir, "own")
+	if err := os.WriteFile(filepath.Join(old, "notes.txt"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	preview, err := PreviewPrune(t.Context(), directory(dir), time.Hour, time.Now())
+	if err != nil || len(preview) != 2 {
+		t.Errorf("got a preview of %d backups, %v, want the first full backup and its successor", len(preview), err)
+	}
+	if _, err := backUp(t, dir, emptyCluster{"own", 0}, false, time.Hour); err != nil {
+		t.Fatal(err)
+	}
+	left := filesOf(t, dir)
+	for _, name := range neighbors {
+		if !slices.Contains(left, name) {
+			t.Errorf("%s was deleted", name)
+		}
+	}
+	for _, m := range preview {
+		if slices.Contains(left, m.dir+"/"+manifestName) {
+			t.Errorf("%s was not deleted", m.dir)
+		}
+	}
+	if got := filesOf(t, old); !slices.Equal(got, []string{"notes.txt"}) {
+		t.Errorf("got %q in the expired backup, want only the notes", got)
+	}
+	if _, err := Check(t.Context(), directory(dir), ""); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestWrongClusterDeletesNothing(t *testing.T) {
+	dir := t.TempDir()
+	fill(t, dir, "own")
+	before := filesOf(t, dir)
+	if _, err := backUp(t, dir, emptyCluster{"other", 0}, false, time.Second); err == nil || !strings.Contains(err.Error(), "another directory") {
+		t.Errorf("got %v, want a refusal", err)
+	}
+	if got := filesOf(t, dir); !slices.Equal(got, before) {
+		t.Errorf("got the files %q, want %q", got, before)
+	}
+}
+
+// If the last backup lacks its full backup, the next one is full.
+func TestBrokenChainGetsAFullBackup(t *testing.T) {
+	dir := t.TempDir()
+	first, err := backUp(t, dir, emptyCluster{"own", 3 * time.Hour}, false, 0)
+	if err == nil {
+		_, err = backUp(t, dir, emptyCluster{"own", 2 * time.Hour}, false, 0)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.RemoveAll(filepath.Join(dir, first.directory())); err != nil {
+		t.Fatal(err)
+	}
+	if m, err := backUp(t, dir, emptyCluster{"own", 0}, false, 0); err != nil || !m.IsFull() {
+		t.Errorf("got %+v, %v, want a full backup", m, err)
+	}
+}
