@@ -16,6 +16,7 @@ import (
 	"dragg/cluster/placement"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/raftlog"
 )
 
@@ -390,6 +391,16 @@ func checkRemovable(st *pb.ZeroState, r *pb.RemoveNodeRequest, oldestSnapshot ui
 	return nil
 }
 
+// countVoters returns the number of the voters of a group.
+func countVoters(members []*pb.Member, group uint32) (n int) {
+	for _, m := range members {
+		if m.Group == group && !m.Learner {
+			n++
+		}
+	}
+	return n
+}
+
 // checkFollowers returns an error if a follower still has to read commits that only the group contains: those of previous copies and
 // dropped tablets.
 func checkFollowers(st *pb.ZeroState, group uint32, oldestSnapshot uint64) error {
@@ -421,10 +432,15 @@ func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb
 	}
 	defer s.removals.Release(1)
 	oldestSnapshot := s.reports.oldestSnapshot()
-	if err := checkRemovable(s.overview.describe(), r, oldestSnapshot); err != nil {
+	st := s.overview.describe()
+	if err := checkRemovable(st, r, oldestSnapshot); err != nil {
 		return nil, err
 	}
-	res, err := s.propose(ctx, &pb.ZeroEntry{Remove: r})
+	entry := &pb.ZeroEntry{Remove: r}
+	if countVoters(st.Members, r.Group) == 1 && s.group.LogFormat() >= fsm.RemovalFormat {
+		entry.Format = fsm.RemovalFormat
+	}
+	res, err := s.propose(ctx, entry)
 	if err != nil {
 		return nil, err
 	}

@@ -44,6 +44,11 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 		}
 		format, m.OldestSnapshot = fsm.JoinFormat, s.reports.oldestSnapshot()
 	}
+	if m.Kind == pb.MoveKind_MOVE_CUTOVER {
+		if err := s.checkDestination(m); err != nil {
+			return nil, err
+		}
+	}
 	if m.Kind == pb.MoveKind_MOVE_CUTOVER && s.changesParts(m) && admin.CheckJoinSupport(s.describe()) == nil {
 		format = fsm.JoinFormat // lets the state machine refuse a late cutover
 	}
@@ -57,6 +62,15 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 	reply := res.(*pb.MoveReply)
 	s.logStep(m, reply.Tablet)
 	return reply, nil
+}
+
+// checkDestination returns an error if the destination of a move was dissolved, which Zeros without fsm.RemovalFormat permit.
+func (s *mover) checkDestination(m *pb.MoveStep) error {
+	move := s.machine.Tablet(graph.Predicate{Namespace: graph.Namespace(m.Namespace), Name: m.Predicate}).GetMove()
+	if move != nil && countVoters(s.machine.Members(), move.To) == 0 {
+		return fault.New(fault.Aborted, "group %d, to which predicate %s was moving, has been removed", move.To, m.Predicate)
+	}
+	return nil
 }
 
 // changesParts reports whether a step belongs to a split or a join.

@@ -15,7 +15,7 @@ import (
 //
 // An entry of an older format can nevertheless contain new fields, because a leader that runs an older program passes on fields
 // that it does not know. Apply must ignore them, because the members with an older program do.
-const LogFormat = 8
+const LogFormat = 9
 
 // UnreportedFormat is the newest log format of the programs that do not report their format to the other members.
 const UnreportedFormat = SiteFormat
@@ -57,6 +57,10 @@ const PreciseIndexFormat = 8
 // TrackingFormat is the format of Zero's entries that raise the tracking bound. Such entries are written only for transactions whose reads
 // are validated, and only if every Zero supports them.
 const TrackingFormat = 8
+
+// RemovalFormat is the format of Zero's entries that remove the last voter of a group, and that Zero refuses while a tablet moves to the
+// group. Such entries are written only if every Zero supports them.
+const RemovalFormat = 9
 
 // HasPreciseIndex reports whether the stored definition of a predicate needs PreciseIndexFormat.
 func HasPreciseIndex(definition []byte) bool {

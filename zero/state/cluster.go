@@ -87,6 +87,11 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 	case e.Join != nil:
 		return c.applyJoin(e.Join)
 	case e.Remove != nil:
+		if e.Format >= fsm.RemovalFormat {
+			if err := c.checkNoMoveTo(e.Remove); err != nil {
+				return err
+			}
+		}
 		return c.applyRemove(e.Remove)
 	case e.Move != nil:
 		if e.Format < fsm.SplitFormat {

@@ -124,6 +124,21 @@ func (c *clusterState) applyRemove(r *pb.RemoveNodeRequest) any {
 	return &pb.RemoveReply{Seqs: c.seqs()}
 }
 
+// checkNoMoveTo returns an error if a removal would dissolve the destination of a move. The cutover would give the tablet to a group without
+// nodes. A move cannot begin after the removal, because beginMove needs a destination with voters.
+func (c *clusterState) checkNoMoveTo(r *pb.RemoveNodeRequest) error {
+	if voters := c.members.voters(r.Group); len(voters) != 1 || voters[0].Id != r.Id || r.Group == zeroGroup {
+		return nil
+	}
+	for _, name := range c.tablets.sorted() {
+		if m := c.tablets.all[name].Move; m.GetTo() == r.Group {
+			return fault.New(fault.Conflict, "node %d is the last replica of group %d, to which predicate %s is moving: "+
+				"run dragg cluster cancel-move %d first", r.Id, r.Group, name, m.Id)
+		}
+	}
+	return nil
+}
+
 // applyDrain starts or ends the draining of a node.
 func (c *clusterState) applyDrain(d *pb.DrainRequest) any {
 	i := c.members.index(d.Group, d.Id)

@@ -391,3 +391,18 @@ func TestFormerCopiesStayForOldSnapshots(t *testing.T) {
 		t.Errorf("previous copies that no snapshot needs are still stored: %v", fourth.PreviousCopies)
 	}
 }
+
+// The destination of a move keeps its last voter until the move has ended.
+func TestDestinationCannotBeRemoved(t *testing.T) {
+	d := twoGroups(t)
+	move := d.begin().Move
+	remove := &pb.ZeroEntry{Format: fsm.RemovalFormat, Remove: &pb.RemoveNodeRequest{Group: 2, Id: 2}}
+	d.refused("the removal during the move", remove, fault.Conflict)
+	d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_ABORT, Id: move.Id})
+	if err, isRefused := d.apply(remove).(error); isRefused {
+		t.Errorf("the removal after the move: %v", err)
+	}
+	if _, err := d.step(&pb.MoveStep{Kind: pb.MoveKind_MOVE_BEGIN, To: 2}); err == nil {
+		t.Error("a move to the removed group has begun")
+	}
+}
