@@ -16,7 +16,6 @@ import (
 	"dragg/fsck"
 	"dragg/graph"
 	"dragg/protos/pb"
-	"dragg/schema"
 )
 
 // Config has the settings of a recovery.
@@ -67,12 +66,17 @@ func Open(ctx context.Context, cfg Config) (_ *Cluster, err error) {
 	newest := byWatermark[len(byWatermark)-1]
 	c.reference = newest
 	for _, g := range byWatermark {
-		if g.mayLack(newest) && newest.watermark().Time().Sub(g.watermark().Time()) <= maxRewind {
+		if g.mayLack(newest) && newest.watermark().Time().Sub(g.watermark().Time()) <= maxRewind && c.canRewindTo(g.watermark()) {
 			c.reference = g
 			break
 		}
 	}
 	return c, nil
+}
+
+// canRewindTo reports whether all groups that are ahead of ts still have the snapshot at ts.
+func (c *Cluster) canRewindTo(ts graph.Timestamp) bool {
+	return !slices.ContainsFunc(c.groups, func(g *group) bool { return g.watermark() > ts && g.shard.OldestSnapshot() > ts })
 }
 
 // openNodes returns the nodes by group. It returns an error if they belong to different clusters.
@@ -153,6 +157,9 @@ func (c *Cluster) Report() Report {
 		if g.mayLack(c.reference) {
 			risk("the parts of transactions in group %d after %s, although the other groups have their parts", g.id.Group, textOf(g.watermark()))
 		}
+		for _, name := range c.redefined(g) {
+			risk("values of %s, whose definition has changed after %s; those that no longer fit are omitted", name, textOf(g.watermark()))
+		}
 		if g.watermark() > r.At {
 			risk("the commits of group %d in the last %v, which are omitted so that no transaction is incomplete", g.id.Group,
 				g.watermark().Time().Sub(r.At.Time()).Round(time.Millisecond))
@@ -198,11 +205,11 @@ func (c *Cluster) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*
 		return err
 	}
 	for _, g := range c.groups {
-		isCurrent := c.currentPredicates(g)
+		stale := newStaleFilter(c.reference, g)
 		err := g.shard.ReadContents(ctx, min(at, g.watermark()), nil, func(list []*pb.Change, _ []byte) error {
-			list = slices.DeleteFunc(list, func(c *pb.Change) bool {
-				return g.watermark() < at && !isCurrent[graph.Predicate{Namespace: graph.Namespace(c.Namespace), Name: c.Predicate}]
-			})
+			if g.watermark() < at {
+				list = slices.DeleteFunc(list, stale.isOutdated)
+			}
 			return onPart(&pb.BackupPart{Transactions: []*pb.Transaction{{CommitTs: uint64(at), Changes: list}}})
 		})
 		if err != nil {
@@ -210,17 +217,6 @@ func (c *Cluster) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*
 		}
 	}
 	return nil
-}
-
-// currentPredicates returns the predicates of which a replica has a copy that was neither moved nor dropped before the recovered moment.
-func (c *Cluster) currentPredicates(g *group) map[graph.Predicate]bool {
-	out := map[graph.Predicate]bool{}
-	for _, t := range c.reference.shard.State().AllTablets() {
-		if g.serves(t) {
-			out[graph.Predicate{Namespace: graph.Namespace(t.Namespace), Name: schema.PredicateOf(t.Predicate)}] = true
-		}
-	}
-	return out
 }
 
 // Confirm implements backup.Source. There are no later backups, so it does nothing.
