@@ -68,16 +68,16 @@ func enableAccess() *cobra.Command {
 			}
 			in, first := admin.AccessSwitch{Enabled: true}, access.FirstPassword{}
 			if len(a.Namespaces) == 0 { // access control was never enabled, so the user groot does not exist yet
-				if first, err = access.NewRootPassword(from, to); err != nil {
+				if first, err = newRootPassword(from, to); err != nil {
 					return err
 				}
 				in.RootPassword, in.DefaultPassword = first.Hash, first.Default
 			}
 			show, err := o.call(cmd.Context(), http.MethodPut, "/v1/access", in, &a)
 			if err != nil {
-				return err // the password file remains, because the request may have succeeded
+				return withPendingPassword(err, first)
 			}
-			if err := printPasswordFile(cmd, first); err != nil || !show {
+			if err := publishPassword(cmd, first, to); err != nil || !show {
 				return err
 			}
 			return o.printAccess(a)
@@ -125,34 +125,20 @@ func resetRoot() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "reset-root-password", Short: "Set a new password of the user groot", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			first, err := access.NewRootPassword(from, to)
+			first, err := newRootPassword(from, to)
 			if err != nil {
 				return err
 			}
 			in.Hash = first.Hash
 			if _, err := o.call(cmd.Context(), http.MethodPost, "/v1/access/root-password", in, &admin.Access{}); err != nil {
-				return err // the password file remains, because the request may have succeeded
+				return withPendingPassword(err, first)
 			}
-			return printPasswordFile(cmd, first)
+			return publishPassword(cmd, first, to)
 		},
 	}
 	addPasswordFlags(cmd, &from, &to)
 	cmd.Flags().Uint64Var(&in.Namespace, "namespace", 0, "namespace of the user")
 	return o.add(cmd)
-}
-
-func addPasswordFlags(cmd *cobra.Command, from, to *string) {
-	cmd.Flags().StringVar(from, "root-password-file", "", "file with the password of the user groot; default a random password")
-	cmd.Flags().StringVar(to, "save-password", "groot-password", "file to which a random password is written")
-}
-
-// printPasswordFile prints the name of the file that contains a random password.
-func printPasswordFile(cmd *cobra.Command, p access.FirstPassword) error {
-	if p.File == "" {
-		return nil
-	}
-	_, err := fmt.Fprintf(cmd.ErrOrStderr(), "The password of the user groot is in the file %s.\n", p.File)
-	return err
 }
 
 func showPrograms(ctx context.Context, o *Operation) error {
