@@ -495,6 +495,28 @@ func TestCountInAPartWithoutIndex(t *testing.T) {
 	}
 }
 
+// So does a comparison after a join, in both directions.
+func TestCountAfterAJoinWithoutIndex(t *testing.T) {
+	w := newTestStore(t, "e: [uid] @count @reverse .")
+	w.set("1 e 5\n2 e 5\n2 e 6\n3 e 5\n4 e 7")
+	own := w.pending(nil, "3 e 6\n-4 e 7")
+	def, _ := w.schema.Predicate(graph.Pred("e"))
+	complete, building := w.schema, *def
+	building.Building = []string{schema.BuildingCount}
+	for _, fn := range []string{"eq(count(e), 2)", "ge(count(e), 1)", "eq(count(e), 3)"} {
+		for _, isReverse := range []bool{false, true} {
+			k := match(t, fn)
+			k.Root, k.Reverse = true, isReverse
+			w.schema = complete
+			want := w.answer(own, k)
+			w.schema = complete.With(update(&building))
+			if got := w.answer(own, k); got != want {
+				t.Errorf("%s, reverse %t: got %s, want %s", fn, isReverse, got, want)
+			}
+		}
+	}
+}
+
 func TestCancel(t *testing.T) {
 	w := newTestStore(t, townSchema)
 	w.set(townData)

@@ -273,13 +273,14 @@ func ErrNoCount(p graph.Predicate, fn task.Func) error {
 }
 
 // rootCount searches the count index. The index has no entries for a count of 0, so a search for 0 is an error
-// (docs/dql-facts.md, fact 82). le and lt match only graph nodes with at least one edge or value. After a split, each part builds its index
-// again. Until this is complete, rootCount counts the edges or values of every graph node.
+// (docs/dql-facts.md, fact 82). le and lt match only graph nodes with at least one edge or value. After a split or a join, a predicate with
+// @reverse builds its index again. Until this is complete, rootCount counts the edges or values of every graph node.
 func (r *runner) rootCount(
 	ctx context.Context, t *task.Task, p Tablet, ranges CountRanges,
 ) (uidset.Set, error) {
 	isReady := p.IndexReady(schema.BuildingCount)
-	if !p.Count || !isReady && !t.IsPart {
+	canScan := t.IsPart || p.Reverse && p.IndexReady(schema.BuildingReverse)
+	if !p.Count || !isReady && !canScan {
 		return uidset.Set{}, ErrNoCount(p.Name, t.Func)
 	}
 	if err := ranges.CheckRoot(t.Func); err != nil {
@@ -287,11 +288,11 @@ func (r *runner) rootCount(
 	}
 	if !isReady && p.Exists {
 		var in []graph.UID
-		err := r.eachRow(ctx, p, 0, func(uid graph.UID, l posting.List) error {
+		err := r.view.EachRow(posting.Column{Incarnation: p.Incarnation, Reverse: t.Reverse}, 0, func(uid graph.UID, l posting.List) error {
 			if ranges.Has(int64(l.Len())) {
 				in = append(in, uid)
 			}
-			return nil
+			return r.tick.check(ctx)
 		})
 		return page(uidset.FromSorted(in), t.Page), err
 	}
