@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
-	"testing/fstest"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -45,6 +46,7 @@ func randomValue(r *rand.Rand, typ string) types.Value {
 	default:
 		for range r.IntN(3) {
 			text += pick("a", " ", `"`, `\`, "\n", "\r", "\t", "\x00", "<é>", "😀", "\ufeff", "\u2028", "007", "0x1", "2020-01-02", "uid(v)", "[1]", "null")
+			text += pick("", "", "", "=", "'", `\N`, "\r\n")
 		}
 	}
 	id, _ := types.ParseID(typ)
@@ -83,7 +85,7 @@ func randomDatabase(r *rand.Rand, password string) (defs string, data []byte) {
 	return defs, data
 }
 
-// A load of the directory of an export restores random data, its schema and the GraphQL schema, in both formats.
+// A load of the directory of an export restores random data, its schema and the GraphQL schema, in all formats.
 func TestExportAndLoad(t *testing.T) {
 	r, d := seed.Rand(t), embedded.ForTest(t)
 	client := d.Server().Loader()
@@ -106,7 +108,7 @@ func TestExportAndLoad(t *testing.T) {
 	}
 	_, err := d.Lease(t.Context(), 100)
 	must(err)
-	for round := range seed.Rounds(10, 300) {
+	for round := range seed.Rounds(12, 400) {
 		password := fmt.Sprint("secret", r.Int())
 		defs, data := randomDatabase(r, password)
 		must(client.Alter(t.Context(), &api.Operation{DropAll: true}))
@@ -115,12 +117,18 @@ func TestExportAndLoad(t *testing.T) {
 		_, err := client.Query(t.Context(), &api.Request{CommitNow: true, Mutations: []*api.Mutation{{SetNquads: data}}})
 		must(err)
 		want, wantDefs, wantGraphQL := export(false)
-		text, _, _ := export(round%2 == 1)
+		text, _, _ := export(round%4 == 1)
 		must(client.Alter(t.Context(), &api.Operation{DropAll: true}))
-		_, err = live.Run(t.Context(), live.Config{Paths: []string{"."}, Files: fstest.MapFS{
-			[]string{"export.rdf", "export.json"}[round%2]: {Data: []byte(text)},
-			"export.schema": {Data: []byte(wantDefs)}, "export.graphql": {Data: []byte(wantGraphQL)},
-		}}, client)
+		dir, format := t.TempDir(), []string{"rdf", "json", "csv", "parquet"}[round%4]
+		files := map[string]string{"export." + format: text, "export.schema": wantDefs, "export.graphql": wantGraphQL}
+		if round%4 >= 2 {
+			delete(files, "export."+format)
+			writeTables(t, text, convert.TablesConfig{Schema: wantDefs, Dir: dir, Format: format})
+		}
+		for name, text := range files {
+			must(os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
+		}
+		_, err = live.Run(t.Context(), live.Config{Paths: []string{dir}}, client)
 		must(err)
 		check, err := client.Query(t.Context(), &api.Request{Query: fmt.Sprintf("{ q(func: has(pin)) { pin ok: checkpwd(pin, %q) } }", password)})
 		if string(check.GetJson()) != `{"q":[{"ok":true}]}` || !strings.Contains(want, `"^^<xs:password> (tries=`) {

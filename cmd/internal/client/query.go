@@ -25,7 +25,7 @@ import (
 func Query() *cobra.Command {
 	dst, in, asOf := &Target{}, &input{}, ""
 	var vars []string
-	var rdf, debug, explain, profile bool
+	var rdf, csv, debug, explain, profile bool
 	cmd := &cobra.Command{
 		Use: "query [DQL | -]", Short: "Execute a query and print the result", Args: cobra.MaximumNArgs(1),
 		Long: "Execute a query and print the result.\n\n" +
@@ -53,7 +53,7 @@ func Query() *cobra.Command {
 				mode = prompt.ModeProfile
 			}
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
-				ask := &executor{client: c, rdf: rdf, debug: debug, asOf: asOf}
+				ask := &executor{client: c, rdf: rdf, csv: csv, isTerminal: isTerminal(cmd.OutOrStdout()), debug: debug, asOf: asOf}
 				if len(args) == 0 && in.file == "" && isInteractive(cmd) {
 					return runPrompt(cmd, prompt.Config{Executor: ask, Mode: mode, Vars: given, MayChange: asOf == ""})
 				}
@@ -72,6 +72,8 @@ func Query() *cobra.Command {
 	in.addFlags(cmd, "the query")
 	cmd.Flags().StringArrayVar(&vars, "var", nil, "query variable as '$name=value'; may be repeated")
 	cmd.Flags().BoolVar(&rdf, "rdf", false, "print the result as RDF")
+	cmd.Flags().BoolVar(&csv, "csv", false, "print the result of one block as CSV")
+	cmd.MarkFlagsMutuallyExclusive("rdf", "csv")
 	cmd.Flags().BoolVar(&debug, "debug", false, "include the uid of every object")
 	cmd.Flags().StringVar(&asOf, "as-of", "",
 		"read the data of the past: a time such as 2026-12-01T10:00:00Z, or a duration before now such as 10m")
@@ -95,9 +97,10 @@ func parseVars(list []string) (map[string]string, error) {
 
 // executor sends queries to an Alpha.
 type executor struct {
-	client     *Client
-	rdf, debug bool
-	asOf       string // time of the snapshot; "" for the newest data
+	client          *Client
+	rdf, csv, debug bool
+	isTerminal      bool   // whether the output is one
+	asOf            string // time of the snapshot; "" for the newest data
 }
 
 var _ prompt.Executor = (*executor)(nil)
@@ -153,7 +156,15 @@ func (a *executor) write(ctx context.Context, q prompt.Request, out, costs io.Wr
 		_, err := out.Write(resp.Rdf)
 		return err
 	}
+	if a.csv {
+		return writeCSV(out, resp.Json, a.isTerminal)
+	}
 	return cli.PrintJSON(out, resp.Json)
+}
+
+func isTerminal(out io.Writer) bool {
+	file, ok := out.(*os.File)
+	return ok && term.IsTerminal(int(file.Fd()))
 }
 
 // isInteractive reports whether the input and output of the command are terminals.

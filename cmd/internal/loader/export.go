@@ -27,18 +27,26 @@ func Export() *cobra.Command {
 			"--history of dragg alpha.\n\n" +
 			"With arguments, read the data directories of stopped nodes instead of a running cluster, as dragg recover does.",
 		Example: "  dragg export --to export\n" +
-			"  dragg live -s export/export.schema -f export/export.rdf.gz     # load it elsewhere",
-		RunE: func(cmd *cobra.Command, dirs []string) error {
+			"  dragg live -s export/export.schema -f export/export.rdf.gz     # load it elsewhere\n" +
+			"  dragg export --to tables --format parquet",
+		RunE: func(cmd *cobra.Command, dirs []string) (err error) {
+			isTables := slices.Contains([]string{"csv", "parquet", "graphml"}, format)
 			switch {
 			case dir == "":
 				return errors.New("--to: give a directory for the files")
-			case format != "rdf" && format != "json":
-				return fmt.Errorf("--format must be rdf or json, not %q", format)
+			case format != "rdf" && format != "json" && !isTables:
+				return fmt.Errorf("--format must be rdf, json, csv, parquet or graphml, not %q", format)
 			}
 			if err := os.MkdirAll(dir, 0o700); err != nil {
 				return err
 			}
 			data, schema := filepath.Join(dir, "export."+format+".gz"), filepath.Join(dir, "export.schema")
+			if isTables {
+				if data, err = tablesSource(dir); err != nil {
+					return err
+				}
+				defer func() { err = errors.Join(err, os.RemoveAll(filepath.Dir(data))) }()
+			}
 			connect := func(fn func(*client.Client) error) error { return client.WithClient(cmd.Context(), dst, false, fn) }
 			if stopped.Dirs = dirs; len(dirs) > 0 {
 				connect = func(fn func(*client.Client) error) error {
@@ -57,19 +65,62 @@ func Export() *cobra.Command {
 					_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "left out the passwords in %s: only a current version of Dragg returns their hashes, "+
 						"and only to a user who may make a backup\n", name)
 				}
-				_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote %d %s; load them with: dragg live -s %s -f %s\n", o.Quads, unitOf(o), schema, data)
+				if isTables {
+					err = writeTables(cmd, convert.TablesConfig{Data: data, Dir: dir, Format: format}, schema)
+				} else {
+					_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote %d %s; load them with: dragg live -s %s -f %s\n", o.Quads, unitOf(o), schema, data)
+				}
+				if format == "graphml" { // the schema does not describe its attributes
+					return errors.Join(err, os.Remove(schema))
+				}
 				return errors.Join(err, exportGraphQL(cmd, query, filepath.Join(dir, "export.graphql")))
 			})
 		},
 	}
 	f := cmd.Flags()
 	f.StringVar(&dir, "to", "", "directory for the files")
-	f.StringVar(&format, "format", format, "format of the data: rdf or json")
+	f.StringVar(&format, "format", format, "format of the data: rdf, json, csv, parquet or graphml")
 	f.StringVar(&stopped.KeyFile, "encryption-key", "", "file with the key of the data directories")
 	stopped.Add(f)
 	dst.AddAlpha(f)
 	dst.AddOffset(f)
 	return cli.Configurable(cmd)
+}
+
+// tablesSource returns the name of a file for the N-Quads from which tables are written, in a new directory.
+func tablesSource(dir string) (string, error) {
+	if entries, err := os.ReadDir(dir); err != nil {
+		return "", err
+	} else if len(entries) > 0 { // a load of the directory would mix two exports
+		return "", fmt.Errorf("--to: %s is not empty; give a new directory", dir)
+	}
+	temp, err := os.MkdirTemp(dir, ".temp-")
+	return filepath.Join(temp, "export.rdf.gz"), err
+}
+
+func writeTables(cmd *cobra.Command, cfg convert.TablesConfig, schemaFile string) error {
+	text, err := os.ReadFile(schemaFile)
+	if err != nil {
+		return err
+	}
+	cfg.Schema = string(text)
+	n, err := convert.WriteTables(cmd.Context(), cfg)
+	if err != nil {
+		return err
+	}
+	summary := fmt.Sprintf("wrote %d nodes and %d edges", n.Nodes, n.Edges)
+	switch {
+	case cfg.Format == "graphml" && n.Rest > 0:
+		summary += fmt.Sprintf("; %d values or edges are left out or lack their facets, which the other formats keep", n.Rest)
+	case cfg.Format == "graphml":
+	case n.Rest > 0:
+		summary += fmt.Sprintf(", and %d N-Quads that tables cannot keep to %s", n.Rest, convert.RestFile)
+		fallthrough
+	default:
+		summary += "; load them with: dragg live -f " + cfg.Dir
+	}
+	_, err = fmt.Fprintln(cmd.OutOrStdout(), summary)
+	return err
 }
 
 // exportGraphQL writes the GraphQL schema to a file. If there is none, it removes the file of an earlier export.

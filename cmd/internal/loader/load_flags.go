@@ -16,7 +16,7 @@ type loadFlags struct{ onError, mappingTo, from, to string }
 
 // add adds the flags of the commands that load any files.
 func (l *loadFlags) add(f *pflag.FlagSet, cfg *live.Config, xidUse string) {
-	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files and directories with RDF, JSON, CSV, Parquet, xlsx, GraphML or ZIP; - for standard input")
+	f.StringSliceVarP(&cfg.Paths, "files", "f", nil, "files, directories or ZIP archives with tables, JSON or RDF; - for standard input")
 	f.StringVarP(&cfg.Schema, "schema", "s", "", "file with schema text, applied before the data")
 	f.StringVarP(&cfg.XIDDir, "xidmap", "x", "", xidUse)
 	f.StringVar(&cfg.Format, "input-format", "",

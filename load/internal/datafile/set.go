@@ -85,6 +85,9 @@ type File struct {
 	grid    *table.Grid // nil for a text
 }
 
+// ExportMapping is the name of the mapping in the directory of an export. It applies unless the user gives another one.
+const ExportMapping = "export.mapping.yaml"
+
 var (
 	exportSchema       = regexp.MustCompile(`^(g\d+|export|import)\.schema(\.gz)?$`)
 	exportGraphQL      = regexp.MustCompile(`^(g\d+\.gql_schema|(export|import)\.graphql)(\.gz)?$`)
@@ -226,6 +229,12 @@ func (s *Set) addPath(root string) error {
 
 // addDirectory adds the files of a directory or an archive that have data.
 func (s *Set) addDirectory(root string, names []string) error {
+	if at := slices.IndexFunc(names, func(name string) bool { return filepath.Base(name) == ExportMapping }); at >= 0 && s.Mapping == nil {
+		s.cfg.Mapping = names[at]
+		if err := s.readMapping(); err != nil {
+			return err
+		}
+	}
 	// Tables next to RDF or JSON are usually their sources.
 	withTables := s.cfg.Format == Table || s.Mapping == nil && !slices.ContainsFunc(names, func(name string) bool {
 		return !slices.Contains([]Format{"", Table}, formatOfName(name))

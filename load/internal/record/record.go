@@ -31,6 +31,8 @@ type Record struct {
 	Namespace *graph.Namespace
 	// IsConverted reports whether the record comes from another data model. Its edges then get reverse edges, and its types definitions.
 	IsConverted bool
+	// IsExport reports whether the record is a row of an export of Dragg, whose lists have no order.
+	IsExport bool
 	// HasGuessedType reports whether the type of the record's graph node is only the name of its file.
 	HasGuessedType bool
 }

@@ -72,6 +72,7 @@ func (s *Survey) Add(r *record.Record) error {
 	}
 	for i := range r.Statements {
 		st, u := &r.Statements[i], s.fitted[i]
+		u.list.isSet = r.IsExport
 		u.add(st, r.IsConverted, s.seed, &s.repeats)
 		if s.cfg.FindsDuplicates && u.def.Unique && st.HasValue() {
 			value := types.Fingerprint(st.Value) ^ maphash.String(s.seed, st.Lang)

@@ -241,10 +241,11 @@ type listCheck struct {
 	previous                float64
 	hasRepeats, isUnordered bool
 	hasSeveral              bool // whether an array has more than one element
+	isSet                   bool // whether the order of the current array has no meaning
 }
 
 func (c *listCheck) add(st *record.Statement) {
-	if c.hasRepeats || c.isUnordered {
+	if c.hasRepeats || c.isUnordered || c.isSet {
 		return
 	}
 	if c.subject != st.Subject {

@@ -65,6 +65,7 @@ type column struct {
 // declaration is the knowledge about a column that does not come from the texts of its cells.
 type declaration struct {
 	declared     types.ID // type in the file; Default if it has none
+	lang         string   // language tag of the values
 	isVerbatim   bool     // whether each text is a value, even \N
 	isArray      bool     // whether each cell is a JSON array
 	hasOnlyTexts bool     // whether a sheet has no number, date or boolean in the column

@@ -107,7 +107,7 @@ func (g *Group) Mapping(typeOf func(predicate string) (types.ID, bool)) Mapping 
 		} else if !f.isNeo4j {
 			t.Key = f.keyNames()
 		}
-		if t.Of == "" && (f.start == nil || f.start.target.isImplied || f.end.target.isImplied) {
+		if t.Of == "" && !t.IsExport && (f.start == nil || f.start.target.isImplied || f.end.target.isImplied) {
 			t.Type = f.types[0]
 		}
 		for name, d := range f.table.Columns {

@@ -100,9 +100,13 @@ func (f *File) describe() error {
 		if err != nil {
 			return err
 		}
-		c.apply(t.Columns[name])
+		if c.apply(t.Columns[name]); t.IsExport {
+			c.declared, c.isVerbatim = c.typ, true
+		}
 	}
-	f.findVectors()
+	if !t.IsExport {
+		f.findVectors()
+	}
 	if d := &f.group.cfg.Defaults; d.From != nil && f.entry == "" && f.column(d.From.Column) != nil && f.column(d.To.Column) != nil {
 		t.From, t.To, f.isEdgeList = &Endpoint{Column: d.From.Column}, &Endpoint{Column: d.To.Column}, true
 	} else if !f.isNeo4j {
@@ -185,6 +189,7 @@ func (c *column) apply(d Column) {
 		}
 	}
 	c.list, c.index = cmp.Or(d.List, c.list), d.Index
+	c.lang, c.isArray = d.Lang, c.isArray || d.List == "json"
 	switch {
 	case d.Omit:
 		c.role = asNothing
@@ -249,6 +254,9 @@ func (f *File) describeKeys() (err error) {
 	if t.Of == "" {
 		f.space = f.group.space(f.group.spaceName(f))
 		f.space.types, f.space.isGuessed = f.types, t.Key == ""
+		if f.space.areUIDs = t.IsExport; t.IsExport {
+			f.types, f.space.types = nil, nil
+		}
 		if len(f.key) == 1 && f.key[0].role == asValue && f.space.key == nil {
 			f.space.key = f.key[0]
 		}

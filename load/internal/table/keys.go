@@ -7,6 +7,7 @@ import (
 
 	"dragg/graph/types"
 	"dragg/load/internal/record"
+	"dragg/mutation/nquad"
 )
 
 // keySpace contains the keys of the rows of one table, or of one group of ids of Neo4j.
@@ -18,6 +19,7 @@ type keySpace struct {
 	isImplied bool
 	// isGuessed is set if the user has not chosen the key, so that it counts only if it is unique.
 	isGuessed bool
+	areUIDs   bool   // whether the keys are the uids of the graph nodes
 	problem   string // why the guessed key is none; "" if it is one
 
 	keys   map[string]bool
@@ -29,6 +31,14 @@ type keySpace struct {
 type position struct {
 	file *File
 	line int
+}
+
+// node returns the graph node with a key.
+func (s *keySpace) node(key string) nquad.Node {
+	if s.areUIDs {
+		return nquad.Node{Kind: nquad.Named, Name: key}
+	}
+	return record.Keyed(s.name, key)
 }
 
 // refer records that a row refers to a key.

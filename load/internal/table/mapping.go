@@ -41,6 +41,10 @@ type Table struct {
 	Missing   []string `yaml:"missing,omitempty,flow"` // texts that stand for no value
 	Text      []string `yaml:"text,omitempty,flow"`    // columns whose cells stay text
 
+	// IsExport marks a table that dragg export has written. Its keys are uids, its cells have the exact form of their types, and an
+	// apostrophe at the beginning of a cell of CSV only protects the text from spreadsheets.
+	IsExport bool `yaml:"export,omitempty"`
+
 	Columns map[string]Column `yaml:"columns,omitempty"`
 }
 
@@ -54,7 +58,8 @@ type Endpoint struct {
 type Column struct {
 	Predicate string `yaml:"predicate,omitempty"`
 	Type      string `yaml:"type,omitempty"`  // default: the narrowest that fits all values
-	List      string `yaml:"list,omitempty"`  // separator between several values in a field
+	List      string `yaml:"list,omitempty"`  // separator between several values in a field, or json for an array
+	Lang      string `yaml:"lang,omitempty"`  // language tag of the values
 	Index     string `yaml:"index,omitempty"` // tokenizers, such as exact
 	To        string `yaml:"to,omitempty"`    // file whose rows the column refers to; the column then becomes an edge
 	Omit      bool   `yaml:"omit,omitempty"`

@@ -45,6 +45,8 @@ func (f *File) checkRow(r *row) (omitted string, err error) {
 	for i, text := range r.cells {
 		if slices.Contains(f.table.Missing, text) {
 			r.cells[i] = ""
+		} else if f.table.IsExport && f.grid == nil {
+			r.cells[i] = strings.TrimPrefix(text, "'")
 		}
 	}
 	return "", nil
@@ -143,7 +145,7 @@ func (f *File) observe(r *row) {
 // Each calls fn with a record for each row.
 func (f *File) Each(ctx context.Context, fn func(*record.Record) error) error {
 	return f.eachRow(ctx, func(r *row) error {
-		out := &record.Record{Number: r.line, Line: r.line, Text: r.text, IsConverted: true}
+		out := &record.Record{Number: r.line, Line: r.line, Text: r.text, IsConverted: true, IsExport: f.table.IsExport}
 		if out.Omitted, out.Err = f.checkRow(r); out.Omitted != "" || out.Err != nil {
 			return fn(out)
 		}
@@ -168,7 +170,7 @@ func (f *File) node(r *row, out *record.Record) error {
 	case f.table.Of != "":
 		subject = f.target(f.space, key, r, out)
 	default:
-		subject = record.Keyed(f.space.name, key)
+		subject = f.space.node(key)
 	}
 	of := f.labels(r)
 	if out.HasGuessedType = of == nil && f.table.Type == "" && f.entry == ""; of == nil {
@@ -177,11 +179,14 @@ func (f *File) node(r *row, out *record.Record) error {
 	if f.table.Of == "" {
 		out.AddTypes(subject, of)
 	}
+	if f.table.IsExport { // its schema has the types
+		of = nil
+	}
 	for i, c := range f.columns {
 		if c.role == asReference {
 			f.addReferences(c, r.cells[i], subject, of, r, out)
 		} else if c.role == asValue {
-			if err := c.addValues(r.cells[i], subject, of, out); err != nil {
+			if err := f.addValues(c, r.cells[i], subject, of, out); err != nil {
 				return err
 			}
 		}
@@ -209,7 +214,7 @@ func (f *File) labels(r *row) (names []string) {
 	return names
 }
 
-func (c *column) addValues(text string, subject nquad.Node, of []string, out *record.Record) error {
+func (f *File) addValues(c *column, text string, subject nquad.Node, of []string, out *record.Record) error {
 	from := len(out.Statements)
 	for _, one := range c.elements(text) {
 		if c.isMissing(one) {
@@ -220,9 +225,10 @@ func (c *column) addValues(text string, subject nquad.Node, of []string, out *re
 			return err
 		}
 		out.AddValue(subject, of, c.predicate, v, one)
+		out.Statements[len(out.Statements)-1].Lang = c.lang
 	}
 	switch {
-	case c.list != "" && (c.isNeo4j || c.isArray):
+	case c.list != "" && (c.isNeo4j || c.isArray) && !f.table.IsExport:
 		out.MakeSequence(from)
 	case c.list != "":
 		out.MakeList(from)
@@ -245,7 +251,7 @@ func (f *File) addReferences(c *column, text string, subject nquad.Node, of []st
 // target returns the graph node with a key. If no row has the key, the first row that refers to it also stores it.
 func (f *File) target(s *keySpace, key string, r *row, out *record.Record) nquad.Node {
 	key = s.resolve(key)
-	node := record.Keyed(s.name, key)
+	node := s.node(key)
 	if s.absent[key] != (position{f, r.line}) {
 		return node
 	}
