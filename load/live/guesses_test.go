@@ -32,6 +32,8 @@ func TestGuessesAboutTables(t *testing.T) {
 		"CR LF in a cell":           {loads: one("t.csv", "id,name\r\n1,\"a\r\n\r\nb\nc\"\r\n"), query: titles, want: `"q":[{"name":"a\r\n\r\nb\nc"}]`},
 		"name in its column":        {loads: one("t.csv", "Ann,Oslo\nBob,Oslo\n"), says: `"Oslo" is also in line 2; if it is data`},
 		"only texts":                {loads: one("t.csv", "Ann,Oslo\nBob,Rome\n"), says: "guess: t.csv:1: this line is read as the header"},
+		"total":                     {loads: one("t.csv", "name,n\nAnn,1\nTotal,1\n"), says: "guess: t.csv:3: the last row"},
+		"infinity":                  {loads: one("t.csv", "id,n\n1,inf\n"), says: "cannot show it"},
 		"versions": {
 			loads: one("t.csv", "id,name\n1,1.1\n2,1.2\n3,1.10\n"), query: titles, want: `"q":[{"name":"1.1"},{"name":"1.2"},{"name":"1.10"}]`,
 			says: "would become one number",
@@ -84,15 +86,16 @@ func TestFilesOfEdges(t *testing.T) {
 		},
 	}
 	for name, c := range map[string]fileCase{
-		"triples":               {loads: []texts{{"train.txt": "a\tr\tb\na\ts\tc\nb\ts\ta\nb\tr\tb\n"}}},
-		"triples with a header": {loads: one("t.tsv", "head\trelation\ttail\na\tr\tb\n")},
-		"named by a column":     {loads: one("e.csv", "source,target,label\na,b,r\n"), cfg: byLabel},
-		"named in a mapping":    {loads: []texts{{"e.csv": "x,y,z\na,b,r\n", "mapping.yaml": "e.csv: {from: {column: x}, to: {column: y}, edge_column: z}"}}},
-		"ends by flags":         {loads: one("r.csv", "x,y\na,b\n"), cfg: withTable(live.Table{From: &live.Endpoint{Column: "x"}, To: &live.Endpoint{Column: "y"}})},
-		"long comment":          {loads: one("g.xml", `<?xml version="1.0"?><!--`+strings.Repeat("x", 100<<10)+"-->"+graphML), cfg: byLabel},
-		"node-link":             {loads: one("g.json", `{"directed":true,"nodes":[{"id":"a"}],"edges":[{"label":"r","source":"a","target":"b"}]}`), cfg: byLabel},
-		"APOC with arrays":      {loads: one("g.json", fmt.Sprintf(`{"nodes":[`+user+","+user+`],"rels":[%s]}`, 0, "a", 1, "b", relationship))},
-		"APOC with ids as keys": {loads: one("g.json", fmt.Sprintf(`{"nodes":{"0":`+user+`,"1":`+user+`},"rels":{"0":%s}}`, 0, "a", 1, "b", relationship))},
+		"triples":                 {loads: []texts{{"train.txt": "a\tr\tb\na\ts\tc\nb\ts\ta\nb\tr\tb\n"}}},
+		"triples with a last tab": {loads: one("t.tsv", "a\tr\tb\t\nb\tr\tb\t\n")},
+		"triples with a header":   {loads: one("t.tsv", "head\trelation\ttail\na\tr\tb\n")},
+		"named by a column":       {loads: one("e.csv", "source,target,label\na,b,r\n"), cfg: byLabel},
+		"named in a mapping":      {loads: []texts{{"e.csv": "x,y,z\na,b,r\n", "mapping.yaml": "e.csv: {from: {column: x}, to: {column: y}, edge_column: z}"}}},
+		"ends by flags":           {loads: one("r.csv", "x,y\na,b\n"), cfg: withTable(live.Table{From: &live.Endpoint{Column: "x"}, To: &live.Endpoint{Column: "y"}})},
+		"long comment":            {loads: one("g.xml", `<?xml version="1.0"?><!--`+strings.Repeat("x", 100<<10)+"-->"+graphML), cfg: byLabel},
+		"node-link":               {loads: one("g.json", `{"directed":true,"nodes":[{"id":"a"}],"edges":[{"label":"r","source":"a","target":"b"}]}`), cfg: byLabel},
+		"APOC with arrays":        {loads: one("g.json", fmt.Sprintf(`{"nodes":[`+user+","+user+`],"rels":[%s]}`, 0, "a", 1, "b", relationship))},
+		"APOC with ids as keys":   {loads: one("g.json", fmt.Sprintf(`{"nodes":{"0":`+user+`,"1":`+user+`},"rels":{"0":%s}}`, 0, "a", 1, "b", relationship))},
 	} {
 		c.query, c.want = `q(func: has(r), orderasc: id, first: 1) { id r @facets { id } }`, ab
 		cases[name] = c

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"strings"
 
@@ -86,6 +87,7 @@ type profile struct {
 	booleans    [2]bool             // whether false and true occur
 	spellings   [readComma + 1]spellings
 	code        [readComma + 1]example // the first number that may be a code
+	infinite    example                // the first infinite number
 	noPoint     example                // the first point of Neo4j that is no place on the earth
 }
 
@@ -154,6 +156,9 @@ func (c *column) count(r reading, v types.Value, line int, text string) {
 	case r <= readComma:
 		if strings.ContainsAny(text, ".,") {
 			c.marked.keep(line, text)
+		}
+		if v.Type() == types.Float && math.IsInf(v.Float(), 0) {
+			c.infinite.keep(line, text)
 		}
 		if mayBeCode(v, text) {
 			c.code[r].keep(line, text)
@@ -258,6 +263,9 @@ func (c *column) choose(in conventions, all *record.Notes) error {
 	case c.reading == readComma && c.marked.line > 0 && !in.isMarkSet && !in.isSemicolon:
 		notes.Guess("%s:%d: column %s: %q is read with a decimal comma; --decimal point keeps it as text",
 			in.file, c.marked.line, c.name, c.marked.text)
+	}
+	if i := c.infinite; i.line > 0 && c.reading != readText {
+		notes.Add("%s:%d: column %s: %q is stored, but the JSON of a query cannot show it", in.file, i.line, c.name, i.text)
 	}
 	if m := c.missing; m.line > 0 && c.isMissing(m.text) {
 		notes.Lost("%s:%d: column %s: %q is read as a missing value; --text %[3]s keeps the text", in.file, m.line, c.name, m.text)

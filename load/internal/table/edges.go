@@ -18,7 +18,7 @@ import (
 // plainName returns the name of a column without capitals and separators.
 func plainName(name string) string {
 	return strings.Map(func(r rune) rune {
-		if strings.ContainsRune("_ .-", r) {
+		if strings.ContainsRune("_ .-~", r) {
 			return -1
 		}
 		return r
@@ -55,7 +55,10 @@ func isTripleHeader(names []string) bool {
 // areTriples reports whether rows without a header are triples: the middle of the first one repeats and the ends have values in common, or
 // the first one has the identifiers of Freebase or WordNet.
 func areTriples(rows []row) bool {
-	if slices.ContainsFunc(rows, func(r row) bool { return len(r.cells) != 3 || isValue(r.cells[1]) }) || isTripleHeader(rows[0].cells) {
+	isOther := func(r row) bool {
+		return len(r.cells) < 3 || strings.Join(r.cells[3:], "") != "" || isValue(r.cells[1])
+	}
+	if slices.ContainsFunc(rows, isOther) || isTripleHeader(rows[0].cells[:3]) {
 		return false
 	}
 	first, subjects := rows[0].cells, map[string]bool{}

@@ -16,8 +16,8 @@ type Grid struct {
 	Format string
 	// Fields describes the columns if the file does. Otherwise it is nil, and the header is among the rows.
 	Fields []Field
-	// LastTyped has for each column of a sheet the number of the last row with a cell that is no text.
-	LastTyped []int
+	// Extents has an entry for each column of a sheet.
+	Extents []Extent
 	// Rows calls fn with the rows in order, which have the same number of cells. fn may keep them. Numbers have a decimal point, times are
 	// in RFC 3339, and a missing value is "". Errors of fn are returned unchanged.
 	Rows func(fn func(number int, cells []string) error) error
@@ -30,6 +30,9 @@ type Field struct {
 	// IsList is set if each cell is a JSON array of values of the type.
 	IsList bool
 }
+
+// Extent contains the numbers of the last rows in which a column has a value, and a value that is no text.
+type Extent struct{ LastValue, LastTyped int }
 
 var errSampled = errors.New("the sample is complete")
 
@@ -55,6 +58,9 @@ func (f *File) detectGrid() (err error) {
 		return err
 	}
 	f.layout, err = layoutOfRows(f.path, layout{}, rows, &f.table, f.notes)
+	for f.header > 0 && len(f.names) > 1 && f.margin < len(f.grid.Extents) && f.grid.Extents[f.margin].LastValue < f.header {
+		f.margin, f.names = f.margin+1, f.names[1:]
+	}
 	return err
 }
 
@@ -66,7 +72,7 @@ func gridRow(number int, cells []string) row {
 func (f *File) eachGridRow(ctx context.Context, fn func(*row) error) error {
 	var r row
 	return f.grid.Rows(func(number int, cells []string) error {
-		if r = gridRow(number, cells); number < f.first || r.filled() == 0 || ctx.Err() != nil {
+		if r = gridRow(number, cells[f.margin:]); number < f.first || r.filled() == 0 || ctx.Err() != nil {
 			return ctx.Err()
 		}
 		return fn(&r)
@@ -82,8 +88,8 @@ func (f *File) declare() {
 			if c.typ, c.declared, c.isVerbatim, c.isArray = field.Type, field.Type, true, field.IsList; c.isArray {
 				c.list = ","
 			}
-		case i < len(f.grid.LastTyped):
-			c.hasOnlyTexts = f.grid.LastTyped[i] < f.first
+		case f.margin+i < len(f.grid.Extents):
+			c.hasOnlyTexts = f.grid.Extents[f.margin+i].LastTyped < f.first
 		}
 	}
 }

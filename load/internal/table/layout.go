@@ -21,6 +21,7 @@ type layout struct {
 	names      []string // of the columns, as in the file
 	header     int      // line of the names; 0 if the file has none
 	first      int      // rows begin at this line or later
+	margin     int      // number of the columns at the left of a sheet that have only its title
 	isEdgeList bool
 	hasRows    bool
 	// hasAttributes is set if each line is an edge of NetworkX.
@@ -86,7 +87,7 @@ func (l *layout) detectHeader(file string, rows, data []row, t *Table, notes *re
 	ext := extensionOf(file)
 	isCSV := ext == ".csv"
 	header, isComment := findHeader(rows, data, width)
-	if !isComment && t.Key == "" && areTriples(data) {
+	if !isComment && t.Key == "" && data[0].line == header.line && areTriples(data) {
 		l.names, l.first, l.hasRows = []string{"subject", "predicate", "object"}, data[0].line, true
 		return nil
 	}

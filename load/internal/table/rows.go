@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -212,7 +213,9 @@ func (r *row) isComment() bool {
 }
 
 // rowForms contains the first line of each kind of row whose reading needs a note, or 0.
-type rowForms struct{ joined, joinedEnd, split, quoted, quote, trimmed int }
+type rowForms struct{ joined, joinedEnd, split, quoted, quote, trimmed, total int }
+
+var totalWord = regexp.MustCompile(`^(?i:(?:grand )?totals?|sum|summe|gesamt):?$`)
 
 func (k *rowForms) add(r *row) {
 	first := func(line *int, is bool) {
@@ -222,6 +225,9 @@ func (k *rowForms) add(r *row) {
 	}
 	if r.isJoined && k.joined == 0 {
 		k.joined, k.joinedEnd = r.line, r.last
+	}
+	if k.total = 0; len(r.cells[0]) < 16 && totalWord.MatchString(r.cells[0]) { // only the last row counts
+		k.total = r.line
 	}
 	first(&k.split, r.isSplit)
 	first(&k.quoted, r.hasQuoted)
@@ -240,6 +246,9 @@ func (k *rowForms) explain(f *File, notes *record.Notes) {
 	if k.quoted > 0 && k.quote > 0 && f.table.Quotes == "" {
 		notes.Guess("%s:%d: the quotes around a cell are removed, although line %d has a quote as text; --quotes none keeps all",
 			f.path, k.quoted, k.quote)
+	}
+	if k.total > 0 {
+		notes.Guess("%s:%d: the last row is read as data, although it looks like a total; remove it if it is one", f.path, k.total)
 	}
 	if k.trimmed > 0 {
 		notes.Add("%s:%d: white space around a cell is removed, unless it is within quotes", f.path, k.trimmed)

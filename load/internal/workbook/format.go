@@ -67,8 +67,8 @@ func (f numberFormat) text(number string, from1904 bool) string {
 			days++
 		}
 		return epoch.AddDate(0, 0, days).Add(time.Duration(millis) * time.Millisecond).Format(time.RFC3339Nano)
-	case strings.Trim(number, "0123456789") == "":
-		return strings.Repeat("0", max(0, min(f.digits, 100)-len(number))) + number
+	case f.digits > 0 && n >= 0 && n < 1e15 && n == math.Floor(n):
+		return fmt.Sprintf("%0*d", min(f.digits, 100), int64(n))
 	case !strings.ContainsAny(number, ".eE"):
 		return number
 	case n != 0 && (math.Abs(n) < 1e-6 || math.Abs(n) >= 1e18):

@@ -33,14 +33,14 @@ type cell struct {
 // Grid reads the sheet, and returns its columns from the first to the last one with a value. It returns nil for an empty sheet. path is
 // the name of the sheet in notes and errors.
 func (s *Sheet) Grid(path string, notes *record.Notes) (*table.Grid, error) {
-	first, lastTyped := maxColumns, []int{}
+	first, extents := maxColumns, []table.Extent{}
 	err := s.scan(path, notes, func(number int, cells []cell) error {
 		for _, c := range cells {
-			if first = min(first, c.column); c.column >= len(lastTyped) {
-				lastTyped = append(lastTyped, make([]int, c.column+1-len(lastTyped))...)
+			if first = min(first, c.column); c.column >= len(extents) {
+				extents = append(extents, make([]table.Extent, c.column+1-len(extents))...)
 			}
-			if !c.isText {
-				lastTyped[c.column] = number
+			if extents[c.column].LastValue = number; !c.isText {
+				extents[c.column].LastTyped = number
 			}
 		}
 		return nil
@@ -48,12 +48,12 @@ func (s *Sheet) Grid(path string, notes *record.Notes) (*table.Grid, error) {
 	if err != nil || first == maxColumns {
 		return nil, err
 	}
-	grid := &table.Grid{Format: "a workbook", LastTyped: lastTyped[first:]}
+	grid := &table.Grid{Format: "a workbook", Extents: extents[first:]}
 	grid.Rows = func(fn func(int, []string) error) error {
 		return s.scan(path, notes, func(number int, cells []cell) error {
-			texts := make([]string, len(grid.LastTyped))
+			texts := make([]string, len(grid.Extents))
 			for _, c := range cells {
-				if c.column < first || c.column >= len(lastTyped) {
+				if c.column < first || c.column >= len(extents) {
 					return fmt.Errorf("%s has changed during the load", path)
 				}
 				texts[c.column-first] = c.text

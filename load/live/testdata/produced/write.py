@@ -48,13 +48,13 @@ duckdb.sql("COPY (FROM 'pyarrow.parquet') TO 'duckdb.parquet'")
 duckdb.sql("""COPY (SELECT 1 AS source, 2 AS target, 'KNOWS' AS type, UUID '00000000-0000-4000-8000-00000000002a' AS ref)
               TO 'duckdb-edges.parquet' (COMPRESSION gzip)""")
 
-# Workbooks: a title above the header, an empty first column, and a second sheet.
+# Workbooks: a title above the header, a first column without data, and a second sheet.
 header = ["id", "name", "born", "start", "zip", "share", "ok", "code"]
 rows = [[1, "Ann & Co", dt.datetime(1990, 5, 17, 8, 30), dt.time(9, 15), 1581, 0.1, True, "12"],
         [2, "#Bob\nJr.", dt.date(2001, 2, 3), None, 12209, 3, False, "13"]]
 book = openpyxl.Workbook()
 sheet = book.active
-sheet.title, sheet["B1"] = "People", "Staff in 2024"
+sheet.title, sheet["A1"] = "People", "Staff in 2024"
 for r, row in enumerate([header] + rows, 3):
     for c, value in enumerate(row, 2):
         sheet.cell(r, c, value)
