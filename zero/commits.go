@@ -33,6 +33,27 @@ type pendingCommit struct {
 }
 
 // commitQueue proposes all entries that have commit timestamps: batches of commit requests, and changes.
+//
+// It keeps two invariants:
+//
+//  1. Entries reach the log in the order of their commit timestamps. The state machine counts every timestamp below an applied one as
+//     decided, and the groups let readers proceed on that basis. So it must abort a commit that arrives after a higher timestamp.
+//  2. A request is validated against every commit with a lower timestamp, including those in its own entry. Otherwise a serializable
+//     transaction could miss a change of the data that it has read.
+//
+// The simple design lets each caller allocate a timestamp and propose its own entry. Concurrent callers would then overtake one another
+// between the two steps, and break both invariants. A lock around both steps would keep them, but every commit would wait for a sync of its
+// own. So one goroutine, run, takes these steps for all requests that have collected during the previous sync:
+//
+//  1. Allocate consecutive commit timestamps.
+//  2. Validate the reads and seals, and check the turns and the leases of homes. These checks use only the memory of the leader.
+//  3. Propose one entry. A refused request stays in it, with invalidEpoch. The state machine thus records its abort, or returns the outcome
+//     of an earlier copy, although followers know nothing of step 2.
+//  4. Wait until the entry is applied. The state machine compares the conflict keys and epochs, and makes the decisions.
+//  5. Record the committed writes for later validations, and respond. If the decisions are unknown, all writes count as committed: that can
+//     abort a later transaction needlessly, but never lets one pass.
+//
+// Only one entry is in flight, because step 2 of the next one needs step 5 of this one. A change takes the place of a batch in this order.
 type commitQueue struct {
 	*replica
 	timestamps  *timestampAllocator

@@ -7,5 +7,8 @@
 // All Zeros form one group with one leader. The others reject requests, and cluster.Client retries on the next Zero. A start
 // timestamp is returned only after a quorum has confirmed the leadership.
 //
+// A Server is safe for concurrent use. Each of its parts has its own locks. One goroutine proposes all entries with commit timestamps; see
+// commitQueue.
+//
 // Server implements cluster.Zero, so that an Alpha in the same process can call it directly.
 package zero

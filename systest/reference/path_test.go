@@ -2,7 +2,7 @@ package reference
 
 import "testing"
 
-// checkResponse accepts only correct responses. The test uses a triangle with weights and handwritten responses.
+// checkResponse accepts only correct responses. The test uses a triangle with weights and fixed responses.
 func TestCheckPathResponse(t *testing.T) {
 	g := newTriples([]uid{1, 2, 3})
 	for _, e := range []struct {

@@ -1,7 +1,17 @@
 // Package validate finds the transactions whose reads were changed by a concurrent commit (decision 25; Yabandeh and Gómez Ferro, "A
 // critique of snapshot isolation", EuroSys 2012).
 //
-// Only the leading Zero validates, and its knowledge is not replicated. If it lacks knowledge, it refuses the commit.
+// A transaction is valid if no commit after its start has written a mark that it has read, or has sealed a mark that it writes. The
+// Validator remembers the last commit timestamp of each written mark and each seal. Its tables have a fixed size. A mark that was pushed out
+// counts as written when the newest mark that left its bucket was, so a full table causes needless aborts, but never misses a change.
+//
+// Only the leading Zero validates, and its knowledge is not replicated, because read sets would multiply the size of the log. If it lacks
+// knowledge, it refuses the commit. Two timestamps describe what it lacks:
+//
+//   - since is the first timestamp of its term. It knows no earlier write, so it refuses an older transaction that has reads or seals.
+//   - floor is the start timestamp below which a read set or a seal may have been lost: to a change of the leader, or to the memory limit.
+//     An older transaction is refused even without reads, because it may have had some. A leader replicates the tracking bound before it
+//     keeps any, so a cluster that does not use validation has no floor, and its transactions survive a failover.
 package validate
 
 import (
