@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/internal/transaction"
+	"dragg/alpha/txn"
 	"dragg/graph"
 	"dragg/internal/audit"
 	"dragg/internal/fault"
@@ -87,18 +89,14 @@ func TestRequestReadsAndWritesInTurns(t *testing.T) {
 	}
 }
 
-// A front end gets permissions, rules, the audit log and the read set without doing anything for them.
-func TestReaderPassesAllGuards(t *testing.T) {
-	dir := t.TempDir()
-	password := filepath.Join(dir, "password")
-	if err := os.WriteFile(password, []byte("password"), 0o600); err != nil {
+// startWithRule starts a database in which the program with the token "token" may read title and write note. Of the graph nodes with a
+// title, it sees 0x901, but not 0x902.
+func startWithRule(t *testing.T, c *testConfig) *inProcess {
+	c.cfg.Access, c.cfg.RootPasswordFile = true, filepath.Join(t.TempDir(), "password")
+	if err := os.WriteFile(c.cfg.RootPasswordFile, []byte("password"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	log, err := audit.Open(dir, audit.Options{Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	n := testConfig{cfg: Config{Access: true, RootPasswordFile: password, Audit: log, AuditRequests: true}}.start(t)
+	n := c.start(t)
 	n.alter(t, "title: string .\nnote: string .\nsalary: int .\ntype Doc {\ntitle\n}")
 	n.leaseUIDs(t, 0x1000)
 	n.set(t, `<0x901> <title> "open" .
@@ -120,6 +118,17 @@ func TestReaderPassesAllGuards(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	return n
+}
+
+// A front end gets permissions, rules, the audit log and the read set without doing anything for them.
+func TestReaderPassesAllGuards(t *testing.T) {
+	dir := t.TempDir()
+	log, err := audit.Open(dir, audit.Options{Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n := startWithRule(t, &testConfig{cfg: Config{Audit: log, AuditRequests: true}})
 	err = n.do(t, access.Program("token"), transaction.Serializable, func(ctx context.Context, tx *transaction.Txn) error {
 		if got, err := nodesWith(ctx, tx, "title"); err != nil || !slices.Equal(got, []graph.UID{0x901}) {
 			t.Errorf("rules: got %v, %v, want only node 0x901", got, err)
@@ -155,5 +164,48 @@ func TestGraphQLDuplicateNamesNoNode(t *testing.T) {
 	}
 	if !strings.Contains(got, "as another node") || strings.Contains(got, "0x") {
 		t.Errorf("got %s, want a duplicate without a uid", got)
+	}
+}
+
+// A client that may not add a node cannot use the error of a duplicate to guess the values of the others.
+func TestForbiddenAddRevealsNoDuplicate(t *testing.T) {
+	n := testConfig{}.start(t)
+	w := &httpClient{n: n, h: n.server.Handler()}
+	read(t, w.send("POST", "/admin/schema", `
+		type Bid @unique(fields: ["firm", "price"]) @auth(add: {rule: "query { queryBid(filter: {firm: {eq: \"own\"}}) { id } }"}) {
+			id: ID!
+			firm: String @search(by: [hash])
+			price: Int
+		}`))
+	n.set(t, "_:b <dgraph.type> \"Bid\" .\n_:b <Bid.firm> \"other\" .\n_:b <Bid.price> \"731\" .")
+	add := func(firm, price string) string {
+		text := `mutation { addBid(input: [{firm: "` + firm + `", price: ` + price + `}]) { numUids } }`
+		if errs := read(t, w.send("POST", "/graphql", text, "Content-Type: application/graphql")).Errors; len(errs) > 0 {
+			return fmt.Sprint(errs)
+		}
+		return ""
+	}
+	if right, wrong := add("other", "731"), add("other", "730"); right != wrong || right == "" {
+		t.Errorf("the right guess gives %q, and a wrong one %q", right, wrong)
+	}
+	if first, second := add("own", "1"), add("own", "1"); first != "" || !strings.Contains(second, "duplicate") {
+		t.Errorf("two equal permitted nodes give %q and %q, want a duplicate for the second", first, second)
+	}
+	if got := n.query(t, "{ q(func: type(Bid)) { count(uid) } }"); got != `{"q":[{"count":2}]}` {
+		t.Errorf("got %s, want two bids", got)
+	}
+}
+
+// A new leader of the Zeros cannot know whether a rule has refused pending changes, so it commits none of a user with rules.
+func TestRestartAbortsTransactionsWithRules(t *testing.T) {
+	c := &testConfig{dir: t.TempDir(), onDisk: true}
+	n := startWithRule(t, c)
+	resp, err := n.txns.Execute(t.Context(), access.Program("token"), setting(0, `<0x901> <note> "x" .`, false), txn.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.kill()
+	if _, err := c.start(t).txns.CommitOrAbort(t.Context(), access.Program("token"), resp.Txn); fault.ClassOf(err) != fault.Aborted {
+		t.Errorf("got %v, want an abort", err)
 	}
 }

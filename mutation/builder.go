@@ -66,6 +66,8 @@ type Builder struct {
 	Reserve func(bytes int) error
 	// HidesNodes keeps the uids of other graph nodes out of errors, even if Schema does not limit the user.
 	HidesNodes bool
+	// MayRead reports whether the user may read a predicate. Errors do not show which value of another one is a duplicate. It may be nil.
+	MayRead func(predicate string) bool
 
 	assigned map[string]graph.UID // uids of blank nodes and of variables without matches, by their key in the response
 }
@@ -97,7 +99,7 @@ type Result struct {
 // maxNameBytes is the maximum length of a predicate name.
 const maxNameBytes = 1<<16 - 1
 
-// Build validates the steps and returns their edges. It calls Expand and Check.
+// Build validates the steps and returns their edges. It calls Expand, Check and HashPasswords.
 func (b *Builder) Build(ctx context.Context, steps []Step) (*Result, error) {
 	built, err := b.Expand(ctx, steps)
 	if err != nil {
@@ -106,10 +108,13 @@ func (b *Builder) Build(ctx context.Context, steps []Step) (*Result, error) {
 	if err := b.Check(ctx, built); err != nil {
 		return nil, err
 	}
+	if err := built.HashPasswords(ctx); err != nil {
+		return nil, err
+	}
 	return built, nil
 }
 
-// Expand returns the edges of the steps, which must not be written before Check has accepted them. It reads only the data of the graph
+// Expand returns the edges of the steps, which must not be written before Check and HashPasswords. It reads only the data of the graph
 // nodes of SearchedNodes, and data that is deleted with theirs.
 func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 	quads := 0
@@ -144,15 +149,18 @@ func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 	return built, nil
 }
 
-// Check returns an error if the result of Expand violates @unique. Otherwise it adds the conflict keys, and hashes the passwords. Its error
-// depends on data that the user may not see, so the caller must authorize the edges first.
+// Check returns an error if the result of Expand violates @unique. Otherwise it adds the conflict keys. Its error depends on data that the
+// user may not see, so the caller must authorize the edges first.
 func (b *Builder) Check(ctx context.Context, r *Result) (err error) {
 	if err := b.checkUnique(ctx, r.schema, r.edges); err != nil {
 		return err
 	}
-	if r.Keys, err = b.checkRules(ctx, r.schema, r.edges); err != nil {
-		return err
-	}
+	r.Keys, err = b.checkRules(ctx, r.schema, r.edges)
+	return err
+}
+
+// HashPasswords replaces the passwords in the edges by their hashes. It takes long, so it comes after the checks.
+func (r *Result) HashPasswords(ctx context.Context) error {
 	if len(r.NewPredicates) > 0 { // the request is built again
 		return nil
 	}
@@ -186,6 +194,9 @@ func (b *Builder) appendNamed(uids []graph.UID, n nquad.Node) []graph.UID {
 	}
 	return uids
 }
+
+// hides reports whether the user may not read a predicate.
+func (b *Builder) hides(predicate string) bool { return b.MayRead != nil && !b.MayRead(predicate) }
 
 // checkPermissions returns an error that lists the predicates that the user may not write, whether they exist or not.
 func (b *Builder) checkPermissions(steps []Step) error {

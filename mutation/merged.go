@@ -195,21 +195,27 @@ func owningEdges(ctx context.Context, from Reader, owning []*schema.Predicate, n
 	return edges, nil
 }
 
-// deletions contains the deletions of a merge by their subjects. It omits the graph nodes that the merge also sets or links to, because
-// their site still uses them.
+// deletions contains the deletions of a merge by their subjects. It omits the graph nodes that the merge sets or links to after their last
+// deletion, because their site still uses them.
 type deletions map[graph.UID][]*graph.Edge
 
 func deletionsIn(edges []graph.Edge) deletions {
-	d := deletions{}
+	d, last := deletions{}, map[graph.UID]graph.Stamp{}
 	for i := range edges {
 		if e := &edges[i]; e.Op != graph.Set {
 			d[e.Subject] = append(d[e.Subject], e)
+			if last[e.Subject].Before(e.Stamp) {
+				last[e.Subject] = e.Stamp
+			}
 		}
 	}
 	for i := range edges {
 		if e := &edges[i]; e.Op == graph.Set {
-			delete(d, e.Subject)
-			delete(d, e.Object)
+			for _, u := range [...]graph.UID{e.Subject, e.Object} {
+				if !e.Stamp.Before(last[u]) {
+					delete(d, u)
+				}
+			}
 		}
 	}
 	return d

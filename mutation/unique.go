@@ -26,7 +26,7 @@ func (b *Builder) checkUnique(ctx context.Context, s schema.Snapshot, edges []gr
 	var claims []uniqueValue
 	for _, h := range changes.finalValues() {
 		if other, ok := holders[h.uniqueValue]; ok && other != h.uid {
-			return duplicate(h.uniqueValue)
+			return b.duplicate(h.uniqueValue)
 		}
 		holders[h.uniqueValue] = h.uid
 		claims = append(claims, h.uniqueValue)
@@ -53,14 +53,17 @@ func (b *Builder) checkUnique(ctx context.Context, s schema.Snapshot, edges []gr
 		}
 		for _, u := range found {
 			if u != holders[c] && !changes.removes(heldValue{u, c}) {
-				return duplicate(c)
+				return b.duplicate(c)
 			}
 		}
 	}
 	return nil
 }
 
-func duplicate(c uniqueValue) error {
+func (b *Builder) duplicate(c uniqueValue) error {
+	if b.hides(c.predicate.Name) {
+		c.text = "hidden"
+	}
 	return fmt.Errorf("could not insert duplicate value [%s] for predicate [%s]", c.text, c.predicate)
 }
 

@@ -149,6 +149,10 @@ func (c *ruleCheck) addKey(part []byte) {
 // duplicate returns the error for a graph node that would have the same values as another. It shows only the values of the request.
 // A user with limited permissions does not learn the other graph node, or the names of hidden fields.
 func (c *ruleCheck) duplicate(own claim, other graph.UID) error {
+	if slices.ContainsFunc(c.Fields, c.b.hides) { // otherwise one request could test many guesses of a hidden value
+		return fmt.Errorf("could not insert duplicate value for type [%s]: a node would have the same unique fields as another node; "+
+			"change one of the values", c.Type.Name)
+	}
 	holder, parts := "another node", slices.Clone(c.Fields)
 	for i, v := range own.values {
 		if len(c.changes.apply(nodeField{c.defs[i].Name, own.uid}, false, nil)) > 0 {

@@ -33,10 +33,7 @@ func (s *Server) TakeTurn(ctx context.Context, r *pb.TurnRequest) (*pb.TurnReply
 		// The outcome is read after Take, because the table forgets a transaction as soon as it is decided.
 		if commitTs, known := s.machine.Outcome(startTs); known {
 			s.commits.turns.Remove(startTs)
-			return &pb.TurnReply{
-				State: pb.TurnState_DECIDED, CommitTs: uint64(commitTs), HasOlderAlphas: reply.HasOlderAlphas,
-				MayRepeat: r.Digest != 0 && s.commits.turns.SetDigest(startTs, r.Id, r.Digest),
-			}, nil
+			return s.decidedReply(r, commitTs, reply.HasOlderAlphas), nil
 		}
 		if free == nil {
 			reply.MayRepeat = r.Digest != 0 && s.commits.turns.SetDigest(startTs, r.Id, r.Digest)
@@ -56,9 +53,22 @@ func (s *Server) TakeTurn(ctx context.Context, r *pb.TurnRequest) (*pb.TurnReply
 	}
 }
 
+// decidedReply returns the reply for a transaction that was decided.
+func (s *Server) decidedReply(r *pb.TurnRequest, commitTs graph.Timestamp, hasOlderAlphas bool) *pb.TurnReply {
+	reply := &pb.TurnReply{State: pb.TurnState_DECIDED, CommitTs: uint64(commitTs), HasOlderAlphas: hasOlderAlphas}
+	reply.MayRepeat = r.Digest != 0 && s.commits.turns.SetDigest(graph.Timestamp(r.StartTs), r.Id, r.Digest)
+	if hasOlderAlphas { // they may have written after the commit
+		reply.Groups = s.withAlphaGroups(nil)
+	}
+	return reply
+}
+
 // withAllGroups names all groups in a reply if the table may lack one. Zero does this itself, because an Alpha may not know the newest
 // group yet. If pending changes may have been in a group that was removed, the transaction cannot commit.
 func (s *Server) withAllGroups(reply *pb.TurnReply, startTs graph.Timestamp) *pb.TurnReply {
+	if len(reply.Groups) > 0 && !s.machine.HasGroups(reply.Groups) {
+		return &pb.TurnReply{State: pb.TurnState_ABANDONED}
+	}
 	if !reply.IsInherited && !reply.HasOlderAlphas {
 		return reply
 	}

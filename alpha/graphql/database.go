@@ -12,6 +12,7 @@ import (
 	"dragg/dql"
 	"dragg/graph"
 	gql "dragg/graphql"
+	"dragg/internal/fault"
 	"dragg/mutation"
 )
 
@@ -50,6 +51,8 @@ type operationTxn struct {
 	start    transaction.Snapshot
 	open     transaction.Outcome // of the last write; zero before the first write and after the end
 	commitTs graph.Timestamp
+	// violation is the error of a constraint in the pending changes. Commit returns it, after the caller has checked the rules of @auth.
+	violation error
 }
 
 // do executes one step of the transaction. Before the first write, queries only share the snapshot.
@@ -90,10 +93,13 @@ func (t *operationTxn) QueryText(ctx context.Context, text string, vars map[stri
 
 // Write implements gql.Txn.
 func (t *operationTxn) Write(ctx context.Context, step mutation.Step, commit bool) (map[string]graph.UID, error) {
+	if t.violation != nil {
+		return nil, t.violation
+	}
 	var written transaction.Written
 	out, err := t.do(ctx, transaction.Options{Writes: true, Commits: commit}, func(ctx context.Context, tx *transaction.Txn) (err error) {
-		// Only the GraphQL layer knows which graph nodes @auth hides.
-		written, err = tx.Write(ctx, transaction.Mutations{Steps: []mutation.Step{step}, IsLast: true, HidesNodes: true})
+		// Only the GraphQL layer knows which graph nodes @auth hides, and which changes it forbids.
+		written, err = tx.Write(ctx, transaction.Mutations{Steps: []mutation.Step{step}, IsLast: true, HidesNodes: true, DefersViolation: true})
 		return err
 	})
 	if err != nil {
@@ -102,13 +108,17 @@ func (t *operationTxn) Write(ctx context.Context, step mutation.Step, commit boo
 	if commit {
 		t.open, t.commitTs = transaction.Outcome{}, out.CommitTs
 	} else {
-		t.open = out
+		t.open, t.violation = out, fault.Wrap(fault.Invalid, written.Violation)
 	}
 	return written.UIDs, nil
 }
 
 // Commit implements gql.Txn.
 func (t *operationTxn) Commit(ctx context.Context) (err error) {
+	if t.violation != nil {
+		t.Discard(ctx)
+		return t.violation
+	}
 	if t.open.StartTs != 0 {
 		t.commitTs, err = t.end(ctx, false)
 	}

@@ -38,6 +38,9 @@ const (
 // Of returns the mark of a whole predicate. p must not be the name of a part of a split predicate.
 func Of(p graph.Predicate) Mark {
 	hash := (xxhash.Sum64String(p.Name) + uint64(p.Namespace)*spread) >> partBits
+	if p.Name == anyFieldName {
+		return Mark(hash<<partBits) | firstAnyField
+	}
 	return Mark(max(hash, 1) << partBits)
 }
 
@@ -47,7 +50,15 @@ func NewEdges(ns graph.Namespace) Mark { return Of(graph.Predicate{Namespace: ns
 
 // AnyField returns a predicate that cannot exist. A change of the values or edges of a graph node in any predicate of a namespace also
 // writes the mark Node in this one. So one seal for each graph node suffices, also for predicates that are defined later.
-func AnyField(ns graph.Namespace) graph.Predicate { return graph.Predicate{Namespace: ns, Name: "~"} }
+func AnyField(ns graph.Namespace) graph.Predicate {
+	return graph.Predicate{Namespace: ns, Name: anyFieldName}
+}
+
+const (
+	anyFieldName = "~"
+	// firstAnyField is the lowest mark of AnyField in any namespace. A few real predicates have marks above it too, which does no harm.
+	firstAnyField Mark = 0xFFF << 52
+)
 
 // Node returns the mark of the values or edges of a graph node in the predicate of m.
 func (m Mark) Node(u graph.UID) Mark { return m.part(Node, uint64(u)*spread) }

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// MaxSet is the maximum number of marks in a compact Set.
+// MaxSet is the maximum number of marks in a compact Set, besides as many of AnyField.
 const MaxSet = 4096
 
 // Set contains marks in any order, in the form of the messages between nodes. It stays small by becoming coarser: it then names more data
@@ -14,14 +14,14 @@ type Set []uint64
 
 // Add adds a mark.
 func (s *Set) Add(m Mark) {
-	if *s = append(*s, uint64(m)); len(*s) >= 2*MaxSet {
+	if *s = append(*s, uint64(m)); len(*s) >= 4*MaxSet {
 		s.Compact()
 	}
 }
 
 // AddAll adds the marks of another set.
 func (s *Set) AddAll(other Set) {
-	if *s = append(*s, other...); len(*s) >= 2*MaxSet {
+	if *s = append(*s, other...); len(*s) >= 4*MaxSet {
 		s.Compact()
 	}
 }
@@ -32,6 +32,21 @@ func (s *Set) Compact() {
 	slices.Sort(*s)
 	*s = slices.Compact(*s)
 	s.removeIncluded()
+	if len(*s) <= MaxSet {
+		return
+	}
+	// Each written graph node has a mark in AnyField too. These marks have their own limit, so that they do not make the others coarser.
+	n, _ := slices.BinarySearch(*s, uint64(firstAnyField))
+	data, anyField := (*s)[:n:n], (*s)[n:]
+	data.coarsen()
+	anyField.coarsen()
+	*s = append(data, anyField...)
+	slices.Sort(*s)
+	s.removeIncluded()
+}
+
+// coarsen reduces a sorted set without included marks to at most MaxSet marks.
+func (s *Set) coarsen() {
 	if len(*s) <= MaxSet {
 		return
 	}

@@ -21,7 +21,7 @@ func TestSetIsCoarserButComplete(t *testing.T) {
 		}
 		var s Set
 		for _, m := range added {
-			if s.Add(m); len(s) > 2*MaxSet {
+			if s.Add(m); len(s) > 4*MaxSet {
 				t.Fatalf("%v: the set has %d marks", c, len(s))
 			}
 		}
@@ -44,5 +44,19 @@ func TestMarksAreFixed(t *testing.T) {
 	const want = "[a8ce6ea100000000 a8ce6ea153845411 a8ce6ea153845412 a8ce6ea1834da1ff ef46db3700000000]"
 	if got := fmt.Sprintf("%x", []Mark{p, p.Node(7), p.Reverse(7), p.Token("Ada"), NewEdges(0)}); got != want {
 		t.Errorf("the marks are %s", got)
+	}
+}
+
+// The marks of AnyField do not make those of the data coarser.
+func TestAnyFieldHasItsOwnLimit(t *testing.T) {
+	data, anyField := Of(graph.Pred("name")), Of(AnyField(3))
+	var s Set
+	for u := range graph.UID(MaxSet - 1) {
+		s.Add(data.Node(u))
+		s.Add(anyField.Node(u))
+	}
+	s.Compact()
+	if slices.Contains(s, uint64(data)) || slices.Contains(s, uint64(anyField)) {
+		t.Errorf("a set of %d marks has a whole predicate", len(s))
 	}
 }

@@ -220,6 +220,8 @@ func (r *restorer) selectFrom(t *pb.Transaction) {
 		if c.Predicate == schema.TypePredicate { // omit the types of users and groups, too
 			typ := string(c.Edge.Value.GetData())
 			omit = omit || schema.IsReserved(typ) && (typ != graphQLNodeType || len(only.Predicates) > 0)
+			// The types are added to the present ones. Their history would meet the present values, and could violate @unique on its way.
+			omit = omit || len(only.Predicates) > 0 && r.survey.isPastType(c, t.CommitTs)
 		}
 		c.Namespace = uint64(only.Into)
 		return omit

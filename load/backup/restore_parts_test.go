@@ -153,6 +153,23 @@ func TestSelections(t *testing.T) {
 	}
 }
 
+// A restore of the type predicate into a running cluster writes only the types of the restored moment, and not their history.
+func TestSelectedTypesHaveNoHistory(t *testing.T) {
+	removal := textChange(1, schema.TypePredicate, "Booking")
+	removal.Edge.Op = uint32(graph.Delete)
+	store := storeOf(t, &pb.BackupPart{Transactions: []*pb.Transaction{{
+		CommitTs: 10, Schema: []*pb.SchemaChange{textDefinition(schema.TypePredicate)},
+		Changes: []*pb.Change{textChange(1, schema.TypePredicate, "Booking")},
+	}}}, &pb.BackupPart{Transactions: []*pb.Transaction{
+		{CommitTs: 12, Changes: []*pb.Change{removal, textChange(1, schema.TypePredicate, "Canceled")}},
+	}})
+	for at, want := range map[graph.Timestamp]string{11: "dgraph.type=Boo", 20: "dgraph.type=Can"} {
+		if got, err := restoreFrom(t, store, &Selection{Predicates: []string{schema.TypePredicate}}, at); err != nil || got.String() != want {
+			t.Errorf("at %d: wrote %q, error %v; want %q", at, got, err, want)
+		}
+	}
+}
+
 // If a backup lacks the time at which a rule was removed, an earlier moment keeps the rule.
 func TestUndatedRule(t *testing.T) {
 	root := []*pb.AccessNamespace{{}}

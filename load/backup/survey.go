@@ -27,7 +27,19 @@ type survey struct {
 	laterRules []*pb.SchemaChange
 	// hasRuleChanges is set if the last backup has any change of rules. Earlier versions recorded none.
 	hasRuleChanges bool
-	hasUnique      bool // a definition has @unique
+	// removedTypes contains the last commit up to the restored moment that has removed a type from a graph node.
+	removedTypes map[nodeType]uint64
+	hasUnique    bool // a definition has @unique
+}
+
+// nodeType is a type of a graph node.
+type nodeType struct {
+	namespace, uid uint64
+	name           string
+}
+
+func nodeTypeOf(c *pb.Change) nodeType {
+	return nodeType{c.Namespace, c.Uid, string(c.Edge.Value.GetData())}
 }
 
 // definedName names a predicate or a type.
@@ -43,7 +55,10 @@ type lifetime struct {
 }
 
 func newSurvey(at graph.Timestamp) *survey {
-	return &survey{at: at, defined: map[definedName]lifetime{}, indexes: map[definedName]*schema.Predicate{}, unfit: map[definedName]bool{}}
+	return &survey{
+		at: at, defined: map[definedName]lifetime{}, indexes: map[definedName]*schema.Predicate{}, unfit: map[definedName]bool{},
+		removedTypes: map[nodeType]uint64{},
+	}
 }
 
 // surveyOf reads backups, and returns an error if a restore cannot write their content.
@@ -81,6 +96,9 @@ func (s *survey) add(part *pb.BackupPart) error {
 		for _, c := range t.Changes {
 			if err := s.addChange(c); err != nil {
 				return fmt.Errorf("predicate %s of node %s: %w", c.Predicate, graph.UID(c.Uid), err)
+			}
+			if c.Predicate == schema.TypePredicate && graph.EdgeOp(c.Edge.Op) != graph.Set && graph.Timestamp(t.CommitTs) <= s.at {
+				s.removedTypes[nodeTypeOf(c)] = t.CommitTs
 			}
 		}
 	}
@@ -134,6 +152,11 @@ func (s *survey) addChange(c *pb.Change) error {
 // isDropped reports whether a commit precedes the last drop of a predicate or type.
 func (s *survey) isDropped(name definedName, commitTs uint64) bool {
 	return commitTs < s.defined[name].dropTs
+}
+
+// isPastType reports whether a change of the type predicate removes a type, or adds one that is removed before the restored moment.
+func (s *survey) isPastType(c *pb.Change, commitTs uint64) bool {
+	return graph.EdgeOp(c.Edge.Op) != graph.Set || commitTs < s.removedTypes[nodeTypeOf(c)]
 }
 
 // check returns an error if the backups lack a part of a selection at the restored moment.

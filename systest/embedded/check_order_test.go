@@ -30,6 +30,7 @@ func TestAuthorizationComesFirst(t *testing.T) {
 		c.write("5 type 'Thing'; 5 age '1'")
 		for _, pair := range [][2]string{
 			{"1 name 'probe'; 5 name 'probe'; 5 age '731'", "1 name 'probe'; 5 name 'probe'; 5 age '730'"},
+			{"5 name 'bid'; 5 age '731'", "5 name 'bid'; 5 age '730'"}, // the user could not see node 5 afterwards
 			{"-1 * *", "-2 * *"},
 			{"-* * 1", "-* * 2"},
 		} {
@@ -109,6 +110,20 @@ func TestOwnedGrowingCounter(t *testing.T) {
 		c.write("-1 * *")
 		if got := string(c.do(&api.Request{Query: "{ q(func: has(views)) { uid } }"}).Json); got != `{"q":[]}` {
 			c.Errorf("got %s, want no counter", got)
+		}
+	})
+}
+
+// A deletion of incoming edges that finds none still conflicts with a new edge, also if its request could be forwarded.
+func TestForwardedDeletionKeepsItsSeal(t *testing.T) {
+	withTester(t, alpha.Config{}, func(c tester) {
+		c.write("1 age '7'; 1 name 'x'")
+		open := c.begin("-1 name *")
+		last := steps("-* knows uid(n)")
+		last.Query, last.StartTs, last.Hash = "{ n as var(func: has(age)) }", open.StartTs, open.Hash
+		c.write("2 knows 1")
+		if _, err := c.try(last); fault.ClassOf(err) != fault.Aborted {
+			c.Errorf("got %v, want an abort", err)
 		}
 	})
 }

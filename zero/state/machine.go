@@ -215,6 +215,13 @@ func (m *Machine) Outcome(startTs graph.Timestamp) (graph.Timestamp, bool) {
 	return m.state.oracle.Outcome(startTs)
 }
 
+// HasGroups reports whether all of the groups have members.
+func (m *Machine) HasGroups(groups []uint32) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return !slices.ContainsFunc(groups, func(g uint32) bool { return m.state.streams[graph.GroupID(g)] == nil })
+}
+
 // HasRemovedGroupSince reports whether a group that has served a tablet after ts no longer has members.
 func (m *Machine) HasRemovedGroupSince(ts graph.Timestamp) bool {
 	m.mu.Lock()

@@ -62,7 +62,7 @@ func (c *Committer) Commit(ctx context.Context, r *Request) (Result, error) {
 			return Result{MayBeDecided: true}, err
 		}
 		r.LeaseEnd, refusal = c.sites.checkPending(ctx, w)
-		refusal = cmp.Or(refusal, r.Turn.checkComplete(&w))
+		refusal = cmp.Or(refusal, r.Turn.checkComplete(&w, r.User))
 	}
 	missing := peers.Subtract(r.Named, w.Groups) // the transaction has ended there, or the client is wrong
 	hasEnded := len(missing) > 0 || r.Turn != nil && len(w.Groups) == 0

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"dragg/alpha/access"
 	"dragg/alpha/peers"
 	"dragg/cluster"
 	"dragg/graph"
@@ -115,8 +116,8 @@ func (t *Turn) IsInherited() bool { return t != nil && t.reply.IsInherited }
 func (t *Turn) CheckWritable() error {
 	switch {
 	case t.reply.MayRepeat && t.reply.CommitTs != 0:
-		return fault.New(fault.Unknown, "the transaction was committed at %d, probably by an earlier copy of this request. "+
-			"Nothing was executed again: do not repeat the transaction", t.reply.CommitTs)
+		return fault.New(fault.Unknown, "the transaction was committed at %d, possibly by an earlier copy of this request. "+
+			"This request was not executed; do not repeat the whole transaction", t.reply.CommitTs)
 	case t.reply.MayRepeat && t.reply.IsClosed:
 		return fault.New(fault.Unknown, "an earlier copy of this request may have committed the transaction: send a commit to learn the outcome")
 	case t.reply.CommitTs != 0:
@@ -128,9 +129,10 @@ func (t *Turn) CheckWritable() error {
 	return nil
 }
 
-// checkComplete returns an error if a request of the transaction may be pending in part. w is the write set of the whole transaction.
-func (t *Turn) checkComplete(w *peers.WriteSet) error {
-	if t.IsInherited() && !w.Shares.AreComplete() {
+// checkComplete returns an error if a request of the transaction may have failed without an abort. w is the write set of the whole
+// transaction. Rules for graph nodes can refuse changes that are already pending, which the shares do not show.
+func (t *Turn) checkComplete(w *peers.WriteSet, user *access.User) error {
+	if t.IsInherited() && (!w.Shares.AreComplete() || user.HasNodeRules() && len(w.Epochs) > 0) {
 		return ErrFailover
 	}
 	return nil

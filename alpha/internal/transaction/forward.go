@@ -109,7 +109,7 @@ func (t *Txn) describe(m *pb.ForwardedRequest, group graph.GroupID) {
 	l, q := &t.limits, &t.limits.Query
 	m.Group, m.Sender = uint32(group), t.session.Sender().Encode()
 	m.StartTs, m.MaxCommitTs = uint64(t.start.Ts), uint64(t.start.MaxCommitTs)
-	m.NewestTs, m.NewestMaxCommitTs = uint64(t.newest.Ts), uint64(t.newest.MaxCommitTs)
+	m.NewestTs, m.NewestMaxCommitTs = uint64(t.newest.Ts), uint64(t.schemaTs())
 	m.TimeoutNs, m.SlowQueryNs, m.Edges, m.MemoryBytes = int64(q.Timeout), int64(l.SlowQuery), int64(q.Edges), int64(q.MemoryBytes)
 	m.ResponseBytes, m.RecurseDepth = int64(q.ResponseBytes), int64(q.RecurseDepth)
 	m.MutationEdges, m.MutationBytes = int64(l.MutationEdges), int64(l.MutationBytes)

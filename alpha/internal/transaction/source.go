@@ -15,7 +15,7 @@ func (t *Txn) newBuilder(m *Mutations) mutation.Builder {
 	memory, reserved := t.opts.Memory, t.opts.Memory.Bytes()
 	return mutation.Builder{
 		Resolver: builderSource{t}, MaxEdges: t.limits.MutationEdges, MaxBytes: t.limits.MutationBytes,
-		Vars: m.Vars, Skipped: m.Skipped, Sealer: &t.reads, HidesNodes: m.HidesNodes,
+		Vars: m.Vars, Skipped: m.Skipped, Sealer: &t.reads, HidesNodes: m.HidesNodes, MayRead: t.user.MayRead,
 		Reserve: func(bytes int) error {
 			if total := reserved + int64(bytes); bytes > admission.SmallRequest && total > memory.Bytes() {
 				return memory.GrowTo(total)

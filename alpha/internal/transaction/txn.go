@@ -133,6 +133,9 @@ func (t *Txn) commit(ctx context.Context) error {
 	t.turn.GiveUp() // if the decision is unknown, no other request may continue the transaction
 	w.mustAbort, t.isRetryable = !result.MayBeDecided, result.IsRepeatable && t.allocatesStartTs()
 	t.outcome.CommitTs = result.CommitTs
+	if result.MayBeDecided && t.opts.StartTs != 0 && fault.ClassOf(err) == fault.Unavailable {
+		return t.notRepeatable(err)
+	}
 	return err
 }
 
@@ -149,13 +152,22 @@ func (t *Txn) endTurn() error {
 
 // abort aborts the transaction after its request has failed, and returns the error for the client.
 func (t *Txn) abort(ctx context.Context, failure error) error {
-	t.turn.GiveUp() // so the transaction cannot commit even if the abort fails
+	t.turn.GiveUp() // so this leader of the Zeros refuses the commit even if the abort fails
 	t.runner.usage.EndTxn(t.user, t.start.Ts)
 	isAborted := t.runner.commits.AbortAfterFailure(t.start.Ts)
-	if isAborted && fault.ClassOf(failure) == fault.Unknown && ctx.Err() == nil { // the abort has settled the outcome
-		return t.asClientsExpect(fault.New(fault.Aborted, "%w (%s)", commit.ErrAborted, failure.Error()))
+	switch class := fault.ClassOf(failure); {
+	case isAborted && class == fault.Unknown && ctx.Err() == nil: // the abort has settled the outcome
+		return t.notRepeatable(failure)
+	case !isAborted && class == fault.Unavailable && t.opts.StartTs != 0:
+		return t.notRepeatable(failure)
 	}
 	return failure
+}
+
+// notRepeatable returns an error that makes the client begin a new transaction. If the client repeated only the request, a new leader of
+// the Zeros would let it write a second time on top of its pending changes.
+func (t *Txn) notRepeatable(failure error) error {
+	return t.asClientsExpect(fault.New(fault.Aborted, "%w (%s)", commit.ErrAborted, failure.Error()))
 }
 
 // asClientsExpect returns the error for a write to an aborted transaction. Unless they commit, clients expect a failed precondition.

@@ -33,6 +33,9 @@ type Mutations struct {
 	IsLast bool
 	// HidesNodes keeps the uids of other graph nodes out of errors. Set it if the front end has permissions of its own.
 	HidesNodes bool
+	// DefersViolation lets the front end authorize the pending changes before it reveals a duplicate; see Written.Violation. It has no
+	// effect if the request commits.
+	DefersViolation bool
 }
 
 // Written describes the changes that Write has made.
@@ -41,6 +44,8 @@ type Written struct {
 	Steps [][]graph.Edge       // the edges of each step
 	Edges int                  // number of edges
 	Keys  []uint64             // conflict keys
+	// Violation is the error of a constraint, if Mutations.DefersViolation is set. The front end must then abort the transaction.
+	Violation error
 }
 
 // writes contains the effects of all writes of a request.
@@ -62,6 +67,7 @@ type write struct {
 	built        *mutation.Result // set by build
 	schemaTs     graph.Timestamp  // set by build; see shard.PrewriteRequest
 	changedUsers []string         // set by authorize; see usersIn
+	violation    error            // set by checkConstraints
 	expanded     [][]graph.Edge   // set by expand
 	keys         []uint64         // set by prewrite
 }
@@ -76,12 +82,18 @@ func (t *Txn) Write(ctx context.Context, m Mutations) (Written, error) {
 	if err := w.prepare(ctx); err != nil {
 		return Written{}, err
 	}
+	if t.origin != nil && (len(t.reads.seals.Marks()) > 0 || w.violation != nil) { // a deletion without edges can have seals too
+		return Written{}, errors.New("only the client's Alpha can end this mutation")
+	}
 	if w.built.Edges > 0 {
 		if err := w.apply(ctx); err != nil {
 			return Written{}, err
 		}
 	}
-	return Written{UIDs: w.built.UIDs, Steps: w.built.Steps, Edges: w.built.Edges, Keys: w.keys}, nil
+	if w.violation != nil && !w.defersToCaller() {
+		return Written{}, w.violation
+	}
+	return Written{UIDs: w.built.UIDs, Steps: w.built.Steps, Edges: w.built.Edges, Keys: w.keys, Violation: w.violation}, nil
 }
 
 // check passes the stages that change nothing. A stage whose result or error depends on the data must follow the authorization of that
@@ -96,8 +108,25 @@ func (w *write) check(ctx context.Context) error {
 	if err := w.authorize(ctx); err != nil {
 		return err
 	}
-	return w.builder.Check(ctx, w.built)
+	return w.checkConstraints(ctx)
 }
+
+// checkConstraints checks @unique. If a part of the authorization needs the pending changes, the error waits for it in w.violation: a user
+// must not learn of a duplicate by a write that is forbidden.
+func (w *write) checkConstraints(ctx context.Context) error {
+	w.violation = nil
+	err := w.builder.Check(ctx, w.built)
+	if fault.ClassOf(err) == fault.Internal && (w.defersToCaller() || w.t.user.HasNodeRules()) { // others are failures of the cluster
+		w.violation, err = err, nil
+	}
+	if err != nil {
+		return err
+	}
+	return w.built.HashPasswords(ctx)
+}
+
+// defersToCaller reports whether Write returns a violation in Written.
+func (w *write) defersToCaller() bool { return w.DefersViolation && !w.t.opts.Commits }
 
 // apply passes the stages that make the checked edges pending.
 func (w *write) apply(ctx context.Context) error {
@@ -135,7 +164,7 @@ func (w *write) prepare(ctx context.Context) error {
 		err := w.check(ctx)
 		unknown := w.unknownDeletions(known.Schema())
 		switch {
-		case (err != nil || len(unknown) > 0) && known.Watermark() < t.schemaTs():
+		case (err != nil || w.violation != nil || len(unknown) > 0) && known.Watermark() < t.schemaTs():
 			// Writes do not wait for the newest commits. One of them may have changed the schema so that this write is valid, or may have
 			// created a predicate from which it deletes.
 			err = r.Shard.WaitTimestamp(ctx, t.schemaTs())
@@ -249,10 +278,7 @@ func (w *write) recordReads(ctx context.Context) error {
 	if t.reads.all != nil {
 		t.reads.all.AddDeletions(t.runner.replica.Schema(), w.built.Steps)
 	}
-	switch {
-	case t.origin != nil && len(t.reads.seals.Marks()) > 0:
-		return errors.New("the client's Alpha must send the seals of this mutation to Zero")
-	case t.origin == nil && t.opts.StartTs != 0: // an older Alpha does not wait for the turn, and may commit the changes at any time
+	if t.origin == nil && t.opts.StartTs != 0 { // an older Alpha does not wait for the turn, and may commit the changes at any time
 		return t.keepReads(ctx)
 	}
 	return nil
