@@ -99,7 +99,7 @@ func (s httpSender) post(ctx context.Context, path, contentType string, body []b
 	if err != nil {
 		return nil, status.Error(codes.Unavailable, err.Error())
 	}
-	defer resp.Body.Close()
+	defer func() { _ = resp.Body.Close() }() // the body is only read
 	var decoded struct {
 		Errors []struct {
 			Message    string

@@ -37,7 +37,8 @@ func (t *Txn) auditUsers(err error) {
 // AuditPasswordHashes calls show if the sender may read the hashes of passwords and the request does not write. It records in the audit
 // log that the request returns the hashes in the predicates of show. After an error, the request must not return them.
 func (t *Txn) AuditPasswordHashes(show func() (predicates []string)) error {
-	if t.opts.Writes || !t.session.IsSystem() && t.user.RequireSecrets() != nil {
+	mayRead := t.session.IsSystem() || t.user.RequireSecrets() == nil
+	if t.opts.Writes || !mayRead {
 		return nil
 	}
 	return t.runner.gate.Audit.RecordHashes(t.session.Sender(), show())
