@@ -34,6 +34,7 @@ func TestGuessesAboutTables(t *testing.T) {
 		"only texts":                {loads: one("t.csv", "Ann,Oslo\nBob,Rome\n"), says: "guess: t.csv:1: this line is read as the header"},
 		"total":                     {loads: one("t.csv", "name,n\nAnn,1\nTotal,1\n"), says: "guess: t.csv:3: the last row"},
 		"infinity":                  {loads: one("t.csv", "id,n\n1,inf\n"), says: "cannot show it"},
+		"value far to the right":    {loads: one("t.csv", "id,n\n1,2\n2,3\n3,4"+strings.Repeat(",", 30_000)+"x\n"), says: "t.csv", fails: true},
 		"versions": {
 			loads: one("t.csv", "id,name\n1,1.1\n2,1.2\n3,1.10\n"), query: titles, want: `"q":[{"name":"1.1"},{"name":"1.2"},{"name":"1.10"}]`,
 			says: "would become one number",
@@ -72,13 +73,18 @@ func TestFilesOfEdges(t *testing.T) {
 			loads: []texts{{"v.csv": "~id,~label,t:String(set)[]\na,P,x\\;y;z\nb,P,", "e.csv": "~id,~from,~to,~label,d:int\ne1,a,b,r,7"}},
 			query: "q(func: has(r)) { id count(t) r @facets { id } }", want: `"q":[{"id":"a","count(t)":2,"r":[{"id":"b","r|d":7,"r|id":"e1"}]}]`,
 		},
-		"numbered rows":  {loads: one("r.csv", "id,source,target\n1,a,b\n"), query: edgesOf("r"), want: `"q":[{"id":"a","r":[{"id":"b","r|id":1}]}]`},
-		"hashtag":        {loads: one("r.csv", "source,target\n#a,b\n# end\n"), query: edgesOf("r"), want: `"q":[{"id":"#a","r":[{"id":"b"}]}]`},
-		"other ends":     {loads: one("r.csv", "n,from_user,to_user\n1,a,b\n"), says: "no edge; --from-column from_user --to-column to_user"},
-		"ends in JSON":   {loads: one("r.json", `[{"source":"a","target":"b"}]`), says: "they give no edge"},
-		"label as facet": {loads: one("e.csv", "source,target,label\na,b,r\n"), says: "--edge-column label"},
-		"parallel edges": {loads: one("e.csv", "source,target,w\na,b,1\na,b,2\n"), says: "not kept: e: at least 1 edges"},
-		"no edges":       {loads: one("g.graphml", `<graphml><graph><node id="a"/></graph></graphml>`), says: "has no edges"},
+		"numbered rows":       {loads: one("r.csv", "id,source,target\n1,a,b\n"), query: edgesOf("r"), want: `"q":[{"id":"a","r":[{"id":"b","r|id":1}]}]`},
+		"hashtag":             {loads: one("r.csv", "source,target\n#a,b\n# end\n"), query: edgesOf("r"), want: `"q":[{"id":"#a","r":[{"id":"b"}]}]`},
+		"other ends":          {loads: one("r.csv", "n,from_user,to_user\n1,a,b\n"), says: "no edge; --from-column from_user --to-column to_user"},
+		"ends in JSON":        {loads: one("r.json", `[{"source":"a","target":"b"}]`), says: "they give no edge"},
+		"label as facet":      {loads: one("e.csv", "source,target,label\na,b,r\n"), says: "--edge-column label"},
+		"parallel edges":      {loads: one("e.csv", "source,target,w\na,b,1\na,b,2\n"), says: "not kept: e: at least 1 edges"},
+		"adjacency":           {loads: one("g.json", `{"nodes":[{"id":0}],"adjacency":[[{"id":0}]]}`), says: "its nodes are not connected"},
+		"links of a service":  {loads: one("g.json", `{"nodes":[{"n":1}],"links":[{"meta":{"from":"a"}}]}`), says: "g.json: JSON"},
+		"two lists":           {loads: []texts{{"a.txt": "1 2\n", "b.txt": "1 3\n"}}, says: "with --type NAME, they share their nodes"},
+		"padded end":          {loads: one("r.csv", "source,target\na,\" a\"\n"), says: `not kept: r.csv:2: column target: as a key, " a"`},
+		"empty key of a link": {loads: one("g.json", `{"nodes":[{"id":1}],"links":[{"source":1,"target":1,"":"x"}]}`), says: "edge: [uid]"},
+		"no edges":            {loads: one("g.graphml", `<graphml><graph><node id="a"/></graph></graphml>`), says: "has no edges"},
 		"positions of D3": {
 			loads: one("g.json", `{"links":[{"source":0,"target":1,"value":2}],"nodes":[{"name":"Ann"},{"name":"Bob","x":NaN}],"title":"t"}`),
 			query: "q(func: has(edge)) { name edge @facets { name } }", want: `"q":[{"name":"Ann","edge":[{"name":"Bob","edge|value":2}]}]`,
@@ -130,7 +136,9 @@ func TestForeignJSON(t *testing.T) {
 			want: `"q":[{"a":{"type":"Point","coordinates":[2,1]},"b":{"title":"x","coordinates":{"type":"Point","coordinates":[2,1]}},` +
 				`"c":"{\"type\":\"Point\",\"crs\":\"EPSG:3857\",\"coordinates\":[900,1]}"}]`,
 		},
-		"line end in a key": {loads: one("a.json", `{"a\nnote: b":[[1]]}`), says: `a\nnote: b has an array`},
+		"repeated key of JSON-LD": {loads: one("a.jsonld", `{"@id":"e:a","e:n":1,"e:n":2}`), says: `the key "e:n" twice`, fails: true},
+		"null in a context":       {loads: one("a.jsonld", `{"@context":{"z":null},"e:n":1,"z":2}`), says: "not kept: a.jsonld: keys that the context"},
+		"line end in a key":       {loads: one("a.json", `{"a\nnote: b":[[1]]}`), says: `a\nnote: b has an array`},
 	})
 }
 

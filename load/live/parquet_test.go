@@ -61,6 +61,27 @@ func TestNestedValuesOfParquet(t *testing.T) {
 	}
 }
 
+// The parts of a data set are one table with the name of their directory, and an empty string has a note.
+func TestPartsOfParquet(t *testing.T) {
+	type row struct {
+		Source int64  `parquet:"source"`
+		Target int64  `parquet:"target"`
+		Note   string `parquet:"note"`
+	}
+	files := texts{}
+	for i := range int64(2) {
+		var file strings.Builder
+		if err := parquet.Write(&file, []row{{0, i + 1, ""}}); err != nil {
+			t.Fatal(err)
+		}
+		files[fmt.Sprintf("r/p=%d/part-%[1]d.parquet", i)] = file.String()
+	}
+	runCases(t, map[string]fileCase{"edges": {
+		loads: []texts{files}, query: edgesOf("r"), want: `"q":[{"id":0,"r":[{"id":1,"r|p":0},{"id":2,"r|p":1}]}]`,
+		says: "column note: an empty string is read as a missing value",
+	}})
+}
+
 // BenchmarkParquetAndCSV checks and loads the same table from both formats.
 func BenchmarkParquetAndCSV(b *testing.B) {
 	type row struct {

@@ -158,6 +158,18 @@ test("an import creates each node once, also if responses are lost", async () =>
   for (const name of ["test.part", "test.has", "test.at"]) await post("alter", "application/json", `{"dropAttr": "${name}"}`);
 });
 
+test("an import shows the sheets of a workbook, and names edges by a column", async () => {
+  const visitor = await Visitor.open(browser, "#data");
+  const { page } = visitor;
+  await page.getByLabel("File").setInputFiles("../load/live/testdata/produced/openpyxl.xlsx");
+  await page.getByText("openpyxl.xlsx/knows: table in a workbook: edges knows from People to People").waitFor();
+  await page.getByLabel("File").setInputFiles("../load/live/testdata/produced/duckdb-edges.parquet");
+  await page.getByText("facet type: string").waitFor();
+  await page.getByLabel("Name each edge by its type").check();
+  await page.getByLabel("New predicates").filter({ hasText: "KNOWS: [uid]" }).waitFor();
+  await visitor.close();
+});
+
 test("the cluster page shows nodes, tablets and live charts", async () => {
   const visitor = await Visitor.open(browser, "#cluster");
   const { page } = visitor;

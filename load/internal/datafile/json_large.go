@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -71,11 +70,16 @@ func (p *jsonSplitter) divide(depth int, link func(value []byte) error) error {
 			key = `"uid_"`
 			p.notes.Add("%s: the field uid of a large object is stored in uid_", p.name)
 		}
-		err = p.readValue(true)
+		if err := p.readValue(true); err != nil {
+			return err
+		}
 		rest = fmt.Appendf(rest, ",%s:%s", key, p.value)
-		return err
+		return nil
 	})
-	return errors.Join(err, flush())
+	if err != nil {
+		return err
+	}
+	return flush()
 }
 
 func isDivisible(head []byte, depth int) bool {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"regexp"
+	"slices"
 )
 
 // outline contains the beginning of each member of the first object of a JSON file, by key. Only the keys that show a format are kept,
@@ -11,7 +12,7 @@ import (
 type outline map[string][]byte
 
 var (
-	outlineKey = regexp.MustCompile(`^(?:nodes|links|edges|rels|directed|uid|set|delete|query|cond|mutations|@context|@graph|@id)$`)
+	outlineKey = regexp.MustCompile(`^(?:nodes|vertices|adjacency|relationships|links|edges|rels|directed|uid|set|delete|query|cond|mutations|@context|@graph|@id)$`)
 	// neo4jStart matches an array of elements of Neo4j, or an object with their ids as keys.
 	neo4jStart = regexp.MustCompile(`^(?:\[|\{\s*"[^"]*"\s*:)\s*\{\s*(?:"id"\s*:[^,]*,\s*)?"type"\s*:\s*"(?:node|relationship)"`)
 	linkStart  = regexp.MustCompile(`(?s)^\[\s*\{.*"(?:source|from)"\s*:`)
@@ -68,9 +69,28 @@ func (o outline) format() Format {
 // linksKey returns the key of the edges in node-link JSON, or "".
 func (o outline) linksKey() string {
 	for _, key := range []string{"links", "edges"} {
-		if linkStart.Match(o[key]) || o.has("directed") && bytes.HasPrefix(o[key], []byte("[")) {
+		if beginsWithLink(o[key]) || o.has("directed") && bytes.HasPrefix(o[key], []byte("[")) {
 			return key
 		}
 	}
 	return ""
+}
+
+// beginsWithLink reports whether the first element of an array has the ends of an edge.
+func beginsWithLink(head []byte) bool {
+	if !linkStart.Match(head) {
+		return false
+	}
+	t, err := parseJSON(string(head[1:]))
+	if err != nil { // the element is longer than head
+		return true
+	}
+	from, to := endsOf(t)
+	return from >= 0 && to >= 0
+}
+
+// looksLikeGraph reports whether the keys are those of a graph, in whatever format.
+func (o outline) looksLikeGraph() bool {
+	hasNodes := o.has("nodes") || o.has("vertices")
+	return hasNodes && slices.ContainsFunc([]string{"links", "edges", "rels", "relationships", "adjacency"}, o.has)
 }

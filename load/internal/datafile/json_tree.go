@@ -138,6 +138,23 @@ func (t *jsonTree) member(of int, key string) int {
 	return -1
 }
 
+// repeatedKey returns a key that one of the objects has twice.
+func (t *jsonTree) repeatedKey() (key string, ok bool) {
+	for at := range t.values {
+		if t.kind(at) != '{' {
+			continue
+		}
+		seen := map[string]bool{}
+		for i := range t.children(at) {
+			if key = t.key(i); seen[key] {
+				return key, true
+			}
+			seen[key] = true
+		}
+	}
+	return "", false
+}
+
 // raw returns the text of a value, or "" for the index -1.
 func (t *jsonTree) raw(i int) string {
 	if i < 0 {

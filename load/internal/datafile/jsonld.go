@@ -138,10 +138,15 @@ func withDecoded(text []byte, fn func(any) error) (err error) {
 			err = fmt.Errorf("invalid JSON-LD: %v", p)
 		}
 	}()
-	if _, err := parseJSON(string(text)); errors.Is(err, errJSONValues) {
+	switch t, err := parseJSON(string(text)); {
+	case errors.Is(err, errJSONValues):
 		return err
-	} else if !utf8.Valid(text) {
+	case !utf8.Valid(text):
 		return errors.New("the JSON is not valid UTF-8")
+	case err == nil:
+		if key, ok := t.repeatedKey(); ok {
+			return fmt.Errorf("an object has the key %.60q twice: write its values as an array", key)
+		}
 	}
 	var v any
 	d := json.NewDecoder(bytes.NewReader(text))
@@ -179,6 +184,11 @@ func (r *jsonLDReader) convert(text []byte) error {
 			return errors.New("the value is no object")
 		}
 		expanded, err := ld.NewJsonLdApi().Expand(r.context, "", v, r.settings, false, nil)
+		if problem, ok := errors.AsType[*ld.JsonLdError](err); ok && problem.Code == ld.InvalidProperty {
+			r.settings.SafeMode = false // the contexts share the settings
+			r.notes.Lost("%s: keys that the context maps to null, and unknown keywords, are left out", r.name)
+			expanded, err = ld.NewJsonLdApi().Expand(r.context, "", v, r.settings, false, nil)
+		}
 		for _, o := range objectsOf(expanded) {
 			r.node(o)
 		}

@@ -189,7 +189,7 @@ func (r *nodeLinkReader) edge(t *jsonTree, out *record.Record) error {
 		case err != nil:
 			return err
 		case !ok || i == from || i == to:
-		case key == r.options.EdgeColumn:
+		case key == r.options.EdgeColumn && key != "":
 			name = record.Predicate(unquote(t.raw(i)))
 		default:
 			r.suggestEdgeName(key)

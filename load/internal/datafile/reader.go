@@ -108,6 +108,10 @@ func (s source) read(ctx context.Context, fn func(*record.Record) error) error {
 	case Neo4j:
 		return s.readJSON(ctx, neo4jRecord, fn)
 	default:
+		if s.outline.looksLikeGraph() && !s.outline.has("uid") {
+			s.notes.Guess("%s looks like a graph, but is read as plain JSON, so its nodes are not connected; "+
+				`write the edges as "links" with "source" and "target"`, s.name)
+		}
 		return s.readJSON(ctx, s.jsonRecord, fn)
 	}
 }

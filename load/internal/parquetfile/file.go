@@ -175,13 +175,15 @@ func (f *File) readRow(r *rowReader, cells []string) error {
 	r.text, r.ends = r.text[:0], r.ends[:0]
 	for i, c := range f.columns {
 		start := len(r.text)
-		if r.hasNull, r.hasBinary = false, false; c.kind == asScalar {
+		if r.hasNull, r.hasBinary, r.hasEmpty = false, false, false; c.kind == asScalar {
 			r.scalar(c.node, false)
 		} else if r.field(c.node); string(r.text[start:]) == "null" || c.kind == asList && string(r.text[start:]) == "[]" {
 			r.text, r.hasNull = r.text[:start], false
 		}
 		if name := f.Fields[i].Name; r.hasNull && c.kind == asList {
 			f.notes.About(f.name, name).Lost("%s: column %s: the nulls within a list are left out", f.name, name)
+		} else if r.hasEmpty {
+			f.notes.About(f.name, name).Lost("%s: column %s: an empty string is read as a missing value", f.name, name)
 		} else if r.hasBinary {
 			f.notes.About(f.name, name).Add(`%s: column %s: bytes that are no text are stored in hexadecimal after \x`, f.name, name)
 		}

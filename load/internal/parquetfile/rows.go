@@ -75,11 +75,11 @@ type leaf struct {
 
 // rowReader writes the values of a row group as text. After an error, all values are null.
 type rowReader struct {
-	leaves             []leaf
-	text               []byte
-	ends               []int // of the cells in text
-	hasNull, hasBinary bool
-	err                error
+	leaves                       []leaf
+	text                         []byte
+	ends                         []int // of the cells in text
+	hasNull, hasBinary, hasEmpty bool  // of the current cell
+	err                          error
 }
 
 // peek returns the next value of a leaf, which is valid until the next call. ok is false at the end.
@@ -132,6 +132,7 @@ func (r *rowReader) scalar(n *node, isJSON bool) {
 	}
 	start := len(r.text)
 	r.text = n.scalar.append(r.text, v, &r.hasBinary)
+	r.hasEmpty = !isJSON && len(r.text) == start
 	if len(r.text) > textfile.MaxRecordBytes {
 		r.err = textfile.ErrTooLong
 	}

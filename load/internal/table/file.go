@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -83,7 +85,7 @@ func (f *File) describe() error {
 	}
 	names, isAPOC := typedHeader(f.names)
 	f.isAPOC, f.isNeo4j = isAPOC, isNeo4jHeader(names)
-	f.types = []string{record.Name(cmp.Or(t.Type, typeName(cmp.Or(patternOf(f.entry), f.path))))}
+	f.types = []string{record.Name(cmp.Or(t.Type, f.defaultName()))}
 	if err := f.addColumns(names); err != nil {
 		return err
 	}
@@ -165,6 +167,24 @@ func (f *File) addColumns(names []string) error {
 
 // maxColumns is the maximum number of columns of a table.
 const maxColumns = 20_000
+
+var partName = regexp.MustCompile(`^(?:part[-_.]\d.*|data_\d+\.parquet)$`)
+
+// dataSet returns the name of the directory if the file is one of the parts that Spark, pyarrow or DuckDB write to it, or "".
+func (f *File) dataSet() string {
+	if f.grid == nil || f.entry != "" || !partName.MatchString(filepath.Base(f.path)) {
+		return ""
+	}
+	for _, name := range slices.Backward(strings.Split(filepath.ToSlash(filepath.Dir(f.path)), "/")) {
+		if !strings.Contains(name, "=") {
+			return strings.Trim(name, ".")
+		}
+	}
+	return ""
+}
+
+// defaultName returns the name of the type or the edges if the user gives none.
+func (f *File) defaultName() string { return typeName(cmp.Or(patternOf(f.entry), f.dataSet(), f.path)) }
 
 // patternOf returns the name of an entry if it has wildcards, or "".
 func patternOf(entry string) string {
@@ -330,7 +350,7 @@ func (f *File) endpoint(e *Endpoint) (*keySpace, error) {
 	if e.File != "" {
 		return f.group.spaceOf(e.File)
 	}
-	s := f.group.space(cmp.Or(f.table.Type, f.group.spaceName(f)))
+	s := f.group.space(cmp.Or(f.table.Type, f.dataSet(), f.group.spaceName(f)))
 	if s.key == nil && s.types == nil {
 		s.isImplied, s.types, s.key = true, f.types, &column{name: "id", predicate: "id"}
 		f.group.requireType(s.key)

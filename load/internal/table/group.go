@@ -262,6 +262,7 @@ func typeName(file string) string {
 
 // finish checks the keys after all rows were read.
 func (g *Group) finish() error {
+	var implied []string
 	for _, name := range slices.Sorted(maps.Keys(g.spaces)) {
 		s := g.spaces[name]
 		isTarget := slices.ContainsFunc(g.Files, func(f *File) bool {
@@ -273,6 +274,7 @@ func (g *Group) finish() error {
 		case s.problem != "":
 			g.cfg.Notes.Guess("%s, so each row becomes a node of its own; --key chooses a column by which rows merge", s.problem)
 		case s.isImplied:
+			implied = append(implied, name)
 			if err := s.key.choose(conventions{file: s.name, mark: readPoint, isMarkSet: true}, new(record.Notes)); err != nil {
 				return err
 			}
@@ -281,6 +283,10 @@ func (g *Group) finish() error {
 		if s.finish(g.cfg.Notes); !isTarget {
 			s.keys = nil
 		}
+	}
+	if len(implied) > 1 && g.cfg.Mapping == nil {
+		g.cfg.Notes.Guess("the edges of %s connect separate nodes, even if their ids are equal; with --type NAME, they share their nodes",
+			record.Names(implied))
 	}
 	return nil
 }

@@ -109,15 +109,17 @@ func (l *layout) detectHeader(file string, rows, data []row, t *Table, notes *re
 	if data[0].line < header.line {
 		notes.Lost("%s:%d: this line is read as the header, and the lines above it as a title; --header names another line", file, header.line)
 	} else if doubt := headerDoubt(header, data); doubt != "" && !isComment {
-		notes.Guess("%s:%d: this line is read as the header, although %s; if it is data, give the names of the columns with --names",
-			file, header.line, doubt)
+		notes.Guess("%s:%d: this line is read as the header, although %s; if it is data, give the names of the columns with --names%s",
+			file, header.line, doubt, map[int]string{2: " (source,target for edges)", 3: " (subject,predicate,object for triples)"}[width])
 	}
 	return nil
 }
 
+var onlyNumbers = regexp.MustCompile(`^\d[\d ]*$`)
+
 // headerDoubt returns the reason why a header may be a row of data, or "".
 func headerDoubt(header row, data []row) string {
-	if at := slices.IndexFunc(header.cells, isValue); at >= 0 {
+	if at := slices.IndexFunc(header.cells, func(c string) bool { return isValue(c) || onlyNumbers.MatchString(c) }); at >= 0 {
 		return fmt.Sprintf("it has the value %.60q", header.cells[at])
 	}
 	names, _ := typedHeader(header.cells)

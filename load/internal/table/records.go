@@ -105,6 +105,11 @@ func (c *column) elements(text string) []string {
 func (f *File) observe(r *row) {
 	at := position{f, r.line}
 	for i, c := range f.columns {
+		isKey := c.target != nil && c.list == "" || len(f.key) > 0 && c == f.key[0] && f.space != nil
+		if text := r.cells[i]; isKey && strings.TrimSpace(text) != text {
+			f.group.cfg.Notes.About(f.path, c.name).Lost("%s:%d: column %s: as a key, %.60q is the same as without its white space",
+				f.path, r.line, c.name, text)
+		}
 		if c.role == asValue && c.isDeclared() {
 			c.observeDeclared(r.line, r.cells[i])
 			continue
@@ -301,7 +306,7 @@ func (f *File) edge(r *row, out *record.Record) error {
 }
 
 func (f *File) edgeName() string {
-	return record.Name(cmp.Or(f.table.Edge, typeName(cmp.Or(patternOf(f.entry), f.path))))
+	return record.Name(cmp.Or(f.table.Edge, f.defaultName()))
 }
 
 // facet returns the value of a cell in one of the types that facets have.

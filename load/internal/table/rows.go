@@ -72,7 +72,11 @@ func (r *rowReader) next() (row, error) {
 		return out, nil
 	}
 	out.cells = make([]string, 0, min(r.width, len(text)+1))
-	for rest, hasMore := text, true; hasMore && len(out.cells) <= maxColumns; {
+	for rest, hasMore := text, true; hasMore; {
+		if len(out.cells) > maxColumns { // the rest only shows whether the row has too many values
+			out.cells = append(out.cells, strings.Trim(rest, r.separator))
+			break
+		}
 		isIndented := strings.HasPrefix(rest, " ") && r.separator != blanks
 		if rest = r.skipSpace(rest); strings.HasPrefix(rest, `"`) && r.quotes != "none" {
 			before := len(lines)
