@@ -12,7 +12,8 @@ import (
 type outline map[string][]byte
 
 var (
-	outlineKey = regexp.MustCompile(`^(?:nodes|vertices|adjacency|relationships|links|edges|rels|directed|uid|set|delete|query|cond|mutations|@context|@graph|@id)$`)
+	outlineKey = regexp.MustCompile(`^(?:nodes|vertices|adjacency|relationships|links|edges|rels|directed|` +
+		`uid|set|delete|query|cond|mutations|@context|@graph|@id)$`)
 	// neo4jStart matches an array of elements of Neo4j, or an object with their ids as keys.
 	neo4jStart = regexp.MustCompile(`^(?:\[|\{\s*"[^"]*"\s*:)\s*\{\s*(?:"id"\s*:[^,]*,\s*)?"type"\s*:\s*"(?:node|relationship)"`)
 	linkStart  = regexp.MustCompile(`(?s)^\[\s*\{.*"(?:source|from)"\s*:`)
