@@ -3,7 +3,11 @@
 package systest
 
 import (
+	"bytes"
+	"compress/gzip"
 	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"strconv"
 	"strings"
@@ -65,4 +69,30 @@ func residentMiB(t *testing.T, pid int) int {
 	}
 	t.Fatal("no VmRSS")
 	return 0
+}
+
+// A small compressed file whose record would exceed the memory of the device is refused.
+func TestSmallDeviceRefusesLargeImport(t *testing.T) {
+	t.Parallel()
+	bin, err := Binary(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &Dragg{Bin: bin, Data: t.TempDir(), Args: []string{"--small"}}
+	if err := d.Start(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = d.Kill() }()
+	var file bytes.Buffer
+	z := gzip.NewWriter(&file)
+	_, _ = z.Write([]byte(`{"a":[` + strings.Repeat("1,", 10<<20) + "1]}")) // a buffer does not fail
+	_ = z.Close()
+	resp, err := http.Post(d.HTTP()+"/import?name=a.json.gz", "", &file) //nolint:noctx // it ends with the server
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	if text, err := io.ReadAll(resp.Body); err != nil || !strings.Contains(string(text), "48 MiB of --memory-limit") {
+		t.Errorf("%.300s, %v", text, err)
+	}
 }

@@ -23,6 +23,8 @@ import (
 const (
 	// maxImportBytes is the maximum size of the text of an imported file.
 	maxImportBytes = 256 << 20
+	// maxImportBudgets is the memory that an import may need, in budgets for requests. The budget is a quarter of the memory limit.
+	maxImportBudgets = 4
 	// maxImportSkipped is the number of skipped records that a response lists, and maxSkippedBytes the size of the text of each.
 	maxImportSkipped = 10_000
 	maxSkippedBytes  = 16 << 10
@@ -64,9 +66,15 @@ func (s *Server) httpImport(w http.ResponseWriter, r *http.Request) {
 	}
 	skipped, reserved := 0, memory.Bytes()
 	hooks := live.Hooks{
-		ReserveMemory: func(n int64) error { return memory.GrowTo(reserved + n) },
-		OnProgress:    func(s live.Summary) { send("progress", counts(s)) },
-		OnNote:        func(text string) { send("note", text) },
+		ReserveMemory: func(n int64) error {
+			// The budget admits any request that is alone, but a small compressed file can need more than all memory.
+			if limit := maxImportBudgets * s.txns.RequestMemory().Limit(); n > limit {
+				return fault.New(fault.Invalid, "the file needs more than the %d MiB of --memory-limit: load it with dragg live", limit>>20)
+			}
+			return memory.GrowTo(reserved + n)
+		},
+		OnProgress: func(s live.Summary) { send("progress", counts(s)) },
+		OnNote:     func(text string) { send("note", text) },
 		OnPlan: func(plan *live.Plan) error {
 			file := strings.Join(plan.Files, "\n") // an archive or a workbook has several
 			send("plan", map[string]any{"file": file, "predicates": plan.New, "notes": plan.Notes, "records": plan.Records})

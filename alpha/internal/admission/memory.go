@@ -23,6 +23,9 @@ func NewRequestMemory(limit int64) *RequestMemory {
 	return &RequestMemory{limit: limit, clients: map[string]int64{}}
 }
 
+// Limit returns the size of the budget in bytes.
+func (m *RequestMemory) Limit() int64 { return m.limit }
+
 // acquire reserves more bytes for a request of a client. reserved is the number of bytes that the request has already reserved. A
 // single request always fits, whatever its size. Several requests of one client together get at most half of the budget, so
 // that other clients are not blocked.
