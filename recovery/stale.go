@@ -49,8 +49,8 @@ func (f staleFilter) isOutdated(c *pb.Change) bool {
 	return !isCurrent || ok && !fits(c.Edge, def)
 }
 
-// fits reports whether a definition permits a value or edge. A change of a definition is refused while a value does not fit, so such a value
-// was changed or deleted before.
+// fits reports whether a definition permits a value or edge. A change of a definition is refused while a value does not fit, so such a
+// value was changed or deleted before.
 func fits(edge *pb.Edge, def *schema.Predicate) bool {
 	if def.IsUID() || edge.Value == nil {
 		return def.IsUID() == (edge.Value == nil)

@@ -51,6 +51,9 @@ func (s Snapshot) Predicate(p graph.Predicate) (*Predicate, bool) {
 
 // Type returns the type definition called name.
 func (s Snapshot) Type(name string) (*Type, bool) {
+	if s.misses != nil {
+		s.misses.AddMiss(TypeDefinitions(s.Resolve(name).Namespace))
+	}
 	t, ok := s.types[s.Resolve(name)]
 	if ok && s.view != nil {
 		t = s.view.typeOf(t)

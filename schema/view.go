@@ -70,7 +70,12 @@ type MissRecorder interface {
 	AddMiss(p graph.Predicate)
 }
 
-// ReportingMisses returns s, whose lookups report to r if a predicate does not exist.
+// TypeDefinitions returns a predicate that cannot exist. It stands for the fields of all types of a namespace.
+func TypeDefinitions(ns graph.Namespace) graph.Predicate {
+	return graph.Predicate{Namespace: ns, Name: "~types"}
+}
+
+// ReportingMisses returns s, whose lookups report to r if a predicate does not exist. The lookup of a type reports TypeDefinitions.
 func (s Snapshot) ReportingMisses(r MissRecorder) Snapshot {
 	s.misses = r
 	return s

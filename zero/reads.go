@@ -108,6 +108,7 @@ func (r *replica) marksOf(a *pb.AlterRequest) (marks mark.Set) {
 		}
 	}
 	for ns := range whole { // marks.Add would replace too many predicates by mark.Everything
+		marks = append(marks, uint64(mark.Of(schema.TypeDefinitions(ns))))
 		for _, p := range r.machine.Predicates(ns) {
 			marks = append(marks, uint64(mark.Of(p)))
 		}

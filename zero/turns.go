@@ -56,8 +56,8 @@ func (s *Server) TakeTurn(ctx context.Context, r *pb.TurnRequest) (*pb.TurnReply
 // decidedReply returns the reply for a transaction that was decided.
 func (s *Server) decidedReply(r *pb.TurnRequest, commitTs graph.Timestamp, hasOlderAlphas bool) *pb.TurnReply {
 	reply := &pb.TurnReply{State: pb.TurnState_DECIDED, CommitTs: uint64(commitTs), HasOlderAlphas: hasOlderAlphas}
-	reply.MayRepeat = r.Digest != 0 && s.commits.turns.SetDigest(graph.Timestamp(r.StartTs), r.Id, r.Digest)
-	if hasOlderAlphas { // they may have written after the commit
+	reply.MayRepeat = r.Digest != 0 && (hasOlderAlphas || s.commits.turns.SetDigest(graph.Timestamp(r.StartTs), r.Id, r.Digest))
+	if hasOlderAlphas { // they send no digests, and may have written after the commit
 		reply.Groups = s.withAlphaGroups(nil)
 	}
 	return reply

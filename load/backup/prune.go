@@ -35,14 +35,17 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 }
 
 // PreviewPrune returns the backups that RunAndPrune would delete at the time now, if the cluster has new commits. It changes nothing.
-func PreviewPrune(ctx context.Context, s Store, retention time.Duration, now time.Time) ([]*Manifest, error) {
+// ifFull contains those that it also deletes if it cannot continue the last backup, because the cluster has discarded its history.
+func PreviewPrune(ctx context.Context, s Store, retention time.Duration, now time.Time) (expired, ifFull []*Manifest, err error) {
 	all, _, err := Manifests(ctx, s)
 	if err != nil || len(all) == 0 {
-		return nil, err
+		return nil, nil, err
 	}
 	last := all[len(all)-1]
-	next := &Manifest{After: last.Upto, Upto: max(graph.TimestampAt(now), last.Upto+1)}
-	return expiredOf(append(all, next), retention), nil
+	end := max(graph.TimestampAt(now), last.Upto+1)
+	expired = expiredOf(append(slices.Clip(all), &Manifest{After: last.Upto, Upto: end}), retention)
+	ifFull = expiredOf(append(slices.Clip(all), &Manifest{Upto: end}), retention)
+	return expired, slices.DeleteFunc(ifFull, func(m *Manifest) bool { return slices.Contains(expired, m) }), nil
 }
 
 // expiredOf returns the backups that are not needed to restore any time within the retention before the last one. all is sorted by

@@ -66,9 +66,9 @@ func TestPruneKeepsNeighbors(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(old, "notes.txt"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	preview, err := PreviewPrune(t.Context(), directory(dir), time.Hour, time.Now())
-	if err != nil || len(preview) != 2 {
-		t.Errorf("got a preview of %d backups, %v, want the first full backup and its successor", len(preview), err)
+	preview, ifFull, err := PreviewPrune(t.Context(), directory(dir), time.Hour, time.Now())
+	if err != nil || len(preview) != 2 || len(ifFull) != 1 {
+		t.Errorf("got a preview of %d and %d backups, %v, want the first series, and then the last backup", len(preview), len(ifFull), err)
 	}
 	if _, err := backUp(t, dir, emptyCluster{"own", 0}, false, time.Hour); err != nil {
 		t.Fatal(err)

@@ -58,8 +58,8 @@ const PreciseIndexFormat = 8
 // are validated, and only if every Zero supports them.
 const TrackingFormat = 8
 
-// RemovalFormat is the format of Zero's entries that remove the last voter of a group, and that Zero refuses while a tablet moves to the
-// group. Such entries are written only if every Zero supports them.
+// RemovalFormat is the format of Zero's entries that remove the last voter of a group. Zero refuses them while a tablet moves to the group,
+// and otherwise aborts the older transactions. Such entries are written only if every Zero supports them.
 const RemovalFormat = 9
 
 // HasPreciseIndex reports whether the stored definition of a predicate needs PreciseIndexFormat.

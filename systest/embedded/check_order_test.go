@@ -127,3 +127,21 @@ func TestForwardedDeletionKeepsItsSeal(t *testing.T) {
 		}
 	})
 }
+
+// A serializable transaction that has expanded a type without fields depends on the definition of that type.
+func TestSerializableReadOfAnEmptyType(t *testing.T) {
+	withTester(t, alpha.Config{}, func(c tester) {
+		c.write("1 name 'a'")
+		read := &api.Request{Query: "{ q(func: uid(1)) { expand(Later) } }"}
+		resp, err := c.alpha.Execute(c.Context(), c.sender, read, txn.Options{Isolation: txn.Serializable})
+		if err != nil {
+			c.Fatal(err)
+		}
+		c.alter("type Later {\nname\n}")
+		last := steps("3 knows 1")
+		last.StartTs, last.Hash = resp.Txn.StartTs, resp.Txn.Hash
+		if _, err := c.try(last); fault.ClassOf(err) != fault.Aborted {
+			c.Errorf("got %v, want an abort", err)
+		}
+	})
+}

@@ -88,9 +88,7 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 		return c.applyJoin(e.Join)
 	case e.Remove != nil:
 		if e.Format >= fsm.RemovalFormat {
-			if err := c.checkNoMoveTo(e.Remove); err != nil {
-				return err
-			}
+			return c.applyCheckedRemove(e.Remove)
 		}
 		return c.applyRemove(e.Remove)
 	case e.Move != nil:

@@ -124,8 +124,21 @@ func (c *clusterState) applyRemove(r *pb.RemoveNodeRequest) any {
 	return &pb.RemoveReply{Seqs: c.seqs()}
 }
 
-// checkNoMoveTo returns an error if a removal would dissolve the destination of a move. The cutover would give the tablet to a group without
-// nodes. A move cannot begin after the removal, because beginMove needs a destination with voters.
+// applyCheckedRemove is like applyRemove, for an entry of fsm.RemovalFormat.
+func (c *clusterState) applyCheckedRemove(r *pb.RemoveNodeRequest) any {
+	if err := c.checkNoMoveTo(r); err != nil {
+		return err
+	}
+	result := c.applyRemove(r)
+	if _, isRefused := result.(error); !isRefused && c.members.isDissolved(r.Group) {
+		// The pending changes of the group are lost with it. Their transactions began before its last tablet left, and must not commit.
+		c.oracle.DiscardBelow(graph.Timestamp(c.decided) + 1)
+	}
+	return result
+}
+
+// checkNoMoveTo returns an error if a removal would dissolve the destination of a move. The cutover would give the tablet to a group
+// without nodes. A move cannot begin after the removal, because beginMove needs a destination with voters.
 func (c *clusterState) checkNoMoveTo(r *pb.RemoveNodeRequest) error {
 	if voters := c.members.voters(r.Group); len(voters) != 1 || voters[0].Id != r.Id || r.Group == zeroGroup {
 		return nil

@@ -406,3 +406,18 @@ func TestDestinationCannotBeRemoved(t *testing.T) {
 		t.Error("a move to the removed group has begun")
 	}
 }
+
+// A transaction may have pending changes in a group that is removed, so it cannot commit afterwards.
+func TestRemovedGroupAbortsOlderTransactions(t *testing.T) {
+	d := twoGroups(t)
+	startTs := d.ts
+	epoch := d.define(definition()).Epoch
+	d.apply(&pb.ZeroEntry{Format: fsm.RemovalFormat, Remove: &pb.RemoveNodeRequest{Group: 2, Id: 2}})
+	d.ts++
+	if r := d.commit(&pb.CommitRequest{StartTs: startTs, CommitTs: d.ts, Epochs: []uint64{epoch}}); r.CommitTs != 0 {
+		t.Errorf("got %v for an older transaction, want an abort", r)
+	}
+	if r := d.write(epoch); r.CommitTs == 0 {
+		t.Errorf("got %v for a new transaction, want a commit", r)
+	}
+}

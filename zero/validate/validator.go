@@ -2,8 +2,8 @@
 // critique of snapshot isolation", EuroSys 2012).
 //
 // A transaction is valid if no commit after its start has written a mark that it has read, or has sealed a mark that it writes. The
-// Validator remembers the last commit timestamp of each written mark and each seal. Its tables have a fixed size. A mark that was pushed out
-// counts as written when the newest mark that left its bucket was, so a full table causes needless aborts, but never misses a change.
+// Validator remembers the last commit timestamp of each written mark and each seal. Its tables have a fixed size. A mark that was pushed
+// out counts as written when the newest mark that left its bucket was. So a full table causes needless aborts, but never misses a change.
 //
 // Only the leading Zero validates, and its knowledge is not replicated, because read sets would multiply the size of the log. If it lacks
 // knowledge, it refuses the commit. Two timestamps describe what it lacks:

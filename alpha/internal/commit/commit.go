@@ -24,6 +24,9 @@ type Request struct {
 	Closed peers.WriteSet
 	// Open contains the groups that the client's request has written to without closing them.
 	Open []uint32
+	// Listed contains the groups in the client's token. The transaction may have written to more groups, but Zero may have forgotten one of
+	// these, or may run a version without turns.
+	Listed []uint32
 	// Named contains the groups in which the client expects pending changes.
 	Named []uint32
 	// LeaseEnd is the result of CheckHomes. It counts only without a Turn.
@@ -50,6 +53,10 @@ func (c *Committer) Commit(ctx context.Context, r *Request) (Result, error) {
 	if t := r.Turn; t != nil && t.reply.CommitTs != 0 && !t.reply.HasOlderAlphas { // an older Alpha may have written after the commit
 		return Result{CommitTs: graph.Timestamp(t.reply.CommitTs), MayBeDecided: true}, nil
 	}
+	if r.Turn != nil && r.Turn.reply.CommitTs == 0 && len(r.Listed) > 0 &&
+		len(peers.Subtract(r.Listed, slices.Concat(r.Turn.Groups(), c.replica.Peers.AllGroups()))) > 0 {
+		return c.abortInstead(r, errAbandoned) // a group was removed with its pending changes
+	}
 	w, err := c.closeGroups(ctx, r)
 	if err != nil {
 		return Result{}, err
@@ -57,9 +64,7 @@ func (c *Committer) Commit(ctx context.Context, r *Request) (Result, error) {
 	var refusal error
 	if r.Turn != nil { // earlier requests were authorized at an earlier time
 		if err := checkPending(c.replica.Shard.State(), r.User, r.StartTs, w); err != nil {
-			r.Turn.GiveUp()
-			c.AbortAfterFailure(r.StartTs)
-			return Result{MayBeDecided: true}, err
+			return c.abortInstead(r, err)
 		}
 		r.LeaseEnd, refusal = c.sites.checkPending(ctx, w)
 		refusal = cmp.Or(refusal, r.Turn.checkComplete(&w, r.User))
@@ -92,11 +97,18 @@ func (c *Committer) Commit(ctx context.Context, r *Request) (Result, error) {
 	return result, c.conflicts.explain(r.User, reply)
 }
 
+// abortInstead aborts a transaction that must not commit, and returns the reason.
+func (c *Committer) abortInstead(r *Request, reason error) (Result, error) {
+	r.Turn.GiveUp()
+	c.AbortAfterFailure(r.StartTs)
+	return Result{MayBeDecided: true}, reason
+}
+
 // closeGroups ends the writes of a transaction in all its groups, and returns its write set.
 func (c *Committer) closeGroups(ctx context.Context, r *Request) (peers.WriteSet, error) {
 	w, open := r.Closed, r.Open
 	if r.Turn != nil {
-		open = slices.Concat(open, r.Named, w.KnownGroups, r.Turn.Groups())
+		open = slices.Concat(open, r.Listed, r.Named, w.KnownGroups, r.Turn.Groups())
 	}
 	if len(open) == 0 {
 		return w, nil

@@ -44,7 +44,8 @@ func (r *Runner) end(ctx context.Context, sender access.Identity, e Ending) (gra
 	if err := r.commits.CheckStartTs(ctx, e.StartTs); err != nil {
 		return 0, err
 	}
-	if _, err := r.tokens.verify(user, e.StartTs, e.Token); err != nil {
+	earlier, err := r.tokens.verify(user, e.StartTs, e.Token)
+	if err != nil {
 		return 0, err
 	}
 	defer r.usage.EndTxn(user, e.StartTs)
@@ -58,7 +59,7 @@ func (r *Runner) end(ctx context.Context, sender access.Identity, e Ending) (gra
 	if err != nil {
 		return 0, err
 	}
-	result, err := r.commits.Commit(ctx, &commit.Request{StartTs: e.StartTs, User: user, Turn: turn, Named: e.Groups})
+	result, err := r.commits.Commit(ctx, &commit.Request{StartTs: e.StartTs, User: user, Turn: turn, Listed: earlier.groups, Named: e.Groups})
 	_ = r.commits.EndTurn(turn, nil) // lets the client repeat a commit that was not decided; if it fails, the transaction is aborted later
 	return result.CommitTs, err
 }

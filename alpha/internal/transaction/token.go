@@ -15,8 +15,8 @@ import (
 // A transaction token proves that a client began a transaction. The client returns it with each further request of the transaction, in the
 // field "hash" of the API. Its signature shows the isolation level.
 //
-// The token also lists groups to which the transaction has written, for the Alphas of earlier versions. A commit must not rely on this
-// list, because the client may return an old token.
+// The token also lists groups to which the transaction has written. A commit includes them, but must not take this list for
+// complete, because the client may return an old token.
 //
 // The token is optional. But with access control, only the user who began a transaction can continue it, and without a token
 // only on the same node.

@@ -128,7 +128,8 @@ func (t *Txn) commit(ctx context.Context) error {
 		return err
 	}
 	result, err := t.runner.commits.Commit(ctx, &commit.Request{
-		StartTs: t.start.Ts, User: t.user, Turn: t.turn, Closed: w.closed, Open: w.open, LeaseEnd: w.leaseEnd, Reads: reads,
+		StartTs: t.start.Ts, User: t.user, Turn: t.turn, Closed: w.closed, Open: w.open, Listed: t.earlier.groups,
+		LeaseEnd: w.leaseEnd, Reads: reads,
 	})
 	t.turn.GiveUp() // if the decision is unknown, no other request may continue the transaction
 	w.mustAbort, t.isRetryable = !result.MayBeDecided, result.IsRepeatable && t.allocatesStartTs()

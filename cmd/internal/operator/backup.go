@@ -99,18 +99,26 @@ func printExpired(cmd *cobra.Command, location string, keep time.Duration) error
 	if err != nil {
 		return fmt.Errorf("--to: %w", err)
 	}
-	expired, err := backup.PreviewPrune(cmd.Context(), s, keep, time.Now())
+	expired, ifFull, err := backup.PreviewPrune(cmd.Context(), s, keep, time.Now())
 	if err != nil {
 		return err
 	}
-	if len(expired) == 0 {
-		_, err := fmt.Fprintln(cmd.OutOrStdout(), "A backup would delete nothing.")
+	out := cmd.OutOrStdout()
+	list := func(title string, backups []*backup.Manifest) error {
+		if len(backups) == 0 {
+			return nil
+		}
+		if _, err := fmt.Fprintf(out, title+"\n", counted(len(backups), "backup")); err != nil {
+			return err
+		}
+		return printBackups(out, backups, nil)
+	}
+	if len(expired)+len(ifFull) == 0 {
+		_, err := fmt.Fprintln(out, "A backup would delete nothing.")
 		return err
 	}
-	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "A backup would delete %s:\n\n", counted(len(expired), "backup")); err != nil {
-		return err
-	}
-	return printBackups(cmd.OutOrStdout(), expired, nil)
+	return errors.Join(list("A backup would delete %s:", expired),
+		list("If the cluster no longer has the history since the last backup, the new one is a full backup, and replaces %s:", ifFull))
 }
 
 func kindOf(m *backup.Manifest) string {

@@ -32,7 +32,8 @@ func unusedName(path, suffix string) string {
 	}
 }
 
-// withPendingPassword adds the file of a random password to the error of a request. The file remains, because the request may have succeeded.
+// withPendingPassword adds the file of a random password to the error of a request. The file remains, because the request may have
+// succeeded.
 func withPendingPassword(err error, p access.FirstPassword) error {
 	if p.File == "" {
 		return err
@@ -40,8 +41,8 @@ func withPendingPassword(err error, p access.FirstPassword) error {
 	return fmt.Errorf("%w; if the password was changed nevertheless, the new one is in the file %s", err, p.File)
 }
 
-// publishPassword gives the file of a random password that the cluster has accepted the name to, and prints it. An earlier file gets another
-// name.
+// publishPassword renames the file of a random password to the path to, after the cluster has accepted the password. An earlier file there
+// gets another name.
 func publishPassword(cmd *cobra.Command, p access.FirstPassword, to string) error {
 	if p.File == "" {
 		return nil
