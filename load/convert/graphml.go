@@ -3,6 +3,7 @@ package convert
 import (
 	"bufio"
 	"context"
+	"encoding/json"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -32,7 +33,7 @@ func (e *tableExport) writeGraphML(ctx context.Context, file io.Writer) error {
 		for i, c := range t.columns {
 			text := c.text(cells[i])
 			if keys[c] == "labelV" {
-				text = strings.Join(cells[i], "::")
+				text = joinLabels(cells[i])
 			}
 			if text != "" && c.typ != types.UID {
 				fmt.Fprintf(w, `<data key="%s">%s</data>`, keys[c], escapeXML(text))
@@ -47,6 +48,16 @@ func (e *tableExport) writeGraphML(ctx context.Context, file io.Writer) error {
 	}
 	fmt.Fprint(w, "</graph>\n</graphml>\n")
 	return errors.Join(err, w.Flush())
+}
+
+// joinLabels returns the types of a node as A::B, or as a JSON array if that text would be read as other types.
+func joinLabels(names []string) string {
+	text := strings.Join(names, "::")
+	if text == "" || text[0] != ':' && text[0] != '[' && slices.Equal(strings.Split(text, "::"), names) {
+		return text
+	}
+	array, _ := json.Marshal(names) // all strings can be encoded
+	return string(array)
 }
 
 // writeGraphMLKeys declares the attributes, and returns their ids.

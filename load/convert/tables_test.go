@@ -1,9 +1,11 @@
 package convert_test
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +13,8 @@ import (
 
 	"dragg/internal/seed"
 	"dragg/load/convert"
+	"dragg/load/internal/datafile"
+	"dragg/load/internal/record"
 )
 
 // writeTables converts the N-Quads of an export.
@@ -65,6 +69,28 @@ func TestTextOfTables(t *testing.T) {
 	} {
 		if got, err := os.ReadFile(filepath.Join(root, name)); err != nil || !strings.Contains(string(got), want) {
 			t.Errorf("%s lacks %s: %v\n%s", name, want, err, got)
+		}
+	}
+}
+
+func TestTypesInGraphML(t *testing.T) {
+	for _, names := range [][]string{{"schema:Person"}, {"a:b", "c"}, {"std::vector"}, {"a:", "b"}, {":a"}} {
+		quads, dir := "", t.TempDir()
+		for _, name := range names {
+			quads += `<0x1> <dgraph.type> "` + name + "\" .\n"
+		}
+		writeTables(t, quads, convert.TablesConfig{Dir: dir, Format: "graphml"})
+		set, err := datafile.Find(datafile.Config{Paths: []string{dir}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		err = new(datafile.Reader).Each(t.Context(), set.Data[0], func(r *record.Record) error {
+			got = r.Statements[0].Types
+			return nil
+		})
+		if err := errors.Join(err, set.Close()); err != nil || !slices.Equal(got, names) {
+			t.Errorf("got %q, want %q: %v", got, names, err)
 		}
 	}
 }

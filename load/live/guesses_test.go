@@ -73,18 +73,25 @@ func TestFilesOfEdges(t *testing.T) {
 			loads: []texts{{"v.csv": "~id,~label,t:String(set)[]\na,P,x\\;y;z\nb,P,", "e.csv": "~id,~from,~to,~label,d:int\ne1,a,b,r,7"}},
 			query: "q(func: has(r)) { id count(t) r @facets { id } }", want: `"q":[{"id":"a","count(t)":2,"r":[{"id":"b","r|d":7,"r|id":"e1"}]}]`,
 		},
-		"numbered rows":       {loads: one("r.csv", "id,source,target\n1,a,b\n"), query: edgesOf("r"), want: `"q":[{"id":"a","r":[{"id":"b","r|id":1}]}]`},
-		"hashtag":             {loads: one("r.csv", "source,target\n#a,b\n# end\n"), query: edgesOf("r"), want: `"q":[{"id":"#a","r":[{"id":"b"}]}]`},
-		"other ends":          {loads: one("r.csv", "n,from_user,to_user\n1,a,b\n"), says: "no edge; --from-column from_user --to-column to_user"},
-		"ends in JSON":        {loads: one("r.json", `[{"source":"a","target":"b"}]`), says: "they give no edge"},
-		"label as facet":      {loads: one("e.csv", "source,target,label\na,b,r\n"), says: "--edge-column label"},
-		"parallel edges":      {loads: one("e.csv", "source,target,w\na,b,1\na,b,2\n"), says: "not kept: e: at least 1 edges"},
-		"adjacency":           {loads: one("g.json", `{"nodes":[{"id":0}],"adjacency":[[{"id":0}]]}`), says: "its nodes are not connected"},
-		"links of a service":  {loads: one("g.json", `{"nodes":[{"n":1}],"links":[{"meta":{"from":"a"}}]}`), says: "g.json: JSON"},
-		"two lists":           {loads: []texts{{"a.txt": "1 2\n", "b.txt": "1 3\n"}}, says: "with --type NAME, they share their nodes"},
-		"padded end":          {loads: one("r.csv", "source,target\na,\" a\"\n"), says: `not kept: r.csv:2: column target: as a key, " a"`},
-		"empty key of a link": {loads: one("g.json", `{"nodes":[{"id":1}],"links":[{"source":1,"target":1,"":"x"}]}`), says: "edge: [uid]"},
-		"no edges":            {loads: one("g.graphml", `<graphml><graph><node id="a"/></graph></graphml>`), says: "has no edges"},
+		"numbered rows":         {loads: one("r.csv", "id,source,target\n1,a,b\n"), query: edgesOf("r"), want: `"q":[{"id":"a","r":[{"id":"b","r|id":1}]}]`},
+		"hashtag":               {loads: one("r.csv", "source,target\n#a,b\n# end\n"), query: edgesOf("r"), want: `"q":[{"id":"#a","r":[{"id":"b"}]}]`},
+		"other ends":            {loads: one("r.csv", "n,from_user,to_user\n1,a,b\n"), says: "no edge; --from-column from_user --to-column to_user"},
+		"ends in JSON":          {loads: one("r.json", `[{"source":"a","target":"b"}]`), says: "they give no edge"},
+		"label as facet":        {loads: one("e.csv", "source,target,label\na,b,r\n"), says: "--edge-column label"},
+		"parallel edges":        {loads: one("e.csv", "source,target,w\na,b,1\na,b,2\n"), says: "not kept: e: at least 1 edges"},
+		"adjacency":             {loads: one("g.json", `{"nodes":[{"id":0}],"adjacency":[[{"id":0}]]}`), says: "its nodes are not connected"},
+		"links of a service":    {loads: one("g.json", `{"nodes":[{"n":1}],"links":[{"meta":{"from":"a"}}]}`), says: "g.json: JSON"},
+		"two lists":             {loads: []texts{{"a.txt": "1 2\n", "b.txt": "1 3\n"}}, says: "with --type NAME, they share their nodes"},
+		"padded end":            {loads: one("r.csv", "source,target\na,\" a\"\n"), says: `not kept: r.csv:2: column target: as a key, " a"`},
+		"empty key of a link":   {loads: one("g.json", `{"nodes":[{"id":1}],"links":[{"source":1,"target":1,"":"x"}]}`), says: "edge: [uid]"},
+		"no edges":              {loads: one("g.graphml", `<graphml><graph><node id="a"/></graph></graphml>`), says: "has no edges"},
+		"graph in each line":    {loads: one("g.json", strings.Repeat(`{"nodes":[{"id":1}],"edges":[{"source":1,"target":1}]}`+"\n", 2)), says: "2 records read"},
+		"graph in one line":     {loads: one("g.jsonl", `{"nodes":[{"id":1}],"edges":[{"source":1,"target":1}]}`), says: "g.jsonl: JSON"},
+		"repeated id":           {loads: one("g.json", `{"nodes":[{"id":1},{"id":1}],"links":[{"source":1,"target":1}]}`), says: "several nodes have the id 1"},
+		"repeated name":         {loads: one("g.json", `{"nodes":[{"name":"a"},{"name":"a"}],"links":[{"source":"a","target":"a"}]}`), says: `have the name "a"`},
+		"id as number and text": {loads: one("g.json", `{"nodes":[{"id":1},{"id":"1"}],"links":[{"source":1,"target":"1"}]}`), says: `the ids 1 and "1"`},
+		"null in a list":        {loads: one("g.json", `{"directed":true,"nodes":[{"l":[1,null,2]}],"links":[]}`), says: "not kept: g.json: null"},
+		"similar labels":        {loads: one("g.graphml", `<graphml><node id="a" labels=":a b"/><node id="b" labels=":a_b"/></graphml>`), says: `"a b" and "a_b"`},
 		"positions of D3": {
 			loads: one("g.json", `{"links":[{"source":0,"target":1,"value":2}],"nodes":[{"name":"Ann"},{"name":"Bob","x":NaN}],"title":"t"}`),
 			query: "q(func: has(edge)) { name edge @facets { name } }", want: `"q":[{"name":"Ann","edge":[{"name":"Bob","edge|value":2}]}]`,
@@ -122,8 +129,8 @@ func TestForeignJSON(t *testing.T) {
 			query: withUIDs, want: `"q":[{"name":"Ann","uid_":"jdoe"}]`,
 		},
 		"keys": {
-			loads: one("a.jsonl", `{"@t":1,"a b":2,"k":3,"k":4}`+"\n"+`{"a_b":5,"a b":6,"_t":7}`), query: "q(func: has(_t), orderasc: _t) { _t a_b a_b_2 k k_2 }",
-			want: `"q":[{"_t":1,"a_b_2":2,"k":3,"k_2":4},{"_t":7,"a_b":5,"a_b_2":6}]`,
+			loads: one("a.jsonl", `{"@t":1,"a b":2,"k":3,"k":4}`+"\n"+`{"a_b":5,"a b":6,"_t":7}`), query: "q(func: has(a_b_2), orderasc: a_b_2) { _t _t_2 a_b a_b_2 k k_2 }",
+			want: `"q":[{"_t_2":1,"a_b_2":2,"k":3,"k_2":4},{"_t":7,"a_b":5,"a_b_2":6}]`,
 		},
 		"values": {
 			loads: one("a.json", `{"grid":[[1, 2],[3]],"n":NaN,"_id":{"$oid":"5f"},"l":{"$numberLong":"7"}}`), query: "q(func: has(grid)) { grid n _id l }",
@@ -135,6 +142,16 @@ func TestForeignJSON(t *testing.T) {
 			query: "q(func: has(a)) { a b { title coordinates } c }",
 			want: `"q":[{"a":{"type":"Point","coordinates":[2,1]},"b":{"title":"x","coordinates":{"type":"Point","coordinates":[2,1]}},` +
 				`"c":"{\"type\":\"Point\",\"crs\":\"EPSG:3857\",\"coordinates\":[900,1]}"}]`,
+		},
+		"dates of MongoDB": {
+			loads: one("a.json", `{"a":{"$date":{"$numberLong":"1700000000123"}},"b":{"$date":-1000}}`), query: "q(func: has(a)) { a b }",
+			want: `"q":[{"a":"2023-11-14T22:13:20.123Z","b":"1969-12-31T23:59:59Z"}]`,
+		},
+		"number with a language": {loads: one("a.json", `{"price@usd":5}`), query: "q(func: has(price@usd)) { price@usd }", want: `"q":[{"price@usd":"5"}]`, says: "as text"},
+		"key iri": {
+			loads: []texts{{"a.jsonld": `{"@id":"e:a","iri":"e:b","e:p":"first"}`}, {"b.nt": `<e:b> <e:p> "second" .`}},
+			query: "q(func: has(iri), orderasc: iri) { iri iri_ <e:p> }", says: "--iri-predicate",
+			want: `"q":[{"iri":"e:a","iri_":"e:b","e:p":"first"},{"iri":"e:b","e:p":"second"}]`,
 		},
 		"repeated key of JSON-LD": {loads: one("a.jsonld", `{"@id":"e:a","e:n":1,"e:n":2}`), says: `the key "e:n" twice`, fails: true},
 		"null in a context":       {loads: one("a.jsonld", `{"@context":{"z":null},"e:n":1,"z":2}`), says: "not kept: a.jsonld: keys that the context"},
@@ -156,6 +173,40 @@ func TestLargeObjects(t *testing.T) {
 		"incomplete":  {loads: one("a.json", `{"items":[`+items), says: "a.json:61: invalid JSON: the file ends", fails: true},
 		"many values": {loads: one("a.json", `{"n":[`+strings.Repeat("1,", 1_000_000)+`1]}`), says: "limit of 1000000", fails: true},
 	})
+}
+
+// The size of an object does not change its meaning.
+func TestSmallAndLargeObjects(t *testing.T) {
+	const named, nested = "q(func: uid(77)) { name count(items) }", "q(func: has(boss)) { boss @facets { count(items) } }"
+	const ann, boss = `"q":[{"name":"Ann","count(items)":3}]`, `"q":[{"boss":{"count(items)":3,"boss|since":2020}}]`
+	cases := map[string]fileCase{}
+	for size, n := range map[string]int{"small": 1, "large": 400 << 10} {
+		item := `{"text":"` + strings.Repeat("x", n) + `"}`
+		file := func(text string) []texts {
+			return one("a.json", strings.NewReplacer("ITEMS", item+","+item+","+item, "SPACE", strings.Repeat(" ", 3*n)).Replace(text))
+		}
+		for name, c := range map[string]fileCase{
+			"uid in a mutation":        {loads: file(`{"set":[{"uid":77,"name":"Ann","items":[ITEMS]}]}`), query: named, want: ann},
+			"one object in a mutation": {loads: file(`{"set":{"a":{"items":[ITEMS],"name":"Ann","uid":77}}}`), query: named, want: ann},
+			"uid by the flag": {
+				loads: file(`[{"uid":77,"name":"Ann","items":[ITEMS]}]`), cfg: live.Config{Reading: live.Reading{UIDField: "node"}}, query: named, want: ann,
+			},
+			"late uid":          {loads: file(`[{"a":[ITEMS]},{"b":[{"items":[ITEMS],"name":"Ann","uid":"0x4d"}]}]`), query: named, want: ann},
+			"foreign uid":       {loads: file(`{"items":[ITEMS],"uid":77}`), query: "q(func: has(items)) { uid_ }", want: `"q":[{"uid_":77}]`, says: "--uid-field node"},
+			"facet within":      {loads: file(`{"boss":{"items":[ITEMS],"boss|since":2020}}`), query: nested, want: boss},
+			"facet beside":      {loads: file(`{"boss":{"items":[ITEMS]},"boss|since":2020}`), query: nested, want: boss},
+			"repeated key":      {loads: file(`{"k":[ITEMS],"k":1}`), query: "q(func: has(k)) { count(k) k_2 }", want: `"q":[{"count(k)":3,"k_2":1}]`},
+			"array in an array": {loads: file(`{"k":[ITEMS,[1]]}`), query: "q(func: has(text)) { uid }", want: `"q":[]`},
+			"no list":           {schema: "items: uid .", loads: file(`{"items":[ITEMS]}`), says: "is no list", fails: true},
+			"geometry": {
+				loads: file(`{"loc":{"bbox":[2,1,2,1],"type":"Point","coordinates":[2,SPACE1]}}`), query: "q(func: has(loc)) { loc }",
+				want: `"q":[{"loc":{"type":"Point","coordinates":[2,1]}}]`,
+			},
+		} {
+			cases[size+" "+name] = c
+		}
+	}
+	runCases(t, cases)
 }
 
 // A dry run refuses the records that a server would refuse.

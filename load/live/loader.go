@@ -64,7 +64,7 @@ func Run(ctx context.Context, cfg Config, client Client) (_ Summary, err error) 
 		Files: cfg.Files, Paths: cfg.Paths, Schema: cfg.Schema, Mapping: cfg.Mapping, Format: datafile.Format(cfg.Format),
 		Input: cfg.Input, Encoding: cfg.Encoding, MaxBytes: cfg.MaxFileBytes,
 		Options: datafile.Options{
-			Sheets: cfg.Sheets, UIDField: cfg.UIDField, EdgeColumn: cfg.Table.EdgeColumn,
+			Sheets: cfg.Sheets, UIDField: cfg.UIDField, EdgeColumn: cfg.Table.EdgeColumn, IRIPredicate: l.cfg.IRIPredicate,
 			Reserve: l.memory.add, ReserveRecord: l.memory.fitRecord,
 		},
 	})

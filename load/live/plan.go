@@ -128,6 +128,9 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
 	if p.result, err = p.survey.Decide(p.reader.Tables.Indexes()); err != nil {
 		return err
 	}
+	if err := l.checkDefinitions(p); err != nil {
+		return err
+	}
 	if lost := p.result.Overwritten; len(lost) > 0 && !l.cfg.SkipErrors {
 		return fmt.Errorf("the files have several values or edges of %s for one node, but the predicate is no list: "+
 			"change it with dragg schema, or keep only the last with --on-error skip", record.Names(lost))

@@ -252,6 +252,24 @@ func (l *loader) alter(ctx context.Context, text string, mayReplace bool) error 
 	})
 }
 
+// checkDefinitions returns an error if define would fail for an invalid definition, so that a dry run reports it too.
+func (l *loader) checkDefinitions(p *part) error {
+	for _, def := range p.result.New.Predicates {
+		if _, err := schema.Parse(string(def.AppendText(nil))); err == nil {
+			continue
+		} else if !l.cfg.SkipErrors || len(p.result.New.Types) > 0 {
+			return fault.New(fault.Invalid, "cannot create predicate %.60s: %w; define it with --schema", def.Name.Name, err)
+		}
+		l.files.Notes.Lost("the predicate %s cannot be created, so its records are skipped; define it with --schema", def.Name.Name)
+	}
+	for _, def := range p.result.New.Types {
+		if _, err := schema.Parse(string(def.AppendText(nil))); err != nil {
+			return fault.New(fault.Invalid, "cannot create type %.60s: %w; rename it in the files", def.Name, err)
+		}
+	}
+	return nil
+}
+
 // define creates the predicates and types that the survey has chosen. If the server refuses a predicate, its records cannot be loaded.
 func (l *loader) define(ctx context.Context, p *part) error {
 	var text []byte

@@ -90,8 +90,9 @@ func (f *File) detect() (_ Format, err error) {
 	}
 	format, other := formatOf(f.Path, head)
 	if slices.Contains([]Format{JSON, Neo4j, NodeLink, JSONLD}, cmp.Or(f.set.cfg.Format, format)) || format == JSON {
-		if f.outline = s.readOutline(); format == JSON {
-			format = f.outline.format()
+		var hasMore bool
+		if f.outline, hasMore = s.readOutline(); format == JSON {
+			format = f.outline.format(hasMore || isJSONLines(f.Path))
 		}
 	}
 	switch forced := f.set.cfg.Format; {

@@ -204,18 +204,33 @@ func (e *graphMLElement) take(names ...string) string {
 	return text
 }
 
+// takeLabels removes and returns the types of a node. APOC writes them as :A:B, and TinkerPop as A::B. An export has a JSON array if that
+// would be ambiguous.
+func (e *graphMLElement) takeLabels() (labels []string) {
+	text := e.take("labelV")
+	if all := e.attributes["labels"]; all != "" {
+		e.take("labels")
+		return strings.Split(all, ":")
+	}
+	switch {
+	case strings.HasPrefix(text, ":"):
+		return strings.Split(text, ":")
+	case strings.HasPrefix(text, `["`) && json.Unmarshal([]byte(text), &labels) == nil:
+		return labels
+	}
+	return strings.Split(text, "::")
+}
+
 func (r *graphMLReader) nodeOf(id string) nquad.Node { return record.Keyed(filepath.Clean(r.name), id) }
 
 // node converts a node. APOC writes its types as labels, and TinkerPop as labelV. Without these, the file name is the type.
 func (r *graphMLReader) node(e *graphMLElement, out *record.Record) error {
 	subject := r.nodeOf(e.attributes["id"])
 	var of []string
-	labels := e.take("labelV")
-	if text := e.attributes["labels"]; text != "" {
-		labels, _ = text, e.take("labels")
-	}
-	for label := range strings.FieldsFuncSeq(labels, func(c rune) bool { return c == ':' }) {
-		of = append(of, record.Name(label))
+	for _, label := range e.takeLabels() {
+		if label != "" {
+			of = append(of, r.notes.TypeName(label))
+		}
 	}
 	if out.HasGuessedType = of == nil; of == nil {
 		of = []string{typeOfFile(r.name)}
@@ -231,7 +246,7 @@ func (r *graphMLReader) node(e *graphMLElement, out *record.Record) error {
 	}
 	for _, d := range e.data {
 		if d.key.List != "" && strings.HasPrefix(d.text, "[") && json.Valid([]byte(d.text)) {
-			if err := addProperty(out, subject, of, d.key.name(), json.RawMessage(d.text)); err != nil {
+			if err := r.addProperty(out, subject, of, d.key.name(), json.RawMessage(d.text)); err != nil {
 				return err
 			}
 			continue

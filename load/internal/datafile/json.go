@@ -44,7 +44,7 @@ func (s source) jsonRecord(r *record.Record) error {
 	if strings.HasPrefix(text, "[") {
 		return errors.New("an array within an array is no object")
 	}
-	text, err := s.adapt(text)
+	text, predicates, err := s.adapt(text)
 	if err != nil {
 		return err
 	}
@@ -63,6 +63,9 @@ func (s source) jsonRecord(r *record.Record) error {
 	}
 	r.Statements = slices.Grow(r.Statements, len(quads))
 	for i := range quads {
+		if name, ok := predicates[quads[i].Predicate]; ok {
+			quads[i].Predicate = name
+		}
 		r.Statements = append(r.Statements, record.Statement{Quad: quads[i], Written: quads[i].Digits})
 	}
 	return nil

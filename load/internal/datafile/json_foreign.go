@@ -1,11 +1,13 @@
 package datafile
 
 import (
+	"cmp"
 	"encoding/json"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
@@ -17,24 +19,26 @@ type jsonAdapter struct {
 	*jsonTree
 	out  []byte
 	done int // length of the text that out replaces
+	// predicates contains the names in the file by the keys that stand in for them, because a mutation takes @ for a language.
+	predicates map[string]string
 }
 
-// adapt returns an object in the form of a mutation. It returns invalid JSON unchanged.
-func (s source) adapt(text string) (string, error) {
+// adapt returns an object in the form of a mutation, and the predicates for the keys that only stand in. It returns invalid JSON unchanged.
+func (s source) adapt(text string) (adapted string, predicates map[string]string, err error) {
 	t, err := parseJSON(text)
 	if err == errInvalidJSON { //nolint:errorlint // it is not wrapped
-		return text, nil
+		return text, nil, nil
 	} else if err != nil {
-		return "", err
+		return "", nil, err
 	}
 	a := jsonAdapter{source: s, jsonTree: t}
 	if t.kind(0) == '{' {
 		a.object(0)
 	}
 	if a.out == nil {
-		return text, nil
+		return text, nil, nil
 	}
-	return string(a.out) + text[a.done:], nil
+	return string(a.out) + text[a.done:], a.predicates, nil
 }
 
 // replace replaces a part of the text. The parts must ascend.
@@ -50,6 +54,9 @@ func (a *jsonAdapter) about(key string) record.Topic { return a.notes.About(a.na
 
 var keyWithLanguage = regexp.MustCompile(`^[^@]+@[A-Za-z][A-Za-z0-9-]*$`)
 
+// otherAt stands in for an @ that begins no language tag.
+const otherAt = "\uff20"
+
 func (a *jsonAdapter) object(at int) {
 	seen := make(map[string]int, 8) // 0 for a key that comes later
 	for i := range a.children(at) {
@@ -57,13 +64,16 @@ func (a *jsonAdapter) object(at int) {
 	}
 	for i := range a.children(at) {
 		key := a.key(i)
-		name, isFacet := key, strings.Contains(key, "|")
+		name, isFacet, hasAt := key, strings.Contains(key, "|"), false
 		switch {
 		case key == "uid" && !a.isIdentity(i):
 			name = "uid_"
-		case key == "", !isFacet && strings.Contains(key, "@") && !keyWithLanguage.MatchString(key):
+		case key == "":
 			name = record.Name(key)
+		case !isFacet && strings.Contains(key, "@") && !keyWithLanguage.MatchString(key):
+			name, hasAt = strings.ReplaceAll(key, "@", otherAt), true
 		}
+		first := name
 		if _, isTaken := seen[name]; name != key && isTaken || seen[name] > 0 {
 			for base := name; isTaken; _, isTaken = seen[name] {
 				seen[base] = max(seen[base], 1) + 1
@@ -72,8 +82,14 @@ func (a *jsonAdapter) object(at int) {
 		}
 		if seen[name] = 1; name != key {
 			a.replace(a.values[i].keyStart, a.values[i].keyEnd, quote(name))
-			if key != "uid" {
-				a.about(key).Add("%s: the key %q is repeated or no valid name, and becomes %s", a.name, key, name)
+			if hasAt { // the survey chooses and reports a name that no other record has
+				if a.predicates == nil {
+					a.predicates = map[string]string{}
+				}
+				a.predicates[name] = record.Predicate(key + name[len(first):])
+			}
+			if key != "uid" && (!hasAt || name != first || record.Predicate(key) != key) {
+				a.about(key).Add("%s: the key %q is repeated or no valid name, and becomes %s", a.name, key, cmp.Or(a.predicates[name], name))
 			}
 		}
 		if key == "coordinates" && a.kind(i) == '[' && a.isGeometry(at) {
@@ -82,6 +98,11 @@ func (a *jsonAdapter) object(at int) {
 			a.value(i, key)
 		}
 	}
+}
+
+// hasOnlyOwnUIDs reports whether each key uid identifies a graph node, as the user says or as in a mutation.
+func (s source) hasOnlyOwnUIDs() bool {
+	return s.options.UIDField == "node" || s.options.UIDField == "" && len(s.outline) == 1 && s.outline.has("set")
 }
 
 // isIdentity reports whether the value of a key uid identifies the graph node. Other programs use this key for ids of their own, which
@@ -95,7 +116,7 @@ func (a *jsonAdapter) isIdentity(i int) bool {
 		return true
 	case a.options.UIDField == "value":
 		return false
-	case a.options.UIDField == "node" || len(a.outline) == 1 && a.outline.has("set"): // the second is a mutation
+	case a.hasOnlyOwnUIDs():
 		return true
 	case isString && (isBlank || isUID && strings.HasPrefix(text, "0x") || strings.HasPrefix(text, "uid(")):
 		return true
@@ -168,6 +189,13 @@ func (a *jsonAdapter) geometry(at int, key string) string {
 
 // mongoValue returns the scalar in an object of MongoDB's Extended JSON, such as {"$oid": "…"}.
 func (a *jsonAdapter) mongoValue(at int) (raw string, ok bool) {
+	if size := int(a.values[at].next) - at; (size == 2 || size == 3) && a.key(at+1) == "$date" && a.values[at+1].next == a.values[at].next {
+		// The canonical form has milliseconds in a $numberLong, and that of old versions in a number.
+		last := at + size - 1
+		if ms, err := strconv.ParseInt(unquote(a.raw(last)), 10, 64); err == nil && (a.key(last) == "$numberLong" || size == 2 && a.kind(last) != '"') {
+			return quote(time.UnixMilli(ms).UTC().Format(time.RFC3339Nano)), true
+		}
+	}
 	if int(a.values[at].next) != at+2 || a.kind(at+1) != '"' {
 		return "", false
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
-	"strings"
 
 	"dragg/load/internal/record"
 )
@@ -16,16 +15,11 @@ const (
 	maxDividedDepth = 20
 )
 
-var (
-	// wholeStart matches the objects that are not divided: those that name their node, and geometries.
-	wholeStart     = regexp.MustCompile(`^\{\s*(?:"uid"\s*:\s*"|"coordinates"|"type"\s*:\s*"(?:Multi)?(?:Point|LineString|Polygon)")`)
-	startOfObjects = regexp.MustCompile(`^\[\s*\{`)
-	errLateUID     = fmt.Errorf("in an object of more than %d MiB, uid must be the first key: move it there", largeBytes>>20)
-)
+var startOfObjects = regexp.MustCompile(`^\[\s*\{`)
 
 // divide reads a large object as several records about one blank node. Each has a part of its members, or one element of a large array.
-// link adds the record with the edge to the node; it is nil at the root.
-func (p *jsonSplitter) divide(depth int, link func(value []byte) error) error {
+// link adds the record with the edge to the node; it is nil at the root. The scout must have found the object divisible.
+func (p *jsonSplitter) divide(link func(value []byte) error) error {
 	head, _ := p.text.Peek(p.text.Buffered()) // the bytes are in the buffer
 	p.divided++
 	start := `{"uid":` + quote("_:"+record.AnonymousPrefix(p.name, p.divided, string(head[:min(len(head), 4<<10)]))+"0")
@@ -55,20 +49,14 @@ func (p *jsonSplitter) divide(depth int, link func(value []byte) error) error {
 		case err != nil:
 			return err
 		case !isSmall && startOfObjects.Match(head):
-			return p.eachElement(func() error { return p.element(depth+1, adder(":[", "]}")) })
-		case !isSmall && isDivisible(head, depth+1):
-			return p.divide(depth+1, adder(":", "}"))
-		case key == `"uid"` && head[0] == '"' && p.options.UIDField != "value":
-			return p.errorAt(p.line, errLateUID)
-		case len(rest) > largeBytes/4 && !strings.Contains(key, "|"):
+			return p.eachElement(func() error { return p.element(adder(":[", "]}")) })
+		case !isSmall && p.scout.divisible[p.offset()]:
+			return p.divide(adder(":", "}"))
+		case len(rest) > largeBytes/4:
 			if err := flush(); err != nil {
 				return err
 			}
 			line = p.line
-		}
-		if key == `"uid"` {
-			key = `"uid_"`
-			p.notes.Add("%s: the field uid of a large object is stored in uid_", p.name)
 		}
 		if err := p.readValue(true); err != nil {
 			return err
@@ -82,18 +70,13 @@ func (p *jsonSplitter) divide(depth int, link func(value []byte) error) error {
 	return flush()
 }
 
-func isDivisible(head []byte, depth int) bool {
-	return head[0] == '{' && depth < maxDividedDepth && !wholeStart.Match(head[:200])
-}
-
 // element passes the next element of an array to add, or divides it if it is large.
-func (p *jsonSplitter) element(depth int, add func(value []byte) error) error {
-	head, isSmall, err := p.peekValue(true)
-	if err != nil {
+func (p *jsonSplitter) element(add func(value []byte) error) error {
+	if _, _, err := p.peekValue(true); err != nil {
 		return err
 	}
-	if !isSmall && isDivisible(head, depth) {
-		return p.divide(depth, add)
+	if p.scout.divisible[p.offset()] {
+		return p.divide(add)
 	}
 	if err := p.readValue(true); err != nil {
 		return err

@@ -20,8 +20,8 @@ var (
 	errEnough  = errors.New("the outline is complete")
 )
 
-// readOutline returns the outline of a text, as far as it is valid.
-func (s source) readOutline() outline {
+// readOutline returns the outline of a text, as far as it is valid. hasMore reports whether another object follows the first.
+func (s source) readOutline() (_ outline, hasMore bool) {
 	p, o := s.newSplitter(nil), outline{}
 	object := func() error {
 		if c, err := p.skipSpace(); err != nil || c != '{' {
@@ -39,13 +39,14 @@ func (s source) readOutline() outline {
 	}
 	if c, _ := p.skipSpace(); c != '[' {
 		_ = object()
-		return o
+		next, _ := p.skipSpace() // the records report errors
+		return o, next == '{' || next == ','
 	}
 	_ = p.eachElement(object)
-	if o.format() == JSONLD {
-		return outline{"@id": nil}
+	if o.format(true) == JSONLD {
+		return outline{"@id": nil}, false
 	}
-	return nil
+	return nil, false
 }
 
 func (o outline) has(key string) bool {
@@ -53,12 +54,12 @@ func (o outline) has(key string) bool {
 	return ok
 }
 
-// format returns the format that the keys show.
-func (o outline) format() Format {
+// format returns the format that the keys show. A graph is a whole file, so one of several objects is plain JSON.
+func (o outline) format(isOneOfSeveral bool) Format {
 	switch {
 	case o.has("@context") || o.has("@graph") || o.has("@id"):
 		return JSONLD
-	case o.has("uid"):
+	case o.has("uid"), isOneOfSeveral:
 	case !o.has("") && (neo4jStart.Match(o["nodes"]) || neo4jStart.Match(o["rels"])):
 		return Neo4j
 	case bytes.HasPrefix(o["nodes"], []byte("[")) && o.linksKey() != "":

@@ -17,7 +17,9 @@ import (
 type jsonSplitter struct {
 	source
 	text    *bufio.Reader
-	isLines bool // whether each line is known to be an object
+	counter *countingReader // below text
+	scout   *jsonScout      // for the format JSON
+	isLines bool            // whether each line is known to be an object
 	line    int
 	count   int // objects so far
 	divided int // large objects so far
@@ -27,12 +29,44 @@ type jsonSplitter struct {
 
 // splitJSON is the splitFunc for objects.
 func (s source) splitJSON(add func(number, line int, text []byte) error) error {
-	return s.newSplitter(add).sequence(true)
+	p := s.newSplitter(add)
+	if s.format != JSON {
+		return p.sequence(true)
+	}
+	return s.readAgain(func(ahead source) error {
+		p.scout = &jsonScout{source: ahead, text: ahead.in}
+		return p.sequence(true)
+	})
 }
 
 func (s source) newSplitter(add func(number, line int, text []byte) error) *jsonSplitter {
-	isLines := extension(s.name) == ".jsonl" || extension(s.name) == ".ndjson"
-	return &jsonSplitter{source: s, text: bufio.NewReaderSize(s.in, largeBytes), isLines: isLines, line: 1, add: add}
+	p := &jsonSplitter{source: s, isLines: isJSONLines(s.name), line: 1, add: add}
+	p.setText(s.in, largeBytes)
+	return p
+}
+
+func isJSONLines(name string) bool {
+	return extension(name) == ".jsonl" || extension(name) == ".ndjson"
+}
+
+func (p *jsonSplitter) setText(text io.Reader, bufferBytes int) {
+	p.counter = &countingReader{in: text}
+	p.text = bufio.NewReaderSize(p.counter, bufferBytes)
+}
+
+// offset returns the position of the next byte in the text.
+func (p *jsonSplitter) offset() int64 { return p.counter.bytes - int64(p.text.Buffered()) }
+
+type countingReader struct {
+	in    io.Reader
+	bytes int64
+}
+
+// Read implements io.Reader.
+func (r *countingReader) Read(b []byte) (int, error) {
+	n, err := r.in.Read(b)
+	r.bytes += int64(n)
+	return n, err
 }
 
 // emit adds a record.
@@ -157,8 +191,8 @@ func (p *jsonSplitter) object(isInArray, mayBeMutation bool) error {
 		_, _ = p.text.Discard(len(head)) // the bytes are in the buffer
 	case isFirst && len(p.outline) == 1 && startOfObjects.Match(p.outline["set"]):
 		return p.eachMember(func(string) error { return p.array() })
-	case p.format == JSON && isDivisible(head, 0) && !(isFirst && p.outline.has("uid")) && !p.isMutation(head, isFirst):
-		return p.divide(0, nil)
+	case p.format == JSON && head[0] == '{' && !p.isMutation(head, isFirst) && p.scout.inspect(p.offset()):
+		return p.divide(nil)
 	default:
 		if err := p.readValue(isInArray); err != nil {
 			return err
@@ -171,7 +205,8 @@ func (p *jsonSplitter) object(isInArray, mayBeMutation bool) error {
 		}
 		if set != nil {
 			inner := *p
-			inner.text, inner.value = bufio.NewReaderSize(bytes.NewReader(set), min(len(set)+1, largeBytes)), nil
+			inner.setText(bytes.NewReader(set), min(len(set)+1, largeBytes))
+			inner.scout, inner.value = &jsonScout{source: p.source, text: bytes.NewReader(set)}, nil
 			inner.line = line + bytes.Count(p.value[:bytes.Index(p.value, set)], []byte("\n"))
 			err := inner.sequence(false)
 			p.count, p.divided = inner.count, inner.divided

@@ -29,7 +29,7 @@ type neo4jElement struct {
 }
 
 // neo4jRecord converts an element. Labels become types, properties become predicates, and relationships become edges with facets.
-func neo4jRecord(r *record.Record) error {
+func (s source) neo4jRecord(r *record.Record) error {
 	if !utf8.ValidString(r.Text) {
 		return errors.New("the JSON is not valid UTF-8")
 	}
@@ -40,9 +40,9 @@ func neo4jRecord(r *record.Record) error {
 	r.IsConverted = true
 	switch {
 	case e.Type == "node" && e.ID != nil:
-		return e.addNode(r)
+		return e.addNode(s, r)
 	case e.Type == "relationship" && e.Start != nil && e.End != nil && e.Start.ID != nil && e.End.ID != nil && e.Label != "":
-		return e.addRelationship(r)
+		return e.addRelationship(s, r)
 	}
 	return errors.New("it is neither a node with an id, nor a relationship with a label, a start and an end: " +
 		"export with CALL apoc.export.json.all('export.json')")
@@ -52,18 +52,18 @@ func (e *neo4jElement) node() nquad.Node {
 	return record.Keyed("node", strings.Trim(string(e.ID), `"`))
 }
 
-func (e *neo4jElement) types() (names []string) {
+func (e *neo4jElement) types(s source) (names []string) {
 	for _, label := range e.Labels {
-		names = append(names, record.Name(label))
+		names = append(names, s.notes.TypeName(label))
 	}
 	return names
 }
 
-func (e *neo4jElement) addNode(r *record.Record) error {
-	subject, of := e.node(), e.types()
+func (e *neo4jElement) addNode(s source, r *record.Record) error {
+	subject, of := e.node(), e.types(s)
 	r.AddTypes(subject, of)
 	for _, key := range slices.Sorted(maps.Keys(e.Properties)) {
-		if err := addProperty(r, subject, of, record.Predicate(key), e.Properties[key]); err != nil {
+		if err := s.addProperty(r, subject, of, record.Predicate(key), e.Properties[key]); err != nil {
 			return fmt.Errorf("property %s: %w", key, err)
 		}
 	}
@@ -71,7 +71,7 @@ func (e *neo4jElement) addNode(r *record.Record) error {
 }
 
 // addProperty adds a JSON value. A list of floats becomes a vector, or a text if a vector would round them.
-func addProperty(r *record.Record, subject nquad.Node, of []string, name string, raw json.RawMessage) error {
+func (s source) addProperty(r *record.Record, subject nquad.Node, of []string, name string, raw json.RawMessage) error {
 	all := []json.RawMessage{raw}
 	isList := raw[0] == '['
 	if isList {
@@ -92,6 +92,9 @@ func addProperty(r *record.Record, subject nquad.Node, of []string, name string,
 		r.Statements = r.Statements[:from]
 		r.AddValue(subject, of, name, vectorOrText(all, compact(raw)), compact(raw))
 	case isList:
+		if len(r.Statements)-from < len(all) {
+			s.notes.About(s.name, name).Lost("%s: null is left out of the list %s, so the later elements move up", s.name, name)
+		}
 		r.MakeSequence(from)
 	}
 	return nil
@@ -150,7 +153,7 @@ func neo4jValue(raw json.RawMessage) (v types.Value, written string) {
 }
 
 // addRelationship adds an edge. A facet cannot be a list or a point, so these keep their JSON.
-func (e *neo4jElement) addRelationship(r *record.Record) error {
+func (e *neo4jElement) addRelationship(s source, r *record.Record) error {
 	var facets []graph.Facet
 	for _, key := range slices.Sorted(maps.Keys(e.Properties)) {
 		raw := e.Properties[key]
@@ -158,6 +161,6 @@ func (e *neo4jElement) addRelationship(r *record.Record) error {
 			facets = record.AddFacet(facets, record.Name(key), record.FacetValue(neo4jValue(raw)))
 		}
 	}
-	r.AddEdge(e.Start.node(), e.Start.types(), record.Predicate(e.Label), e.End.node(), facets)
+	r.AddEdge(e.Start.node(), e.Start.types(s), record.Predicate(e.Label), e.End.node(), facets)
 	return nil
 }

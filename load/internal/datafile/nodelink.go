@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -84,6 +86,7 @@ func (r *nodeLinkReader) each(s source, fn func(key string, line int, text strin
 // findEnds finds out whether the edges refer to the ids, the names or the positions of the nodes.
 func (r *nodeLinkReader) findEnds() error {
 	ids, names, ends := map[string]int{}, map[string]int{}, map[string]bool{}
+	sharedNames := map[string]bool{}
 	err := r.readAgain(func(s source) error {
 		return r.each(s, func(key string, _ int, text string) error {
 			t, err := parseJSON(text)
@@ -95,8 +98,12 @@ func (r *nodeLinkReader) findEnds() error {
 				ends[idOf(t, from)], ends[idOf(t, to)] = true, true
 				return r.options.reserve(elementBytes)
 			}
-			id := idOf(t, t.member(0, "id"))
-			ids[id], names[idOf(t, t.member(0, "name"))] = len(r.keys), len(r.keys)
+			id, name := idOf(t, t.member(0, "id")), idOf(t, t.member(0, "name"))
+			r.checkID(id, ids)
+			if at, ok := names[name]; ok && r.keys[at] != id {
+				sharedNames[name] = true
+			}
+			ids[id], names[name] = len(r.keys), len(r.keys)
 			r.keys = append(r.keys, cmp.Or(id, "#"+strconv.Itoa(len(r.keys))))
 			return r.options.reserve(elementBytes)
 		})
@@ -113,11 +120,44 @@ func (r *nodeLinkReader) findEnds() error {
 	case areIDs:
 	case areNames:
 		r.byEnd = names
+		for _, name := range slices.Sorted(maps.Keys(sharedNames)) {
+			if ends[name] {
+				r.notes.About(r.name, rawID(name)).Guess("%s: several nodes have the name %s, and the edges connect only the last one; "+
+					"give each node an id that the edges use instead", r.name, rawID(name))
+			}
+		}
 	case arePositions:
 		r.byEnd = nil
 		r.notes.Guess("%s: the ends of the edges are read as positions in nodes, from 0; give each node an id that the edges use instead", r.name)
 	}
 	return err
+}
+
+// checkID adds a note if the id of a node cannot be told from one of the earlier ids.
+func (r *nodeLinkReader) checkID(id string, earlier map[string]int) {
+	if id == "" {
+		return
+	}
+	if _, ok := earlier[id]; ok {
+		r.notes.About(r.name, rawID(id)).Guess("%s: several nodes have the id %s, and merge; to keep them apart, give each its own id",
+			r.name, rawID(id))
+	}
+	twin, isText := strings.CutPrefix(id, `"`)
+	if !isText {
+		twin = `"` + id
+	}
+	if _, ok := earlier[twin]; ok && twin != "" && !strings.HasPrefix(id, `""`) {
+		r.notes.About(r.name, rawID(id)).Lost("%s: the ids %s and %s name different nodes, but are stored as the same text",
+			r.name, rawID(twin), rawID(id))
+	}
+}
+
+// rawID returns the JSON for a result of idOf.
+func rawID(id string) string {
+	if text, ok := strings.CutPrefix(id, `"`); ok {
+		return quote(text)
+	}
+	return id
 }
 
 // elementBytes is the approximate memory that findEnds needs for a node or an edge.
@@ -157,7 +197,7 @@ func (r *nodeLinkReader) node(t *jsonTree, key string, out *record.Record) error
 		} else if !ok {
 			continue
 		}
-		if err := addProperty(out, subject, of, record.Predicate(t.key(i)), json.RawMessage(t.raw(i))); err != nil {
+		if err := r.addProperty(out, subject, of, record.Predicate(t.key(i)), json.RawMessage(t.raw(i))); err != nil {
 			return fmt.Errorf("%s: %w", t.key(i), err)
 		}
 	}
@@ -208,10 +248,7 @@ func (r *nodeLinkReader) end(id string, out *record.Record) nquad.Node {
 		at, _ = strconv.Atoi(id) // findEnds has checked it
 	} else if !ok {
 		if !r.absent[id] {
-			raw := id
-			if id[0] == '"' {
-				raw = quote(id[1:])
-			}
+			raw := rawID(id)
 			r.absent[id] = true
 			r.notes.About(r.name, raw).Add("%s: no node has the id %s, so a node without other values stands in", r.name, raw)
 			v, written := neo4jValue(json.RawMessage(raw))

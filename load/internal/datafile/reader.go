@@ -9,6 +9,7 @@ import (
 	"dragg/internal/textfile"
 	"dragg/load/internal/record"
 	"dragg/load/internal/table"
+	"dragg/mutation/nquad"
 )
 
 // Reader reads the records of the files of a Set.
@@ -56,6 +57,7 @@ func (r *Reader) Each(ctx context.Context, f *File, fn func(*record.Record) erro
 	return f.withSource(func(s source) error {
 		return s.read(ctx, func(rec *record.Record) error {
 			rec.Namespace = cmp.Or(rec.Namespace, f.Namespace)
+			s.protectIRIs(rec)
 			return fn(rec)
 		})
 	})
@@ -106,13 +108,32 @@ func (s source) read(ctx context.Context, fn func(*record.Record) error) error {
 	case RDFXML:
 		return s.readRDFXML(emit)
 	case Neo4j:
-		return s.readJSON(ctx, neo4jRecord, fn)
+		return s.readJSON(ctx, s.neo4jRecord, fn)
 	default:
 		if s.outline.looksLikeGraph() && !s.outline.has("uid") {
 			s.notes.Guess("%s looks like a graph, but is read as plain JSON, so its nodes are not connected; "+
-				`write the edges as "links" with "source" and "target"`, s.name)
+				`write one graph to a .json file, with the edges as "links" with "source" and "target"`, s.name)
 		}
 		return s.readJSON(ctx, s.jsonRecord, fn)
+	}
+}
+
+// protectIRIs moves the values that would replace the IRI of a graph node to another predicate. Otherwise a later load would take the node
+// for another one. In N-Quads, a uid or blank node keeps such a value, because exports have these.
+func (s source) protectIRIs(r *record.Record) {
+	name := s.options.IRIPredicate
+	for i := range r.Statements {
+		st := &r.Statements[i]
+		if st.Predicate != name || st.Origin != nquad.FromRDF || name == "" {
+			continue
+		}
+		hasIRI := st.Subject.Kind == nquad.Named && record.IsIRI(st.Subject.Name)
+		isOwn := hasIRI && st.HasValue() && st.Value.Text() == st.Subject.Name
+		if !isOwn && (hasIRI || s.format != RDF) {
+			st.Predicate += "_"
+			s.notes.Guess("%s: the predicate %s stores the IRI of each node, so the file's own %[2]s is stored in %[2]s_; "+
+				"--iri-predicate names another predicate for the IRIs", s.name, name)
+		}
 	}
 }
 

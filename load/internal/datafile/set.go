@@ -47,6 +47,8 @@ type Options struct {
 	UIDField string
 	// EdgeColumn is the attribute that has the predicate of each edge in GraphML and node-link JSON; "" if there is none.
 	EdgeColumn string
+	// IRIPredicate stores the IRIs of graph nodes; "" if none does.
+	IRIPredicate string
 	// Sheets selects the sheets of workbooks; nil for all.
 	Sheets []string
 	// Reserve adds to the memory that the load keeps, and ReserveRecord sets the memory for one record. Both may be nil.

@@ -16,6 +16,7 @@ type Notes struct {
 	all    []*note           // guarded by mu
 	groups map[noteKey]*note // guarded by mu
 	seen   map[noteKey]bool  // guarded by mu
+	labels map[string]string // the first label for each name of a type; guarded by mu
 }
 
 // Beginnings of the notes that are never cut.
@@ -80,6 +81,27 @@ func (t Topic) add(prefix, format string, args ...any) {
 	}
 	n.groups[key] = &note{prefix: prefix, text: fmt.Sprintf(format, args...)}
 	n.all = append(n.all, n.groups[key])
+}
+
+// TypeName returns a label as the name of a type. It adds a note if another label has got the same name.
+func (n *Notes) TypeName(label string) string {
+	name := Name(label)
+	if !strings.Contains(name, "_") { // no other label can become this name
+		return name
+	}
+	n.mu.Lock()
+	first, ok := n.labels[name]
+	if !ok {
+		if n.labels == nil {
+			n.labels = map[string]string{}
+		}
+		n.labels[strings.Clone(name)] = strings.Clone(label)
+	}
+	n.mu.Unlock()
+	if ok && first != label {
+		n.Lost("the labels %q and %q become the same type %s; to keep them apart, rename one", min(first, label), max(first, label), name)
+	}
+	return name
 }
 
 // Append adds the notes of another collection, which must no longer change.

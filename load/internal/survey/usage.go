@@ -89,8 +89,8 @@ func (u *usage) add(st *record.Statement, isConverted bool, seed maphash.Seed, a
 	if u.exists && u.def.List || !u.exists && (m.isList || m.hasRepeat) {
 		return
 	}
-	if record.IsAnonymous(st.Subject) && st.Origin != nquad.FromRDF {
-		return // only a list can repeat the predicate
+	if record.IsAnonymous(st.Subject) && st.Origin == nquad.FromObject {
+		return // only a list can repeat the predicate, and that of a large object spans several records
 	}
 	if st.HasValue() {
 		all.add(&m.series, hashOf(st.Subject)*31+maphash.String(seed, st.Lang), maphash.Comparable(seed, types.Fingerprint(st.Value)))
@@ -216,7 +216,7 @@ func (u *usage) widestType() types.ID {
 		}
 	}
 	switch {
-	case u.types&^numbers != 0:
+	case u.types&^numbers != 0 || len(u.langs) > 0: // only a text can have a language
 		return types.String
 	case u.needsBigFloat || u.types&(1<<types.BigFloat) != 0:
 		return types.BigFloat
