@@ -192,7 +192,8 @@ func (a *jsonAdapter) mongoValue(at int) (raw string, ok bool) {
 	if size := int(a.values[at].next) - at; (size == 2 || size == 3) && a.key(at+1) == "$date" && a.values[at+1].next == a.values[at].next {
 		// The canonical form has milliseconds in a $numberLong, and that of old versions in a number.
 		last := at + size - 1
-		if ms, err := strconv.ParseInt(unquote(a.raw(last)), 10, 64); err == nil && (a.key(last) == "$numberLong" || size == 2 && a.kind(last) != '"') {
+		isNumber := a.key(last) == "$numberLong" || size == 2 && a.kind(last) != '"'
+		if ms, err := strconv.ParseInt(unquote(a.raw(last)), 10, 64); err == nil && isNumber {
 			return quote(time.UnixMilli(ms).UTC().Format(time.RFC3339Nano)), true
 		}
 	}
