@@ -61,6 +61,8 @@ func Open(name string, in io.ReaderAt, size int64, notes *record.Notes) (f *File
 		for _, c := range f.file.Root().Columns() {
 			f.addColumns(c.Name(), newNode(c))
 		}
+		f.explainPeriods()
+		f.explainDurations()
 		return f.measure(in)
 	})
 	if err == nil && len(f.Fields) == 0 {
@@ -180,7 +182,7 @@ func (f *File) readRow(r *rowReader, cells []string) error {
 		} else if r.field(c.node); string(r.text[start:]) == "null" || c.kind == asList && string(r.text[start:]) == "[]" {
 			r.text, r.hasNull = r.text[:start], false
 		}
-		if name := f.Fields[i].Name; r.hasNull && c.kind == asList {
+		if name := f.Fields[i].Name; r.hasNull && f.Fields[i].IsList {
 			f.notes.About(f.name, name).Lost("%s: column %s: the nulls within a list are left out", f.name, name)
 		} else if r.hasEmpty {
 			f.notes.About(f.name, name).Lost("%s: column %s: an empty string is read as a missing value", f.name, name)

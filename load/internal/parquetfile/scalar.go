@@ -2,6 +2,7 @@ package parquetfile
 
 import (
 	"encoding/hex"
+	"fmt"
 	"math"
 	"math/big"
 	"strconv"
@@ -79,7 +80,11 @@ func (s *scalar) annotate(logical format.LogicalTypeValue) {
 		s.typ, s.format = types.DateTime, func(b []byte, v parquet.Value) []byte { return appendTime(b, timeOf(integer(v), t.Unit)) }
 	case *format.TimeType:
 		s.typ, s.format = types.String, func(b []byte, v parquet.Value) []byte {
-			return timeOf(integer(v), t.Unit).UTC().AppendFormat(b, "15:04:05.999999999")
+			at := timeOf(integer(v), t.Unit).UTC()
+			if at.Unix() < 0 {
+				b, at = append(b, '-'), timeOf(-integer(v), t.Unit).UTC()
+			}
+			return at.AppendFormat(fmt.Appendf(b, "%02d", at.Unix()/3600), ":04:05.999999999") // a day ends at 24:00:00
 		}
 	case *format.UUIDType:
 		s.format = func(b []byte, v parquet.Value) []byte { return append(b, uuid.UUID(v.ByteArray()).String()...) }

@@ -49,6 +49,7 @@ type column struct {
 	at        int    // position in the file, from 0
 	predicate string
 	role      role
+	file      *File  // nil for the key of nodes that no file has
 	list      string // separator of several values; "" for one
 	index     string
 	target    *keySpace // of a reference, start or end
@@ -106,7 +107,7 @@ func (e *example) keep(line int, text string) {
 // maxMisfits is the number of misfits after which a reading is no longer tried, unless it accepts more values than that.
 const maxMisfits = 100
 
-// observe adds a value to the profile. budget is the number of the spellings that the file may still keep.
+// observe adds a value to the profile. budget is the number of the spellings that may still be kept.
 func (c *column) observe(line int, text string, budget *int) {
 	if text = strings.TrimSpace(text); text == "" || c.typ == types.String && text != `\N` {
 		return
@@ -142,7 +143,7 @@ func (c *column) observe(line int, text string, budget *int) {
 		isTime = isTime || r == readTime
 		c.count(r, v, line, text)
 		if r <= readComma && (c.typ == types.Default || c.isFromSchema) {
-			c.spellings[r].add(v, ".,"[r-readPoint], example{line, text}, budget)
+			c.spellings[r].add(v, ".,"[r-readPoint], spelled{example{line, text}, c}, budget)
 		}
 	}
 }

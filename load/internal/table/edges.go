@@ -2,8 +2,10 @@ package table
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"regexp"
 	"slices"
 	"strconv"
@@ -41,6 +43,7 @@ func isEdgeHeader(names []string) bool {
 
 var (
 	tripleHeader = regexp.MustCompile(`^(?:subject|head|source|s),(?:predicate|relation|relationship|p),(?:object|tail|target|o)$`)
+	columnWord   = regexp.MustCompile(`^(?:name|title|key|code|parent|child|owner|category|group|value|from|to|source|target)?(?:id|name)?$`)
 	edgeNameWord = regexp.MustCompile(`^(?:edge|rel|relation|relationship)?(?:type|label)$|^(?:rel|relation|relationship|predicate)$`)
 )
 
@@ -53,7 +56,7 @@ func isTripleHeader(names []string) bool {
 }
 
 // areTriples reports whether rows without a header are triples: the middle of the first one repeats and the ends have values in common, or
-// the first one has the identifiers of Freebase or WordNet.
+// the first one has the identifiers of Freebase or WordNet. A first row with a usual name of a column is a header, unless its ends repeat.
 func areTriples(rows []row) bool {
 	isOther := func(r row) bool {
 		return len(r.cells) < 3 || strings.Join(r.cells[3:], "") != "" || isValue(r.cells[1])
@@ -65,6 +68,12 @@ func areTriples(rows []row) bool {
 	for _, r := range rows {
 		subjects[r.cells[0]] = true
 	}
+	hasEnd := func(r row) bool {
+		return r.cells[0] == first[0] || r.cells[0] == first[2] || r.cells[2] == first[0] || r.cells[2] == first[2]
+	}
+	if (columnWord.MatchString(plainName(first[0])) || columnWord.MatchString(plainName(first[2]))) && !slices.ContainsFunc(rows[1:], hasEnd) {
+		return false
+	}
 	areAll := func(is func(string) bool) bool { return is(first[0]) && is(first[2]) }
 	return areAll(func(s string) bool { return strings.HasPrefix(s, "/") }) || areAll(isInteger) && strings.HasPrefix(first[1], "_") ||
 		slices.ContainsFunc(rows[1:], func(r row) bool { return r.cells[1] == first[1] && r.cells[0] != first[0] }) &&
@@ -72,7 +81,7 @@ func areTriples(rows []row) bool {
 }
 
 // findEdges sets the ends of the edges if the rows look like edges, and the user has decided nothing else.
-func (f *File) findEdges(names []string) {
+func (f *File) findEdges(ctx context.Context, names []string) {
 	t, notes := &f.table, f.group.cfg.Notes
 	if t.From != nil || t.Key != "" && !f.isEdgeList || t.Of != "" || f.hasReferences() {
 		return
@@ -89,6 +98,10 @@ func (f *File) findEdges(names []string) {
 		notes.Guess("%s: each row is read as an edge from the first to the second column; --key or a mapping decides otherwise", f.path)
 	case from == nil:
 		return
+	case isNumbered && isEdgeHeader(names[1:]) && t.EdgeColumn == "" && f.repeatsEnds(ctx):
+		notes.Guess("%s: the rows are read as nodes, because several have the same %s and %s; "+
+			"--from-column %[2]s --to-column %[3]s reads them as edges", f.path, f.columns[1].name, f.columns[2].name)
+		return
 	case isNumbered && isEdgeHeader(names[1:]), t.EdgeColumn != "":
 		if isNumbered && isEdgeHeader(names[1:]) {
 			from, to = f.columns[1], f.columns[2]
@@ -100,6 +113,31 @@ func (f *File) findEdges(names []string) {
 		return
 	}
 	t.From, t.To, f.isEdgeList = &Endpoint{Column: from.name}, &Endpoint{Column: to.name}, true
+}
+
+// repeatsEnds reports whether two rows have the same second and third cell, so that as edges they would become one. It reads all files
+// whose edges would have the same name.
+func (f *File) repeatsEnds(ctx context.Context) bool {
+	g, name := f.group, f.edgeName()
+	if repeats, ok := g.repeats[name]; ok {
+		return repeats
+	}
+	seen, seed, errRepeated := map[uint64]struct{}{}, maphash.MakeSeed(), errors.New("the ends repeat")
+	add := func(r *row) error {
+		if len(r.cells) < 3 {
+			return nil
+		}
+		before := len(seen)
+		seen[maphash.Comparable(seed, [2]string{strings.TrimSpace(r.cells[1]), strings.TrimSpace(r.cells[2])})] = struct{}{}
+		if len(seen) == before {
+			return errRepeated
+		}
+		return nil
+	}
+	g.repeats[name] = slices.ContainsFunc(g.Files, func(other *File) bool { // File.profile reports the other errors
+		return other.edgeName() == name && len(other.names) > 2 && isEdgeHeader(other.names[1:]) && errors.Is(other.eachRow(ctx, add), errRepeated)
+	})
+	return g.repeats[name]
 }
 
 // endColumns returns two columns that are named like the ends of an edge, or nil.

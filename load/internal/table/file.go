@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,16 +27,18 @@ type File struct {
 	table  Table
 	notes  *record.Notes // about the layout
 
+	shortName, fullName string // of the table, without and with its directory
+	partition           string // the directories such as /year=2024 above a part
+
 	layout
-	columns        []*column
-	types          []string  // of the graph nodes, unless a column has their labels
-	space          *keySpace // nil if the rows have no key
-	key            []*column
-	start, end     *column            // nil if no row is an edge
-	isAPOC         bool               // whether the file can have both nodes and edges
-	isNeo4j        bool               // whether the header has the roles of the columns
-	byName         map[string]*column // by each name, also in lower case after a line end
-	spellingBudget int
+	columns    []*column
+	types      []string  // of the graph nodes, unless a column has their labels
+	space      *keySpace // nil if the rows have no key
+	key        []*column
+	start, end *column            // nil if no row is an edge
+	isAPOC     bool               // whether the file can have both nodes and edges
+	isNeo4j    bool               // whether the header has the roles of the columns
+	byName     map[string]*column // by each name, also in lower case after a line end
 }
 
 // Sizes of the beginning of a file from which its form is detected.
@@ -78,7 +78,7 @@ func (f *File) detect() (err error) {
 }
 
 // describe creates the columns from the header and the mapping.
-func (f *File) describe() error {
+func (f *File) describe(ctx context.Context) error {
 	t := &f.table
 	if len(f.names) > maxColumns {
 		return fmt.Errorf("the table has more columns than the limit of %d", maxColumns)
@@ -112,7 +112,7 @@ func (f *File) describe() error {
 	if d := &f.group.cfg.Defaults; d.From != nil && f.entry == "" && f.column(d.From.Column) != nil && f.column(d.To.Column) != nil {
 		t.From, t.To, f.isEdgeList = &Endpoint{Column: d.From.Column}, &Endpoint{Column: d.To.Column}, true
 	} else if !f.isNeo4j {
-		f.findEdges(names)
+		f.findEdges(ctx, names)
 	}
 	if err := f.describeKeys(); err != nil {
 		return err
@@ -122,6 +122,7 @@ func (f *File) describe() error {
 	}
 	for _, c := range f.columns {
 		if c.role == asValue && (f.start == nil || isAPOC) {
+			f.releaseStrings(c)
 			f.group.requireType(c)
 		}
 	}
@@ -132,7 +133,7 @@ func (f *File) describe() error {
 func (f *File) addColumns(names []string) error {
 	taken, counts, notes := map[string]bool{}, map[string]int{}, f.group.cfg.Notes
 	for i, name := range names {
-		c := &column{predicate: name, at: i}
+		c := &column{predicate: name, at: i, file: f}
 		if f.isNeo4j {
 			f.addNeo4jKey(c, c.describeNeo4j(name))
 		}
@@ -167,21 +168,6 @@ func (f *File) addColumns(names []string) error {
 
 // maxColumns is the maximum number of columns of a table.
 const maxColumns = 20_000
-
-var partName = regexp.MustCompile(`^(?:part[-_.]\d.*|data_\d+\.parquet)$`)
-
-// dataSet returns the name of the directory if the file is one of the parts that Spark, pyarrow or DuckDB write to it, or "".
-func (f *File) dataSet() string {
-	if f.grid == nil || f.entry != "" || !partName.MatchString(filepath.Base(f.path)) {
-		return ""
-	}
-	for _, name := range slices.Backward(strings.Split(filepath.ToSlash(filepath.Dir(f.path)), "/")) {
-		if !strings.Contains(name, "=") {
-			return strings.Trim(name, ".")
-		}
-	}
-	return ""
-}
 
 // defaultName returns the name of the type or the edges if the user gives none.
 func (f *File) defaultName() string { return typeName(cmp.Or(patternOf(f.entry), f.dataSet(), f.path)) }
@@ -336,10 +322,11 @@ func (f *File) link() (err error) {
 	return err
 }
 
-// onlyNodes returns the table with the nodes of the edge lists: the only other one, if its first column is called id. It may return nil.
+// onlyNodes returns a file with the nodes of the edge lists: of the only other table, if its first column is called id. It may return nil.
 func (g *Group) onlyNodes() *File {
 	nodes := slices.DeleteFunc(slices.Clone(g.Files), func(f *File) bool { return f.start != nil })
-	if len(nodes) != 1 || nodes[0].space == nil || !strings.EqualFold(nodes[0].key[0].name, "id") {
+	isOther := func(f *File) bool { return f.space != nodes[0].space || len(nodes) > 1 && f.grid == nil }
+	if len(nodes) == 0 || slices.ContainsFunc(nodes, isOther) || nodes[0].space == nil || !strings.EqualFold(nodes[0].key[0].name, "id") {
 		return nil
 	}
 	return nodes[0]
@@ -350,10 +337,13 @@ func (f *File) endpoint(e *Endpoint) (*keySpace, error) {
 	if e.File != "" {
 		return f.group.spaceOf(e.File)
 	}
-	s := f.group.space(cmp.Or(f.table.Type, f.dataSet(), f.group.spaceName(f)))
+	s := f.group.space(cmp.Or(f.table.Type, f.group.spaceName(f)))
 	if s.key == nil && s.types == nil {
 		s.isImplied, s.types, s.key = true, f.types, &column{name: "id", predicate: "id"}
 		f.group.requireType(s.key)
+	}
+	if s.isImplied && s.key.typ == types.Default && f.column(e.Column).typ == types.String {
+		s.key.typ = types.String
 	}
 	return s, nil
 }
@@ -397,7 +387,6 @@ func (f *File) eachRow(ctx context.Context, fn func(*row) error) (err error) {
 // profile reads all rows, and chooses the readings of the columns.
 func (f *File) profile(ctx context.Context) error {
 	var forms rowForms
-	f.spellingBudget = maxSpellings
 	err := f.eachRow(ctx, func(r *row) error {
 		forms.add(r)
 		if omitted, err := f.checkRow(r); omitted == "" && err == nil {
@@ -423,7 +412,7 @@ func (f *File) profile(ctx context.Context) error {
 	if !f.hasRows && !f.isNeo4j {
 		f.group.cfg.Notes.Add("%s has a header, but no rows", f.path)
 	}
-	return f.keepCellsApart(ctx)
+	return nil
 }
 
 // conventions returns the forms of numbers and dates that the user has set, or that the columns show.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"strconv"
 	"strings"
 
 	"dragg/graph/types"
@@ -16,6 +17,8 @@ type Grid struct {
 	Format string
 	// Fields describes the columns if the file does. Otherwise it is nil, and the header is among the rows.
 	Fields []Field
+	// IsSheet is set if the path is that of a workbook, followed by the name of a sheet.
+	IsSheet bool
 	// Extents has an entry for each column of a sheet.
 	Extents []Extent
 	// Rows calls fn with the rows in order, which have the same number of cells. fn may keep them. Numbers have a decimal point, times are
@@ -108,6 +111,17 @@ func (f *File) findVectors() {
 	}
 }
 
+// releaseStrings drops the declared type of a column of strings whose predicate has numbers, so that it gets the checks of a text file.
+func (f *File) releaseStrings(c *column) {
+	typeOf := f.group.cfg.TypeOf
+	if typeOf == nil || f.table.IsExport || !c.isDeclared() || c.typ != types.String {
+		return
+	}
+	if typ, ok := typeOf(c.predicate); ok && (typ == types.Int || typ == types.Float || typ == types.BigFloat) {
+		c.typ = types.Default
+	}
+}
+
 // isDeclared reports whether the column has the type that its file declares, so that its cells need no guess.
 func (c *column) isDeclared() bool { return c.declared != types.Default && c.typ == c.declared }
 
@@ -136,18 +150,41 @@ func (c *column) declaredValue(text string) (types.Value, error) {
 	return v, err
 }
 
-// arrayElements returns the texts of the elements of a JSON array.
-func arrayElements(text string) (elements []string) {
+// arrayElements returns the texts of the elements of a JSON array that are not null, and their positions.
+func arrayElements(text string) (elements []string, positions []int) {
 	var all []json.RawMessage
 	if json.Unmarshal([]byte(text), &all) != nil {
-		return []string{text}
+		return []string{text}, []int{0}
 	}
-	for _, raw := range all {
+	for i, raw := range all {
 		element := string(raw)
 		if element == "null" || raw[0] == '"' && json.Unmarshal(raw, &element) != nil {
 			continue
 		}
-		elements = append(elements, element)
+		elements, positions = append(elements, element), append(positions, i)
 	}
-	return elements
+	return elements, positions
+}
+
+// restorePositions corrects the facets of Record.MakeSequence for an array in which some elements are missing.
+func (c *column) restorePositions(text string, statements []record.Statement) {
+	elements, all := arrayElements(text)
+	var positions []int
+	for i, element := range elements {
+		if !c.isMissing(element) {
+			positions = append(positions, all[i])
+		}
+	}
+	for _, s := range statements {
+		s.Facets[0].Value = types.OfInt(int64(positions[s.Facets[0].Value.Int()]))
+		if len(s.Facets) == 1 {
+			continue
+		}
+		repeats := strings.Split(s.Facets[1].Value.Text(), ",")
+		for i, repeat := range repeats {
+			at, _ := strconv.Atoi(repeat) // MakeSequence has written it
+			repeats[i] = strconv.Itoa(positions[at])
+		}
+		s.Facets[1].Value = types.OfString(strings.Join(repeats, ","))
+	}
 }

@@ -46,6 +46,10 @@ type Group struct {
 
 	cfg    Config
 	spaces map[string]*keySpace
+	// spellingBudget is the number of the spellings that may still be kept.
+	spellingBudget int
+	// repeats contains the results of File.repeatsEnds, by the name of the edges.
+	repeats map[string]bool
 }
 
 // NewGroup reads all tables, and chooses how their rows become records.
@@ -55,14 +59,16 @@ func NewGroup(ctx context.Context, sources []Source, cfg Config) (*Group, error)
 	if err := defaults.check(); err != nil {
 		return nil, err
 	}
-	g := &Group{cfg: cfg, spaces: map[string]*keySpace{}}
+	g := &Group{cfg: cfg, spaces: map[string]*keySpace{}, spellingBudget: maxSpellings, repeats: map[string]bool{}}
 	for _, s := range sources {
 		entry := cfg.Mapping.entryOf(s.Name())
 		f := &File{group: g, source: s, grid: s.Grid(), path: s.Name(), entry: entry, notes: &record.Notes{}}
 		f.table = withDefaults(cfg.Mapping[entry], &cfg.Defaults)
 		g.Files = append(g.Files, f)
+		f.setNames()
 	}
-	for _, step := range []func() error{g.detect, g.describe, g.checkEntries, g.link} {
+	describe := func() error { return g.describe(ctx) }
+	for _, step := range []func() error{g.detect, describe, g.checkEntries, g.link} {
 		if err := step(); err != nil {
 			return nil, err
 		}
@@ -71,6 +77,9 @@ func NewGroup(ctx context.Context, sources []Source, cfg Config) (*Group, error)
 		if err := f.profile(ctx); err != nil {
 			return nil, err
 		}
+	}
+	if err := g.keepCellsApart(ctx); err != nil {
+		return nil, err
 	}
 	return g, g.finish()
 }
@@ -134,10 +143,10 @@ func (g *Group) detect() error {
 	return nil
 }
 
-func (g *Group) describe() error {
+func (g *Group) describe(ctx context.Context) error {
 	for _, f := range g.Files {
 		g.cfg.Notes.Append(f.notes)
-		if err := f.describe(); err != nil {
+		if err := f.describe(ctx); err != nil {
 			return fmt.Errorf("%s: %w", f.path, err)
 		}
 	}
@@ -189,16 +198,6 @@ func (g *Group) space(name string) *keySpace {
 	return g.spaces[name]
 }
 
-// spaceName returns the name for the keys of a file. It has the directory only if another table would have the same name.
-func (g *Group) spaceName(f *File) string {
-	short := func(f *File) string { return stem(cmp.Or(f.entry, f.path)) }
-	long := func(f *File) string { return cmp.Or(f.entry, filepath.ToSlash(f.path)) }
-	if slices.ContainsFunc(g.Files, func(other *File) bool { return short(other) == short(f) && long(other) != long(f) }) {
-		return long(f)
-	}
-	return short(f)
-}
-
 // link connects the columns that refer to rows with the keys of these rows.
 func (g *Group) link() error {
 	for _, f := range g.Files {
@@ -231,7 +230,7 @@ func (g *Group) spaceOf(name string) (*keySpace, error) {
 		return nil, fmt.Errorf("the mapping refers to %s, which is not among the files: add it; if it was loaded before, "+
 			"use --upsert-predicate or --xidmap in both loads", name)
 	}
-	s := g.space(stem(name))
+	s := g.space(earlierSpaceName(name))
 	if t := g.cfg.Mapping[name]; t != nil && t.Key != "" && s.key == nil {
 		s.types = []string{record.Name(cmp.Or(t.Type, typeName(name)))}
 		s.key = &column{name: t.Key, predicate: record.Name(cmp.Or(t.Columns[t.Key].Predicate, t.Key))}
@@ -279,8 +278,14 @@ func (g *Group) finish() error {
 				return err
 			}
 		}
+		if g.cfg.HasEarlierNodes && s.problem == "" && commonName.MatchString(name) {
+			g.cfg.Notes.Guess("%s: the nodes may update those of any earlier table with this name and the same keys; "+
+				"rename the file if it is another table", name)
+		}
 		s.keepKeysApart(g.cfg.Notes)
-		if s.finish(g.cfg.Notes); !isTarget {
+		if s.finish(g.cfg.Notes); isTarget {
+			s.keepKeysAsWritten(g.cfg.Notes)
+		} else {
 			s.keys = nil
 		}
 	}

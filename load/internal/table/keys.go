@@ -1,6 +1,7 @@
 package table
 
 import (
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -22,9 +23,11 @@ type keySpace struct {
 	areUIDs   bool   // whether the keys are the uids of the graph nodes
 	problem   string // why the guessed key is none; "" if it is one
 
-	keys   map[string]bool
-	merged int                 // number of the rows whose key an earlier row has
-	absent map[string]position // keys that rows refer to, with the first such row; after finish, only those that no row has
+	keys map[string]bool
+	// partitions contains the partition of each guessed key, because a later load may have the same key for a row of another one.
+	partitions map[string]string
+	merged     int                 // number of the rows whose key an earlier row has
+	absent     map[string]position // keys that rows refer to, with the first such row; after finish, only those that no row has
 }
 
 // position is the position of a row.
@@ -38,7 +41,18 @@ func (s *keySpace) node(key string) nquad.Node {
 	if s.areUIDs {
 		return nquad.Node{Kind: nquad.Named, Name: key}
 	}
-	return record.Keyed(s.name, key)
+	return record.Keyed(s.name+s.partitions[key], key)
+}
+
+// add adds the key of a row.
+func (s *keySpace) add(key, partition string) {
+	if s.keys[key] = true; partition == "" || !s.isGuessed {
+		return
+	}
+	if s.partitions == nil {
+		s.partitions = map[string]string{}
+	}
+	s.partitions[key] = partition
 }
 
 // refer records that a row refers to a key.
@@ -56,7 +70,7 @@ func (s *keySpace) resolve(key string) string {
 	return key
 }
 
-// keepKeysApart makes the keys texts if two of them would become one value. File.keepCellsApart has compared the numbers of rows.
+// keepKeysApart makes the keys texts if two of them would become one value. Group.keepCellsApart has compared the numbers of rows.
 func (s *keySpace) keepKeysApart(notes *record.Notes) {
 	c := s.key
 	if c == nil || c.typ != types.Default || c.reading == readText {
@@ -78,6 +92,39 @@ func (s *keySpace) keepKeysApart(notes *record.Notes) {
 			return
 		}
 		seen[v.Text()] = key
+	}
+}
+
+// keepKeysAsWritten makes the keys of a table of edges texts if one would change, such as 1501.00010. If their type is fixed or comes from
+// other rows, it reports the change.
+func (s *keySpace) keepKeysAsWritten(notes *record.Notes) {
+	c, first := s.key, ""
+	if c == nil || c.reading == readText || c.reading >= readTime {
+		return
+	}
+	mark := byte('.')
+	if c.reading == readComma {
+		mark = ','
+	}
+	for _, keys := range []iter.Seq[string]{maps.Keys(s.keys), maps.Keys(s.absent)} {
+		for key := range keys {
+			_, isPlain, isShortest := formOf(key, mark)
+			isWhole := isPlain && strings.HasSuffix(strings.TrimRight(key, "0"), string(mark)) // 7.0 is a way to write 7
+			if c.reading != readBool && (isShortest || isWhole) || key == "true" || key == "false" || first != "" && key > first {
+				continue
+			}
+			if _, err := c.value(key); err == nil {
+				first = key
+			}
+		}
+	}
+	switch v, _ := c.value(first); {
+	case first == "":
+	case s.isImplied && c.typ == types.Default:
+		c.reading = readText
+		notes.Add("%s: the keys are read as text, because %.60q would become %s", s.name, first, v.Text())
+	default:
+		notes.Lost("%s: the key %.60q becomes %s; --text or a predicate %s of the type string keeps it", s.name, first, v.Text(), c.predicate)
 	}
 }
 

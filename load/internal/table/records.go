@@ -83,7 +83,8 @@ func (c *column) elements(text string) []string {
 		return []string{text}
 	}
 	if c.isArray {
-		return arrayElements(text)
+		elements, _ := arrayElements(text)
+		return elements
 	}
 	var out []string
 	isEscaped := c.isNeo4j && strings.Contains(text, `\;`) // as Neptune writes a semicolon within an element
@@ -117,11 +118,11 @@ func (f *File) observe(r *row) {
 		for _, text := range c.elements(r.cells[i]) {
 			switch {
 			case c.role == asValue:
-				c.observe(r.line, text, &f.spellingBudget)
+				c.observe(r.line, text, &f.group.spellingBudget)
 			case c.target == nil, c.role == asReference && cell.IsMissing(text):
 			default:
 				if c.target.refer(strings.TrimSpace(text), at); c.target.isImplied {
-					c.target.key.observe(r.line, text, &f.spellingBudget)
+					c.target.key.observe(r.line, text, &f.group.spellingBudget)
 				}
 			}
 		}
@@ -135,7 +136,7 @@ func (f *File) observe(r *row) {
 			s.refer(key, at)
 		}
 	case key != "" && !s.keys[key]:
-		s.keys[strings.Clone(key)] = true
+		s.add(strings.Clone(key), f.partition)
 	case !s.isGuessed:
 		if key != "" {
 			s.merged++
@@ -220,8 +221,8 @@ func (f *File) labels(r *row) (names []string) {
 }
 
 func (f *File) addValues(c *column, text string, subject nquad.Node, of []string, out *record.Record) error {
-	from := len(out.Statements)
-	for _, one := range c.elements(text) {
+	from, elements := len(out.Statements), c.elements(text)
+	for _, one := range elements {
 		if c.isMissing(one) {
 			continue
 		}
@@ -234,7 +235,10 @@ func (f *File) addValues(c *column, text string, subject nquad.Node, of []string
 	}
 	switch {
 	case c.list != "" && (c.isNeo4j || c.isArray) && !f.table.IsExport:
-		out.MakeSequence(from)
+		hasGaps := c.isArray && (len(out.Statements)-from < len(elements) || strings.Contains(text, "null"))
+		if out.MakeSequence(from); hasGaps {
+			c.restorePositions(text, out.Statements[from:])
+		}
 	case c.list != "":
 		out.MakeList(from)
 	}

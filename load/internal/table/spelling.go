@@ -1,7 +1,10 @@
 package table
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,19 +15,27 @@ import (
 // spellings finds different cells of a column that are the same number, such as 1.1 and 1.10. One of two such cells is longer than the
 // number needs, so only these cells are kept.
 type spellings struct {
-	long        map[float64]example
+	long        map[float64]spelled
 	isPartial   bool // whether long lacks some cells because of maxSpellings
 	hasShortest bool
 	decimals    int  // one more than the decimals of the first cell
 	isMixed     bool // whether the cells differ in more than their digits
-	pair        [2]example
+	pair        [2]spelled
 }
 
-// maxSpellings is the number of the long cells that are kept for all columns of a file together.
+// spelled is a cell with a number.
+type spelled struct {
+	example
+	column *column
+}
+
+func (s spelled) clone() spelled { return spelled{example{s.line, strings.Clone(s.text)}, s.column} }
+
+// maxSpellings is the number of the long cells that are kept for all columns of a load together.
 const maxSpellings = 1 << 18
 
 // add adds a cell with its number. budget is the number of the cells that may still be kept.
-func (s *spellings) add(v types.Value, mark byte, at example, budget *int) {
+func (s *spellings) add(v types.Value, mark byte, at spelled, budget *int) {
 	decimals, isPlain, isShortest := formOf(at.text, mark)
 	if s.decimals == 0 {
 		s.decimals = decimals + 1
@@ -38,17 +49,17 @@ func (s *spellings) add(v types.Value, mark byte, at example, budget *int) {
 		return
 	}
 	if s.long == nil {
-		s.long = map[float64]example{}
+		s.long = map[float64]spelled{}
 	}
 	*budget--
-	s.long[floatOf(v)] = example{at.line, strings.Clone(at.text)}
+	s.long[floatOf(v)] = at.clone()
 }
 
 // compare reports whether a kept cell has the same number, and records the pair if its text differs.
-func (s *spellings) compare(v types.Value, at example) bool {
+func (s *spellings) compare(v types.Value, at spelled) bool {
 	other, ok := s.long[floatOf(v)]
 	if ok && other.text != at.text && s.pair[0].line == 0 && v.Type() != types.BigFloat {
-		s.pair = [2]example{other, {at.line, strings.Clone(at.text)}}
+		s.pair = [2]spelled{other, at.clone()}
 	}
 	return ok
 }
@@ -70,60 +81,130 @@ func formOf(text string, mark byte) (decimals int, isPlain, isShortest bool) {
 	return len(fraction), isPlain, isPlain && (!hasMark || !strings.HasSuffix(fraction, "0"))
 }
 
-// keepCellsApart makes a column of numbers one of texts if two of its cells would become one value. It may read the file again.
-func (f *File) keepCellsApart(ctx context.Context) error {
-	numbers := slices.DeleteFunc(slices.Clone(f.columns), func(c *column) bool {
-		return c.role != asValue || c.reading != readPoint && c.reading != readComma
-	})
-	open := slices.DeleteFunc(slices.Clone(numbers), func(c *column) bool {
-		s := &c.spellings[c.reading]
-		return !s.isMixed || !s.hasShortest || len(s.long) == 0 || s.pair[0].line > 0
-	})
-	if len(open) > 0 {
-		err := f.eachRow(ctx, func(r *row) error {
-			if omitted, err := f.checkRow(r); omitted == "" && err == nil {
-				for _, c := range open {
-					c.compareSpellings(r)
-				}
+// join adds the spellings of a column to those of the other columns of its predicate.
+func (s *spellings) join(c *column) {
+	other := &c.spellings[c.reading]
+	s.decimals = cmp.Or(s.decimals, other.decimals)
+	s.isMixed = s.isMixed || other.isMixed || other.decimals != 0 && other.decimals != s.decimals
+	s.pair = cmp.Or(s.pair, other.pair)
+	if s.long == nil {
+		s.long = other.long
+		return
+	}
+	for _, number := range slices.Sorted(maps.Keys(other.long)) {
+		at := other.long[number]
+		if v, _ := c.read(c.reading, at.text); !s.compare(v, at) {
+			s.long[number] = at
+		}
+	}
+}
+
+// keepCellsApart makes columns of numbers columns of texts if two cells would become one value of a predicate or facet, also in different
+// files. It may read the files again.
+func (g *Group) keepCellsApart(ctx context.Context) error {
+	header := func(f *File) string { return strings.Join(f.names, "\n") }
+	err := g.compareColumns(ctx, header)
+	if err == nil && slices.ContainsFunc(g.Files, func(f *File) bool { return header(f) != header(g.Files[0]) }) {
+		err = g.compareColumns(ctx, func(*File) string { return "" })
+	}
+	for _, f := range g.Files {
+		for _, c := range f.columns {
+			c.spellings = [readComma + 1]spellings{}
+		}
+	}
+	return err
+}
+
+// compareColumns is keepCellsApart among the files that have the same scope.
+func (g *Group) compareColumns(ctx context.Context, scopeOf func(*File) string) error {
+	type destination struct {
+		scope, edge, predicate string
+		reading                reading
+	}
+	all, of := map[destination]*spellings{}, map[*column]*spellings{}
+	var numbers []*column
+	for _, f := range g.Files {
+		scope := scopeOf(f)
+		for _, c := range f.columns {
+			if c.role != asValue || c.reading != readPoint && c.reading != readComma {
+				continue
 			}
-			return nil
-		})
-		if err != nil {
+			to := destination{scope: scope, predicate: c.predicate, reading: c.reading}
+			if f.start != nil {
+				to.edge = f.edgeName()
+			}
+			all[to] = cmp.Or(all[to], &spellings{})
+			all[to].join(c)
+			of[c], numbers = all[to], append(numbers, c)
+		}
+	}
+	for _, f := range g.Files {
+		if err := f.compareSpellings(ctx, of); err != nil {
 			return err
 		}
 	}
 	for _, c := range numbers {
-		c.explainNumbers(f, f.group.cfg.Notes.About(f.path, c.name))
-	}
-	for _, c := range f.columns {
-		c.spellings = [readComma + 1]spellings{}
+		c.explainNumbers(of[c], g.cfg.Notes.About(c.file.path, c.name))
 	}
 	return nil
 }
 
-func (c *column) compareSpellings(r *row) {
+// compareSpellings compares the cells of the file with the long cells of their predicates, if that can find a pair.
+func (f *File) compareSpellings(ctx context.Context, of map[*column]*spellings) error {
+	open := slices.DeleteFunc(slices.Clone(f.columns), func(c *column) bool {
+		s := of[c]
+		return s == nil || !s.isMixed || !c.spellings[c.reading].hasShortest || len(s.long) == 0 || s.pair[0].line > 0
+	})
+	if len(open) == 0 {
+		return nil
+	}
+	return f.eachRow(ctx, func(r *row) error {
+		if omitted, err := f.checkRow(r); omitted == "" && err == nil {
+			for _, c := range open {
+				c.compareCell(r, of[c])
+			}
+		}
+		return nil
+	})
+}
+
+func (c *column) compareCell(r *row, s *spellings) {
 	for _, text := range c.elements(r.cells[c.at]) {
 		text = strings.TrimSpace(text)
 		if v, ok := c.read(c.reading, text); ok {
-			c.spellings[c.reading].compare(v, example{r.line, text})
+			s.compare(v, spelled{example{r.line, text}, c})
 		}
 	}
 }
 
-// explainNumbers reports the cells of a column of numbers that may be codes, and changes its reading if two are the same number.
-func (c *column) explainNumbers(f *File, notes record.Topic) {
-	s, code := &c.spellings[c.reading], c.code[c.reading]
-	a, b := s.pair[0], s.pair[1]
-	switch isFree := c.typ == types.Default && f.table.Decimal == ""; {
-	case a.line > 0 && isFree:
-		c.reading = readText
-		notes.Guess("%s:%d: column %s is read as text, because %q and %q in line %d would become one number; "+
-			"--decimal point or comma reads numbers", f.path, a.line, c.name, a.text, b.text, b.line)
-	case a.line > 0:
-		notes.Lost("%s:%d: column %s: %q and %q in line %d become one number; a predicate of the type string keeps them apart",
-			f.path, a.line, c.name, a.text, b.text, b.line)
-	case !isFree:
-	case s.isPartial && s.isMixed:
+// explainNumbers reports the cells of a column of numbers that may be codes, and changes its reading if two are the same number. s has
+// the spellings of its predicate. Tables with different columns may well write numbers differently, so they only get a note.
+func (c *column) explainNumbers(s *spellings, notes record.Topic) {
+	f, code := c.file, c.code[c.reading]
+	isFree := c.typ == types.Default && f.table.Decimal == ""
+	if pair := cmp.Or(c.spellings[c.reading].pair, s.pair); pair[0].line > 0 {
+		a, b := pair[0], pair[1]
+		from, to, place := a.column.file, b.column.file, fmt.Sprint("line ", b.line)
+		if from != to {
+			place = fmt.Sprintf("%s:%d", to.path, b.line)
+		}
+		isText := isFree && slices.Equal(from.names, to.names)
+		if isText {
+			c.reading = readText
+		}
+		switch {
+		case c != a.column:
+		case isText:
+			notes.Guess("%s:%d: column %s is read as text, because %q and %q in %s would become one number; "+
+				"--decimal point or comma reads numbers", f.path, a.line, c.name, a.text, b.text, place)
+		default:
+			notes.Lost("%s:%d: column %s: %q and %q in %s become one number; a predicate of the type string keeps them apart",
+				f.path, a.line, c.name, a.text, b.text, place)
+		}
+	}
+	switch {
+	case !isFree || c.reading == readText:
+	case c.spellings[c.reading].isPartial && s.isMixed:
 		notes.Guess("%s: column %s is read as numbers, but has too many spellings to check that they stay apart; --text %[2]s keeps them",
 			f.path, c.name)
 	case code.line > 0:

@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 
 	"dragg/internal/textfile"
 	"dragg/load/internal/record"
@@ -48,7 +49,7 @@ func (s *Sheet) Grid(path string, notes *record.Notes) (*table.Grid, error) {
 	if err != nil || first == maxColumns {
 		return nil, err
 	}
-	grid := &table.Grid{Format: "a workbook", Extents: extents[first:]}
+	grid := &table.Grid{Format: "a workbook", Extents: extents[first:], IsSheet: len(s.book.Sheets) > 1}
 	grid.Rows = func(fn func(int, []string) error) error {
 		return s.scan(path, notes, func(number int, cells []cell) error {
 			texts := make([]string, len(grid.Extents))
@@ -161,7 +162,9 @@ func (r *scanner) cell(t xml.StartElement) (err error) {
 		if style, _ := strconv.Atoi(attribute(t, "s")); style >= 0 && style < len(r.formats) { // the default is 0
 			format = r.formats[style]
 		}
-		c.text = format.text(c.text, r.from1904)
+		if c.text = format.text(c.text, r.from1904); (format.isDate || format.isTime) && !strings.Contains(c.text, ":") {
+			r.notes.About(r.path, name).Lost("%s:%d: column %s: %.60q is out of the range of dates, and is read as a number", r.path, r.row, name, c.text)
+		}
 	}
 	if r.bytes += len(c.text); r.bytes > textfile.MaxRecordBytes {
 		return textfile.ErrTooLong
