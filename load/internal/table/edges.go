@@ -135,7 +135,8 @@ func (f *File) repeatsEnds(ctx context.Context) bool {
 		return nil
 	}
 	g.repeats[name] = slices.ContainsFunc(g.Files, func(other *File) bool { // File.profile reports the other errors
-		return other.edgeName() == name && len(other.names) > 2 && isEdgeHeader(other.names[1:]) && errors.Is(other.eachRow(ctx, add), errRepeated)
+		return other.edgeName() == name && len(other.names) > 2 && isEdgeHeader(other.names[1:]) &&
+			errors.Is(other.eachRow(ctx, add), errRepeated)
 	})
 	return g.repeats[name]
 }

@@ -163,7 +163,7 @@ func (r *scanner) cell(t xml.StartElement) (err error) {
 			format = r.formats[style]
 		}
 		if c.text = format.text(c.text, r.from1904); (format.isDate || format.isTime) && !strings.Contains(c.text, ":") {
-			r.notes.About(r.path, name).Lost("%s:%d: column %s: %.60q is out of the range of dates, and is read as a number", r.path, r.row, name, c.text)
+			r.notes.About(r.path, name).Lost("%s:%d: column %s: %.60q is no valid date, and is read as a number", r.path, r.row, name, c.text)
 		}
 	}
 	if r.bytes += len(c.text); r.bytes > textfile.MaxRecordBytes {
