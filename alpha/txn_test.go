@@ -17,6 +17,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/server"
+	"dragg/alpha/shard"
 	"dragg/alpha/txn"
 	"dragg/cluster"
 	"dragg/graph"
@@ -517,6 +518,26 @@ func TestDeletionWaitsForNewPredicate(t *testing.T) {
 		resp, err := n.txns.Execute(t.Context(), access.System(0), &api.Request{Mutations: mutationOf("-<1> <fresh> * .")}, txn.Options{})
 		if err != nil || resp.Metrics.NumUids["mutation_cost"] != 1 {
 			t.Errorf("got %v, %v, want one edge", resp, err)
+		}
+	})
+}
+
+// A replica that has not yet applied a new @crdt does not write the value without the state of the counter.
+func TestWriteThroughALaggingReplicaKeepsCounter(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		n := testConfig{}.start(t)
+		n.alter(t, "views: int .")
+		n.leaseUIDs(t, 10)
+		stale := n.shard.State().Watermark()
+		n.alter(t, "views: int @crdt(gcounter) .")
+		start, maxCommitTs, err := n.zero.Timestamps(t.Context(), 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		edges := [][]graph.Edge{{{Subject: 1, Predicate: graph.Pred("views"), Value: types.OfInt(2)}}}
+		_, err = n.peers.Write(t.Context(), shard.PrewriteRequest{StartTs: start, MaxCommitTs: maxCommitTs, SchemaTs: stale, Steps: edges})
+		if fault.ClassOf(err) != fault.Aborted {
+			t.Errorf("got %v for edges that were built with an older definition, want an abort", err)
 		}
 	})
 }

@@ -123,16 +123,16 @@ const maxSurvivors = 1 << 20
 
 // deletedNodes returns the graph nodes that the merge deletes, in ascending order: those that no deleted node owns, and the others.
 //
-// A merge has only values and edges, and no statements. A graph node counts as deleted if one transaction has deleted its type and
-// something else of it. It counts as owned if one transaction has deleted an owning edge to it and something of it, and one of the two
+// A merge has only values and edges, and no statements. A graph node counts as deleted if one transaction has deleted its last type
+// and something else of it. It counts as owned if one transaction has deleted an owning edge to it and something of it, and one of the two
 // graph nodes counts as deleted.
 func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []graph.UID, err error) {
+	if owners, err = m.withoutTypes(ctx, d); err != nil {
+		return nil, nil, err
+	}
 	var subjects []graph.UID
 	var owning []*schema.Predicate
 	for u, edges := range d {
-		if d.removesNode(u) {
-			owners = append(owners, u)
-		}
 		for _, e := range edges {
 			if p, ok := m.Schema.Predicate(e.Predicate); ok && p.Owns {
 				if subjects = append(subjects, u); !slices.Contains(owning, p) {
@@ -156,7 +156,9 @@ func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []
 		if !ok {
 			stamp, ok = removed[edgeID{nodeField{x.Predicate, x.Subject}, 0}]
 		}
-		if !ok || !slices.ContainsFunc(d[x.Object], func(e *graph.Edge) bool { return e.Stamp == stamp }) {
+		// A kept node loses its edges to a deleted one too, by * * O.
+		isOwnData := func(e *graph.Edge) bool { return e.Stamp == stamp && !m.mayPointTo(e, isRoot) }
+		if !ok || !slices.ContainsFunc(d[x.Object], isOwnData) {
 			continue
 		}
 		if targets[x.Subject] = append(targets[x.Subject], x.Object); isRoot[x.Subject] || isRoot[x.Object] {
@@ -170,6 +172,38 @@ func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []
 	}
 	owned = distinct(level)
 	return distinct(slices.DeleteFunc(owners, func(u graph.UID) bool { return contains(owned, u) })), owned, nil
+}
+
+// withoutTypes returns the graph nodes that the merge removes and leaves without a type, in ascending order.
+func (m Merged) withoutTypes(ctx context.Context, d deletions) (nodes []graph.UID, err error) {
+	var candidates []graph.UID
+	var typePredicate graph.Predicate
+	for u, edges := range d {
+		if d.removesNode(u) {
+			candidates = append(candidates, u)
+			typePredicate = graph.Predicate{Namespace: edges[0].Predicate.Namespace, Name: schema.TypePredicate}
+		}
+	}
+	if len(candidates) == 0 {
+		return nil, nil
+	}
+	slices.Sort(candidates)
+	res, err := m.After.Read(ctx, []task.Task{{Kind: task.Values, Predicate: typePredicate, Frontier: candidates}})
+	if err != nil {
+		return nil, err
+	}
+	for i, u := range candidates {
+		if len(rowOf(&res[0], i)) == 0 {
+			nodes = append(nodes, u)
+		}
+	}
+	return nodes, nil
+}
+
+// mayPointTo reports whether a deletion may concern an edge to one of the graph nodes. The deletion of a single edge names no object.
+func (m Merged) mayPointTo(e *graph.Edge, nodes map[graph.UID]bool) bool {
+	p, ok := m.Schema.Predicate(e.Predicate)
+	return ok && p.IsUID() && (e.Object == 0 || nodes[e.Object])
 }
 
 // owningEdges returns the edges that graph nodes in ascending order have in the predicates.
@@ -211,10 +245,11 @@ func deletionsIn(edges []graph.Edge) deletions {
 	}
 	for i := range edges {
 		if e := &edges[i]; e.Op == graph.Set {
-			for _, u := range [...]graph.UID{e.Subject, e.Object} {
-				if !e.Stamp.Before(last[u]) {
-					delete(d, u)
-				}
+			if !e.Stamp.Before(last[e.Subject]) {
+				delete(d, e.Subject)
+			}
+			if last[e.Object].Before(e.Stamp) { // the deleting transaction itself may link a record to the graph node
+				delete(d, e.Object)
 			}
 		}
 	}

@@ -31,7 +31,7 @@ type Mutations struct {
 	Vars mutation.Variables
 	// IsLast promises that the request writes nothing afterwards. It saves a log entry if the request commits.
 	IsLast bool
-	// HidesNodes keeps the uids of other graph nodes out of errors. Set it if the front end has permissions of its own.
+	// HidesNodes keeps stored values and the uids of other graph nodes out of errors. Set it if the front end has permissions of its own.
 	HidesNodes bool
 	// DefersViolation lets the front end authorize the pending changes before it reveals a duplicate; see Written.Violation. It has no
 	// effect if the request commits.
@@ -164,9 +164,9 @@ func (w *write) prepare(ctx context.Context) error {
 		err := w.check(ctx)
 		unknown := w.unknownDeletions(known.Schema())
 		switch {
-		case (err != nil || w.violation != nil || len(unknown) > 0) && known.Watermark() < t.schemaTs():
+		case known.Watermark() < t.schemaTs() && (err != nil || w.violation != nil || len(unknown) > 0 || w.lacksStates(known.Schema())):
 			// Writes do not wait for the newest commits. One of them may have changed the schema so that this write is valid, or may have
-			// created a predicate from which it deletes.
+			// created a predicate from which it deletes, or that with the states of its counters.
 			err = r.Shard.WaitTimestamp(ctx, t.schemaTs())
 		case err == nil && len(w.built.NewPredicates) > 0:
 			err = r.Alterer.CreatePredicates(ctx, w.built.NewPredicates)
@@ -234,6 +234,19 @@ func (w *write) authorize(ctx context.Context) error {
 	return nil
 }
 
+// lacksStates reports whether the write changes a counter or set whose merge predicate does not exist.
+func (w *write) lacksStates(all schema.Snapshot) bool {
+	if !all.HasCRDTs() {
+		return false
+	}
+	return slices.ContainsFunc(w.built.Steps, func(edges []graph.Edge) bool {
+		return slices.ContainsFunc(edges, func(e graph.Edge) bool {
+			p, ok := all.Predicate(e.Predicate)
+			return ok && p.CRDT != schema.LastWriterWins && !all.Has(p.MergePredicate().Name)
+		})
+	})
+}
+
 // unknownDeletions returns the predicates whose deletion has no effect because they do not exist.
 func (w *write) unknownDeletions(all schema.Snapshot) (unknown []graph.Predicate) {
 	for _, s := range w.Steps {
@@ -267,6 +280,9 @@ func (w *write) expand(ctx context.Context) (err error) {
 	w.expanded = w.built.Steps
 	if state.Schema().HasCRDTs() {
 		counted := crdt.Write{StartTs: t.start.Ts, Steps: w.built.Steps, Owned: w.built.Implied.Owned, MayRead: t.user.MayRead}
+		if w.HidesNodes {
+			counted.MayRead = func(string) bool { return false }
+		}
 		w.expanded, err = crdt.Expand(ctx, state, r.Alterer, counterSource{t}, counted)
 	}
 	return err
