@@ -204,7 +204,7 @@ func (f *File) node(r *row, out *record.Record) error {
 func (f *File) labels(r *row) (names []string) {
 	for i, c := range f.columns {
 		if c.options.label != "" {
-			names = append(names, record.Name(c.options.label))
+			names = append(names, f.group.cfg.Notes.TypeName(c.options.label))
 		}
 		if c.role != asLabel {
 			continue
@@ -214,7 +214,7 @@ func (f *File) labels(r *row) (names []string) {
 			text = strings.ReplaceAll(text, ":", c.list)
 		}
 		for _, label := range c.elements(text) {
-			names = append(names, record.Name(label))
+			names = append(names, f.group.cfg.Notes.TypeName(label))
 		}
 	}
 	return names
