@@ -5,6 +5,7 @@ import (
 
 	"dragg/dql"
 	"dragg/graph"
+	"dragg/graphql/change"
 	"dragg/mutation"
 	"dragg/query"
 )
@@ -38,6 +39,15 @@ type Txn interface {
 	Commit(ctx context.Context) error
 	// Discard aborts the transaction if it is not committed.
 	Discard(ctx context.Context)
+}
+
+// Constrained is an optional interface of a Txn whose Write does not report all violations of constraints. The caller returns these errors
+// only after the rules have permitted the change, because they reveal data.
+type Constrained interface {
+	// CheckClaims is called between Find and Write. taken is the error for a claim whose value belongs to a node that Find does not show.
+	CheckClaims(ctx context.Context, claims []change.Claim) (taken, err error)
+	// Violation returns the error of a constraint that the uncommitted writes violate, or nil.
+	Violation() error
 }
 
 // Committed is an optional interface of a Txn.

@@ -1,9 +1,11 @@
 package graphql
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -92,6 +94,7 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 		m := &mutate{
 			execution: x, ctx: ctx, selected: s, action: operation, t: t, args: x.operation.Arguments(s.Field()), mark: x.writer.Mark(),
 		}
+		touched := x.response.TouchedUIDs
 		switch operation {
 		case "add":
 			err = m.add()
@@ -103,6 +106,9 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 		if err != nil {
 			x.txn.Discard(ctx)
 			x.writer.Reset(m.mark)
+		}
+		if fault.ClassOf(err) == fault.Denied {
+			x.response.TouchedUIDs = touched // the number reveals whether the lookups have found nodes
 		}
 		x.txn = nil
 		if c := fault.ClassOf(err); err == nil || c != fault.Aborted && c != fault.Conflict || ctx.Err() != nil {
@@ -152,11 +158,8 @@ func (m *mutate) add() error {
 	if err := m.find(c, nil); err != nil {
 		return err
 	}
-	step, err := c.Step()
-	if err != nil {
-		return err
-	}
-	return m.finish(step, c, map[string]any{"numUids": int64(len(c.New))})
+	step, failure := c.Step()
+	return m.finish(step, failure, c, map[string]any{"numUids": int64(len(c.New))})
 }
 
 func (m *mutate) update() error {
@@ -172,48 +175,56 @@ func (m *mutate) update() error {
 	if err != nil {
 		return err
 	}
+	touched := m.response.TouchedUIDs
 	if err := m.find(p.Change, more); err != nil {
 		return err
 	}
-	step, err := p.Step()
-	if err != nil {
-		return err
+	if p.Count() == 0 && m.isRestricted(compile.Update, m.t) {
+		// No node has shown that the sender may update any, so the result must not depend on the nodes that the input names.
+		m.response.TouchedUIDs = touched
+		return m.finish(mutation.Step{}, nil, p.Change, map[string]any{"numUids": int64(0)})
 	}
-	return m.finish(step, p.Change, map[string]any{"numUids": int64(p.Count())})
+	step, failure := p.Step()
+	return m.finish(step, failure, p.Change, map[string]any{"numUids": int64(p.Count())})
 }
 
-// finish executes the statements of a change, writes the payload, which shows the changed nodes, and commits.
-func (m *mutate) finish(step mutation.Step, c *change.Change, given map[string]any) error {
+// finish executes the statements of a change, writes the payload, which shows the changed nodes, and commits. failure is the error that
+// came with the statements. Like all errors that depend on data, it is returned only if the rules permit the change.
+func (m *mutate) finish(step mutation.Step, failure error, c *change.Change, given map[string]any) error {
+	// An add rule tests pending nodes, so a change that it may refuse is written even if it cannot be committed.
+	mayRefuse := slices.ContainsFunc(typesOf(c.New), func(t *model.Type) bool { return m.isRestricted(compile.Add, t) })
 	p, err := m.compiler().Payload(m.selected, m.t, nil)
 	if err != nil {
 		return err
 	}
-	if err := m.check(compile.Update, c.Changed()); err != nil {
-		return err
+	refusal := m.checkExisting(c)
+	if failure = cmp.Or(refusal, failure); failure != nil && !mayRefuse {
+		return failure
 	}
-	if err := m.checkReached(c); err != nil {
-		return err
-	}
-	for _, t := range c.Ignored() {
-		warning := fmt.Sprintf("the fields of an existing nested %s were ignored: set them with the argument updateNested: true", t.Name)
-		if !slices.Contains(m.response.Warnings, warning) {
-			m.response.Warnings = append(m.response.Warnings, warning)
-		}
-	}
-	single := !p.HasNodes() && !m.isLimited(c.New)
-	var uids map[string]graph.UID
-	if len(step.Set)+len(step.Delete) > 0 {
-		if uids, err = m.txn.Write(m.ctx, step, single); err != nil {
+	constrained, isConstrained := m.txn.(Constrained)
+	if isConstrained && failure == nil {
+		if failure, err = constrained.CheckClaims(m.ctx, c.Claims()); err != nil {
 			return err
 		}
 	}
+	single := failure == nil && !p.HasNodes() && !m.isLimited(c.New)
+	var uids map[string]graph.UID
+	if len(step.Set)+len(step.Delete) > 0 {
+		if uids, err = m.txn.Write(m.ctx, step, single); err != nil {
+			return cmp.Or(refusal, err)
+		}
+	}
+	if err := cmp.Or(m.check(compile.Add, newNodes(c.New, uids)), failure); err != nil {
+		return err
+	}
+	m.warnOfIgnored(c)
 	roots := c.Payload(uids)
 	if single {
 		m.notify(roots)
 		return m.payload(p, given)
 	}
-	if err := m.check(compile.Add, newNodes(c.New, uids)); err != nil {
-		return err
+	if isConstrained && constrained.Violation() != nil { // before the payload calls other servers
+		return constrained.Violation()
 	}
 	if p, err = m.compiler().Payload(m.selected, m.t, roots); err != nil {
 		return err
@@ -231,6 +242,16 @@ func (m *mutate) finish(step mutation.Step, c *change.Change, given map[string]a
 		return m.payloadAfterCommit(p, given)
 	}
 	return nil
+}
+
+// warnOfIgnored adds the warnings about existing nested nodes. They reveal that these nodes exist.
+func (m *mutate) warnOfIgnored(c *change.Change) {
+	for _, t := range c.Ignored() {
+		warning := fmt.Sprintf("the fields of an existing nested %s were ignored: set them with the argument updateNested: true", t.Name)
+		if !slices.Contains(m.response.Warnings, warning) {
+			m.response.Warnings = append(m.response.Warnings, warning)
+		}
+	}
 }
 
 // payloadAfterCommit writes a payload whose resolvers may send queries of their own, which must see the change.
@@ -251,6 +272,36 @@ func (m *mutate) isLimited(list []change.NewNode) bool {
 	return m.rules != nil && slices.ContainsFunc(list, func(n change.NewNode) bool { return m.rules.IsLimited(compile.Add, n.Type) })
 }
 
+// isRestricted reports whether the rules may refuse an action to this sender. It is false if the claims permit it for all nodes.
+func (m *mutate) isRestricted(action compile.Action, t *model.Type) bool {
+	if m.rules == nil {
+		return false
+	}
+	doc, err := m.compiler().Forbidden(t, nil, action)
+	return doc != nil || err != nil
+}
+
+// typesOf returns the distinct types of new nodes.
+func typesOf(list []change.NewNode) (types []*model.Type) {
+	for _, n := range list {
+		if !slices.Contains(types, n.Type) {
+			types = append(types, n.Type)
+		}
+	}
+	return types
+}
+
+// inOrder returns the types of nodes, with that of the mutation first. So its refusal does not depend on which nested nodes exist.
+func (m *mutate) inOrder(nodes map[*model.Type][]graph.UID) []*model.Type {
+	key := func(t *model.Type) string {
+		if t == m.t {
+			return ""
+		}
+		return t.Name
+	}
+	return slices.SortedFunc(maps.Keys(nodes), func(a, b *model.Type) int { return cmp.Compare(key(a), key(b)) })
+}
+
 // newNodes returns the new nodes by type.
 func newNodes(list []change.NewNode, uids map[string]graph.UID) map[*model.Type][]graph.UID {
 	nodes := map[*model.Type][]graph.UID{}
@@ -262,10 +313,14 @@ func newNodes(list []change.NewNode, uids map[string]graph.UID) map[*model.Type]
 
 // check returns an error unless the rules permit an action for all nodes.
 func (m *mutate) check(action compile.Action, nodes map[*model.Type][]graph.UID) error {
-	for t, uids := range nodes {
-		if m.rules == nil || !m.rules.IsLimited(action, t) {
+	if m.rules == nil {
+		return nil
+	}
+	for _, t := range m.inOrder(nodes) {
+		if !m.rules.IsLimited(action, t) {
 			continue
 		}
+		uids := nodes[t]
 		doc, err := m.compiler().Check(action, t, uids)
 		if err != nil {
 			return err
@@ -279,10 +334,22 @@ func (m *mutate) check(action compile.Action, nodes map[*model.Type][]graph.UID)
 			return err
 		}
 		if permitted < len(uids) {
-			return fault.New(fault.Denied, "the rules of %s do not permit this change", t.Name)
+			return errRefused(t)
 		}
 	}
 	return nil
+}
+
+func errRefused(t *model.Type) error {
+	return fault.New(fault.Denied, "the rules of %s do not permit this change", t.Name)
+}
+
+// checkExisting returns an error unless the rules permit what a change does to existing nodes.
+func (m *mutate) checkExisting(c *change.Change) error {
+	if err := m.check(compile.Update, c.Changed()); err != nil {
+		return err
+	}
+	return m.checkReached(c)
 }
 
 // checkReached returns an error if a change alters the other end of an edge at a node that the sender may neither see nor update.
@@ -290,8 +357,9 @@ func (m *mutate) checkReached(c *change.Change) error {
 	if m.rules == nil {
 		return nil
 	}
-	for t, uids := range c.Reached() {
-		doc, err := m.compiler().Hidden(t, uids)
+	reached := c.Reached()
+	for _, t := range m.inOrder(reached) {
+		doc, err := m.compiler().Hidden(t, reached[t])
 		if err != nil {
 			return err
 		}
@@ -305,6 +373,9 @@ func (m *mutate) checkReached(c *change.Change) error {
 		})
 		if err != nil {
 			return err
+		}
+		if hidden > 0 && len(t.XIDs()) > 0 && m.isRestricted(compile.Add, t) {
+			return errRefused(t) // as for an @id that is free
 		}
 		if hidden > 0 {
 			return fault.New(fault.Denied, "the rules of %s do not permit this change: it alters an edge of a node that they hide", t.Name)

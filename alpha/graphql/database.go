@@ -12,6 +12,7 @@ import (
 	"dragg/dql"
 	"dragg/graph"
 	gql "dragg/graphql"
+	"dragg/graphql/change"
 	"dragg/internal/fault"
 	"dragg/mutation"
 )
@@ -51,8 +52,10 @@ type operationTxn struct {
 	start    transaction.Snapshot
 	open     transaction.Outcome // of the last write; zero before the first write and after the end
 	commitTs graph.Timestamp
-	// violation is the error of a constraint in the pending changes. Commit returns it, after the caller has checked the rules of @auth.
+	// violation is the error of a constraint in the pending changes. The caller asks for it after it has checked the rules of @auth.
 	violation error
+	// hidesNodes reports that rules for graph nodes have limited a query.
+	hidesNodes bool
 }
 
 // do executes one step of the transaction. Before the first write, queries only share the snapshot.
@@ -77,7 +80,9 @@ func (t *operationTxn) Find(ctx context.Context, doc *dql.Document, encode gql.E
 func (t *operationTxn) query(ctx context.Context, q *dqlquery.Query) error {
 	_, err := t.do(ctx, transaction.Options{}, func(ctx context.Context, tx *transaction.Txn) error {
 		defer q.Release()
-		return q.Run(ctx, tx, q)
+		err := q.Run(ctx, tx, q)
+		t.hidesNodes = t.hidesNodes || tx.HidesNodes()
+		return err
 	})
 	return err
 }
@@ -112,6 +117,28 @@ func (t *operationTxn) Write(ctx context.Context, step mutation.Step, commit boo
 	}
 	return written.UIDs, nil
 }
+
+// CheckClaims implements gql.Constrained.
+func (t *operationTxn) CheckClaims(ctx context.Context, claims []change.Claim) (taken, err error) {
+	if !t.hidesNodes || len(claims) == 0 {
+		return nil, nil
+	}
+	ids := make([]transaction.Identifier, len(claims))
+	for i, c := range claims {
+		ids[i] = transaction.Identifier{Type: c.Scope.StoredName, Predicate: c.Field.Predicate, Langs: c.Field.Langs, Text: c.Text, Node: c.Node}
+	}
+	_, err = t.do(ctx, transaction.Options{}, func(ctx context.Context, tx *transaction.Txn) error {
+		i, err := tx.FirstTaken(ctx, ids)
+		if i >= 0 {
+			taken = claims[i].Taken()
+		}
+		return err
+	})
+	return taken, err
+}
+
+// Violation implements gql.Constrained.
+func (t *operationTxn) Violation() error { return t.violation }
 
 // Commit implements gql.Txn.
 func (t *operationTxn) Commit(ctx context.Context) (err error) {

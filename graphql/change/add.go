@@ -13,12 +13,13 @@ import (
 	"dragg/mutation/nquad"
 )
 
-// resolveInput determines whether a node at the top of an input exists.
-func (c *Change) resolveInput(n *node) error {
+// note records the first error of a change. The translation continues, so that the rules can judge the rest; see Change.Step.
+func (c *Change) note(err error) { c.failure = cmp.Or(c.failure, err) }
+
+// resolveInput determines whether a node at the top of an input exists. After an error, the node counts as new.
+func (c *Change) resolveInput(n *node) {
 	s, err := c.existing(n)
-	if err != nil {
-		return err
-	}
+	c.note(err)
 	if s != nil && !c.options.Upsert {
 		x := n.xids[0]
 		for _, x = range n.xids {
@@ -26,25 +27,30 @@ func (c *Change) resolveInput(n *node) error {
 				break
 			}
 		}
-		return alreadyExists(x, s, n.t)
+		c.note(alreadyExists(x, s, n.t))
+		s = nil
 	}
 	n.stored = s
-	return c.resolve(n)
+	c.resolve(n)
 }
 
 // resolve registers a new or changed node, and determines which nodes below it exist.
-func (c *Change) resolve(n *node) error {
-	if err := c.register(n); err != nil || n.same != nil {
-		return err
+func (c *Change) resolve(n *node) {
+	c.note(c.register(n))
+	if n.same == nil {
+		c.resolveBelow(n)
 	}
-	return c.resolveBelow(n)
 }
 
 func alreadyExists(x xid, s *stored, t *model.Type) error {
 	if !s.is(t) {
 		return fmt.Errorf("the id %s exists already in %s.%s of another type", x.text, x.field.Owner.Name, x.field.Name)
 	}
-	return fmt.Errorf("the id %s exists already in %s.%s", x.text, t.Name, x.field.Name)
+	return errTaken(x.text, t, x.field)
+}
+
+func errTaken(text string, t *model.Type, f *model.Field) error {
+	return fmt.Errorf("the id %s exists already in %s.%s", text, t.Name, f.Name)
 }
 
 // existing returns the node that the identifiers of n name, or nil.
@@ -165,35 +171,30 @@ func (n *node) describes() bool {
 }
 
 // resolveBelow determines which nodes below n exist.
-func (c *Change) resolveBelow(n *node) error {
+func (c *Change) resolveBelow(n *node) {
 	for _, f := range n.t.Fields {
 		for _, child := range n.edges[f] {
 			s, err := c.existing(child)
-			if err != nil {
-				return err
-			}
-			if child.stored = s; s != nil {
-				if err := c.resolveNested(child); err != nil {
-					return err
-				}
-				continue
-			}
-			if child.t.IsInterface() {
-				return fmt.Errorf("%s.%s refers to a %s that does not exist", n.t.Name, f.Name, child.t.Name)
-			}
-			if err := c.resolve(child); err != nil {
-				return err
+			c.note(err)
+			switch child.stored = s; {
+			case s != nil:
+				c.note(c.resolveNested(child))
+			case child.uid != "" || child.t.IsInterface():
+				c.note(fmt.Errorf("%s.%s refers to a %s that does not exist", n.t.Name, f.Name, child.t.Name))
+				child.isMissing = true
+			default:
+				c.resolve(child)
 			}
 		}
 	}
-	return nil
 }
 
 // write adds the statements for a node at the top of an input.
 func (c *Change) write(n *node) error {
 	c.roots = append(c.roots, c.nodeOf(n))
 	if n.stored == nil {
-		return c.writeNew(n)
+		c.writeNew(n)
+		return nil
 	}
 	return c.writeSet(n.stored, n, nil)
 }
@@ -214,9 +215,9 @@ func (c *Change) nodeOf(n *node) nquad.Node {
 }
 
 // writeNew adds the statements for a new node and the new nodes below it.
-func (c *Change) writeNew(n *node) error {
+func (c *Change) writeNew(n *node) {
 	if n.same != nil || n.isWritten {
-		return nil // another object describes the node, or several nodes have an edge to it
+		return // another object describes the node, or several nodes have an edge to it
 	}
 	n.isWritten = true
 	subject := c.nodeOf(n)
@@ -227,11 +228,8 @@ func (c *Change) writeNew(n *node) error {
 		if f == nil || !f.IsWritable() {
 			continue
 		}
-		if err := c.writeField(n, subject, f); err != nil {
-			return err
-		}
+		c.note(c.writeField(n, subject, f))
 	}
-	return nil
 }
 
 func (c *Change) writeField(n *node, subject nquad.Node, f *model.Field) error {
@@ -241,7 +239,9 @@ func (c *Change) writeField(n *node, subject nquad.Node, f *model.Field) error {
 		return c.writeWithFacets(subject, nil, n, f)
 	case v == nil && !given && f.DefaultAdd != nil:
 		value, err := defaultOf(f, *f.DefaultAdd, c.options.Now)
-		c.set(subject, f, value)
+		if err == nil {
+			c.set(subject, f, value)
+		}
 		return err
 	case v == nil && f.Required && !n.hasInverse(f):
 		return errNoValue(n.t, f)
@@ -251,10 +251,13 @@ func (c *Change) writeField(n *node, subject nquad.Node, f *model.Field) error {
 		return c.linkAll(subject, nil, f, n.edges[f])
 	}
 	values, err := valuesOf(f, v)
+	if err != nil {
+		return err
+	}
 	for _, value := range values {
 		c.set(subject, f, value)
 	}
-	return err
+	return nil
 }
 
 // hasInverse reports whether the edge that leads to a node also gives a value to its field f.
@@ -263,11 +266,15 @@ func (n *node) hasInverse(f *model.Field) bool { return n.from != nil && n.from.
 // linkAll adds edges from a node to the nodes of an input. s is the node if it exists.
 func (c *Change) linkAll(subject nquad.Node, s *stored, f *model.Field, list []*node) error {
 	for _, child := range list {
+		if child.isMissing {
+			continue
+		}
 		err := c.link(subject, s, f, child)
 		switch {
-		case err != nil:
 		case child.isNew:
-			err = c.writeNew(child)
+			c.note(err)
+			c.writeNew(child) // link has put it into Change.New, so it needs statements also after an error
+		case err != nil:
 		case child.isUpdated && !child.isWritten:
 			child.isWritten = true
 			err = c.writeSet(child.stored, child, nil)

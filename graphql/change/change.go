@@ -26,6 +26,7 @@ type Change struct {
 	t       *model.Type
 	options Options
 	step    mutation.Step
+	failure error // see note
 	lookups []*lookup
 	byUID   *lookup
 	byXID   map[xidSet]*lookup
@@ -34,8 +35,6 @@ type Change struct {
 	xids map[xid]*node
 	// references contains the objects that have only identifiers, and whose node did not exist.
 	references []*node
-	// texts contains the identifiers that each lookup searches for.
-	texts map[xidSet]map[string]bool
 
 	// partners contains the targets of the fields for which isPartner is true.
 	partners map[edgeStart]nquad.Node
@@ -106,6 +105,7 @@ type node struct {
 	isNew     bool
 	isUpdated bool // of an existing node below the top
 	isWritten bool
+	isMissing bool  // of a reference to a node that neither exists nor can be added
 	same      *node // the object with the other fields of the node, if this one repeats it or has only its identifiers
 	stored    *stored
 	name      string // of the blank node
@@ -114,7 +114,7 @@ type node struct {
 func newChange(t *model.Type, o Options) *Change {
 	return &Change{
 		t: t, options: o, byXID: map[xidSet]*lookup{}, found: map[graph.UID]*stored{}, xids: map[xid]*node{},
-		texts: map[xidSet]map[string]bool{}, partners: map[edgeStart]nquad.Node{}, given: map[string]bool{}, facets: map[edgeKey][]graph.Facet{},
+		partners: map[edgeStart]nquad.Node{}, given: map[string]bool{}, facets: map[edgeKey][]graph.Facet{},
 	}
 }
 
@@ -228,13 +228,13 @@ func (c *Change) lookUp(t *model.Type, f *model.Field, text string) xid {
 			Func:   &dql.Func{Name: "eq", Subject: dql.OnPredicate, Attr: attrOf(f)},
 			Filter: &dql.Filter{Op: dql.FilterFunc, Func: typeFunction(set.scope)},
 		}, fieldsWhere(set.scope, condition))
-		l.key, l.byValue = f, map[string][]*stored{}
-		c.byXID[set], c.texts[set] = l, map[string]bool{}
+		l.key, l.byValue, l.texts = f, map[string][]*stored{}, map[string]bool{}
+		c.byXID[set] = l
 		c.lookups = append(c.lookups, l)
 	}
-	if !c.texts[set][text] {
-		c.texts[set][text] = true
-		fn := c.byXID[set].block.Func
+	if l := c.byXID[set]; !l.texts[text] {
+		l.texts[text] = true
+		fn := l.block.Func
 		fn.Args = append(fn.Args, dql.Arg{Kind: dql.TextArg, Text: text})
 	}
 	return xid{set, text}
@@ -292,22 +292,18 @@ func (c *Change) Read(blocks []output.Block) {
 // find returns the nodes with an identifier.
 func (c *Change) find(x xid) []*stored { return c.byXID[x.xidSet].byValue[x.text] }
 
-// Step returns the statements of the change. An error concerns the whole mutation.
+// Step returns the statements of the change. An error concerns the whole mutation, and can reveal data. It comes with the statements for
+// the valid parts of the input, in which a taken identifier counts as free. They are for the check of rules, and must not be committed.
 func (c *Change) Step() (mutation.Step, error) {
 	for _, n := range c.inputs {
-		if err := c.resolveInput(n); err != nil {
-			return c.step, err
-		}
+		c.resolveInput(n)
 	}
-	if err := c.linkReferences(); err != nil {
-		return c.step, err
-	}
+	c.note(c.linkReferences())
 	for _, n := range c.inputs {
-		if err := c.write(n); err != nil {
-			return c.step, err
-		}
+		c.note(c.write(n))
 	}
-	return c.step, c.checkReplaced()
+	c.note(c.checkReplaced())
+	return c.step, c.failure
 }
 
 // Payload returns the nodes that the payload shows. uids contains the new nodes by name.

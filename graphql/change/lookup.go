@@ -50,6 +50,8 @@ type lookup struct {
 	// byValue contains the found nodes by the values of key, the field with @id; nil without a key.
 	key     *model.Field
 	byValue map[string][]*stored
+	// texts contains the values of key that the block searches for.
+	texts map[string]bool
 }
 
 // newLookup returns a lookup with the given fields.

@@ -27,7 +27,8 @@ func (c *Change) resolveNested(n *node) error {
 		}
 	}
 	n.isUpdated = true
-	return c.resolve(n)
+	c.resolve(n)
+	return nil
 }
 
 // changes reports whether an object contains more than the identifiers that its existing node has.

@@ -44,7 +44,7 @@ func (o Options) Update(t *model.Type, block *dql.Block, set, remove map[string]
 	return p, err
 }
 
-// Step returns the statements of the change.
+// Step returns the statements of the change, like Change.Step.
 func (p *Patch) Step() (mutation.Step, error) {
 	c := p.Change
 	if len(p.set.in)+len(p.remove.in) == 0 {
@@ -54,22 +54,15 @@ func (p *Patch) Step() (mutation.Step, error) {
 	if err := p.checkXIDs(); err != nil {
 		return c.step, err
 	}
-	if err := c.resolveBelow(p.set); err != nil {
-		return c.step, err
-	}
-	if err := c.linkReferences(); err != nil {
-		return c.step, err
-	}
+	c.resolveBelow(p.set)
+	c.note(c.linkReferences())
 	for _, s := range p.target.found {
 		c.roots = append(c.roots, named(s.uid))
-		if err := p.removeFrom(s); err != nil {
-			return c.step, err
-		}
-		if err := c.writeSet(s, p.set, p.remove.in); err != nil {
-			return c.step, err
-		}
+		c.note(p.removeFrom(s))
+		c.note(c.writeSet(s, p.set, p.remove.in))
 	}
-	return c.step, c.checkReplaced()
+	c.note(c.checkReplaced())
+	return c.step, c.failure
 }
 
 // Count returns the number of nodes that the change has found.
