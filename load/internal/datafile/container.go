@@ -7,11 +7,15 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"iter"
 	"net/url"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 
 	"dragg/graph/types"
 	"dragg/internal/textfile"
@@ -114,19 +118,31 @@ func (s *Set) addArchive(f *File) error {
 	}
 	var names []string
 	for _, entry := range archive.File {
-		name := path.Clean("/" + strings.ReplaceAll(entry.Name, `\`, "/"))
+		name := f.entryName(entry)
 		if entry.FileInfo().IsDir() || strings.Contains(name, "/.") || strings.HasPrefix(name, "/__MACOSX/") {
 			continue
 		}
 		if name = f.Path + record.Printable(name); s.entries[name] != nil {
 			return fmt.Errorf("%s is in the archive twice: unpack the archive", name)
 		}
+		entry.Modified = f.Modified // some programs give each entry the same time, and a load resumes only in an unchanged file
 		s.entries[name], names = entry, append(names, name)
 	}
 	if slices.Sort(names); len(names) == 1 {
 		return s.addPath(names[0])
 	}
 	return s.addDirectory(f.Path, names)
+}
+
+// entryName returns the path of a file within this archive, with a slash at the beginning.
+func (f *File) entryName(entry *zip.File) string {
+	name := entry.Name
+	if name == "-" { // zip has read a pipe
+		name = strings.TrimSuffix(filepath.Base(f.Path), filepath.Ext(f.Path))
+	} else if !utf8.ValidString(name) {
+		name, _ = charmap.CodePage437.NewDecoder().String(name) // the default of the format, in which each byte is valid
+	}
+	return path.Clean("/" + strings.ReplaceAll(name, `\`, "/"))
 }
 
 func (s *Set) checkArchive(f *File, archive *zip.Reader) error {
@@ -214,10 +230,8 @@ func (f *File) describeParquet() error {
 	}
 	return f.withParquet(func(file *parquetfile.File) error {
 		f.grid.Fields, f.set.unpacked = file.Fields, f.set.unpacked+file.Bytes
-		for directory := range strings.SplitSeq(filepath.ToSlash(filepath.Dir(f.Path)), "/") {
-			name, escaped, _ := strings.Cut(directory, "=")
-			value, err := url.PathUnescape(escaped)
-			if err == nil && value != "" && !slices.ContainsFunc(file.Fields, func(f table.Field) bool { return f.Name == name }) {
+		for name, value := range f.partitions() {
+			if !slices.ContainsFunc(file.Fields, func(f table.Field) bool { return f.Name == name }) {
 				f.grid.Fields = append(f.grid.Fields, table.Field{Name: name, Type: types.Default})
 				constants = append(constants, strings.TrimPrefix(value, "__HIVE_DEFAULT_PARTITION__"))
 			}
@@ -227,6 +241,26 @@ func (f *File) describeParquet() error {
 		}
 		return nil
 	})
+}
+
+// partitions yields the name and the value of each directory such as year=2024 in the path.
+func (f *File) partitions() iter.Seq2[string, string] {
+	return func(yield func(string, string) bool) {
+		for directory := range strings.SplitSeq(filepath.ToSlash(filepath.Dir(f.Path)), "/") {
+			name, escaped, _ := strings.Cut(strings.TrimSuffix(directory, ".zip"), "=")
+			if value, err := url.PathUnescape(escaped); err == nil && value != "" && !yield(name, value) {
+				return
+			}
+		}
+	}
+}
+
+// explainPartitions adds a note for each partition in the path of a file that is no Parquet.
+func (f *File) explainPartitions() {
+	for name := range f.partitions() {
+		f.set.Notes.Lost("%[1]s from the names of the directories %[1]s=…, which are read only for Parquet; "+
+			"unless the files have this column, write it into them, or write Parquet", name)
+	}
 }
 
 // Grid implements table.Source.

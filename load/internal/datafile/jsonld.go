@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -25,6 +26,8 @@ type jsonLDReader struct {
 	tripleWriter
 	settings *ld.JsonLdOptions
 	context  *ld.Context
+	// contextTags and recordTags contain the language tags as the file writes them, by their lower case. recordTags is nil until it is needed.
+	contextTags, recordTags map[string]string
 }
 
 // plainTerm begins the IRI of a key that the context does not define. JSON-LD would drop such a key.
@@ -40,6 +43,7 @@ func (s source) readJSONLD(fn func(*record.Record) error) (err error) {
 	p := s.newSplitter(nil)
 	emit := func(line int, text []byte) error {
 		r.begin(line)
+		r.recordTags = nil
 		if r.out.Text = string(bytes.TrimSpace(text)); r.out.Text != "{}" {
 			r.out.Err = errors.Join(r.convert(text), r.out.Err)
 		}
@@ -85,6 +89,7 @@ func (r *jsonLDReader) readGraph(p *jsonSplitter, outer *ld.Context, emit func(l
 				rest = fmt.Appendf(rest, "%s:%s,", key, first.value)
 				return nil
 			}
+			r.contextTags = tagsOf(string(first.value))
 			if err := withDecoded(first.value, func(v any) (err error) { r.context, err = outer.Parse(v); return err }); err != nil {
 				return r.errorAt(first.line, err)
 			}
@@ -287,7 +292,7 @@ func (r *jsonLDReader) object(o map[string]any) record.Statement {
 	lang, _ := o["@language"].(string)
 	text, isText := value.(string)
 	if isText && datatype != "@json" {
-		return literal(text, datatype, lang)
+		return literal(text, datatype, r.writtenTag(lang))
 	}
 	raw, _ := json.Marshal(value) // it comes from JSON
 	switch _, isBool := value.(bool); {
@@ -300,4 +305,28 @@ func (r *jsonLDReader) object(o map[string]any) record.Statement {
 		datatype = xsdNamespace + "integer"
 	}
 	return literal(string(raw), datatype, "")
+}
+
+var quotedTag = regexp.MustCompile(`"[a-zA-Z]{1,8}(?:-[a-zA-Z0-9]{1,8})+"`)
+
+// tagsOf returns the strings in JSON that have the form of a language tag with several parts, by their lower case.
+func tagsOf(text string) map[string]string {
+	tags := map[string]string{}
+	for _, quoted := range slices.Backward(quotedTag.FindAllString(text, -1)) {
+		tag := strings.Trim(quoted, `"`)
+		tags[strings.ToLower(tag)] = tag
+	}
+	return tags
+}
+
+// writtenTag returns a language tag such as en-GB as the file writes it. The library changes it to lower case, but queries tell the
+// two apart.
+func (r *jsonLDReader) writtenTag(lang string) string {
+	if !strings.Contains(lang, "-") {
+		return lang
+	}
+	if r.recordTags == nil {
+		r.recordTags = tagsOf(r.out.Text)
+	}
+	return cmp.Or(r.recordTags[lang], r.contextTags[lang], lang)
 }

@@ -9,11 +9,9 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -68,6 +66,8 @@ type Set struct {
 	archives []io.Closer
 	entries  map[string]*zip.File // the files in the archives, by path
 	unpacked int64                // size of the content of the archives and of Parquet
+	// exportMapping is the text of Mapping if that comes from an export, or "".
+	exportMapping string
 }
 
 // File is a file that can be read several times.
@@ -122,26 +122,32 @@ func Find(cfg Config) (_ *Set, err error) {
 		if f.Format, err = f.detect(); err != nil {
 			return nil, err
 		}
+		if f.grid == nil || f.grid.Fields == nil {
+			f.explainPartitions()
+		}
 	}
 	return s, nil
 }
 
-func (s *Set) readMapping() error {
-	if s.cfg.Mapping == "" {
-		return nil
+func (s *Set) readMapping() (err error) {
+	if s.cfg.Mapping != "" {
+		_, s.Mapping, err = s.parseMapping(s.cfg.Mapping)
 	}
-	f, _, err := s.file(s.cfg.Mapping)
+	return err
+}
+
+func (s *Set) parseMapping(name string) (text string, m table.Mapping, err error) {
+	f, _, err := s.file(name)
 	if err != nil {
-		return err
+		return "", nil, err
 	}
-	text, err := f.Text()
-	if err != nil {
-		return err
+	if text, err = f.Text(); err != nil {
+		return "", nil, err
 	}
-	if s.Mapping, err = table.ParseMapping(text); err != nil {
-		return fmt.Errorf("%s: %w", f.Path, err)
+	if m, err = table.ParseMapping(text); err != nil {
+		return "", nil, fmt.Errorf("%s: %w", f.Path, err)
 	}
-	return nil
+	return text, m, nil
 }
 
 // addSchema adds Config.Schema. If it belongs to an export, it also adds the GraphQL schema next to it.
@@ -227,80 +233,6 @@ func (s *Set) addPath(root string) error {
 		return err
 	}
 	return s.addDirectory(root, names)
-}
-
-// addDirectory adds the files of a directory or an archive that have data.
-func (s *Set) addDirectory(root string, names []string) error {
-	if at := slices.IndexFunc(names, func(name string) bool { return filepath.Base(name) == ExportMapping }); at >= 0 && s.Mapping == nil {
-		s.cfg.Mapping = names[at]
-		if err := s.readMapping(); err != nil {
-			return err
-		}
-	}
-	// Tables next to RDF or JSON are usually their sources.
-	withTables := s.cfg.Format == Table || s.Mapping == nil && !slices.ContainsFunc(names, func(name string) bool {
-		return !slices.Contains([]Format{"", Table}, formatOfName(name))
-	})
-	var others []string
-	for _, name := range names {
-		list, format := &s.Data, formatOfName(name)
-		switch base := filepath.Base(name); {
-		case exportSchema.MatchString(base):
-			list = &s.Schemas
-		case exportGraphQL.MatchString(base):
-			list = &s.GraphQL
-		case name == filepath.Clean(s.cfg.Schema) || name == filepath.Clean(s.cfg.Mapping):
-			continue
-		case s.Mapping.Of(name) != nil:
-		case format == "", format == Table && (!withTables || s.Mapping != nil), format != Table && s.cfg.Format == Table:
-			others = append(others, name)
-			continue
-		}
-		f, _, err := s.file(name)
-		if err != nil {
-			return err
-		}
-		if m := namespaceDirectory.FindStringSubmatch(filepath.Base(filepath.Dir(name))); m != nil {
-			n, _ := strconv.ParseUint(m[1], 10, 64)
-			f.Namespace = new(graph.Namespace(n))
-		}
-		if list != &s.Data {
-			add(list, f)
-		} else if err := s.addData(f); err != nil {
-			return err
-		}
-	}
-	advice := "name them"
-	if len(names) > 0 && s.entries[names[0]] != nil {
-		advice = "unpack the archive and name them"
-	}
-	if len(others) > 0 && len(others) == len(names) {
-		return fmt.Errorf("%s has no file with the extension of a known format: to load files such as %s, %s", root, others[0], advice)
-	} else if len(others) > 0 {
-		s.Notes.Lost("left out of %s, unless you %s: %s", root, advice, record.Names(others))
-	}
-	return nil
-}
-
-// list returns the paths of the files below a directory in order, without hidden ones.
-func (s *Set) list(root string) (names []string, err error) {
-	files, top, join := s.cfg.Files, root, func(name string) string { return name }
-	if files == nil {
-		files, top, join = os.DirFS(root), ".", func(name string) string { return filepath.Join(root, name) }
-	}
-	err = fs.WalkDir(files, top, func(name string, d fs.DirEntry, err error) error {
-		isHidden := name != top && strings.HasPrefix(path.Base(name), ".")
-		switch {
-		case err != nil:
-			return fmt.Errorf("%s: %w", root, err)
-		case isHidden && d.IsDir():
-			return fs.SkipDir
-		case !isHidden && !d.IsDir():
-			names = append(names, join(name))
-		}
-		return nil
-	})
-	return names, err
 }
 
 // Close closes the archives, and removes the temporary files.

@@ -26,6 +26,7 @@ type File struct {
 	name    string
 	file    *parquet.File
 	columns []column
+	index   *rangeIndex // the source of the last field; nil if there is none
 	notes   *record.Notes
 }
 
@@ -61,7 +62,7 @@ func Open(name string, in io.ReaderAt, size int64, notes *record.Notes) (f *File
 		for _, c := range f.file.Root().Columns() {
 			f.addColumns(c.Name(), newNode(c))
 		}
-		f.explainPeriods()
+		f.readPandas()
 		f.explainDurations()
 		return f.measure(in)
 	})
@@ -163,6 +164,9 @@ func (f *File) Rows(fn func(number int, cells []string) error) error {
 			if err = guard(func() error { return f.readRow(r, cells) }); errors.Is(err, textfile.ErrTooLong) {
 				err = fmt.Errorf("%s:%d: %w", f.name, number, err)
 			} else if err = f.damaged(err); err == nil {
+				if f.index != nil {
+					cells = append(cells, f.index.cell(number))
+				}
 				err = fn(number, cells)
 			}
 		}

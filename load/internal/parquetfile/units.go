@@ -2,30 +2,10 @@ package parquetfile
 
 import (
 	"encoding/base64"
-	"encoding/json"
 	"strings"
 
 	flatbuffers "github.com/google/flatbuffers/go"
 )
-
-// explainPeriods adds a note for each column with periods of pandas, which Parquet has as plain integers.
-func (f *File) explainPeriods() {
-	var pandas struct {
-		Columns []struct {
-			Name string `json:"field_name"`
-			Type string `json:"numpy_type"`
-		} `json:"columns"`
-	}
-	if text, _ := f.file.Lookup("pandas"); json.Unmarshal([]byte(text), &pandas) != nil {
-		return
-	}
-	for _, c := range pandas.Columns {
-		if strings.HasPrefix(c.Type, "period[") {
-			f.notes.About(f.name, c.Name).Lost("%s: column %s has the type %.40s of pandas, and is stored as the number of periods since 1970; "+
-				"for dates, write it after to_timestamp()", f.name, c.Name, c.Type)
-		}
-	}
-}
 
 // Positions of the fields in the tables of Arrow's Message.fbs and Schema.fbs, and the number of its type Duration.
 const (

@@ -253,14 +253,18 @@ func (g *Group) requireType(c *column) {
 	}
 }
 
-// typeName returns the name of a file up to the first dot, without wildcards.
+// typeName returns the name of a file up to the first dot, without wildcards. A sheet has no extension, and keeps its dots.
 func typeName(file string) string {
-	name, _, _ := strings.Cut(filepath.Base(file), ".")
+	name := filepath.Base(file)
+	if !workbookName.MatchString(filepath.Dir(file)) {
+		name, _, _ = strings.Cut(name, ".")
+	}
 	return cmp.Or(strings.Trim(name, "*?_-"), "row")
 }
 
 // finish checks the keys after all rows were read.
 func (g *Group) finish() error {
+	g.explainFullNames()
 	var implied []string
 	for _, name := range slices.Sorted(maps.Keys(g.spaces)) {
 		s := g.spaces[name]

@@ -123,6 +123,16 @@ func (t *Table) check() error {
 // Of returns the description of a file, or nil.
 func (m Mapping) Of(file string) *Table { return m[m.entryOf(file)] }
 
+// HasSheetOf reports whether the mapping describes a sheet of a workbook.
+func (m Mapping) HasSheetOf(file string) bool {
+	for name := range m {
+		if book := path.Dir(name); workbookName.MatchString(book) && match(book, file) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // entryOf returns the name that describes a file most exactly, or "".
 func (m Mapping) entryOf(file string) (entry string) {
 	best := 0

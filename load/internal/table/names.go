@@ -13,7 +13,7 @@ var (
 	// partName matches the names that Spark, Hive, pyarrow, Polars and DuckDB give to the parts of a table.
 	partName = regexp.MustCompile(`^(?:part[-_.][\d*?].*|(?:data_[\d*]+|\d{1,3}|0[\d_]+|[\da-f-]{32,}|\*)(?:\.\w+)?\.parquet|0\d+_\d+)$`)
 	// commonName matches the names that unrelated tables often have.
-	commonName   = regexp.MustCompile(`^(?i:part[-_.][\d*?].*|(?:data|sheet|table|export)?[\d_*]*)$`)
+	commonName   = regexp.MustCompile(`^(?i:part[-_.][\d*?].*|(?:data|sheet|table|export)?[\d_*-]*)$`)
 	workbookName = regexp.MustCompile(`(?i)\.xls[xm]$`)
 )
 
@@ -75,6 +75,16 @@ func (g *Group) spaceName(f *File) string {
 		return f.fullName
 	}
 	return f.shortName
+}
+
+// explainFullNames adds a note if a later load finds the rows of a table only under the same path.
+func (g *Group) explainFullNames() {
+	for _, f := range g.Files {
+		if g.cfg.HasEarlierNodes && f.entry == "" && f.space != nil && f.space.name == f.fullName && f.fullName != f.shortName {
+			g.cfg.Notes.About("", f.path).Add("another table has the same name, so the names of the rows contain the path as you typed it, "+
+				"and a later load must repeat it: %s", f.path)
+		}
+	}
 }
 
 // earlierSpaceName returns the name for the keys of a table that an earlier load has read.
