@@ -148,6 +148,8 @@ func (w *runnerWorld) begin() {
 	var err error
 	w.start, err = cluster.NewTimestampBatcher(w.Zero()).Next(w.t.Context())
 	w.must(err)
+	shard, _ := w.Parts()
+	w.must(shard.WaitTimestamp(w.t.Context(), w.start.MaxCommitTs)) // as when an Alpha begins it: this one then knows of all moves
 	w.pending = w.committed.Changed(seed.Stream(w.t, 2))
 	w.write(w.start.Ts, w.committed, w.pending)
 	w.write(0, w.committed, w.committed.Changed(seed.Stream(w.t, 3)))
@@ -156,7 +158,6 @@ func (w *runnerWorld) begin() {
 // reader returns the user with the rule.
 func (w *runnerWorld) reader() *access.User {
 	shard, peers := w.Parts()
-	w.must(shard.WaitTimestamp(w.t.Context(), w.start.MaxCommitTs))
 	control := access.New(access.Config{
 		State: func() *pb.Access { return shard.State().Access() }, WaitTimestamp: shard.WaitTimestamp,
 		Reader: func(maxCommitTs graph.Timestamp) task.Runner {
