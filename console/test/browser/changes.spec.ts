@@ -162,7 +162,7 @@ test("an import shows the sheets of a workbook, and names edges by a column", as
   const visitor = await Visitor.open(browser, "#data");
   const { page } = visitor;
   await page.getByLabel("File").setInputFiles("../load/live/testdata/produced/openpyxl.xlsx");
-  await page.getByText("openpyxl.xlsx/knows: table in a workbook: edges knows from People to People").waitFor();
+  await page.getByText("openpyxl.xlsx/knows: table in a workbook: edges knows from openpyxl/People to openpyxl/People").waitFor();
   await page.getByLabel("File").setInputFiles("../load/live/testdata/produced/duckdb-edges.parquet");
   await page.getByText("facet type: string").waitFor();
   await page.getByLabel("Name each edge by its type").check();
