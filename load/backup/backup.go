@@ -47,8 +47,8 @@ type Config struct {
 	FileBytes      int  // size of a file before compression, approximately. Default 64 MiB
 	Logger         *slog.Logger
 
-	// onBegin is called before the first file of a new backup is written, once the source is known to own the destination. It may be nil.
-	onBegin func(ctx context.Context, cluster string) error
+	// retention is the age at which backups are deleted to make room, once the source is known to own the destination; nil to keep all.
+	retention *time.Duration
 }
 
 // Selection is a part of the data that can be restored into a running cluster.
@@ -193,8 +193,8 @@ func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 			return errUnchanged
 		}
 		w.m.Cluster, w.m.Upto = b.Cluster, graph.Timestamp(b.Upto)
-		if w.cfg.onBegin != nil {
-			if err := w.cfg.onBegin(ctx, b.Cluster); err != nil {
+		if w.cfg.retention != nil {
+			if err := prune(ctx, w.cfg.Store, b.Cluster, *w.cfg.retention); err != nil {
 				return err
 			}
 		}

@@ -26,7 +26,7 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 		cfg.Full = true
 	}
 	// The new backup may need the space. But nothing is deleted before the source has shown that the destination is its own.
-	cfg.onBegin = func(ctx context.Context, cluster string) error { return prune(ctx, cfg.Store, cluster, retention) }
+	cfg.retention = &retention
 	m, err := runAfter(ctx, cfg, all, incomplete)
 	if err != nil {
 		return nil, err
