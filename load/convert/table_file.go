@@ -19,8 +19,8 @@ type tableFile struct {
 	table   *exportTable
 	file    *os.File
 	buffer  *bufio.Writer
-	parquet *parquet.Writer // nil for CSV
-	bytes   int             // of the values in the current row group
+	parquet *parquet.GenericWriter[any] // nil for CSV
+	bytes   int                         // of the values in the current row group
 }
 
 // rowGroupBytes is the size of the values at which a row group of Parquet is written.
@@ -38,7 +38,7 @@ func createTableFile(name string, t *exportTable) (*tableFile, error) {
 		root.Group[c.name], root.names = parquet.Optional(c.parquetNode()), append(root.names, c.name)
 	}
 	if strings.HasSuffix(name, ".parquet") {
-		f.parquet = parquet.NewWriter(f.buffer, parquet.NewSchema("dragg", root), parquet.Compression(&parquet.Snappy))
+		f.parquet = parquet.NewGenericWriter[any](f.buffer, parquet.NewSchema("dragg", root), parquet.Compression(&parquet.Snappy))
 	} else {
 		_, _ = f.buffer.Write(textfile.AppendCSVRow(nil, root.names)) // Flush returns the error
 	}
