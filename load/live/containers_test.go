@@ -75,8 +75,10 @@ func TestDirectoriesAndArchives(t *testing.T) {
 		"range of pandas": {
 			loads: one("t.parquet", fromPandas(t, `{"kind":"range","name":"n","start":7,"stop":4,"step":-2}`)), query: ids, want: `"q":[{"n":7},{"n":5}]`,
 		},
-		"range of all parts": {loads: one("t.parquet", fromPandas(t, `{"name":"n","start":0,"stop":9,"step":1}`)), says: `not kept: t.parquet: the index "n"`},
-		"partition of CSV":   {loads: one("t/region=north/data_0.csv", ann), says: "not kept: region from the names"},
+		"range without a name": {loads: one("t.parquet", fromPandas(t, `{"start":2019,"stop":2021,"step":1}`)), says: "__index_level_0__: int"},
+		"range like a column":  {loads: one("t.parquet", fromPandas(t, `{"name":"name","start":0,"stop":2,"step":1}`)), says: "a column has its name"},
+		"range of all parts":   {loads: one("t.parquet", fromPandas(t, `{"name":"n","start":0,"stop":9,"step":1}`)), says: `not kept: t.parquet: the index "n"`},
+		"partition of CSV":     {loads: one("t/region=north/data_0.csv", ann), says: "not kept: region from the names"},
 		"partition as archive": {
 			loads: one("n=3.zip", zipped(t, texts{"part-0.parquet": fromPandas(t, "")})), query: ids, want: `"q":[{"n":3},{"n":3}]`,
 		},

@@ -32,6 +32,7 @@ func TestGuessesAboutTables(t *testing.T) {
 		"CR LF in a cell":           {loads: one("t.csv", "id,name\r\n1,\"a\r\n\r\nb\nc\"\r\n"), query: titles, want: `"q":[{"name":"a\r\n\r\nb\nc"}]`},
 		"name in its column":        {loads: one("t.csv", "Ann,Oslo\nBob,Oslo\n"), says: `"Oslo" is also in line 2; if it is data`},
 		"only texts":                {loads: one("t.csv", "Ann,Oslo\nBob,Rome\n"), says: "guess: t.csv:1: this line is read as the header"},
+		"one number":                {loads: one("t.csv", "Ann,SW1A\nBob,LS1\nCat,10115\n"), says: "guess: t.csv:1: this line is read as the header"},
 		"total":                     {loads: one("t.csv", "name,n\nAnn,1\nTotal,1\n"), says: "guess: t.csv:3: the last row"},
 		"infinity":                  {loads: one("t.csv", "id,n\n1,inf\n"), says: "cannot show it"},
 		"value far to the right":    {loads: one("t.csv", "id,n\n1,2\n2,3\n3,4"+strings.Repeat(",", 30_000)+"x\n"), says: "t.csv", fails: true},
@@ -69,6 +70,10 @@ func TestFilesOfEdges(t *testing.T) {
 			loads: one("r.edgelist", "a b {'w': 1.5, 'n': \"it's, a: b\", 'l': [1, 2], 'x': None}\n"), query: edgesOf("r"),
 			want: `"q":[{"id":"a","r":[{"id":"b","r|l":"[1, 2]","r|n":"it's, a: b","r|w":1.5}]}]`,
 		},
+		"NetworkX with tabs": {
+			loads: one("r.edgelist", "a b\tc\t{'w': 1}\n"), query: edgesOf("r"), want: `"q":[{"id":"a b","r":[{"id":"c","r|w":1}]}]`,
+		},
+		"NetworkX with spaces": {loads: one("r.edgelist", "New York Boston {'w': 1}\n"), says: "with tabs between them", fails: true},
 		"Gremlin": {
 			loads: []texts{{"v.csv": "~id,~label,t:String(set)[]\na,P,x\\;y;z\nb,P,", "e.csv": "~id,~from,~to,~label,d:int\ne1,a,b,r,7"}},
 			query: "q(func: has(r)) { id count(t) r @facets { id } }", want: `"q":[{"id":"a","count(t)":2,"r":[{"id":"b","r|d":7,"r|id":"e1"}]}]`,

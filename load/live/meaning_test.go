@@ -120,3 +120,17 @@ func TestMeaningsInParquet(t *testing.T) {
 		"null in a vector": {schema: "l: float32vector .", loads: list, says: "is no float32vector", fails: true},
 	})
 }
+
+// A note names what a value does not keep of its literal.
+func TestMeaningsOfLiterals(t *testing.T) {
+	const code, lost = `<http://e/a> <http://e/code> "A10"^^<http://e/icd> .`, "a datatype such as http://e/icd"
+	runCases(t, map[string]fileCase{
+		"N-Triples": {loads: one("a.nt", code), says: lost},
+		"Turtle":    {loads: one("a.ttl", code), says: lost},
+		"JSON-LD":   {loads: one("a.jsonld", `{"http://e/code":{"@value":"A10","@type":"http://e/icd"}}`), says: lost},
+		"year":      {loads: one("a.nt", `_:a <born> "2020"^^<http://www.w3.org/2001/XMLSchema#gYear> .`), says: "is stored as its first day"},
+		"versions in JSON": {
+			loads: one("a.json", `[{"name":1.10},{"name":"1.2.3"}]`), query: names, want: `"q":[{"name":"1.10"},{"name":"1.2.3"}]`,
+		},
+	})
+}

@@ -12,8 +12,8 @@ type FileLine struct {
 	Quad
 	// Graph is the name of the graph. In an export of Dgraph, it is the number of the namespace.
 	Graph Node
-	// Written is the text of a literal that has a type.
-	Written string
+	// Written is the text of a literal that has a type, and Datatype the IRI of that type.
+	Written, Datatype string
 }
 
 // ReadFileLine is like ReadLine for published data: a literal may have any type; see FileLiteral.
@@ -26,7 +26,7 @@ func ReadFileLine(line string) (l FileLine, ok bool, err *Error) {
 	if s.statement(&l.Quad); s.failed != nil {
 		return FileLine{}, false, s.failed
 	}
-	l.Graph, l.Written = s.graph, s.written
+	l.Graph, l.Written, l.Datatype = s.graph, s.written, s.datatype
 	return l, true, nil
 }
 

@@ -303,6 +303,10 @@ func (r *jsonReader) value(q Quad, key string, v any) error {
 	} else if err := scalar(&q, v); err != nil {
 		return fmt.Errorf("unexpected type for val for attr: %s while converting to nquad: %w", key, err)
 	}
+	n, _ := v.(json.Number)
+	if r.textOnly && q.Value.Type() == types.Float && (strings.HasSuffix(n.String(), "0") || strings.ContainsAny(n.String(), "eE")) {
+		q.Digits = n.String() // a predicate for texts must tell the version 1.10 from 1.1
+	}
 	r.quads = append(r.quads, q)
 	return nil
 }

@@ -64,9 +64,9 @@ type scanner struct {
 	pos    int
 	failed *Error
 
-	isFile  bool   // whether the line follows the rules of ReadFileLine
-	graph   Node   // name of the graph
-	written string // text of a literal with a type
+	isFile            bool   // whether the line follows the rules of ReadFileLine
+	graph             Node   // name of the graph
+	written, datatype string // text of a literal with a type, and that type
 }
 
 func (s *scanner) fail(format string, args ...any) {
@@ -363,7 +363,7 @@ func (s *scanner) typed(q *Quad, text string) {
 	if s.failed != nil {
 		return
 	}
-	if s.written = text; s.isFile && !strings.HasPrefix(name, "xs:") && name != "geo:geojson" {
+	if s.written, s.datatype = text, name; s.isFile && !strings.HasPrefix(name, "xs:") && name != "geo:geojson" {
 		q.Value = FileLiteral(text, name)
 		return
 	}

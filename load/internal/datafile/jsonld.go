@@ -292,7 +292,7 @@ func (r *jsonLDReader) object(o map[string]any) record.Statement {
 	lang, _ := o["@language"].(string)
 	text, isText := value.(string)
 	if isText && datatype != "@json" {
-		return literal(text, datatype, r.writtenTag(lang))
+		return r.literal(text, datatype, r.writtenTag(lang))
 	}
 	raw, _ := json.Marshal(value) // it comes from JSON
 	switch _, isBool := value.(bool); {
@@ -304,7 +304,7 @@ func (r *jsonLDReader) object(o map[string]any) record.Statement {
 	default:
 		datatype = xsdNamespace + "integer"
 	}
-	return literal(string(raw), datatype, "")
+	return r.literal(string(raw), datatype, "")
 }
 
 var quotedTag = regexp.MustCompile(`"[a-zA-Z]{1,8}(?:-[a-zA-Z0-9]{1,8})+"`)

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
 )
@@ -28,6 +29,7 @@ func (s source) readRDF(ctx context.Context, fn func(*record.Record) error) erro
 			return
 		}
 		r.Statements = append(r.Statements, record.Statement{Quad: l.Quad, Written: l.Written})
+		explainDatatype(s.notes, s.name, l.Datatype, l.Value)
 		if l.Graph.Kind != nquad.Absent {
 			if r.Namespace = namespaceOf(l.Graph.Name); r.Namespace == nil {
 				hasGraphs.Store(true)
@@ -38,6 +40,17 @@ func (s source) readRDF(ctx context.Context, fn func(*record.Record) error) erro
 		s.notes.Lost(graphsNote, s.name)
 	}
 	return err
+}
+
+// explainDatatype adds a note if the value of a literal says less than its datatype, which may be "".
+func explainDatatype(notes *record.Notes, file, datatype string, v types.Value) {
+	switch {
+	case datatype == xsdNamespace+"gYear" || datatype == xsdNamespace+"gYearMonth":
+		notes.About(file, "periods").Lost("%s: a year or a month (gYear, gYearMonth) is stored as its first day", file)
+	case v.Type() == types.String && datatype != "" && datatype != xsdNamespace+"string" && !strings.HasPrefix(datatype, "xs:"):
+		notes.About(file, "datatypes").Lost("%s: literals with a datatype such as %.100s become text without it, "+
+			"so equal texts become one value", file, datatype)
+	}
 }
 
 const graphsNote = "%s: the names of graphs are left out, so their statements form one graph"

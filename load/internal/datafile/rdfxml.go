@@ -153,7 +153,7 @@ func (p *rdfXMLParser) addAttributes(n nquad.Node, e *rdfElement) {
 		if iri := a.Name.Space + a.Name.Local; iri == rdfNamespace+"type" {
 			p.add(n, iri, edgeTo(iriNode(resolveIRI(e.base, a.Value))))
 		} else {
-			p.add(n, iri, literal(a.Value, "", e.lang))
+			p.add(n, iri, p.literal(a.Value, "", e.lang))
 		}
 	}
 }
@@ -199,7 +199,7 @@ func (p *rdfXMLParser) object(e *rdfElement) (record.Statement, error) {
 			XML string `xml:",innerxml"`
 		}
 		err := p.xml.DecodeElement(&content, &xml.StartElement{})
-		return literal(content.XML, rdfNamespace+"XMLLiteral", ""), err
+		return p.literal(content.XML, rdfNamespace+"XMLLiteral", ""), err
 	}
 	text, child, err := p.next(e)
 	_, hasResource := e.syntax["resource"]
@@ -209,9 +209,9 @@ func (p *rdfXMLParser) object(e *rdfElement) (record.Statement, error) {
 		return record.Statement{}, err
 	case child == nil && !hasAttributes:
 		if datatype := e.syntax["datatype"]; datatype != "" {
-			return literal(text, resolveIRI(e.base, datatype), e.lang), nil
+			return p.literal(text, resolveIRI(e.base, datatype), e.lang), nil
 		}
-		return literal(text, "", e.lang), nil
+		return p.literal(text, "", e.lang), nil
 	case strings.TrimSpace(text) != "" || child != nil && hasAttributes:
 		return record.Statement{}, fmt.Errorf("the property %.100q has several objects", e.iri)
 	case child == nil:

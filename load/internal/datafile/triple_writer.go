@@ -66,11 +66,13 @@ var languageTag = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]*$`)
 func edgeTo(n nquad.Node) record.Statement { return record.Statement{Quad: nquad.Quad{Object: n}} }
 
 // literal returns a statement with a value. datatype and lang may be "".
-func literal(text, datatype, lang string) record.Statement {
+func (s source) literal(text, datatype, lang string) record.Statement {
 	if datatype == "" || datatype == rdfNamespace+"langString" {
 		return record.Statement{Quad: nquad.Quad{Value: types.OfDefault(text), Lang: lang}}
 	}
-	return record.Statement{Quad: nquad.Quad{Value: nquad.FileLiteral(text, datatype)}, Written: text}
+	v := nquad.FileLiteral(text, datatype)
+	explainDatatype(s.notes, s.name, datatype, v)
+	return record.Statement{Quad: nquad.Quad{Value: v}, Written: text}
 }
 
 // list adds the linked list of some objects, and returns its head.

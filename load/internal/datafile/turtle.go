@@ -404,7 +404,9 @@ func (p *turtleParser) literal(s *record.Statement) {
 		s.Lang = m[1]
 	} else if rest, ok := strings.CutPrefix(p.rest, "^^"); ok {
 		p.rest = rest
-		s.Value, s.Written = nquad.FileLiteral(text, p.iri("a type", false)), text
+		datatype := p.iri("a type", false)
+		s.Value, s.Written = nquad.FileLiteral(text, datatype), text
+		explainDatatype(p.notes, p.name, datatype, s.Value)
 	}
 }
 

@@ -1,6 +1,7 @@
 package parquetfile
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strconv"
@@ -39,8 +40,9 @@ func (f *File) readPandas() {
 				"for dates, write it after to_timestamp()", f.name, c.Name, c.Type)
 		}
 	}
-	// Other indexes are the names of columns. A range without a name only numbers the rows.
-	if r := new(rangeIndex); len(pandas.Indexes) == 1 && json.Unmarshal(pandas.Indexes[0], r) == nil && r.Name != "" && r.Step != 0 {
+	// Other indexes are the names of columns. A range from 0 without a name only numbers the rows.
+	r := new(rangeIndex)
+	if len(pandas.Indexes) == 1 && json.Unmarshal(pandas.Indexes[0], r) == nil && r.Step != 0 && (r.Name != "" || r.Start != 0 || r.Step != 1) {
 		f.addIndex(r)
 	}
 }
@@ -50,8 +52,9 @@ func (f *File) addIndex(r *rangeIndex) {
 	if (r.Stop-r.Start)%r.Step != 0 {
 		rows++
 	}
-	switch {
+	switch r.Name = cmp.Or(r.Name, "__index_level_0__"); { // the name that pandas gives to an index that it stores
 	case slices.ContainsFunc(f.Fields, func(field table.Field) bool { return field.Name == r.Name }):
+		f.notes.Lost("%s: the index %.60q of pandas is left out, because a column has its name; rename it if its values differ", f.name, r.Name)
 	case rows != f.file.NumRows(): // each part of a table has the range of the whole
 		f.notes.Lost("%s: the index %.60q of pandas is not in the file; write the table after reset_index()", f.name, r.Name)
 	default:

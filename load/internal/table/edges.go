@@ -181,14 +181,22 @@ func (f *File) nameEdges() error {
 var (
 	// attributesLine matches an edge as write_edgelist of NetworkX writes it, with a dictionary of Python.
 	attributesLine = regexp.MustCompile(`^([^\s,;{"]+)[ \t,;]([^\s,;{"]+)[ \t,;](\{(?:['"].*)?\})\s*$`)
-	numPyScalar    = regexp.MustCompile(`^np\.\w+\((.*)\)$`)
-	errAttributes  = errors.New("the line is no edge of NetworkX: write two nodes without spaces, and their attributes as in {'weight': 3}")
+	// attributesWithTabs is the same with tabs, between which a node may have spaces.
+	attributesWithTabs = regexp.MustCompile(`^([^\t]+)\t([^\t]+)\t(\{(?:'.*)?\})\s*$`)
+	// ambiguousLine matches such an edge also if its nodes have spaces, so that nobody can tell where the first one ends.
+	ambiguousLine = regexp.MustCompile(`^[^\t{]*[^\s,;|{] \{(?:'.*)?\}\s*$`)
+	numPyScalar   = regexp.MustCompile(`^np\.\w+\((.*)\)$`)
+	errAttributes = errors.New("the line is no edge of NetworkX: write two nodes and their attributes as in {'weight': 3}, " +
+		"with tabs between them if a node has spaces")
 )
 
 // hasAttributes reports whether the first and the last of the lines that are no comments are edges of NetworkX.
-func hasAttributes(lines []string) bool {
+func hasAttributes(lines []string, t *Table) bool {
+	isEdge := func(line string) bool {
+		return attributesLine.MatchString(line) || t.Names == nil && (attributesWithTabs.MatchString(line) || ambiguousLine.MatchString(line))
+	}
 	lines = slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return strings.TrimSpace(line) == "" || line[0] == '#' })
-	return len(lines) > 0 && attributesLine.MatchString(lines[0]) && attributesLine.MatchString(lines[len(lines)-1])
+	return len(lines) > 0 && isEdge(lines[0]) && isEdge(lines[len(lines)-1])
 }
 
 // attributeFacets returns the facets for a dictionary of Python.

@@ -44,7 +44,7 @@ func detectLayout(file string, lines []string, t *Table, notes *record.Notes) (l
 	if t.Header > 0 {
 		clear(lines[:min(t.Header-1, len(lines))])
 	}
-	if t.Header == 0 && hasAttributes(lines) {
+	if t.Header == 0 && hasAttributes(lines, t) {
 		names := []string{"from", "to", "attributes"}
 		return layout{separator: blanks, names: names, isEdgeList: true, hasRows: true, hasAttributes: true}, nil
 	}
@@ -124,6 +124,7 @@ func headerDoubt(header row, data []row) string {
 	}
 	names, _ := typedHeader(header.cells)
 	isEvident := isNeo4jHeader(names) || isEdgeHeader(names) || isTripleHeader(names) || strings.EqualFold(names[0], "id")
+	hasValue, hasText := make([]bool, len(names)), make([]bool, len(names))
 	for _, r := range data {
 		if r.line <= header.line || slices.Equal(r.cells, header.cells) {
 			continue
@@ -132,13 +133,20 @@ func headerDoubt(header row, data []row) string {
 			if text != "" && text == header.cells[i] {
 				return fmt.Sprintf("%.60q is also in line %d", text, r.line)
 			}
-			isEvident = isEvident || isValue(text) && header.cells[i] != "" && !cell.IsMissing(header.cells[i])
+			if isValue(text) {
+				hasValue[i] = true
+			} else if text != "" && !cell.IsMissing(text) {
+				hasText[i] = true
+			}
 		}
+	}
+	for i, name := range header.cells { // a text above numbers or times is their name
+		isEvident = isEvident || hasValue[i] && !hasText[i] && name != "" && !cell.IsMissing(name)
 	}
 	if isEvident {
 		return ""
 	}
-	return fmt.Sprintf("%.60q and the rows below it are all text", header.cells[0])
+	return fmt.Sprintf("each column has text below it too, like that of %.60q", header.cells[0])
 }
 
 func (l *layout) useHeader(header row, rows []row) {

@@ -66,6 +66,8 @@ func (r *rowReader) next() (row, error) {
 	if r.hasAttributes {
 		if m := attributesLine.FindStringSubmatch(text); m != nil {
 			out.cells = m[1:]
+		} else if m := attributesWithTabs.FindStringSubmatch(text); m != nil {
+			out.cells = m[1:]
 		} else if out.cells = []string{strings.TrimSpace(text)}; out.cells[0] != "" {
 			out.err = errAttributes
 		}
