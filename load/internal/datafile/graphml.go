@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -51,6 +52,7 @@ type graphMLReader struct {
 	defaults []*graphMLKey
 	hasID    bool              // whether nodes have an attribute id
 	open     []*graphMLElement // the elements around the current token; a node can contain a graph
+	ids      map[uint64]bool   // fingerprints of the ids of the first nodes
 	count    int
 	emit     func(*record.Record) error
 }
@@ -60,6 +62,7 @@ const maxGraphMLDepth = 1000
 
 func (s source) readGraphML(fn func(*record.Record) error) error {
 	r := &graphMLReader{source: s, xml: textfile.NewXMLDecoder(s.in), emit: fn, keys: map[[2]string]*graphMLKey{}}
+	r.ids = map[uint64]bool{}
 	for isGraphML := false; ; {
 		t, err := r.xml.Token()
 		switch t := t.(type) {
@@ -102,6 +105,7 @@ func (r *graphMLReader) start(t xml.StartElement) error {
 			r.notes.Add(undirectedNote, r.name)
 		}
 	case "node", "edge", "hyperedge":
+		r.checkID(t.Name.Local, attributes["id"])
 		line, _ := r.xml.InputPos()
 		if r.open = append(r.open, &graphMLElement{kind: t.Name.Local, line: line, attributes: attributes}); len(r.open) > maxGraphMLDepth {
 			return fmt.Errorf("the nodes are nested deeper than the limit of %d", maxGraphMLDepth)
@@ -110,6 +114,24 @@ func (r *graphMLReader) start(t xml.StartElement) error {
 		return r.data(attributes["key"])
 	}
 	return nil
+}
+
+// maxCheckedIDs is the number of the first nodes of a file whose ids are kept to find repetitions, which GraphML forbids.
+const maxCheckedIDs = 100_000
+
+// countingID matches the ids that programs give to edges by counting them.
+var countingID = regexp.MustCompile(`^(?:n\d+::)*e?\d*$`)
+
+// checkID adds a note if an edge has an id with a meaning, or a node that of an earlier one.
+func (r *graphMLReader) checkID(kind, id string) {
+	if kind == "edge" && !countingID.MatchString(id) {
+		r.notes.About(r.name, "id").Lost("%s: the ids of edges, such as %.60q, are left out, so edges that differ only in them become one; "+
+			"write them as data to keep them as facets", r.name, id)
+	} else if hash := types.Fingerprint(types.OfString(id)); kind == "node" && r.ids[hash] {
+		r.notes.About(r.name, "id").Guess("%s: several nodes have the id %.60q, and merge; to keep them apart, give each its own id", r.name, id)
+	} else if kind == "node" && id != "" && len(r.ids) < maxCheckedIDs {
+		r.ids[hash] = true
+	}
 }
 
 const undirectedNote = "%s: an undirected edge is stored once, from its source to its target; follow it back with ~"

@@ -42,7 +42,8 @@ func (f *File) readPandas() {
 	}
 	// Other indexes are the names of columns. A range from 0 without a name only numbers the rows.
 	r := new(rangeIndex)
-	if len(pandas.Indexes) == 1 && json.Unmarshal(pandas.Indexes[0], r) == nil && r.Step != 0 && (r.Name != "" || r.Start != 0 || r.Step != 1) {
+	isRange := len(pandas.Indexes) == 1 && json.Unmarshal(pandas.Indexes[0], r) == nil && r.Step != 0
+	if isRange && (r.Name != "" || r.Start != 0 || r.Step != 1) {
 		f.addIndex(r)
 	}
 }

@@ -75,9 +75,25 @@ func layoutOfRows(file string, l layout, rows []row, t *Table, notes *record.Not
 		l.useHeader(rows[0], rows)
 		return l, nil
 	}
-	err = l.detectHeader(file, rows, data, t, notes)
+	if err = l.detectHeader(file, rows, data, t, notes); err == nil {
+		l.explainComments(file, rows, notes)
+	}
 	return l, err
 }
+
+// explainComments adds a note if a comment above the first row looks like a row itself, such as #1001,lamp,2.
+func (l *layout) explainComments(file string, rows []row, notes *record.Notes) {
+	for _, r := range rows {
+		isAbove := r.line < cmp.Or(l.header, l.first)
+		if isAbove && r.isComment() && len(r.cells) == len(l.names) && len(r.cells) > 1 && !proseComment.MatchString(r.text) {
+			notes.Lost("%s:%d: this line has the cells of a row, but is read as a comment, like others above line %d; "+
+				"--header or --names gives the names of the columns", file, r.line, cmp.Or(l.header, l.first))
+			return
+		}
+	}
+}
+
+var proseComment = regexp.MustCompile(`^\s*[#%/]+\s`)
 
 func extensionOf(file string) string { return strings.ToLower(path.Ext(WithoutCompression(file))) }
 
