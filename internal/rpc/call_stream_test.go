@@ -101,11 +101,13 @@ func withEcho(t *testing.T, hasStreams bool, test func(e *echo)) {
 	})
 }
 
+// warmUp opens the stream. That takes a second call on a ready connection, and gRPC may complete the first call before it reports
+// the connection as ready.
 func (e *echo) warmUp() {
 	for range 2 {
 		e.expect(e.Context(), "hello", "hello")
+		synctest.Wait()
 	}
-	synctest.Wait()
 	e.unary.Store(0)
 }
 
