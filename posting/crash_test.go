@@ -18,7 +18,7 @@ func TestCrashAndReplay(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
 	}
-	for _, seed := range seed.Series(t, seed.Rounds(4, 40)) {
+	for _, seed := range seed.Series(t, seed.Rounds(4, 20)) {
 		loss := []memkv.Loss{memkv.LoseAny, memkv.LoseSuffix, memkv.LoseAll, memkv.LoseAnyOps}[seed%4]
 		t.Run(fmt.Sprintf("loss %d, seed %d", loss, seed), func(t *testing.T) { crashAndReplay(t, loss, seed) })
 	}

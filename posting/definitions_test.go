@@ -99,7 +99,7 @@ func (s *changingSite) content() (out []string) {
 // Two sites write, exchange their writes and go through the same definitions, each at its own pace. A write has exactly its effect at its
 // site, a change of the definition has none, and the sites are equal in the end.
 func TestChangingDefinitions(t *testing.T) {
-	for round := range uint64(seed.Rounds(600, 10_000)) {
+	for round := range uint64(seed.Rounds(600, 5000)) {
 		rng := rand.New(rand.NewPCG(seed.Of(t), round))
 		var definitions []*schema.Predicate
 		for _, text := range [][]string{

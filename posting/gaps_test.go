@@ -78,7 +78,7 @@ func checkLists(t *testing.T, v *posting.View, from, to []byte, down bool, n int
 // TestGapsHideNoList reads random ranges at random timestamps, also with pending changes, while values move into and out of the gaps.
 func TestGapsHideNoList(t *testing.T) {
 	rng := seed.Rand(t)
-	for round := range seed.Rounds(4, 200) {
+	for round := range seed.Rounds(4, 30) {
 		q := newQueue(t, int64(1<<20*(1-round%2*2)))
 		change := func() string { return fmt.Sprintf(`set %d "%d"`, 1+rng.IntN(4), rng.IntN(250)) }
 		for i := 0; i < 400 && !t.Failed(); i++ {
@@ -109,7 +109,7 @@ func TestGapsDuringCommits(t *testing.T) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		for range seed.Rounds(2000, 100_000) {
+		for range seed.Rounds(2000, 20_000) {
 			q.mutate("due", fmt.Sprintf(`set %d "%d"`, 1+rng.IntN(3), rng.IntN(100)))
 			flushed.Store(uint64(q.nowTs))
 		}

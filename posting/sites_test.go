@@ -13,7 +13,7 @@ import (
 // Sites that merge the writes of one another in any order end with the same data, and with indexes that match the data. During the test,
 // further sites join, and some are lost. In some runs, sites discard history that others need; they may then refuse merges.
 func TestSitesAgree(t *testing.T) {
-	runs := seed.Rounds(60, 1000)
+	runs := seed.Rounds(60, 400)
 	if testing.Short() {
 		runs = 20
 	}

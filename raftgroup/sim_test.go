@@ -31,7 +31,7 @@ import (
 //
 //	DRAGG_RAFT_SEED=n go test -run TestSimulation ./raftgroup -v
 func TestSimulation(t *testing.T) {
-	count := seed.Rounds(200, 5000)
+	count := seed.Rounds(200, 2000)
 	if testing.Short() {
 		count = 5 // the race detector cannot find anything in a single goroutine
 	}

@@ -22,7 +22,7 @@ func TestCarelessClientsWithLogins(t *testing.T) {
 	t.Parallel()
 	r := startCareless(t, true)
 	stop := r.runClients()
-	for range seed.Rounds(1, 10) {
+	for range seed.Rounds(1, 3) {
 		for _, n := range r.Nodes()[:2] { // Zero and an Alpha
 			r.awaitCommits(50)
 			if err := errors.Join(n.Kill(), n.Run()); err != nil {

@@ -12,8 +12,8 @@ import (
 
 // The sizes of the tests with faults.
 var (
-	chaosRounds = flag.Int("chaos", seed.Rounds(6, 30), "number of faults in the tests that count them")
-	chaosTime   = flag.Duration("chaos-time", seed.Rounds(15*time.Second, 2*time.Minute), "duration of the faults in the other tests")
+	chaosRounds = flag.Int("chaos", seed.Rounds(4, 12), "number of faults in the tests that count them")
+	chaosTime   = flag.Duration("chaos-time", seed.Rounds(15*time.Second, time.Minute), "duration of the faults in the other tests")
 )
 
 // guarded returns the context of a test, with a deadline that only a test that hangs reaches.

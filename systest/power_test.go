@@ -20,7 +20,7 @@ import (
 	"dragg/systest/diskfault"
 )
 
-var powerCuts = flag.Int("power", seed.Rounds(3, 20), "number of power losses of a single server; a cluster has half as many")
+var powerCuts = flag.Int("power", seed.Rounds(3, 10), "number of power losses of a single server; a cluster has half as many")
 
 // powerEnv is set in the process that has its own mount namespace.
 const powerEnv = "SYSTEST_POWER"

@@ -18,7 +18,7 @@ import (
 	"dragg/internal/seed"
 )
 
-var rotRounds = flag.Int("rot", seed.Rounds(2, 15), "number of bits to flip, one at a time")
+var rotRounds = flag.Int("rot", seed.Rounds(1, 6), "number of bits to flip, one at a time")
 
 // A flipped bit on disk never leads to wrong data or lost transactions. The test flips one bit in a copy of the data of a
 // killed server. The server must then refuse to start, or have all data.

@@ -1,6 +1,6 @@
 # The tests. CONTRIBUTING.md explains which target to use when.
-.PHONY: test test-short test-unit test-race test-system test-long test-long-go test-models test-fuzz test-chaos test-stress
-.PHONY: test-fast unit rest timed race race-rest calmly systest damage chaos fuzz
+.PHONY: test test-short test-unit test-race test-system test-long test-models test-fuzz test-chaos test-stress
+.PHONY: test-unit-long test-system-long test-race-all test-long-go test-fast unit rest timed race race-rest calmly systest damage chaos fuzz
 
 # The tests read these variables from the environment: see internal/seed and docs/test-data.md.
 export SEED TEST_DATA
@@ -13,7 +13,16 @@ random-seed = export SEED=$(or $(filter-out 0,$(SEED)),$$((RANDOM * 32768 + RAND
 
 # left-out is a command that names the servers whose tests did not run.
 left-out = missing=$$(tools/install-servers --missing | xargs); test -z "$$missing" || \
-  echo "== left out, unless the system has a version of its own: the tests against $$missing; see tools/install-servers"
+  echo "== left out, unless the system has a version of its own: the tests against $$missing; see tools/install-servers"; \
+  test -n "$(TEST_DATA)" || echo "== left out: the tests with public data sets, because TEST_DATA is not set; see docs/test-data.md"
+
+# run-stages makes the targets $(1) one after the other, so that none takes the processors from another. After a failure, it stops,
+# or goes on if $(2) is -k.
+run-stages = set -- $(1); failed=; while (($$\#)); do stage=$$1; shift; began=$$SECONDS; \
+    echo "== $$stage begins$${1:+; then: $$*}"; \
+    $(MAKE) --no-print-directory -j1 $(2) $$stage || failed="$$failed $$stage"; \
+    echo "== $$stage took $$((SECONDS - began)) s"; [[ -z $$failed || -n "$(2)" ]] || break; done; \
+  $(left-out); [[ -z $$failed ]] || { echo "== failed:$$failed"; exit 1; }
 
 # make lint runs vet.
 TEST := $(GO) test -vet=off
@@ -22,11 +31,8 @@ TEST := $(GO) test -vet=off
 RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault internal/rpc alpha alpha/shard \
   alpha/internal/transaction internal/turn posting posting/cache query storage/... systest/workload)
 
-# The stages run one after the other, so that none takes the processors from another.
 test: ## everything that CI runs, with a fixed seed: lint, unit tests, race detector, system tests, documentation
-	@for stage in lint-short test-unit test-race test-system docs; do \
-	  began=$$SECONDS; $(MAKE) --no-print-directory -j1 $$stage || exit; echo "== $$stage took $$((SECONDS - began)) s"; done
-	@$(left-out)
+	@$(call run-stages,lint-short test-unit test-race test-system docs)
 
 test-short: ## the unit tests without the slow ones
 	$(TEST) -short ./...
@@ -47,11 +53,13 @@ test-system: build released-programs ## the tests with real processes
 TIMEOUT ?= 20m
 
 test-long: ## everything at length, with a random seed: also all other servers, planted bugs, models and fuzz targets
-	@$(random-seed); $(MAKE) --no-print-directory -j1 -k lint test-long-go test-fuzz FUZZTIME=$(or $(FUZZTIME),10s)
-	@$(left-out)
+	@$(random-seed); export FUZZTIME=$(or $(FUZZTIME),10s); \
+	  $(call run-stages,lint test-unit-long test-system-long test-race-all test-fuzz,-k)
 
-test-long-go:
-	TEST_LONG=1 $(MAKE) --no-print-directory -j1 -k test-unit test-system TIMEOUT=2h
+test-unit-long test-system-long:
+	@TEST_LONG=1 $(MAKE) --no-print-directory -j1 $(@:-long=) TIMEOUT=2h
+
+test-race-all:
 	GORACE=atexit_sleep_ms=0 $(TEST) -timeout 2h -race -short ./...
 
 test-models: ## the models of the protocols, with spin; see docs/models.md
@@ -83,5 +91,6 @@ race race-rest: test-race
 calmly: static test-unit test-race
 systest: test-system
 damage: test-long
+test-long-go: test-unit-long test-system-long test-race-all
 chaos: test-chaos
 fuzz: test-fuzz

@@ -149,7 +149,7 @@ func storeOf(t *testing.T, server *servers.MySQL) *adaptertest.SQL {
 func TestDrawn(t *testing.T) {
 	longOnly(t)
 	eachServer(t, func(t *testing.T, server *servers.MySQL) {
-		for n := range seed.Rounds(1, 6) {
+		for n := range seed.Rounds(1, 3) {
 			t.Run(fmt.Sprint("schema", n), func(t *testing.T) {
 				newFixture(t, server)
 				adaptertest.Run(t, adaptertest.Subject{

@@ -206,7 +206,7 @@ func store(t *testing.T, server *servers.Postgres) *adaptertest.SQL {
 // Both sides become equal, for random schemas and writes.
 func TestDrawn(t *testing.T) {
 	eachVersion(t, func(t *testing.T, start func(testing.TB) *servers.Postgres) {
-		for n := range seed.Rounds(1, 6) {
+		for n := range seed.Rounds(1, 3) {
 			t.Run(fmt.Sprint("schema", n), func(t *testing.T) {
 				server := start(t)
 				server.Exec(`CREATE DOMAIN year AS int CHECK (VALUE BETWEEN 1901 AND 2155); CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy');

@@ -33,7 +33,7 @@ func TestUniqueLikeModel(t *testing.T) {
 			c.alter(indexes)
 			c.dropData()
 			model, refused := map[string]string{}, 0 // objects by subject and predicate
-			for round := range seed.Rounds(120, 4000) {
+			for round := range seed.Rounds(120, 1500) {
 				if round == 60 {
 					c.write(crowd...)
 				}

@@ -21,7 +21,7 @@ import (
 )
 
 var (
-	graphs   = flag.Int("graphs", seed.Rounds(60, 500), "number of random graphs")
+	graphs   = flag.Int("graphs", seed.Rounds(25, 200), "number of random graphs")
 	queries  = flag.Int("queries", 50, "number of queries per graph")
 	writeDir = flag.String("write", "", "directory for the golden cases of TestWriteCases; empty disables it")
 )

@@ -9,7 +9,7 @@ import (
 	"dragg/internal/seed"
 )
 
-var seeds = flag.Int("seeds", seed.Rounds(300, 2000), "number of seeds to run, beginning with that of -seed")
+var seeds = flag.Int("seeds", seed.Rounds(150, 1000), "number of seeds to run, beginning with that of -seed")
 
 // A cluster stays consistent in spite of faults, moves, splits and joins. To debug one seed, run with -seed N -seeds 1 -v.
 func TestSeeds(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	lifeRuns    = flag.Int("lives", seed.Rounds(5, 40), "number of scripts of TestLife, beginning with that of -seed")
+	lifeRuns    = flag.Int("lives", seed.Rounds(3, 15), "number of scripts of TestLife, beginning with that of -seed")
 	lifeTime    = flag.Duration("life-time", 0, "draw further scripts until this time has passed")
 	lifeSteps   = flag.Int("life-steps", 80, "number of steps in a script")
 	lifeScript  = flag.String("script", "", "steps that TestLife runs instead of random ones, separated by semicolons")

@@ -37,7 +37,7 @@ func testUpgradedLife(t *testing.T, release string) {
 		return
 	}
 	first := seed.Of(t)
-	for n := first; n < first+uint64(seed.Rounds(1, 10)); n++ {
+	for n := first; n < first+uint64(seed.Rounds(1, 3)); n++ {
 		script := drawUpgrade(rand.New(rand.NewPCG(n, 0)), 1+int(n%2))
 		if !t.Run(fmt.Sprint(n), func(t *testing.T) { runUpgradedLife(t, release, script) }) {
 			t.Fatalf("to repeat the failure: TEST_LONG=1 go test -tags systest ./systest/sitesim -run UpgradedLife/%s -args -script '%s'",

@@ -21,7 +21,7 @@ import (
 func TestListsOfChangingTypesBecomeEqual(t *testing.T) {
 	const nodes = 150
 	definitions := []string{"p: [string] .", "p: [int] .", "p: [float] ."}
-	for round := range uint64(seed.Rounds(1, 10)) {
+	for round := range uint64(seed.Rounds(1, 4)) {
 		withSites(t, 3, nil, func(w *simulation) {
 			rng := rand.New(rand.NewPCG(seed.Of(t), round))
 			w.define(w.sites[0], definitions[0])

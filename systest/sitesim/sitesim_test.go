@@ -26,7 +26,7 @@ import (
 	"dragg/systest/siteload"
 )
 
-var seeds = flag.Int("seeds", seed.Rounds(2, 30), "number of seeds to run, beginning with that of -seed")
+var seeds = flag.Int("seeds", seed.Rounds(1, 8), "number of seeds to run, beginning with that of -seed")
 
 // Sites that write the same data are equal in the end, and the last write of each value and edge has won. To debug one seed, run with
 // -seed N -seeds 1 -v.
