@@ -13,11 +13,11 @@ import (
 
 	"dragg/cluster"
 	"dragg/cluster/admin"
-	"dragg/cluster/placement"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/raftlog"
+	"dragg/zero/state"
 )
 
 // joiner determines the cluster and the id of a Zero when it starts.
@@ -380,7 +380,7 @@ func checkRemovable(st *pb.ZeroState, r *pb.RemoveNodeRequest, oldestSnapshot ui
 		return fault.New(fault.Conflict, "cannot remove node %d yet: node %d is still receiving the data of group %d; wait until "+
 			"dragg cluster nodes shows it as a follower", r.Id, joining.Id, r.Group)
 	case remaining == 0:
-		return checkFollowers(st, r.Group, oldestSnapshot)
+		return state.CheckFollowers(st, r.Group, oldestSnapshot)
 	case targetResponds && 2*responsive <= remaining:
 		return fault.New(fault.Conflict, "cannot remove the responsive node %d: of the %d remaining voters of group %d, only %d respond, "+
 			"which is no quorum; start the others or remove them first", r.Id, remaining, r.Group, responsive)
@@ -401,26 +401,6 @@ func countVoters(members []*pb.Member, group uint32) (n int) {
 	return n
 }
 
-// checkFollowers returns an error if a follower still has to read commits that only the group contains: those of previous copies and
-// dropped tablets.
-func checkFollowers(st *pb.ZeroState, group uint32, oldestSnapshot uint64) error {
-	lastTs := st.LastDrops[group]
-	for _, t := range st.Tablets {
-		for _, p := range placement.PreviousCopies(t) {
-			if p.Group == group {
-				lastTs = max(lastTs, p.CutoverTs)
-			}
-		}
-	}
-	for _, f := range st.Followers {
-		if f.Position >= oldestSnapshot && f.Position < lastTs {
-			return fault.New(fault.Conflict, "group %d has transactions that %s in namespace %d has not received yet; wait until "+
-				"dragg changes followers shows a position of at least %d for it, or remove it", group, f.Name, f.Namespace, lastTs)
-		}
-	}
-	return nil
-}
-
 // RemoveMember implements cluster.Catalog.
 func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb.RemoveReply, error) {
 	if !s.IsLeader() {
@@ -436,9 +416,9 @@ func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb
 	if err := checkRemovable(st, r, oldestSnapshot); err != nil {
 		return nil, err
 	}
-	entry := &pb.ZeroEntry{Remove: r}
-	if countVoters(st.Members, r.Group) == 1 && s.group.LogFormat() >= fsm.RemovalFormat {
-		entry.Format = fsm.RemovalFormat
+	entry := &pb.ZeroEntry{Remove: &pb.RemoveNodeRequest{Id: r.Id, Group: r.Group}}
+	if s.group.LogFormat() >= fsm.RecheckFormat {
+		entry.Format, entry.Remove.OldestSnapshot = fsm.RecheckFormat, oldestSnapshot
 	}
 	res, err := s.propose(ctx, entry)
 	if err != nil {

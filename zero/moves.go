@@ -44,6 +44,9 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 		}
 		format, m.OldestSnapshot = fsm.JoinFormat, s.reports.oldestSnapshot()
 	}
+	if (m.Kind == pb.MoveKind_MOVE_PIN || m.Kind == pb.MoveKind_MOVE_BEGIN_JOIN) && s.group.LogFormat() >= fsm.RecheckFormat {
+		format = fsm.RecheckFormat
+	}
 	if m.Kind == pb.MoveKind_MOVE_CUTOVER {
 		if err := s.checkDestination(m); err != nil {
 			return nil, err
@@ -64,7 +67,7 @@ func (s *mover) move(ctx context.Context, m *pb.MoveStep) (*pb.MoveReply, error)
 	return reply, nil
 }
 
-// checkDestination returns an error if the destination of a move was dissolved, which Zeros without fsm.RemovalFormat permit.
+// checkDestination returns an error if the destination of a move was dissolved, which Zeros without fsm.RecheckFormat permit.
 func (s *mover) checkDestination(m *pb.MoveStep) error {
 	move := s.machine.Tablet(graph.Predicate{Namespace: graph.Namespace(m.Namespace), Name: m.Predicate}).GetMove()
 	if move != nil && countVoters(s.machine.Members(), move.To) == 0 {

@@ -120,7 +120,7 @@ func isBlocked(s *pb.ZeroState, group uint32) bool {
 }
 
 // drainOf returns the operation for the draining of m. If the whole group is draining, the operation is done when the group has
-// no tablets. Otherwise it is done when m no longer leads the group. Then the node can be stopped or removed.
+// no tablets and receives none. Otherwise it is done when m no longer leads the group. Then the node can be stopped or removed.
 func drainOf(s *pb.ZeroState, m *pb.Member) Operation {
 	o := Operation{ID: fmt.Sprintf("drain-%d", m.Id), Kind: "drain", State: StateRunning, Node: m.Id, From: m.Group}
 	groups := placement.GroupsOf(s)
@@ -134,7 +134,7 @@ func drainOf(s *pb.ZeroState, m *pb.Member) Operation {
 	}
 	left := 0
 	for _, t := range s.Tablets {
-		if t.Group == m.Group {
+		if t.Group == m.Group || t.Move.GetTo() == m.Group {
 			left++
 		}
 	}

@@ -52,6 +52,7 @@ func TestDrainOperationEnds(t *testing.T) {
 	}{
 		{"group with two tablets", func(*pb.ZeroState) {}, StateRunning, "2 tablets remain"},
 		{"group without tablets", func(st *pb.ZeroState) { st.Tablets = nil }, StateDone, ""},
+		{"group that receives a tablet", func(st *pb.ZeroState) { st.Tablets = []*pb.Tablet{{Group: 2, Move: &pb.Move{To: 1}}} }, StateRunning, "1 tablets remain"},
 		{"no other group", func(st *pb.ZeroState) { st.Members = st.Members[:2] }, StateRunning, "no other group can accept the 2 tablets of group 1"},
 		{"unresponsive node", func(st *pb.ZeroState) { st.Unresponsive = st.Members[2:] }, StateRunning, "2 tablets remain; they cannot move while node 2 of group 2 is unresponsive"},
 		{"another voter could lead", func(st *pb.ZeroState) { st.Members = append(st.Members, &pb.Member{Id: 3, Group: 1}) }, StateRunning, "the node still leads group 1"},

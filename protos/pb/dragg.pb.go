@@ -4611,11 +4611,12 @@ func (x *RebalancePolicy) GetMaxMoves() uint32 {
 
 // RemoveNodeRequest removes a node from its group permanently.
 type RemoveNodeRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Group         uint32                 `protobuf:"varint,2,opt,name=group,proto3" json:"group,omitempty"` // 0: a Zero
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Id             uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
+	Group          uint32                 `protobuf:"varint,2,opt,name=group,proto3" json:"group,omitempty"`                                         // 0: a Zero
+	OldestSnapshot uint64                 `protobuf:"varint,3,opt,name=oldest_snapshot,json=oldestSnapshot,proto3" json:"oldest_snapshot,omitempty"` // the Alphas have discarded the history below it; the leading Zero sets it
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RemoveNodeRequest) Reset() {
@@ -4658,6 +4659,13 @@ func (x *RemoveNodeRequest) GetId() uint64 {
 func (x *RemoveNodeRequest) GetGroup() uint32 {
 	if x != nil {
 		return x.Group
+	}
+	return 0
+}
+
+func (x *RemoveNodeRequest) GetOldestSnapshot() uint64 {
+	if x != nil {
+		return x.OldestSnapshot
 	}
 	return 0
 }
@@ -12730,10 +12738,11 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tmin_bytes\x18\x04 \x01(\x03R\bminBytes\x12\x14\n" +
 	"\x05split\x18\x05 \x01(\bR\x05split\x12\x14\n" +
 	"\x05apart\x18\x06 \x01(\bR\x05apart\x12\x1b\n" +
-	"\tmax_moves\x18\a \x01(\rR\bmaxMoves\"9\n" +
+	"\tmax_moves\x18\a \x01(\rR\bmaxMoves\"b\n" +
 	"\x11RemoveNodeRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
-	"\x05group\x18\x02 \x01(\rR\x05group\"x\n" +
+	"\x05group\x18\x02 \x01(\rR\x05group\x12'\n" +
+	"\x0foldest_snapshot\x18\x03 \x01(\x04R\x0eoldestSnapshot\"x\n" +
 	"\vRemoveReply\x120\n" +
 	"\x04seqs\x18\x01 \x03(\v2\x1c.dragg.RemoveReply.SeqsEntryR\x04seqs\x1a7\n" +
 	"\tSeqsEntry\x12\x10\n" +

@@ -58,9 +58,9 @@ const PreciseIndexFormat = 8
 // are validated, and only if every Zero supports them.
 const TrackingFormat = 8
 
-// RemovalFormat is the format of Zero's entries that remove the last voter of a group. Zero refuses them while a tablet moves to the group,
-// and otherwise aborts the older transactions. Such entries are written only if every Zero supports them.
-const RemovalFormat = 9
+// RecheckFormat is the format of Zero's entries about removals, pins and joins whose preconditions are checked again when they are
+// applied. The removal of a group then also aborts the older transactions. Such entries are written only if every Zero supports them.
+const RecheckFormat = 9
 
 // HasPreciseIndex reports whether the stored definition of a predicate needs PreciseIndexFormat.
 func HasPreciseIndex(definition []byte) bool {

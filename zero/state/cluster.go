@@ -87,7 +87,7 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 	case e.Join != nil:
 		return c.applyJoin(e.Join)
 	case e.Remove != nil:
-		if e.Format >= fsm.RemovalFormat {
+		if e.Format >= fsm.RecheckFormat {
 			return c.applyCheckedRemove(e.Remove)
 		}
 		return c.applyRemove(e.Remove)
@@ -103,6 +103,9 @@ func (c *clusterState) apply(e *pb.ZeroEntry) any {
 		}
 		if e.Format >= fsm.JoinFormat && c.isLateCutover(e.Move) {
 			return fault.New(fault.Conflict, "the timestamp for the cutover of predicate %s has passed; try again", e.Move.Predicate)
+		}
+		if e.Format >= fsm.RecheckFormat {
+			return c.applyCheckedMove(e.Move)
 		}
 		return c.applyMove(e.Move)
 	case e.Drain != nil:

@@ -109,49 +109,6 @@ func (c *clusterState) joinReply(m *pb.Member) *pb.JoinReply {
 	return &pb.JoinReply{ClusterId: c.clusterID, NodeId: m.Id, Group: m.Group, FoundsGroup: m.FoundedGroup, TxnSecret: c.txnSecret}
 }
 
-// applyRemove permanently removes a node and informs the groups.
-func (c *clusterState) applyRemove(r *pb.RemoveNodeRequest) any {
-	removed, err := c.members.remove(r, c.tablets.anyIn(r.Group))
-	if err != nil {
-		return err
-	}
-	if c.members.isDissolved(r.Group) {
-		delete(c.streams, graph.GroupID(r.Group)) // the group has no node that could read it
-		delete(c.tablets.lastDrops, r.Group)
-		c.tablets.unpinAll(r.Group)
-	}
-	c.emitToAll(func() *pb.Event { return &pb.Event{RemovedMember: removed} })
-	return &pb.RemoveReply{Seqs: c.seqs()}
-}
-
-// applyCheckedRemove is like applyRemove, for an entry of fsm.RemovalFormat.
-func (c *clusterState) applyCheckedRemove(r *pb.RemoveNodeRequest) any {
-	if err := c.checkNoMoveTo(r); err != nil {
-		return err
-	}
-	result := c.applyRemove(r)
-	if _, isRefused := result.(error); !isRefused && c.members.isDissolved(r.Group) {
-		// The pending changes of the group are lost with it. Their transactions began before its last tablet left, and must not commit.
-		c.oracle.DiscardBelow(graph.Timestamp(c.decided) + 1)
-	}
-	return result
-}
-
-// checkNoMoveTo returns an error if a removal would dissolve the destination of a move. The cutover would give the tablet to a group
-// without nodes. A move cannot begin after the removal, because beginMove needs a destination with voters.
-func (c *clusterState) checkNoMoveTo(r *pb.RemoveNodeRequest) error {
-	if voters := c.members.voters(r.Group); len(voters) != 1 || voters[0].Id != r.Id || r.Group == zeroGroup {
-		return nil
-	}
-	for _, name := range c.tablets.sorted() {
-		if m := c.tablets.all[name].Move; m.GetTo() == r.Group {
-			return fault.New(fault.Conflict, "node %d is the last replica of group %d, to which predicate %s is moving: "+
-				"run dragg cluster cancel-move %d first", r.Id, r.Group, name, m.Id)
-		}
-	}
-	return nil
-}
-
 // applyDrain starts or ends the draining of a node.
 func (c *clusterState) applyDrain(d *pb.DrainRequest) any {
 	i := c.members.index(d.Group, d.Id)

@@ -396,7 +396,7 @@ func TestFormerCopiesStayForOldSnapshots(t *testing.T) {
 func TestDestinationCannotBeRemoved(t *testing.T) {
 	d := twoGroups(t)
 	move := d.begin().Move
-	remove := &pb.ZeroEntry{Format: fsm.RemovalFormat, Remove: &pb.RemoveNodeRequest{Group: 2, Id: 2}}
+	remove := &pb.ZeroEntry{Format: fsm.RecheckFormat, Remove: &pb.RemoveNodeRequest{Group: 2, Id: 2}}
 	d.refused("the removal during the move", remove, fault.Conflict)
 	d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_ABORT, Id: move.Id})
 	if err, isRefused := d.apply(remove).(error); isRefused {
@@ -412,7 +412,7 @@ func TestRemovedGroupAbortsOlderTransactions(t *testing.T) {
 	d := twoGroups(t)
 	startTs := d.ts
 	epoch := d.define(definition()).Epoch
-	d.apply(&pb.ZeroEntry{Format: fsm.RemovalFormat, Remove: &pb.RemoveNodeRequest{Group: 2, Id: 2}})
+	d.apply(&pb.ZeroEntry{Format: fsm.RecheckFormat, Remove: &pb.RemoveNodeRequest{Group: 2, Id: 2}})
 	d.ts++
 	if r := d.commit(&pb.CommitRequest{StartTs: startTs, CommitTs: d.ts, Epochs: []uint64{epoch}}); r.CommitTs != 0 {
 		t.Errorf("got %v for an older transaction, want an abort", r)
@@ -420,4 +420,46 @@ func TestRemovedGroupAbortsOlderTransactions(t *testing.T) {
 	if r := d.write(epoch); r.CommitTs == 0 {
 		t.Errorf("got %v for a new transaction, want a commit", r)
 	}
+}
+
+// The last tablet can leave a group between the leader's check of a removal and its entry in the log.
+func TestRemovalWaitsForFollowers(t *testing.T) {
+	d := twoGroups(t)
+	follow := func(position uint64) {
+		d.apply(&pb.ZeroEntry{Format: fsm.FollowerFormat, Follower: &pb.FollowerChange{Follower: &pb.Follower{Name: "f", Position: position}}})
+	}
+	follow(d.ts)
+	remove := &pb.ZeroEntry{Format: fsm.RecheckFormat, Remove: &pb.RemoveNodeRequest{Group: 1, Id: 1, OldestSnapshot: d.ts}}
+	id := d.begin().Move.Id
+	epoch := d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_FENCE, Id: id}).Epoch
+	d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_CUTOVER, Id: id, Epoch: epoch, Source: &pb.Digest{}, Destination: &pb.Digest{}})
+	d.refused("the removal while the follower lags", remove, fault.Conflict)
+	follow(d.ts)
+	if err, isRefused := d.apply(remove).(error); isRefused {
+		t.Errorf("the removal after the follower has caught up: %v", err)
+	}
+}
+
+// A pin cancels a move to another group, and no other move.
+func TestPinDuringMove(t *testing.T) {
+	for pin, continues := range []bool{true, false, true} {
+		d := twoGroups(t)
+		d.begin()
+		step := &pb.MoveStep{Kind: pb.MoveKind_MOVE_PIN, Predicate: "p", To: uint32(pin), Ts: d.ts + 1}
+		got := d.apply(&pb.ZeroEntry{Format: fsm.RecheckFormat, Move: step}).(*pb.MoveReply).Tablet
+		if got.Pin != uint32(pin) || (got.Move != nil) != continues {
+			t.Errorf("after a pin to group %d, the tablet is %v", pin, got)
+		}
+	}
+}
+
+// A part can be pinned between the rebalancer's plan for a join and its first step.
+func TestPinnedPartIsNotJoined(t *testing.T) {
+	d := twoGroups(t)
+	id := d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_BEGIN, To: 2, SplitAt: 5}).Move.Id
+	epoch := d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_FENCE, Id: id}).Epoch
+	d.must(&pb.MoveStep{Kind: pb.MoveKind_MOVE_CUTOVER, Id: id, Epoch: epoch, Source: &pb.Digest{}, Destination: &pb.Digest{}})
+	d.apply(&pb.ZeroEntry{Format: fsm.RecheckFormat, Move: &pb.MoveStep{Kind: pb.MoveKind_MOVE_PIN, Predicate: schema.PartName("p", 5), To: 2}})
+	join := &pb.MoveStep{Kind: pb.MoveKind_MOVE_BEGIN_JOIN, Predicate: "p", Ts: d.ts + 1}
+	d.refused("the join", &pb.ZeroEntry{Format: fsm.RecheckFormat, Move: join}, fault.Conflict)
 }
