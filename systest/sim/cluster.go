@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -45,6 +46,8 @@ type Plan struct {
 	Lasting time.Duration
 	// Parts adds splits and joins to the moves.
 	Parts bool
+	// Removals adds drains, pins and removals of nodes and groups to the moves.
+	Removals bool
 	// Careless makes half of the transfers careless.
 	Careless bool
 	// Trace receives a line for each event; it may be nil.
@@ -76,6 +79,7 @@ const (
 	bugTrustedToken          // a commit includes only the groups that the client names
 	bugForgottenGroups       // a new leader of the Zeros does not name all groups for a transaction of an earlier term
 	bugIgnoredShares         // a transaction of an earlier term commits although a request has reached only some of its groups
+	bugUncheckedRemoval      // the destination of a move can be removed
 	bugs
 )
 
@@ -117,7 +121,10 @@ func newCluster(ctx context.Context, w *scheduler, p Plan) (*cluster, error) {
 	return c, c.begin()
 }
 
-func (c *cluster) all() []*group { return append([]*group{c.zeros}, c.groups...) }
+// all returns the Zeros and the groups of Alphas that were not removed.
+func (c *cluster) all() []*group {
+	return slices.DeleteFunc(append([]*group{c.zeros}, c.groups...), func(g *group) bool { return g.isRemoved })
+}
 
 func (c *cluster) nodes() (all []*node) {
 	for _, g := range c.all() {
@@ -186,7 +193,7 @@ func (c *cluster) check() (*history.Report, error) {
 	if err != nil {
 		return report, err
 	}
-	for _, g := range c.groups {
+	for _, g := range c.all()[1:] {
 		if err := c.checkGroup(g); err != nil {
 			return report, err
 		}

@@ -9,6 +9,9 @@
 // Careless clients send a transfer in several requests, as carelessTxn describes. These use the real table of turns and the real shares.
 // Logins and HTTP are not simulated; the workload of the same name in package workload has them.
 //
+// With Plan.Removals, an operator drains and removes nodes and groups during the moves. Each tablet must always belong to a group
+// that has members.
+//
 // Blocking code runs in coroutines. A coroutine yields to the scheduler until its condition holds. Code that blocks, such as
 // the mover, therefore runs unchanged.
 //

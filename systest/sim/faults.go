@@ -169,8 +169,8 @@ func (c *cluster) runMaintenance(t *fiber) {
 func (c *cluster) moveTablets(t *fiber, until time.Duration) {
 	for c.w.now < until {
 		t.sleep(c.w.between(0, 150*time.Millisecond))
-		z := c.zeros.leader
-		if z == nil || z.zero.next == 0 {
+		z := c.leadingZero()
+		if z == nil {
 			continue
 		}
 		if reply, err := c.move(z, c.randomMove(z.zero)); err == nil {

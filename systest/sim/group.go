@@ -34,6 +34,7 @@ type group struct {
 	proposals []*pendingProposal // proposals of the current term
 	open      func(n *node) error
 	leading   func(n *node, term int) // starts the tasks of the leader
+	isRemoved bool                    // its nodes have stopped and never start again
 
 	durableExcess int  // injected bug: number of entries by which a node overestimates its durable state
 	losesEntries  bool // injected bug: a crash of the leader loses entries that no other member has applied
@@ -184,6 +185,9 @@ func (g *group) pump(n *node) {
 
 // boot starts a node, which replays the log from its durable state.
 func (g *group) boot(n *node) {
+	if g.isRemoved {
+		return
+	}
 	if err := g.open(n); err != nil {
 		g.w.fail("start %s: %w", n.name, err)
 		return

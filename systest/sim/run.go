@@ -54,6 +54,11 @@ func Run(ctx context.Context, p Plan) (Result, error) {
 		w.start("upkeep", func(t *fiber) { c.runMaintenance(t) })
 		w.start("drops", func(t *fiber) { c.dropNotes(t, until) })
 		w.start("notes", func(t *fiber) { c.writeNotes(t) })
+		if p.Removals {
+			w.start("drains", func(t *fiber) { c.drainGroups(t, until) })
+			w.start("removals", func(t *fiber) { c.removeNodes(t, until) })
+			w.start("removed groups", c.stopRemovedGroups)
+		}
 	})
 	w.run(p.Lasting + time.Second)
 	if w.err == nil {

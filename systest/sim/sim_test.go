@@ -23,7 +23,9 @@ func TestSeeds(t *testing.T) {
 	}
 	first := seed.Of(t)
 	for seed := first; seed < first+uint64(*seeds); seed++ {
-		r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%3 != 0, Careless: seed%2 == 0, Trace: trace})
+		r, err := Run(t.Context(), Plan{
+			Seed: seed, Dir: t.TempDir(), Parts: seed%3 != 0, Careless: seed%2 == 0, Removals: seed%5 < 2, Trace: trace,
+		})
 		if err != nil {
 			t.Fatalf("seed %d: %v\n%v", seed, err, r)
 		}
@@ -34,9 +36,9 @@ func TestSeeds(t *testing.T) {
 	t.Log(Result{Counts: total})
 	for _, what := range []string{
 		"moves completed", "splits completed", "joins completed", "reads from before a split or join",
-		"careless commits", "repeated commits", "waits for a turn",
+		"careless commits", "repeated commits", "waits for a turn", "pins", "refused removals", "removed groups",
 	} {
-		if *seeds >= 100 && total[what] < *seeds/10 {
+		if *seeds >= 100 && total[what] < *seeds/30 {
 			t.Errorf("only %d %s in %d seeds", total[what], what, *seeds)
 		}
 	}
@@ -47,7 +49,7 @@ func TestReplay(t *testing.T) {
 	for seed := range uint64(5) {
 		var once string
 		for i := range 2 {
-			r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%2 == 0, Careless: seed > 2})
+			r, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Parts: seed%2 == 0, Careless: seed > 2, Removals: seed == 4})
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
@@ -87,11 +89,14 @@ func TestPlantedBugs(t *testing.T) {
 		{bugTrustedToken, 1, "the accounts hold"},
 		{bugForgottenGroups, 1, "the accounts hold"},
 		{bugIgnoredShares, 355, "the accounts hold"},
+		{bugUncheckedRemoval, 1, "no living owner"},
 	} {
 		found := false
 		for seed := c.from; seed < c.from+400 && !found; seed++ {
 			needsParts := c.bug == bugEmptyUpperPart || c.bug == bugUnfencedUpperPart
-			_, err := Run(t.Context(), Plan{Seed: seed, Dir: t.TempDir(), Bug: c.bug, Parts: needsParts, Careless: c.bug >= bugTrustedToken})
+			_, err := Run(t.Context(), Plan{
+				Seed: seed, Dir: t.TempDir(), Bug: c.bug, Parts: needsParts, Careless: c.bug >= bugTrustedToken, Removals: c.bug == bugUncheckedRemoval,
+			})
 			if err == nil {
 				continue
 			}

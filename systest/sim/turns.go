@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"dragg/graph"
@@ -24,7 +25,7 @@ func (c *cluster) takeTurn(n *node, r *pb.TurnRequest) (*pb.TurnReply, error) {
 		return &pb.TurnReply{State: pb.TurnState_DECIDED, CommitTs: uint64(commitTs)}, nil
 	}
 	if reply.IsInherited && !c.planted(bugForgottenGroups) {
-		reply.Groups = c.groupIDs()
+		reply.Groups = slices.DeleteFunc(c.groupIDs(), func(g uint32) bool { return !z.HasGroups([]uint32{g}) })
 	}
 	return reply, nil
 }

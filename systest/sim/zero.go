@@ -67,6 +67,9 @@ func (c *cluster) toZero(n *node, e *pb.ZeroEntry) (any, error) {
 	if refused, ok := res.(error); ok {
 		return nil, refused
 	}
+	if c.plan.Removals && e.Commits == nil {
+		c.checkOwners(n)
+	}
 	return res, nil
 }
 
@@ -149,7 +152,7 @@ func (c *cluster) move(n *node, m *pb.MoveStep) (*pb.MoveReply, error) {
 	if c.planted(bugLastChunk) || c.planted(bugEmptyUpperPart) {
 		m.Destination = m.Source
 	}
-	res, err := c.toZero(n, &pb.ZeroEntry{Move: m, Format: fsm.JoinFormat})
+	res, err := c.toZero(n, &pb.ZeroEntry{Move: m, Format: fsm.RecheckFormat})
 	if err != nil {
 		return nil, err
 	}
