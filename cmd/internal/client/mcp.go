@@ -55,7 +55,7 @@ func MCP() *cobra.Command {
 				db.client, db.creds = c, dst.Creds
 				server := mcp.New(db, limits, cli.Version())
 				if listen == "" {
-					return server.Run(cmd.Context(), &sdk.StdioTransport{})
+					return server.Run(cmd.Context(), mcpTransport(cmd.InOrStdin(), cmd.OutOrStdout()))
 				}
 				on, err := net.Listen("tcp", listen)
 				if err != nil {
@@ -108,7 +108,7 @@ func listenToken(listen, file string) (string, error) {
 	return "", nil
 }
 
-// mcpHandler serves MCP over HTTP to clients that send the token. Without a token, it refuses web pages of other sites.
+// mcpHandler serves MCP over HTTP to clients that send the token. It refuses web pages of other sites.
 func mcpHandler(server *sdk.Server, token string) http.Handler {
 	h := http.Handler(sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{
 		Stateless: true, JSONResponse: true, DisableLocalhostProtection: true, // WebGuard or the token protects
@@ -116,10 +116,15 @@ func mcpHandler(server *sdk.Server, token string) http.Handler {
 	if token == "" {
 		return (&serve.WebGuard{}).Protect(h)
 	}
-	want := sha256.Sum256([]byte("Bearer " + token))
+	want := sha256.Sum256([]byte(token))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		got := sha256.Sum256([]byte(r.Header.Get("Authorization")))
-		if subtle.ConstantTimeCompare(got[:], want[:]) != 1 {
+		if origin := r.Header.Get("Origin"); origin != "" && !serve.IsOwnOrigin(origin, r.Host) {
+			http.Error(w, "web pages of other sites may not call this server", http.StatusForbidden)
+			return
+		}
+		scheme, secret, _ := strings.Cut(r.Header.Get("Authorization"), " ")
+		got := sha256.Sum256([]byte(strings.TrimSpace(secret)))
+		if subtle.ConstantTimeCompare(got[:], want[:]) != 1 || !strings.EqualFold(scheme, "Bearer") {
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			http.Error(w, "send the secret of --listen-token-file as a bearer token", http.StatusUnauthorized)
 			return

@@ -85,9 +85,11 @@ func (g *WebGuard) allowsHost(hostPort string) bool {
 // allowsOrigin reports whether web pages of an origin may call the server under the name host. These are the server's own pages,
 // those of this machine, and those of the configured origins.
 func (g *WebGuard) allowsOrigin(origin, host string) bool {
-	if slices.Contains(g.origins, origin) || slices.Contains(g.origins, "*") {
-		return true
-	}
+	return slices.Contains(g.origins, origin) || slices.Contains(g.origins, "*") || IsOwnOrigin(origin, host)
+}
+
+// IsOwnOrigin reports whether an origin is this machine, or the server with the name host.
+func IsOwnOrigin(origin, host string) bool {
 	u, err := url.Parse(origin)
 	return err == nil && u.Host != "" && (strings.EqualFold(u.Host, host) || IsLoopback(u.Hostname()))
 }
