@@ -146,7 +146,7 @@ func (n *Node) build() {
 		LogDir: n.walDir(), ExportDir: n.cfg.ExportDir, KeyFile: n.cfg.EncryptionKey, IsEncrypted: n.keys != nil,
 	}
 	n.feeds = feed.New(feed.Config{
-		Cluster: n.id.Cluster, Zero: n.zero, Follow: source.Follow, Logger: n.lg,
+		Cluster: n.id.Cluster, Zero: n.zero, Follow: source.Follow, NodesWith: source.NodesWith, Logger: n.lg,
 		Backup: n.backups.ReadScheduled, CheckSpace: n.backups.CheckSpace,
 		Active: func() bool { return n.shard.State().HasFollowers() },
 		Schema: n.Schema, Newest: n.shard.Watermark,

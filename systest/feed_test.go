@@ -5,8 +5,12 @@ package systest
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +20,7 @@ import (
 
 	"dragg/protos/pb"
 
+	"dragg/internal/await"
 	"dragg/internal/seed"
 	"dragg/systest/servers"
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -171,4 +176,58 @@ func testFeedOnce(t *testing.T, b *broker) {
 		t.Errorf("%d transactions arrived, not %d: %v, not %v", len(got), len(want), got, want)
 	}
 	t.Logf("%d transactions", len(want))
+}
+
+// A consumer that mirrors a feed in the format of Debezium must keep a graph node for as long as it exists. The feed reads the changes
+// only after all of them.
+func TestFeedReportsOnlyRealDeletions(t *testing.T) {
+	t.Parallel()
+	d, dir := start(t), filepath.Join(t.TempDir(), "feed")
+	logOnFailure(t, d)
+	ctx, client := guarded(t), connect(t, d).Dgraph
+	if err := client.Alter(ctx, &api.Operation{Schema: "name: string @lang .\nfriend: [uid] ."}); err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(d.AssignUIDs(ctx, 10), os.WriteFile(dir, nil, 0o600)); err != nil { // the file delays the feed
+		t.Fatal(err)
+	}
+	add := []string{"feed", "add", "f", "--to", "file://" + dir, "--format", "debezium", "--port-offset", strconv.Itoa(d.offset)}
+	if out, err := exec.Command(d.Bin, add...).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	want := ""
+	for _, step := range []struct{ op, set, del string }{
+		{"c", `<0x1> <dgraph.type> "Person" .` + "\n" + `<0x1> <name> "Ann"@en .`, ""},
+		{"u", `<0x1> <dgraph.type> "Admin" .`, ""},
+		{"u", "", `<0x1> <dgraph.type> "Admin" .`},
+		{"u", "", `<0x1> <dgraph.type> * .`}, // the name stays
+		{"c", `<0x2> <dgraph.type> "Person" .` + "\n" + `<0x2> <friend> <0x1> .`, ""},
+		{"u", "", `<0x2> <dgraph.type> * .`}, // the edge stays
+		{"c", `<0x3> <dgraph.type> "Person" .` + "\n" + `<0x3> <name> "Cy" .`, ""},
+		{"d", "", `<0x3> <dgraph.type> * .` + "\n" + `<0x3> <name> * .`},
+		{"c", `<0x3> <dgraph.type> "Person" .`, ""},
+	} {
+		want += step.op
+		if _, err := client.NewTxn().Mutate(ctx, &api.Mutation{SetNquads: []byte(step.set), DelNquads: []byte(step.del), CommitNow: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := os.Remove(dir); err != nil {
+		t.Fatal(err)
+	}
+	got := ""
+	await.Until(t, "the feed has written all changes", func() bool {
+		got = ""
+		files, _ := filepath.Glob(filepath.Join(dir, "*.jsonl"))
+		for _, file := range files {
+			text, _ := os.ReadFile(file)
+			for _, m := range regexp.MustCompile(`"op":"(.)"`).FindAllSubmatch(text, -1) {
+				got += string(m[1])
+			}
+		}
+		return len(got) >= len(want)
+	})
+	if got != want {
+		t.Errorf("the operations are %s, want %s", got, want)
+	}
 }

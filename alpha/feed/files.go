@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"dragg/graph"
 	"dragg/internal/file"
@@ -34,11 +35,17 @@ type filePosition struct {
 	Bytes    int64  `json:"bytes"`
 }
 
-const positionFile = "position.json"
+const (
+	positionFile = "position.json"
+	ownerFile    = ".feed" // contains the name of the feed that writes to the directory
+)
 
-func openFiles(dir string, d *destination) (_ sink, err error) {
+func openFiles(dir string, d *destination) (sink, error) {
 	s := &files{dir: dir, d: d}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, err
+	}
+	if err := claim(dir, d.name); err != nil {
 		return nil, err
 	}
 	text, err := os.ReadFile(filepath.Join(dir, positionFile))
@@ -51,17 +58,48 @@ func openFiles(dir string, d *destination) (_ sink, err error) {
 	if err := json.Unmarshal(text, &s.position); err != nil || s.position.File != filepath.Base(s.position.File) {
 		return nil, fmt.Errorf("%s is damaged: remove the directory, or use another one", filepath.Join(dir, positionFile))
 	}
-	if s.f, err = os.OpenFile(filepath.Join(dir, s.position.File), os.O_WRONLY|os.O_CREATE, 0o600); err != nil {
-		return nil, err
-	}
-	err = s.f.Truncate(s.position.Bytes)
-	if err == nil {
-		_, err = s.f.Seek(s.position.Bytes, 0)
-	}
+	return s, s.reopen()
+}
+
+// claim returns an error if a directory belongs to another feed than name. Two feeds would cut each other's files, and skip the
+// transactions up to each other's position.
+func claim(dir, name string) error {
+	path := filepath.Join(dir, ownerFile)
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
-		return nil, errors.Join(err, s.f.Close())
+		return err
 	}
-	return s, nil
+	info, err := f.Stat()
+	if err == nil && info.Size() == 0 { // if two feeds append at once, the first line counts
+		_, err = f.WriteString(name + "\n")
+	}
+	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
+		return err
+	}
+	text, err := os.ReadFile(path)
+	if owner, _, _ := strings.Cut(string(text), "\n"); err == nil && owner != name {
+		return fmt.Errorf("%s belongs to another feed, %s, and this one is %s: choose another directory, or delete %s if that feed "+
+			"no longer exists, to continue after its last transaction", dir, owner, name, path)
+	}
+	return err
+}
+
+// reopen opens the newest file, and removes the lines of an interrupted write. If a consumer has deleted or shortened the file, the next
+// write begins a new one.
+func (s *files) reopen() error {
+	path := filepath.Join(s.dir, s.position.File)
+	info, err := os.Stat(path)
+	switch {
+	case errors.Is(err, os.ErrNotExist) || err == nil && info.Size() < s.position.Bytes:
+		return nil
+	case err != nil:
+		return err
+	}
+	if err := os.Truncate(path, s.position.Bytes); err != nil {
+		return err
+	}
+	s.f, err = os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
+	return err
 }
 
 // Position implements sink.

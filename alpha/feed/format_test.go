@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -20,7 +21,8 @@ func TestFormats(t *testing.T) {
 	}
 	e := &encoder{
 		feed: "f", schema: func() schema.Snapshot { return schema.Snapshot{}.With(defs) },
-		now: func() time.Time { return time.UnixMilli(1_800_000_000_500) },
+		now:       func() time.Time { return time.UnixMilli(1_800_000_000_500) },
+		nodesWith: func(graph.Timestamp, []graph.Predicate, []graph.UID) ([]graph.UID, error) { return nil, nil },
 	}
 	txn := &pb.Transaction{
 		CommitTs: 1_800_000_000_000_000,
@@ -38,6 +40,7 @@ func TestFormats(t *testing.T) {
 		},
 	}
 	source := `"source":{"connector":"dragg","name":"f","db":"0","ts_ms":1800000000000,"ts_us":1800000000000000,"txId":"1800000000000000"}`
+	key := strings.Repeat("\x00", 8)
 	end := func(n string) string {
 		return `"ts_ms":1800000000500,"transaction":{"id":"1800000000000000","total_order":` + n + `}}`
 	}
@@ -49,11 +52,11 @@ func TestFormats(t *testing.T) {
 			`{"uid":"0x3"} {"before":{"dgraph.type":["Person"],"nick":["a","b"],"uid":"0x3"},"after":null,` + source + `,"op":"d",` + end("3"),
 		},
 		"dgraph": {
-			`0 {"meta":{"commit_ts":1800000000000000},"type":"drop","event":{"operation":"attribute","attr":"old"}}`,
-			`0 {"meta":{"commit_ts":1800000000000000},"type":"drop","event":{"operation":"type","type":"Old"}}`,
-			`0 {"meta":{"commit_ts":1800000000000000},"type":"mutation","event":{"operation":"set","uid":1,"attr":"name","value":"Anna","value_type":"string"}}`,
-			`0 {"meta":{"commit_ts":1800000000000000},"type":"mutation","event":{"operation":"del","uid":1,"attr":"age","value":30,"value_type":"int"}}`,
-			`0 {"meta":{"commit_ts":1800000000000000},"type":"mutation","event":{"operation":"set","uid":1,"attr":"friend","value":"0x2","value_type":"uid"}}`,
+			key + ` {"meta":{"commit_ts":1800000000000000},"type":"drop","event":{"operation":"predicate","pred":"old","attr":"old"}}`,
+			key + ` {"meta":{"commit_ts":1800000000000000},"type":"drop","event":{"operation":"type","type":"Old"}}`,
+			key + ` {"meta":{"commit_ts":1800000000000000},"type":"mutation","event":{"operation":"set","uid":1,"attr":"name","value":"Anna","value_type":"string"}}`,
+			key + ` {"meta":{"commit_ts":1800000000000000},"type":"mutation","event":{"operation":"del","uid":1,"attr":"age","value":30,"value_type":"int"}}`,
+			key + ` {"meta":{"commit_ts":1800000000000000},"type":"mutation","event":{"operation":"set","uid":1,"attr":"friend","value":"0x2","value_type":"uid"}}`,
 		},
 	} {
 		f, err := formatOf(name)

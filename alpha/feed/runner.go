@@ -36,6 +36,8 @@ type Config struct {
 	Zero    Zero
 	// Follow reads the change stream. It is the method Follow of changes.Source.
 	Follow func(ctx context.Context, interval changes.Interval, f changes.Filter, send func(*pb.Transaction) error) error
+	// NodesWith is the method NodesWith of changes.Source. If it is nil, graph nodes count as having only the data that has changed.
+	NodesWith func(ctx context.Context, ts graph.Timestamp, predicates []graph.Predicate, uids []graph.UID) ([]graph.UID, error)
 	// Backup reads the data for a backup.
 	Backup func(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error
 	// CheckSpace returns an error if a backup must not write a file of the given size to dir.
@@ -192,6 +194,12 @@ func (r *Runner) run(ctx context.Context, f *task) error {
 	}
 	d.name = r.cfg.Cluster + "-" + keyOf(f.follower)
 	d.encoder = encoder{feed: f.follower.Name, schema: r.cfg.Schema, now: time.Now}
+	d.nodesWith = func(ts graph.Timestamp, predicates []graph.Predicate, uids []graph.UID) ([]graph.UID, error) {
+		if r.cfg.NodesWith == nil {
+			return nil, nil
+		}
+		return r.cfg.NodesWith(ctx, ts, predicates, uids)
+	}
 	to, err := d.open(ctx, d)
 	if err != nil {
 		return err
