@@ -140,8 +140,13 @@ type PathError struct {
 	Err  error
 }
 
-// Error returns the path and the message. Clients expect the colon even without a path.
-func (e *PathError) Error() string { return e.Path + ": " + e.Err.Error() }
+// Error returns the path, if there is one, and the message.
+func (e *PathError) Error() string {
+	if e.Path == "" {
+		return e.Err.Error()
+	}
+	return e.Path + ": " + e.Err.Error()
+}
 
 // Unwrap returns the error without the path.
 func (e *PathError) Unwrap() error { return e.Err }

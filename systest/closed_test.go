@@ -96,7 +96,21 @@ func TestGuideClosesDatabase(t *testing.T) {
 		dragg audit show --zero "`+d.HTTP()+`"
 		dragg debug zero | head -c 200`,
 		"monitor", "needs an operator with the role operator", `"what":"add program token"`, `"what":"login"`, "clusterId")
+	_, text, _ = strings.Cut(string(page), "\n## Rules for graph nodes\n")
+	_, example, _ := strings.Cut(text, "```sh\n")
+	example, _, _ = strings.Cut(example, "```")
+	run(asRoot+strings.Replace(example, "dragg access rule remove", ruleMistakes+"dragg access rule remove", 1),
+		`"title": "offer"`, "cannot be evaluated: Predicate department is not indexed", "would break the rule of group staff",
+		"Note on the rule of group staf for type Documnet: there is no group staf; neither the schema nor a graph node has the type Documnet; "+
+			"there is no predicate departmnet.")
 }
+
+// ruleMistakes are commands that follow the guide's example of a rule for graph nodes.
+const ruleMistakes = `if dragg access rule list | grep Note; then exit 1; fi
+if dragg access rule set staff Document 'uid(v)' --variables 'v as var(func: eq(department, $user))'; then exit 1; fi
+if dragg schema 'email: string .'; then exit 1; fi
+dragg access rule set staf Documnet 'eq(departmnet, "x")'
+`
 
 // otherAddress returns an address of this machine under which a server sees the test like a client on another machine. Without a network
 // there is only the loopback address.

@@ -2,7 +2,10 @@ package systest
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -147,6 +150,72 @@ func TestRuleForOwnDepartment(t *testing.T) {
 	expect(omar, titles, `{"q":[{"title":"claim"}]}`)
 	changeAccess(t, d, &pb.AccessChange{RemoveNodeRule: rule})
 	expect(omar, titles, `{"q":[{"title":"claim"},{"title":"offer"},{"title":"order"}]}`)
+}
+
+// No way of changing the schema breaks a rule. A rule that is broken nevertheless, as by a restore, is listed as such, shows nothing, and
+// can be repaired.
+func TestSchemaKeepsRulesWorking(t *testing.T) {
+	d, to, _ := startWithDocuments(t)
+	root, rita := loginAs(t, to, access.Root, "password"), loginAs(t, to, "rita", "password")
+	setRule := func(variables string) {
+		changeAccess(t, d, &pb.AccessChange{SetNodeRule: &pb.NodeRule{
+			Group: "staff", Type: "Document", Variables: variables, Filter: "eq(department, val(own))",
+		}})
+	}
+	wantError := func(err error, want string) {
+		t.Helper()
+		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "= :") {
+			t.Errorf("got error %v, want %s", err, want)
+		}
+	}
+	md, _ := metadata.FromOutgoingContext(root)
+	var operator struct{ Data struct{ AccessJWT string } }
+	send := func(method, path, body string) string {
+		r, err := http.NewRequestWithContext(t.Context(), method, to.http+path, strings.NewReader(body))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Header.Set("X-Dgraph-AccessToken", md.Get("accessJwt")[0])
+		r.Header.Set("Authorization", "Bearer "+operator.Data.AccessJWT)
+		resp, err := http.DefaultClient.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer resp.Body.Close()
+		text, err := io.ReadAll(resp.Body)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	setRule("var(func: eq(title, $user)) { own as department }")
+	wantError(to.dgraph.Alter(root, &api.Operation{Schema: "title: string ."}), "would break the rule of group staff")
+	wantError(to.dgraph.Alter(root, &api.Operation{DropAttr: "department"}), "rule of group staff for graph nodes of type Document uses it")
+	_, err := d.Executor().PreviewAlter(t.Context(), access.Client(md.Get("accessJwt")[0]), "title: string .")
+	wantError(err, "would break the rule")
+	setRule("var(func: eq(login, $user)) { own as department }")
+	_, err = to.dgraph.NewTxn().Mutate(root, &api.Mutation{CommitNow: true, SetNquads: []byte(`_:a <login> "rita" .`)})
+	wantError(err, "new predicates (login)")
+	if got := send("POST", "/admin/schema", `type Document { login: String @dgraph(pred: "login") }`); !strings.Contains(got, "would break the rule") {
+		t.Error("a GraphQL schema without the index:", got)
+	}
+
+	setRule("var(func: anyofterms(email, $user)) { own as department }")
+	const titles = `{ q(func: type(Document)) { title } }`
+	_, err = to.dgraph.NewReadOnlyTxn().Query(rita, titles)
+	wantError(err, "the rules for graph nodes cannot be evaluated")
+	if err := json.Unmarshal([]byte(send("POST", "/login?operator=true", `{"userid":"groot","password":"password"}`)), &operator); err != nil {
+		t.Fatal(err)
+	}
+	if got := send("GET", "/v1/access/rules", ""); !strings.Contains(got, `"problem":"Attribute email is not indexed with type term"`) {
+		t.Error("the list of rules:", got)
+	}
+	if err := to.dgraph.Alter(root, &api.Operation{Schema: "email: string @index(exact, term) @unique ."}); err != nil {
+		t.Fatal(err)
+	}
+	if r, err := to.dgraph.NewReadOnlyTxn().Query(rita, titles); err != nil || string(r.Json) != `{"q":[{"title":"offer"}]}` {
+		t.Errorf("after the repair: %v, %v", r, err)
+	}
 }
 
 // Graph nodes that a rule hides do not take the places of visible ones in a search for vectors or texts. A search cannot start from

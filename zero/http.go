@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"strconv"
 
+	"dragg/alpha/lookup"
 	"dragg/cluster/admin"
 	"dragg/cluster/inspect"
 	"dragg/graph"
@@ -40,6 +41,7 @@ func (s *Server) Routes() []admin.Route {
 	})
 	a := s.authorizer
 	api := &httpAPI{server: s, authorizer: a, auditor: admin.Auditor{Log: s.cfg.Audit, Logger: s.lg}, lg: s.lg}
+	zeros := admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool, Monitor: s, Tasks: lookup.Checker{}, AlphaPool: s.cfg.AlphaPool}
 	return append([]admin.Route{
 		{Pattern: "GET /health", Handler: http.HandlerFunc(api.health)},
 		{Pattern: "GET /ready", Handler: admin.ReadyHandler(s.Readiness)},
@@ -52,7 +54,7 @@ func (s *Server) Routes() []admin.Route {
 		{Pattern: "/assign", Handler: http.HandlerFunc(api.assign)},
 		{Pattern: "/removeNode", Handler: api.changing(api.removeNode)},
 		{Pattern: "/moveTablet", Handler: api.changing(api.moveTablet)},
-	}, admin.NewV1(admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool, Monitor: s}, a, api.auditor, nil).Routes()...)
+	}, admin.NewV1(zeros, a, api.auditor, nil).Routes()...)
 }
 
 // httpAPI serves the administrative requests of Dgraph's HTTP API.

@@ -53,6 +53,8 @@ type Config struct {
 	TickInterval time.Duration
 	// Pool provides the connections to other Zeros. The caller must close it. A single Zero needs none.
 	Pool *rpc.Pool
+	// AlphaPool lets a Zero without a Pool look up the names in rules for graph nodes. The caller must close it. It may be nil.
+	AlphaPool *rpc.Pool
 	// RebalanceInterval is the time between two moves that balance two groups, until an operator sets a policy. A negative value
 	// disables rebalancing.
 	RebalanceInterval time.Duration

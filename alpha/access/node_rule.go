@@ -4,11 +4,8 @@ import (
 	"slices"
 
 	"dragg/cluster/noderule"
-	"dragg/dql"
 	"dragg/graph"
-	"dragg/graph/types"
 	"dragg/protos/pb"
-	"dragg/query"
 )
 
 // nodeRules contains the rules of a namespace that apply to a user, by type. If a type has rules, but none for the user's
@@ -44,56 +41,4 @@ func nodeRulesFor(state *pb.Access, ns graph.Namespace, user string, groups []st
 		slices.Sort(all.types)
 	}
 	return all, nil
-}
-
-// withVariables returns a copy of the filter in which the variables are replaced by their values.
-func withVariables(f *dql.Filter, vars map[string]*query.Var) *dql.Filter {
-	if f == nil || len(vars) == 0 {
-		return f
-	}
-	out := &dql.Filter{Op: f.Op}
-	for _, c := range f.Children {
-		out.Children = append(out.Children, withVariables(c, vars))
-	}
-	if f.Func == nil {
-		return out
-	}
-	fn := *f.Func
-	fn.Args = nil
-	for _, a := range f.Func.Args {
-		v := vars[a.Text]
-		switch {
-		case a.Kind == dql.UIDVarArg && v != nil:
-			for _, u := range v.UIDs {
-				fn.Args = append(fn.Args, dql.Arg{Kind: dql.UIDArg, UID: u})
-			}
-		case a.Kind == dql.ValVarArg && v != nil:
-			fn.Args = append(fn.Args, textsOf(v)...)
-		case a.Kind != dql.UIDVarArg && a.Kind != dql.ValVarArg:
-			fn.Args = append(fn.Args, a)
-		}
-	}
-	if len(fn.Args) == 0 && len(f.Func.Args) > 0 && fn.Name != "uid" && fn.Name != "uid_in" {
-		return &dql.Filter{Op: dql.FilterOr} // a comparison with a variable without values is false
-	}
-	out.Func = &fn
-	return out
-}
-
-// textsOf returns the distinct values of a variable as arguments of a function.
-func textsOf(v *query.Var) []dql.Arg {
-	values := v.Values
-	if v.IsConstant {
-		values = []types.Value{v.Constant}
-	}
-	var texts []string
-	for _, x := range values {
-		texts = append(texts, x.Text())
-	}
-	slices.Sort(texts)
-	var args []dql.Arg
-	for _, text := range slices.Compact(texts) {
-		args = append(args, dql.Arg{Kind: dql.TextArg, Text: text})
-	}
-	return args
 }

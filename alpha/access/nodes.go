@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"dragg/alpha/lookup"
+	"dragg/cluster/noderule"
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/internal/fault"
@@ -424,7 +425,7 @@ func (n *Nodes) evaluateRules(ctx context.Context, readTs graph.Timestamp, lists
 		}
 		// Log the error instead of returning it, because its text may contain a hidden value.
 		n.cfg.Logger.Error("the rules for graph nodes cannot be evaluated", "err", err)
-		return fault.New(fault.Unavailable, "the rules for graph nodes cannot be evaluated; see the log of this server")
+		return fault.New(fault.Unavailable, "the rules for graph nodes cannot be evaluated; see dragg access rule list and the server's log")
 	}
 	n.evaluated = uidset.Union(nil, n.evaluated, unknown)
 	if len(visible) < len(unknown) {
@@ -496,7 +497,7 @@ func (n *Nodes) condition(ctx context.Context, runner task.Runner, readTs graph.
 				if err != nil {
 					return nil, err
 				}
-				filter = withVariables(filter, vars)
+				filter = noderule.WithVariables(filter, vars)
 			}
 			seesAll = seesAll || filter.Op == dql.FilterAnd && len(filter.Children) == 0
 			one.Children = append(one.Children, filter)

@@ -102,6 +102,9 @@ func (a *Alterer) dropPredicate(ctx context.Context, p graph.Predicate) error {
 	if rules := a.shard.State().Schema().UniqueRulesOf(p); len(rules) > 0 {
 		return fmt.Errorf("predicate %s cannot be dropped, because %s needs it: change or drop the type first", p.Name, rules[0])
 	}
+	if err := a.checkNodeRules(ctx, schema.Update{DropPredicates: []graph.Predicate{p}}); err != nil {
+		return err
+	}
 	// The merge predicate may be left from an earlier definition, or be unknown to this Alpha yet. Dropping a missing one has no effect.
 	return a.requestChange(ctx, &pb.AlterRequest{Predicates: []*pb.PredicateChange{
 		{Namespace: uint64(p.Namespace), Predicate: p.Name, Force: true},
@@ -126,12 +129,18 @@ func (a *Alterer) alterSchema(ctx context.Context, ns graph.Namespace, text stri
 		return err
 	}
 	update.SetNamespace(ns)
+	if err := a.checkNodeRules(ctx, update); err != nil {
+		return err
+	}
 	return a.applyUpdate(ctx, update, background)
 }
 
 // AlterGraphQL replaces the GraphQL schema of a namespace together with the predicates and types that it needs. All of the update is
 // applied, or nothing. It waits for the index builds.
 func (a *Alterer) AlterGraphQL(ctx context.Context, update schema.Update) error {
+	if err := a.checkNodeRules(ctx, update); err != nil {
+		return err
+	}
 	return a.applyUpdate(ctx, update, false)
 }
 

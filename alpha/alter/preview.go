@@ -72,6 +72,9 @@ func (a *Alterer) Preview(ctx context.Context, ns graph.Namespace, text string) 
 		return nil, err
 	}
 	update.SetNamespace(ns)
+	if err := a.checkNodeRules(ctx, update); err != nil {
+		return nil, err
+	}
 	start, err := a.timestamps.Next(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("allocating a timestamp: %w", err)

@@ -15,6 +15,7 @@ import (
 	"dragg/alpha/internal/adminapi"
 	"dragg/alpha/internal/backups"
 	"dragg/alpha/jobs"
+	"dragg/alpha/lookup"
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/alpha/txn"
@@ -85,7 +86,7 @@ type Server struct {
 // New returns a Server.
 func New(c Config) *Server {
 	authorizer := &admin.Authorizer{Access: func() *pb.Access { return c.Shard.State().Access() }}
-	zeros := admin.LeadingZero{Zero: func() cluster.Zero { return c.Zero }, Pool: c.Pool}
+	zeros := admin.LeadingZero{Zero: func() cluster.Zero { return c.Zero }, Pool: c.Pool, Tasks: lookup.Checker{}}
 	s := &Server{
 		permissions: &permissions{adminToken: c.AdminToken, authorizer: authorizer, shard: c.Shard, txns: c.Executor},
 		cfg:         c.complete(), auditor: admin.Auditor{Log: c.Audit, Logger: c.Logger},

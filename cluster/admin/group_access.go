@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"context"
 	"net/http"
 	"slices"
 	"time"
@@ -18,6 +19,10 @@ type NodeRule struct {
 	Type      string `json:"type"`
 	Filter    string `json:"filter"`              // DQL condition, with $user and $groups
 	Variables string `json:"variables,omitempty"` // DQL blocks that define variables for the filter
+	// Problem is the reason why a stored rule cannot be evaluated; the queries of the group's members then fail. Only responses have it.
+	Problem string `json:"problem,omitempty"`
+	// Note names the group, type and predicates of the rule that do not exist. Only responses have it.
+	Note string `json:"note,omitempty"`
 }
 
 // NodeRules is the response of GET /v1/access/rules.
@@ -28,9 +33,44 @@ type NodeRules struct {
 func nodeRulesOf(s *pb.ZeroState) NodeRules {
 	out := NodeRules{Rules: []NodeRule{}}
 	for _, r := range s.Access.GetNodeRules() {
-		out.Rules = append(out.Rules, NodeRule{r.Namespace, r.Group, r.Type, r.Filter, r.Variables})
+		out.Rules = append(out.Rules, NodeRule{Namespace: r.Namespace, Group: r.Group, Type: r.Type, Filter: r.Filter, Variables: r.Variables})
 	}
 	return out
+}
+
+// nodeRules returns all rules with their problems and notes.
+func (v *V1) nodeRules(r *http.Request) (any, error) {
+	st, err := v.zeros.State(r.Context())
+	if err != nil {
+		return nil, err
+	}
+	out := nodeRulesOf(st)
+	ctx, cancel := context.WithTimeout(r.Context(), reviewTimeout)
+	defer cancel()
+	all, err := schemaOf(st)
+	if err != nil {
+		return nil, err
+	}
+	for i, rule := range st.Access.GetNodeRules() {
+		out.Rules[i].Note, out.Rules[i].Problem = v.reviewRule(ctx, st, all, rule)
+	}
+	return out, nil
+}
+
+// reviewTimeout limits the searches for the names in all rules of a request.
+const reviewTimeout = 5 * time.Second
+
+// reviewRule returns NodeRule.Note and NodeRule.Problem. If ctx ends, only the notes that need data are missing.
+func (v *V1) reviewRule(ctx context.Context, st *pb.ZeroState, all schema.Snapshot, rule *pb.NodeRule) (note, problem string) {
+	reviewer, ok := v.zeros.(ruleReviewer)
+	if !ok {
+		return "", ""
+	}
+	note, err := reviewer.reviewRule(ctx, st, all, rule)
+	if err != nil {
+		return "", err.Error()
+	}
+	return note, ""
 }
 
 // setNodeRule adds a rule, or replaces the rule for the same user group and type.
@@ -51,6 +91,18 @@ func (v *V1) setNodeRule(r *http.Request) (any, error) {
 	}
 	if err := v.checkNamespace(r, in.Namespace); err != nil {
 		return nil, err
+	}
+	st, err := v.zeros.State(r.Context())
+	if err != nil {
+		return nil, err
+	}
+	all, err := schemaOf(st)
+	if err != nil {
+		return nil, err
+	}
+	if in.Note, in.Problem = v.reviewRule(r.Context(), st, all, rule); in.Problem != "" {
+		return nil, fault.New(fault.Invalid, "the rule of group %s for type %s cannot be evaluated: %s; change the schema first, or the rule",
+			in.Group, in.Type, in.Problem)
 	}
 	return in, v.zeros.ChangeAccess(r.Context(), &pb.AccessChange{SetNodeRule: rule})
 }

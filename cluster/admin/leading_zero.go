@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"dragg/cluster"
+	"dragg/cluster/noderule"
 	"dragg/cluster/vitals"
 	"dragg/internal/fault"
 	"dragg/internal/rpc"
@@ -16,6 +17,10 @@ type LeadingZero struct {
 	Pool *rpc.Pool           // connections to other nodes; nil if the cluster is in one process
 	// Monitor has the measurements of the nodes. If it is nil, Zero is asked for them.
 	Monitor vitals.Monitor
+	// Tasks checks rules for graph nodes against the schema. If it is nil, only their syntax is checked.
+	Tasks noderule.TaskChecker
+	// AlphaPool has the connections to Alphas if Pool is nil.
+	AlphaPool *rpc.Pool
 }
 
 var _ Operator = LeadingZero{}

@@ -1,6 +1,8 @@
 package admin
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -109,7 +111,7 @@ func (v *V1) setTopology(r *http.Request) (any, error) {
 		return nil, err
 	}
 	for _, p := range next.Dropping {
-		if err := checkDroppable(st, p); err != nil {
+		if err := cmp.Or(checkDroppable(st, p), v.checkUnusedByRules(r.Context(), st, p)); err != nil {
 			return nil, err
 		}
 	}
@@ -126,6 +128,15 @@ func (v *V1) setTopology(r *http.Request) (any, error) {
 	out := sitesOf(&pb.ZeroState{Site: own})
 	out.Differences = differences
 	return out, nil
+}
+
+// checkUnusedByRules returns an error if the sites would begin to drop a predicate that a rule for graph nodes of this site uses.
+func (v *V1) checkUnusedByRules(ctx context.Context, st *pb.ZeroState, name string) error {
+	reviewer, ok := v.zeros.(ruleReviewer)
+	if !ok || slices.Contains(st.Site.GetTopology().GetDropping(), name) {
+		return nil
+	}
+	return reviewer.checkRuleUpdate(ctx, st, schema.Update{DropPredicates: []graph.Predicate{graph.Pred(name)}})
 }
 
 // checkDroppable returns an error if the sites cannot begin to drop a predicate.

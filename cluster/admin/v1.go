@@ -106,7 +106,7 @@ func (v *V1) routes() []route {
 		{"GET /v1/access/programs", Viewer, "", stateHandler(v, programsOf)},
 		{"POST /v1/access/programs", Security, "add program token", v.addProgram},
 		{"DELETE /v1/access/programs/{name}", Security, "remove program token", v.removeProgram},
-		{"GET /v1/access/rules", Viewer, "", stateHandler(v, nodeRulesOf)},
+		{"GET /v1/access/rules", Viewer, "", v.nodeRules},
 		{"PUT /v1/access/rules", Security, "set rule for graph nodes", v.setNodeRule},
 		{"DELETE /v1/access/rules/{namespace}/{group}/{type}", Security, "remove rule for graph nodes", v.removeNodeRule},
 		{"GET /v1/access/limits", Viewer, "", stateHandler(v, groupLimitsOf)},

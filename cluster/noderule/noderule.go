@@ -1,4 +1,5 @@
-// Package noderule parses the rules that limit which graph nodes a user sees. Package alpha/access applies them.
+// Package noderule parses the rules that limit which graph nodes a user sees, and checks them against the schema. Package
+// alpha/access applies them.
 package noderule
 
 import (

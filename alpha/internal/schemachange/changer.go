@@ -47,8 +47,8 @@ func (s *Changer) alter(ctx context.Context, identity access.Identity, op *api.O
 	if err != nil {
 		return err
 	}
-	// The client may just have changed the schema through another Alpha, or removed the last other site.
-	if op.Schema != "" || s.Replica.Shard.State().Site() != nil {
+	// The client may just have changed the schema through another Alpha, set a rule for graph nodes, or removed the last other site.
+	if op.Schema != "" || user != nil || s.Replica.Shard.State().Site() != nil {
 		if err := s.Staleness.CatchUp(ctx); err != nil {
 			return err
 		}
@@ -180,6 +180,9 @@ func (s *Changer) AlterGraphQL(
 		if user != nil {
 			ns = user.Namespace
 			if err := user.RequireGuardian(); err != nil {
+				return err
+			}
+			if err := s.Staleness.CatchUp(ctx); err != nil { // the client may just have set a rule for graph nodes
 				return err
 			}
 		}

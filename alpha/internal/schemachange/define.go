@@ -62,7 +62,7 @@ func (s *Changer) define(ctx context.Context, identity access.Identity, text str
 		if err := now.Check(schema.Update{Predicates: update.Predicates}, nil); err != nil {
 			return err
 		}
-		if err := s.Replica.Alterer.CreatePredicates(ctx, update.Predicates); err != nil {
+		if err := s.Replica.Alterer.CreateForClient(ctx, update.Predicates); err != nil {
 			return err
 		}
 	}

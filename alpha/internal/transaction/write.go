@@ -169,7 +169,7 @@ func (w *write) prepare(ctx context.Context) error {
 			// created a predicate from which it deletes, or that with the states of its counters.
 			err = r.Shard.WaitTimestamp(ctx, t.schemaTs())
 		case err == nil && len(w.built.NewPredicates) > 0:
-			err = r.Alterer.CreatePredicates(ctx, w.built.NewPredicates)
+			err = r.Alterer.CreateForClient(ctx, w.built.NewPredicates)
 		case err == nil:
 			t.reads.addMisses(unknown)
 			return nil

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -38,7 +39,7 @@ func setNodeRule() *cobra.Command {
 			if err != nil || !show {
 				return err
 			}
-			_, err = fmt.Fprintf(o.out, "The group %s sees graph nodes of type %s if %s.\n", in.Group, in.Type, in.Filter)
+			_, err = fmt.Fprintf(o.out, "The group %s sees graph nodes of type %s if %s.\n%s", in.Group, in.Type, in.Filter, remarkOn(in))
 			return err
 		},
 	}
@@ -87,10 +88,31 @@ func showNodeRules(ctx context.Context, o *Operation) error {
 		return err
 	}
 	var rows [][]any
+	var remarks strings.Builder
 	for _, r := range a.Rules {
 		rows = append(rows, []any{r.Namespace, r.Group, r.Type, r.Filter, r.Variables})
+		remarks.WriteString(remarkOn(r))
 	}
-	return o.printTable("NAMESPACE GROUP TYPE FILTER VARIABLES", rows)
+	if err := o.printTable("NAMESPACE GROUP TYPE FILTER VARIABLES", rows); err != nil || remarks.Len() == 0 {
+		return err
+	}
+	_, err := fmt.Fprint(o.out, "\n", remarks.String())
+	return err
+}
+
+// remarkOn returns a line with the problem or the note of a rule, or "" if it has neither.
+func remarkOn(r admin.NodeRule) string {
+	name := fmt.Sprintf("rule of group %s for type %s", r.Group, r.Type)
+	if r.Namespace != 0 {
+		name += fmt.Sprintf(" in namespace %d", r.Namespace)
+	}
+	switch {
+	case r.Problem != "":
+		return fmt.Sprintf("The %s is broken: %s. The queries of the group fail until you change the schema or the rule.\n", name, r.Problem)
+	case r.Note != "":
+		return fmt.Sprintf("Note on the %s: %s.\n", name, r.Note)
+	}
+	return ""
 }
 
 // groupLimits returns the command for the limits of user groups.

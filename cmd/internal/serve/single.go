@@ -30,9 +30,12 @@ func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout,
 }
 
 // serveUp runs a Zero and an Alpha in this process.
-func serveUp(ctx context.Context, f *Flags, a *AlphaFlags, tour *tour) error {
+func serveUp(ctx context.Context, f *Flags, a *AlphaFlags, tour *tour) (err error) {
 	lg, memory := tour.lg, LimitMemory(ctx, f.Memory)
 	cfg := f.Zero(zero.DefaultConfig(), filepath.Join(f.Data, "zero"), lg)
+	pool, sitePool := f.newPool(), f.newSitePool()
+	defer func() { err = errors.Join(err, pool.Close(), sitePool.Close()) }()
+	cfg.AlphaPool = pool
 	z, err := zero.Open(ctx, cfg)
 	if err != nil {
 		return err
@@ -64,9 +67,8 @@ func serveUp(ctx context.Context, f *Flags, a *AlphaFlags, tour *tour) error {
 		return errors.Join(err, <-zeroDone)
 	}
 	defer stopTelemetry()
-	pool, sitePool := f.newPool(), f.newSitePool()
 	alphaCfg.Pool, alphaCfg.SitePool = pool, sitePool // further Alphas can join
-	err = errors.Join(serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run), pool.Close(), sitePool.Close())
+	err = serveAlpha(alphaCtx, f, a, alphaCfg, z, tour.run)
 	stopZero()
 	if alphaCtx.Err() != nil && errors.Is(err, context.Canceled) {
 		err = nil
