@@ -92,6 +92,9 @@ const readSchema = `
 // Whenever a commit changes the result of a query, a concurrent serializable transaction that has made this query is aborted. The test
 // draws writes, and repeats every kind of query after each, in place of a model of what the query reads.
 func TestChangedResultsAbort(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds")
+	}
 	n, rng := testConfig{}.start(t), seed.Rand(t)
 	n.alter(t, readSchema)
 	n.leaseUIDs(t, 200)

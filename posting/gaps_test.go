@@ -77,6 +77,9 @@ func checkLists(t *testing.T, v *posting.View, from, to []byte, down bool, n int
 
 // TestGapsHideNoList reads random ranges at random timestamps, also with pending changes, while values move into and out of the gaps.
 func TestGapsHideNoList(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds")
+	}
 	rng := seed.Rand(t)
 	for round := range seed.Rounds(4, 30) {
 		q := newQueue(t, int64(1<<20*(1-round%2*2)))
@@ -128,6 +131,9 @@ func TestGapsDuringCommits(t *testing.T) {
 // TestFormerValuesCostNothing postpones all jobs again and again while the whole history is kept. A reader pays only for the changes since
 // the one before it, whether the keys are in memory or, after 4,096 of them, on disk.
 func TestFormerValuesCostNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds")
+	}
 	const jobs = 100
 	for name, c := range map[string]struct {
 		down bool

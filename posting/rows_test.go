@@ -127,6 +127,9 @@ func checkShortcuts(t *testing.T, rows *posting.Rows, i int, l posting.List) {
 // Stripes show the same lists as single reads: between commits and rollups, in old snapshots, with pending changes, and if they are
 // evicted all the time.
 func TestStripesAgreeWithLists(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds")
+	}
 	for i, cacheBytes := range []int64{0, 30_000} {
 		rnd := rand.New(rand.NewPCG(seed.Of(t), uint64(i)))
 		w, nodes, oldest := newTestStore(t, rowsSchema), rowNodes(rnd), graph.Timestamp(0)

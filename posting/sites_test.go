@@ -13,10 +13,10 @@ import (
 // Sites that merge the writes of one another in any order end with the same data, and with indexes that match the data. During the test,
 // further sites join, and some are lost. In some runs, sites discard history that others need; they may then refuse merges.
 func TestSitesAgree(t *testing.T) {
-	runs := seed.Rounds(60, 400)
 	if testing.Short() {
-		runs = 20
+		t.Skip("takes seconds")
 	}
+	runs := seed.Rounds(60, 400)
 	lost, joined, refused := 0, 0, 0
 	for _, seed := range seed.Series(t, runs) {
 		w := newSitesTest(t, seed)

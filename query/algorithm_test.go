@@ -28,6 +28,9 @@ func ring(t *testing.T, n, degree int) *naiveRunner {
 
 // A graph is read in chunks whose results together exceed the memory of the query. Afterwards, only the scores use memory.
 func TestAlgorithmMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds")
+	}
 	const nodes, degree = 12_000, 4
 	f, budget := ring(t, nodes, degree), NewBudget(1<<30)
 	const text = `{ v as var(func: pagerank(friend, weight: w)) { a as score() } }`

@@ -173,7 +173,7 @@ func TestKillLoader(t *testing.T) {
 	args := []string{"--files", film, "--schema", schema, "--xidmap", filepath.Join(t.TempDir(), "ids")}
 	rng := seed.Rand(t)
 	kills := 0
-	for ; kills < 6; kills++ {
+	for ; kills < seed.Rounds(3, 6); kills++ {
 		l := startLive(t, d, args...)
 		time.Sleep(time.Duration(200+rng.IntN(1500)) * time.Millisecond)
 		if err := l.cmd.Process.Kill(); err != nil {

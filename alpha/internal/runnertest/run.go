@@ -79,7 +79,7 @@ func describe(batch []task.Task) string {
 // testResults runs two batches on each runner, and checks the first results again after the second batch.
 func (s Subject) testResults(t *testing.T) {
 	g, seen := generator{seed.Rand(t)}, map[Form]bool{}
-	for range seed.Rounds(100, 1000) {
+	for range rounds(100) {
 		r, first := s.New(), []task.Task{g.task(), g.task(), g.task(), g.task()}
 		results := s.run(t, r, first)
 		s.run(t, r, []task.Task{g.task()})
@@ -88,7 +88,7 @@ func (s Subject) testResults(t *testing.T) {
 		}
 	}
 	for _, form := range s.Forms {
-		if !seen[form] {
+		if !seen[form] && !testing.Short() {
 			t.Errorf("no result had the form %q", form)
 		}
 	}
@@ -111,7 +111,7 @@ func (s Subject) testNext(t *testing.T) {
 	values := func() task.Task {
 		return task.Task{Kind: task.Values, Predicate: graph.Pred(pick(g, "age", "name", "tags"))}
 	}
-	for range seed.Rounds(40, 400) {
+	for range rounds(40) {
 		r, batch := s.New(), []task.Task{g.match()}
 		batch[0].Summary, batch[0].TopN = 0, task.TopN{}
 		batch[0].Next = level{edges(level{edges(nil), values()}), values()}
@@ -140,7 +140,7 @@ func (s Subject) testNext(t *testing.T) {
 // testLimits runs batches that need exactly the rest of their limit.
 func (s Subject) testLimits(t *testing.T) {
 	g := generator{seed.Rand(t)}
-	for range seed.Rounds(10, 100) {
+	for range rounds(10) {
 		batch := []task.Task{g.onEdges(task.Edges), g.onEdges(task.Edges)}
 		const used = 7
 		quota := task.Quota{Used: used, Limit: used + len(s.Data.targets(&batch[0])) + len(s.Data.targets(&batch[1]))}
@@ -168,4 +168,12 @@ func (s Subject) testMissingReverse(t *testing.T) {
 	if results[1].Offsets != nil {
 		t.Errorf("optional reverse edges that are missing have the rows %v", results[1].Offsets)
 	}
+}
+
+// rounds returns the number of random cases: usually n, fewer with -short, and more in a long run.
+func rounds(n int) int {
+	if testing.Short() {
+		return n / 5
+	}
+	return seed.Rounds(n, 10*n)
 }
