@@ -15,6 +15,7 @@ import (
 	"dragg/alpha/changes"
 	"dragg/fsck"
 	"dragg/graph"
+	"dragg/load/backup"
 	"dragg/protos/pb"
 )
 
@@ -31,6 +32,7 @@ type Cluster struct {
 	groups []*group
 	// reference is the group whose watermark, schema and users the recovered data has.
 	reference *group
+	zero      *pb.ZeroState // state of the newest Zero; nil if none is left
 }
 
 // maxRewind is the maximum time of commits that are given up, so that all groups are at the same moment.
@@ -109,7 +111,8 @@ func (c *Cluster) applyDecisions(ctx context.Context, zeros []*node, cfg Config)
 	if err != nil {
 		return fmt.Errorf("%s: %w; if it is damaged, omit this directory", newest.dir, err)
 	}
-	_, voters := countVoters(z.State().Members, 0, zeros)
+	c.zero = z.State()
+	_, voters := countVoters(c.zero.Members, 0, zeros)
 	for _, g := range c.groups {
 		if !g.hasWholeLog() {
 			continue
@@ -201,7 +204,11 @@ func (c *Cluster) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*
 		return errors.New("the destination already has a backup: choose an empty directory")
 	}
 	source, at := changes.Source{Shard: c.reference.shard}, c.reference.watermark()
-	if err := onPart(source.BeginBackup(c.reference.id.Cluster, 0)); err != nil {
+	first := source.BeginBackup(c.reference.id.Cluster, 0)
+	if c.zero != nil {
+		backup.SetJobs(first.Begin, c.zero.Followers)
+	}
+	if err := onPart(first); err != nil {
 		return err
 	}
 	for _, g := range c.groups {

@@ -40,7 +40,10 @@ func (a *Alterer) RestoreDefinition(ctx context.Context, c *pb.SchemaChange) err
 		switch {
 		case !exists:
 			r.Predicates = append(r.Predicates, definitionChange(p, 0))
-		case old.SameDefinition(p):
+		case old.SameDefinition(p): // an interrupted restore may have begun to build its indexes
+			if err := a.shard.WaitBuilt(ctx, p.Name); err != nil {
+				return err
+			}
 		case isMerge:
 			t, _ := a.shard.State().TabletInZero(p.Name)
 			r.Predicates = append(r.Predicates, definitionChange(p, t.GetEpoch()))

@@ -30,13 +30,17 @@ func (b *backupService) Write(ctx context.Context, part *pb.BackupPart) (*pb.Res
 	if err != nil {
 		return nil, fault.ToGRPC(err)
 	}
-	write := func() error { return s.cfg.Backups.Write(ctx, part) }
+	var reply *pb.RestoreReply
+	write := func() (err error) {
+		reply, err = s.cfg.Backups.Restore(ctx, part)
+		return err
+	}
 	if part.Begin == nil {
 		err = write()
 	} else {
 		err = s.audit(senderOf(ctx), "restore a backup", "", write)
 	}
-	return &pb.RestoreReply{}, fault.ToGRPC(err)
+	return reply, fault.ToGRPC(err)
 }
 
 // sendBackup sends a backup to a client. The backup contains the password hashes of users, so the client needs the permission

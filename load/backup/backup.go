@@ -32,6 +32,15 @@ type Target interface {
 	Write(ctx context.Context, part *pb.BackupPart) error
 }
 
+// ResumableTarget is a Target that records the progress of a restore, so that an interrupted one can continue.
+type ResumableTarget interface {
+	Target
+	// BeginRestore sends a part with the step RESTORE_BEGIN.
+	BeginRestore(ctx context.Context, part *pb.BackupPart) (*pb.RestoreReply, error)
+	// Backup is as in Source. It shows who has written to the cluster since the interruption.
+	Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error
+}
+
 // Config has the settings of a backup or restore.
 type Config struct {
 	Store    Store
@@ -64,7 +73,7 @@ const (
 )
 
 // Run makes a backup, or completes an interrupted one. It is incremental if the store has a previous one and the cluster still has the
-// history since then. If there are no transactions since then, Run returns the previous one.
+// history since then. If the source ends at the same moment as the previous one, Run returns that.
 func Run(ctx context.Context, cfg Config) (*Manifest, error) {
 	complete, incomplete, err := Manifests(ctx, cfg.Store)
 	if err != nil {
@@ -76,17 +85,7 @@ func Run(ctx context.Context, cfg Config) (*Manifest, error) {
 // runAfter is like Run. The arguments are the manifests in the store.
 func runAfter(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Manifest, error) {
 	if cfg.Full && len(complete) > 0 {
-		// A full backup contains only the state at its end. So an incremental backup is needed first, for restoring times since the last
-		// one.
-		cfg.Full = false
-		m, err := run(ctx, cfg, complete, incomplete)
-		if err != nil || m.Upto > complete[len(complete)-1].Upto && m.IsFull() {
-			return m, err
-		}
-		cfg.Full = true
-		if complete, incomplete, err = Manifests(ctx, cfg.Store); err != nil {
-			return nil, err
-		}
+		return runNewSeries(ctx, cfg, complete, incomplete)
 	}
 	return run(ctx, cfg, complete, incomplete)
 }
@@ -109,7 +108,7 @@ func run(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Ma
 	if cfg.Full {
 		next.After = 0
 	}
-	if n := len(incomplete); n > 0 && incomplete[n-1].Upto > next.After && (incomplete[n-1].IsFull() || !cfg.Full) {
+	if n := len(incomplete); n > 0 && incomplete[n-1].canReplace(next) {
 		next = incomplete[n-1]
 		cfg.Logger.Info("continuing an interrupted backup", "directory", next.dir)
 	}
@@ -153,9 +152,8 @@ type writer struct {
 
 // run receives the backup. After an interruption, it continues at the last complete file.
 func (w *writer) run(ctx context.Context) error {
-	policy := retry.Policy{Delay: time.Second, Attempts: maxInterruptions + 1, If: retry.Classes(fault.Unavailable)}
 	var last error
-	return policy.Do(ctx, func(a *retry.Attempt) error {
+	return sourcePolicy().Do(ctx, func(a *retry.Attempt) error {
 		if a.Failures > 0 {
 			w.cfg.Logger.Warn("backup interrupted; continuing", "err", last)
 		}
@@ -165,6 +163,11 @@ func (w *writer) run(ctx context.Context) error {
 		}
 		return last
 	})
+}
+
+// sourcePolicy returns the policy for repeating a request to the source.
+func sourcePolicy() retry.Policy {
+	return retry.Policy{Delay: time.Second, Attempts: maxInterruptions + 1, If: retry.Classes(fault.Unavailable)}
 }
 
 // errUnchanged means that there are no transactions since the previous backup.

@@ -10,7 +10,7 @@ import (
 	"dragg/protos/pb"
 )
 
-// Client is a Source and Target that uses the services of an Alpha.
+// Client is a Source and ResumableTarget that uses the services of an Alpha.
 type Client struct {
 	Backups pb.BackupClient
 	Changes pb.ChangeStreamClient
@@ -39,6 +39,12 @@ func (c Client) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*pb
 func (c Client) Write(ctx context.Context, part *pb.BackupPart) error {
 	_, err := c.Backups.Write(ctx, part)
 	return fault.FromGRPC(err)
+}
+
+// BeginRestore implements ResumableTarget.
+func (c Client) BeginRestore(ctx context.Context, part *pb.BackupPart) (*pb.RestoreReply, error) {
+	reply, err := c.Backups.Write(ctx, part)
+	return reply, fault.FromGRPC(err)
 }
 
 // Confirm implements Source.

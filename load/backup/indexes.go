@@ -44,7 +44,7 @@ func (r *restorer) buildIndexes(ctx context.Context) error {
 	r.deferred = nil
 	for i, c := range all {
 		r.cfg.Logger.Info("building indexes", "predicate", c.Predicate, "namespace", c.Namespace, "remaining", len(all)-i)
-		if err := r.write(ctx, &pb.BackupPart{Transactions: []*pb.Transaction{{Schema: []*pb.SchemaChange{c}}}}); err != nil {
+		if err := r.write(ctx, &pb.BackupPart{Transactions: []*pb.Transaction{{Schema: []*pb.SchemaChange{c}}}}, false); err != nil {
 			return fmt.Errorf("building the indexes of predicate %s: %w", c.Predicate, err)
 		}
 	}

@@ -50,6 +50,14 @@ type File struct {
 // IsFull reports whether the backup contains all data.
 func (m *Manifest) IsFull() bool { return m.After == 0 }
 
+// canReplace reports whether the incomplete backup m is continued instead of beginning the backup next.
+func (m *Manifest) canReplace(next *Manifest) bool {
+	if m.IsFull() {
+		return m.Upto >= next.After // a new series begins at the end of the last backup
+	}
+	return m.Upto > next.After && !next.IsFull()
+}
+
 func (m *Manifest) directory() string {
 	if m.IsFull() {
 		return fmt.Sprintf("%d-full", m.Upto)

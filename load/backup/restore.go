@@ -1,19 +1,18 @@
 package backup
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -101,64 +100,67 @@ func chainOf(all []*Manifest, m *Manifest) []*Manifest {
 
 func timeOf(ts graph.Timestamp) string { return ts.Time().UTC().Format(time.RFC3339Nano) }
 
-const restoreWriters = 4 // parts of a full backup that are written concurrently
-
 // Restore writes data to an empty cluster or, if only a selection is restored, to any cluster. The data is as of ts or, if ts is
 // 0, as of the newest backup. Restore first checks the files that it needs. It returns the timestamp of the data.
+//
+// If the target is a ResumableTarget, Restore continues after a lost connection. It also continues an interrupted restore of the same data,
+// unless clients have changed that data in the target since.
 func Restore(ctx context.Context, cfg Config, ts graph.Timestamp) (graph.Timestamp, error) {
+	r, err := RestoreAndReport(ctx, cfg, ts)
+	return r.At, err
+}
+
+// Restored describes a complete restore.
+type Restored struct {
+	At graph.Timestamp // moment of the data
+	// Jobs contains the feeds and schedules of backups that a full restore has left out. They would write to the destinations of the old
+	// cluster. KnowsJobs is false if the backup does not list them.
+	Jobs      []*pb.Follower
+	KnowsJobs bool
+}
+
+// RestoreAndReport is like Restore, and also reports what it has left out.
+func RestoreAndReport(ctx context.Context, cfg Config, ts graph.Timestamp) (Restored, error) {
 	c, err := openCodec(ctx, cfg.Store, cfg.KeyFile, false)
 	if err != nil {
-		return 0, err
+		return Restored{}, err
 	}
 	all, _, err := Manifests(ctx, cfg.Store)
 	if err != nil {
-		return 0, err
+		return Restored{}, err
 	}
 	if ts == 0 && len(all) > 0 {
 		ts = all[len(all)-1].Upto
 	}
-	r := &restorer{cfg: cfg}
-	chain, err := chainTo(all, ts)
-	if err == nil {
-		r.survey, err = surveyOf(ctx, cfg.Store, c, chain, ts)
+	r := &restorer{cfg: cfg, codec: c}
+	if r.chain, err = chainTo(all, ts); err == nil {
+		r.survey, err = surveyOf(ctx, cfg.Store, c, r.chain, ts)
 	}
 	if err == nil && cfg.Only != nil {
 		err = r.survey.check(cfg.Only)
 	}
-	if err != nil {
-		return 0, err
+	if err == nil {
+		err = r.run(ctx)
 	}
-	for _, m := range chain {
-		for i := range m.Files {
-			f, err := read(ctx, cfg.Store, c, &m.Files[i])
-			if err != nil {
-				return 0, err
-			}
-			if err := r.writeAll(ctx, f, m); err != nil {
-				return 0, err
-			}
-			cfg.Logger.Info("restore in progress", "file", m.Files[i].Name, "values", r.changes)
-		}
-		if err := r.buildIndexes(ctx); err != nil {
-			return 0, err
-		}
+	if err != nil {
+		return Restored{}, err
 	}
 	if r.survey.hasUnique && r.survey.defined[definedName{predicate: schema.SiteState}].exists {
 		cfg.Logger.Warn("the backup of a site may contain duplicates of @unique values; list them with dragg schema --violations")
 	}
-	if cfg.Only != nil {
-		return ts, r.defineTypes(ctx)
+	if b := r.survey.last; cfg.Only == nil && b.GetJobsFormat() == jobsFormat {
+		return Restored{At: ts, Jobs: b.Jobs, KnowsJobs: true}, nil
 	}
-	if a := restoredAccess(r.survey, cfg.Logger); a != nil {
-		err = r.write(ctx, &pb.BackupPart{Access: a})
-	}
-	return ts, err
+	return Restored{At: ts}, nil
 }
 
 // restorer writes backups to a cluster.
 type restorer struct {
 	cfg     Config
+	codec   *codec
+	chain   []*Manifest
 	survey  *survey
+	out     *stageWriter // of the current attempt
 	changes int
 	// deferred contains the definitions whose indexes are built after the data of the full backup.
 	deferred []*pb.SchemaChange
@@ -166,30 +168,99 @@ type restorer struct {
 	types []*pb.SchemaChange
 }
 
+// run writes everything. After a lost connection, it continues in the same way as a repeated command.
+func (r *restorer) run(ctx context.Context) error {
+	var hasBegun bool
+	var reached uint64
+	policy := targetPolicy()
+	policy.If = func(err error) bool { return hasBegun && isInterruption(err) }
+	err := policy.Do(ctx, func(a *retry.Attempt) error {
+		err := r.attempt(ctx)
+		if hasBegun = hasBegun || r.out.isRecorded; r.out.step.Stage > reached {
+			a.Failures, reached = 0, r.out.step.Stage
+		}
+		if policy.If(err) && ctx.Err() == nil {
+			r.cfg.Logger.Warn("restore interrupted; continuing", "err", err)
+		}
+		return err
+	})
+	switch {
+	case err == nil && r.cfg.Only == nil:
+		return r.out.end(ctx, restoredAccess(r.survey, r.cfg.Logger))
+	case err == nil:
+		return r.out.end(ctx, nil)
+	case r.out.isRecorded && fault.ClassOf(err) == fault.Invalid: // a repetition would fail too, so the cluster need not keep its history
+		return errors.Join(err, r.out.end(ctx, nil))
+	case hasBegun && fault.ClassOf(err) != fault.Invalid && fault.ClassOf(err) != fault.Conflict:
+		return fmt.Errorf("%w; the restore is incomplete: repeat it to continue, before clients write", err)
+	}
+	return err
+}
+
+// attempt writes the stages that the target does not have yet.
+func (r *restorer) attempt(ctx context.Context) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	r.out, r.deferred, r.types = newStageWriter(r.cfg, r.survey, cancel), nil, nil
+	first := &pb.BackupPart{Begin: proto.CloneOf(r.survey.first)}
+	r.sift(first)
+	if err := r.out.begin(ctx, first); err != nil {
+		return err
+	}
+	err := r.writeChain(ctx)
+	if err == nil {
+		err = r.out.finishStage(ctx)
+	}
+	cancel(err)
+	r.out.wait()
+	if err != nil {
+		return context.Cause(ctx) // the error of a concurrent write, if that was the first
+	}
+	return nil
+}
+
+// writeChain passes the content of all backups to r.out.
+func (r *restorer) writeChain(ctx context.Context) error {
+	namesTypes := r.cfg.Only != nil && len(r.cfg.Only.Predicates) > 0
+	for _, m := range r.chain {
+		for i := range m.Files {
+			hasDeferred := namesTypes || m.IsFull() && i == 0 // the file may have definitions that are written later
+			if isWritten := r.out.nextSection(); isWritten && !hasDeferred {
+				continue
+			}
+			f, err := read(ctx, r.cfg.Store, r.codec, &m.Files[i])
+			if err != nil {
+				return err
+			}
+			if err := r.writeAll(ctx, f, m); err != nil {
+				return err
+			}
+			r.cfg.Logger.Info("restore in progress", "file", m.Files[i].Name, "values", r.changes)
+		}
+		r.out.nextSection()
+		if err := r.buildIndexes(ctx); err != nil {
+			return err
+		}
+	}
+	return r.defineTypes(ctx)
+}
+
 // writeAll writes the parts of a file in their order. In a full backup, each value occurs only once, so the parts after the first one are
 // written concurrently.
 func (r *restorer) writeAll(ctx context.Context, parts content, m *Manifest) error {
-	eg, ctx := errgroup.WithContext(ctx)
-	eg.SetLimit(restoreWriters)
-	err := parts.each(func(part *pb.BackupPart) error {
+	return parts.each(func(part *pb.BackupPart) error {
 		r.sift(part)
 		for _, t := range part.Transactions {
 			r.changes += len(t.Changes)
 		}
-		part.Access = nil // it must be written last
 		if part.Begin == nil && len(part.Transactions) == 0 {
 			return nil
 		}
 		if part.Begin != nil && m.IsFull() && len(m.Files) > 1 && r.cfg.Only == nil { // other sites would copy definitions without indexes
 			r.deferIndexes(part)
 		}
-		if part.Begin != nil || !m.IsFull() {
-			return r.write(ctx, part)
-		}
-		eg.Go(func() error { return r.write(ctx, part) })
-		return ctx.Err()
+		return r.write(ctx, part, part.Begin == nil && m.IsFull())
 	})
-	return cmp.Or(eg.Wait(), err)
 }
 
 // sift removes from a part what must not be restored. The states of sites describe the old cluster.
@@ -204,7 +275,7 @@ func (r *restorer) sift(part *pb.BackupPart) {
 		return graph.Timestamp(t.CommitTs) > r.survey.at || len(t.Changes)+len(t.Schema) == 0
 	})
 	if b := part.Begin; b != nil {
-		b.UidBounds = r.survey.uids
+		b.UidBounds, b.Jobs = r.survey.uids, nil
 		if only := r.cfg.Only; only != nil {
 			b.Partial, b.Namespace, b.Predicates = true, uint64(only.Into), only.Predicates
 		}
@@ -253,7 +324,7 @@ func (r *restorer) defineTypes(ctx context.Context) error {
 	if len(r.types) == 0 {
 		return nil
 	}
-	return r.write(ctx, &pb.BackupPart{Transactions: []*pb.Transaction{{Schema: r.types}}})
+	return r.write(ctx, &pb.BackupPart{Transactions: []*pb.Transaction{{Schema: r.types}}}, false)
 }
 
 // graphQLNodeType is the type of the graph node that shows the GraphQL schema.
@@ -273,24 +344,40 @@ func (s *Selection) has(namespace uint64, name string) bool {
 	return name == schema.TypePredicate || !schema.IsReserved(name) || schema.ShowsGraphQL(name) // also names the type with the GraphQL schema
 }
 
-// write writes a part in pieces that the cluster accepts. Earlier versions wrote parts of any size.
-func (r *restorer) write(ctx context.Context, part *pb.BackupPart) error {
-	for i, transactions := range wire.TransactionPieces(part.Transactions) {
-		piece := &pb.BackupPart{Transactions: transactions}
-		if i == 0 {
-			piece.Begin, piece.Access = part.Begin, part.Access
-		}
-		if only := r.cfg.Only; piece.Begin == nil && only != nil && len(only.Predicates) > 0 {
-			// The cluster keeps no state between pieces, and must know that each one meets other data. After marks a continuation.
-			piece.Begin = &pb.BackupBegin{After: 1, Partial: true, Namespace: uint64(only.Into), Predicates: only.Predicates}
-		}
-		err := r.cfg.Target.Write(ctx, piece)
-		if size := proto.Size(piece); fault.ClassOf(err) == fault.Exhausted && size > 1<<20 {
-			return fmt.Errorf("writing a value of %d bytes, for which the Alphas may need a higher --limit-request-size: %w", size, err)
-		}
-		if err != nil {
-			return err
+// write writes a part without its state of access control, in pieces that the cluster accepts. Earlier versions wrote parts of any size.
+func (r *restorer) write(ctx context.Context, part *pb.BackupPart, isConcurrent bool) error {
+	begin := part.Begin
+	for _, run := range separateDefinitions(part.Transactions) {
+		for _, transactions := range wire.TransactionPieces(run) {
+			if only := r.cfg.Only; begin == nil && only != nil && len(only.Predicates) > 0 {
+				// The cluster must know of each piece that it meets other data. After marks a continuation.
+				begin = &pb.BackupBegin{After: 1, Partial: true, Namespace: uint64(only.Into), Predicates: only.Predicates}
+			}
+			if err := r.out.write(ctx, &pb.BackupPart{Begin: begin, Transactions: transactions}, isConcurrent); err != nil {
+				return err
+			}
+			begin = nil
 		}
 	}
 	return nil
+}
+
+// separateDefinitions divides transactions into at least one run. A run has either data, or the definitions of one transaction.
+func separateDefinitions(all []*pb.Transaction) (runs [][]*pb.Transaction) {
+	var data []*pb.Transaction
+	for _, t := range all {
+		if len(t.Schema) > 0 {
+			if len(data) > 0 {
+				runs, data = append(runs, data), nil
+			}
+			runs = append(runs, []*pb.Transaction{{CommitTs: t.CommitTs, Schema: t.Schema}})
+		}
+		if len(t.Changes) > 0 {
+			data = append(data, &pb.Transaction{CommitTs: t.CommitTs, Changes: t.Changes})
+		}
+	}
+	if len(data) > 0 || len(runs) == 0 {
+		runs = append(runs, data)
+	}
+	return runs
 }

@@ -1,9 +1,13 @@
 package backup
 
 import (
+	"cmp"
 	"context"
+	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash"
 	"slices"
 
 	"dragg/cluster/wire"
@@ -30,6 +34,9 @@ type survey struct {
 	// removedTypes contains the last commit up to the restored moment that has removed a type from a graph node.
 	removedTypes map[nodeType]uint64
 	hasUnique    bool // a definition has @unique
+	// first and last are the beginnings of the first and the last backup.
+	first, last *pb.BackupBegin
+	digest      hash.Hash // of the content of all files
 }
 
 // nodeType is a type of a graph node.
@@ -57,7 +64,7 @@ type lifetime struct {
 func newSurvey(at graph.Timestamp) *survey {
 	return &survey{
 		at: at, defined: map[definedName]lifetime{}, indexes: map[definedName]*schema.Predicate{}, unfit: map[definedName]bool{},
-		removedTypes: map[nodeType]uint64{},
+		removedTypes: map[nodeType]uint64{}, digest: sha256.New(),
 	}
 }
 
@@ -70,6 +77,8 @@ func surveyOf(ctx context.Context, store Store, c *codec, all []*Manifest, at gr
 			if err != nil {
 				return nil, err
 			}
+			s.digest.Write(binary.AppendUvarint(nil, uint64(len(parts))))
+			s.digest.Write(parts)
 			if err := parts.each(s.add); err != nil {
 				return nil, fmt.Errorf("%s: the backup cannot be restored: %w", m.dir, err)
 			}
@@ -83,6 +92,7 @@ func (s *survey) add(part *pb.BackupPart) error {
 		s.uids.AddEnds(b.UidBound)
 		s.uids.AddEnds(b.UidBounds...)
 		s.hasRuleChanges = false
+		s.first, s.last = cmp.Or(s.first, b), b
 	}
 	if part.Access != nil {
 		s.accesses = append(s.accesses, part.Access)

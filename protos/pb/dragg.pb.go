@@ -328,6 +328,58 @@ func (MoveKind) EnumDescriptor() ([]byte, []int) {
 	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{4}
 }
 
+type RestoreStepKind int32
+
+const (
+	RestoreStepKind_RESTORE_WRITE RestoreStepKind = 0 // writes the part
+	RestoreStepKind_RESTORE_BEGIN RestoreStepKind = 1 // begins or continues the restore that BackupPart.begin describes
+	RestoreStepKind_RESTORE_STAGE RestoreStepKind = 2 // records that all earlier stages are complete
+	RestoreStepKind_RESTORE_END   RestoreStepKind = 3 // writes the part, and forgets the restore
+)
+
+// Enum value maps for RestoreStepKind.
+var (
+	RestoreStepKind_name = map[int32]string{
+		0: "RESTORE_WRITE",
+		1: "RESTORE_BEGIN",
+		2: "RESTORE_STAGE",
+		3: "RESTORE_END",
+	}
+	RestoreStepKind_value = map[string]int32{
+		"RESTORE_WRITE": 0,
+		"RESTORE_BEGIN": 1,
+		"RESTORE_STAGE": 2,
+		"RESTORE_END":   3,
+	}
+)
+
+func (x RestoreStepKind) Enum() *RestoreStepKind {
+	p := new(RestoreStepKind)
+	*p = x
+	return p
+}
+
+func (x RestoreStepKind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (RestoreStepKind) Descriptor() protoreflect.EnumDescriptor {
+	return file_protos_pb_dragg_proto_enumTypes[5].Descriptor()
+}
+
+func (RestoreStepKind) Type() protoreflect.EnumType {
+	return &file_protos_pb_dragg_proto_enumTypes[5]
+}
+
+func (x RestoreStepKind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use RestoreStepKind.Descriptor instead.
+func (RestoreStepKind) EnumDescriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{5}
+}
+
 // ZeroEntry is one entry of Zero's Raft log. It sets exactly one field besides format.
 type ZeroEntry struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8456,6 +8508,7 @@ type BackupPart struct {
 	Resume        []byte                 `protobuf:"bytes,2,opt,name=resume,proto3" json:"resume,omitempty"`             // position after this part, for BackupRequest.resume; may be absent
 	Begin         *BackupBegin           `protobuf:"bytes,3,opt,name=begin,proto3" json:"begin,omitempty"`
 	Access        *Access                `protobuf:"bytes,4,opt,name=access,proto3" json:"access,omitempty"` // state of access control at the end of the backup; in the first part, but must be restored last
+	Step          *RestoreStep           `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`     // only for Write; absent if the restore cannot be continued
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8518,6 +8571,90 @@ func (x *BackupPart) GetAccess() *Access {
 	return nil
 }
 
+func (x *BackupPart) GetStep() *RestoreStep {
+	if x != nil {
+		return x.Step
+	}
+	return nil
+}
+
+// RestoreStep lets the cluster record the progress of a restore, so that an interrupted one can continue.
+type RestoreStep struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          RestoreStepKind        `protobuf:"varint,1,opt,name=kind,proto3,enum=dragg.RestoreStepKind" json:"kind,omitempty"`
+	Moment        uint64                 `protobuf:"varint,2,opt,name=moment,proto3" json:"moment,omitempty"`  // timestamp of the restored data
+	Digest        uint64                 `protobuf:"fixed64,3,opt,name=digest,proto3" json:"digest,omitempty"` // hash of the restored content and selection
+	Run           uint64                 `protobuf:"fixed64,4,opt,name=run,proto3" json:"run,omitempty"`       // random; a later run of the same restore ends the earlier ones
+	Stage         uint64                 `protobuf:"varint,5,opt,name=stage,proto3" json:"stage,omitempty"`    // number of the stage that is being written
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RestoreStep) Reset() {
+	*x = RestoreStep{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestoreStep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestoreStep) ProtoMessage() {}
+
+func (x *RestoreStep) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestoreStep.ProtoReflect.Descriptor instead.
+func (*RestoreStep) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+}
+
+func (x *RestoreStep) GetKind() RestoreStepKind {
+	if x != nil {
+		return x.Kind
+	}
+	return RestoreStepKind_RESTORE_WRITE
+}
+
+func (x *RestoreStep) GetMoment() uint64 {
+	if x != nil {
+		return x.Moment
+	}
+	return 0
+}
+
+func (x *RestoreStep) GetDigest() uint64 {
+	if x != nil {
+		return x.Digest
+	}
+	return 0
+}
+
+func (x *RestoreStep) GetRun() uint64 {
+	if x != nil {
+		return x.Run
+	}
+	return 0
+}
+
+func (x *RestoreStep) GetStage() uint64 {
+	if x != nil {
+		return x.Stage
+	}
+	return 0
+}
+
 type BackupBegin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`                              // id of the cluster
@@ -8528,13 +8665,15 @@ type BackupBegin struct {
 	Namespace     uint64                 `protobuf:"varint,6,opt,name=namespace,proto3" json:"namespace,omitempty"`                         // only if partial
 	Predicates    []string               `protobuf:"bytes,7,rep,name=predicates,proto3" json:"predicates,omitempty"`                        // only if partial; empty for all predicates of clients
 	UidBounds     []uint64               `protobuf:"varint,8,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // further uids in use, as in ZeroState; for Write also those of the data
+	JobsFormat    uint32                 `protobuf:"varint,9,opt,name=jobs_format,json=jobsFormat,proto3" json:"jobs_format,omitempty"`     // format of jobs, now 1; 0 if they are unknown
+	Jobs          []*Follower            `protobuf:"bytes,10,rep,name=jobs,proto3" json:"jobs,omitempty"`                                   // feeds and schedules of backups, which a restore only lists
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8546,7 +8685,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8559,7 +8698,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -8618,6 +8757,20 @@ func (x *BackupBegin) GetUidBounds() []uint64 {
 	return nil
 }
 
+func (x *BackupBegin) GetJobsFormat() uint32 {
+	if x != nil {
+		return x.JobsFormat
+	}
+	return 0
+}
+
+func (x *BackupBegin) GetJobs() []*Follower {
+	if x != nil {
+		return x.Jobs
+	}
+	return nil
+}
+
 // BackupFile is the content of one file in a backup.
 type BackupFile struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8628,7 +8781,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8640,7 +8793,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8653,7 +8806,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -8663,15 +8816,19 @@ func (x *BackupFile) GetParts() []*BackupPart {
 	return nil
 }
 
+// RestoreReply is empty, except for RESTORE_BEGIN.
 type RestoreReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	IsRecorded    bool                   `protobuf:"varint,1,opt,name=is_recorded,json=isRecorded,proto3" json:"is_recorded,omitempty"` // the cluster records the progress
+	Stage         uint64                 `protobuf:"varint,2,opt,name=stage,proto3" json:"stage,omitempty"`                             // stage at which an interrupted restore continues
+	Since         uint64                 `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`                             // newest commit when that stage began; 0 for a new restore
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8683,7 +8840,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8696,7 +8853,28 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+}
+
+func (x *RestoreReply) GetIsRecorded() bool {
+	if x != nil {
+		return x.IsRecorded
+	}
+	return false
+}
+
+func (x *RestoreReply) GetStage() uint64 {
+	if x != nil {
+		return x.Stage
+	}
+	return 0
+}
+
+func (x *RestoreReply) GetSince() uint64 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
 }
 
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
@@ -8717,7 +8895,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8729,7 +8907,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8742,7 +8920,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -8803,7 +8981,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8815,7 +8993,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8828,7 +9006,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -8851,7 +9029,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8863,7 +9041,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8876,7 +9054,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *JobReply) GetKind() string {
@@ -8918,7 +9096,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8930,7 +9108,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8943,7 +9121,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -8983,7 +9161,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8995,7 +9173,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9008,7 +9186,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -9066,7 +9244,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9078,7 +9256,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9091,7 +9269,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -9139,7 +9317,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9151,7 +9329,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9164,7 +9342,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -9227,7 +9405,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9239,7 +9417,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9252,7 +9430,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -9285,7 +9463,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9297,7 +9475,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9310,7 +9488,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -9335,7 +9513,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9347,7 +9525,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9360,7 +9538,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -9422,7 +9600,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9434,7 +9612,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9447,7 +9625,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9477,7 +9655,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9489,7 +9667,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9502,7 +9680,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -9552,7 +9730,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9564,7 +9742,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9577,7 +9755,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -9645,7 +9823,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9657,7 +9835,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9670,7 +9848,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -9710,7 +9888,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9722,7 +9900,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9735,7 +9913,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -9885,7 +10063,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9897,7 +10075,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9910,7 +10088,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -9970,7 +10148,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9982,7 +10160,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9995,7 +10173,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -10120,7 +10298,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10132,7 +10310,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10145,7 +10323,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -10312,7 +10490,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10324,7 +10502,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10337,7 +10515,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -10360,7 +10538,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10372,7 +10550,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10385,7 +10563,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -10428,7 +10606,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10440,7 +10618,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10453,7 +10631,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10488,7 +10666,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10500,7 +10678,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10513,7 +10691,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -10542,7 +10720,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10554,7 +10732,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10567,7 +10745,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -10609,7 +10787,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10621,7 +10799,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10634,7 +10812,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -10671,7 +10849,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10683,7 +10861,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10696,7 +10874,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -10756,7 +10934,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10768,7 +10946,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10781,7 +10959,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -10884,7 +11062,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10896,7 +11074,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10909,7 +11087,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -10941,7 +11119,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10953,7 +11131,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10966,7 +11144,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -11069,7 +11247,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11081,7 +11259,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11094,7 +11272,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -11128,7 +11306,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11140,7 +11318,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11153,7 +11331,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -11251,7 +11429,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11263,7 +11441,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11276,7 +11454,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Value) GetType() uint32 {
@@ -11303,7 +11481,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11315,7 +11493,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11328,7 +11506,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Facet) GetKey() string {
@@ -11361,7 +11539,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11373,7 +11551,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11386,7 +11564,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -11458,7 +11636,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11470,7 +11648,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11483,7 +11661,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -11533,7 +11711,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11545,7 +11723,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11558,7 +11736,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -11607,7 +11785,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11619,7 +11797,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11632,7 +11810,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -11717,7 +11895,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11729,7 +11907,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11742,7 +11920,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -11789,7 +11967,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11801,7 +11979,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11814,7 +11992,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -11868,7 +12046,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11880,7 +12058,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11893,7 +12071,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -11915,7 +12093,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11927,7 +12105,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11940,7 +12118,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -11985,7 +12163,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11997,7 +12175,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12010,7 +12188,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -12072,7 +12250,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12084,7 +12262,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12097,7 +12275,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -12175,7 +12353,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12187,7 +12365,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12200,7 +12378,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -12239,7 +12417,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12251,7 +12429,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12264,7 +12442,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
 }
 
 type HomeLease struct {
@@ -12277,7 +12455,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12289,7 +12467,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12302,7 +12480,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -13091,13 +13269,20 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12\x12\n" +
 	"\x04upto\x18\x03 \x01(\x04R\x04upto\x12\x16\n" +
 	"\x06resume\x18\x04 \x01(\fR\x06resume\x12\x12\n" +
-	"\x04fast\x18\x05 \x01(\bR\x04fast\"\xad\x01\n" +
+	"\x04fast\x18\x05 \x01(\bR\x04fast\"\xd5\x01\n" +
 	"\n" +
 	"BackupPart\x126\n" +
 	"\ftransactions\x18\x01 \x03(\v2\x12.dragg.TransactionR\ftransactions\x12\x16\n" +
 	"\x06resume\x18\x02 \x01(\fR\x06resume\x12(\n" +
 	"\x05begin\x18\x03 \x01(\v2\x12.dragg.BackupBeginR\x05begin\x12%\n" +
-	"\x06access\x18\x04 \x01(\v2\r.dragg.AccessR\x06access\"\xe5\x01\n" +
+	"\x06access\x18\x04 \x01(\v2\r.dragg.AccessR\x06access\x12&\n" +
+	"\x04step\x18\x05 \x01(\v2\x12.dragg.RestoreStepR\x04step\"\x91\x01\n" +
+	"\vRestoreStep\x12*\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x16.dragg.RestoreStepKindR\x04kind\x12\x16\n" +
+	"\x06moment\x18\x02 \x01(\x04R\x06moment\x12\x16\n" +
+	"\x06digest\x18\x03 \x01(\x06R\x06digest\x12\x10\n" +
+	"\x03run\x18\x04 \x01(\x06R\x03run\x12\x14\n" +
+	"\x05stage\x18\x05 \x01(\x04R\x05stage\"\xab\x02\n" +
 	"\vBackupBegin\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12\x12\n" +
@@ -13109,11 +13294,19 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"predicates\x18\a \x03(\tR\n" +
 	"predicates\x12\x1d\n" +
 	"\n" +
-	"uid_bounds\x18\b \x03(\x04R\tuidBounds\"5\n" +
+	"uid_bounds\x18\b \x03(\x04R\tuidBounds\x12\x1f\n" +
+	"\vjobs_format\x18\t \x01(\rR\n" +
+	"jobsFormat\x12#\n" +
+	"\x04jobs\x18\n" +
+	" \x03(\v2\x0f.dragg.FollowerR\x04jobs\"5\n" +
 	"\n" +
 	"BackupFile\x12'\n" +
-	"\x05parts\x18\x01 \x03(\v2\x11.dragg.BackupPartR\x05parts\"\x0e\n" +
-	"\fRestoreReply\"\xf2\x01\n" +
+	"\x05parts\x18\x01 \x03(\v2\x11.dragg.BackupPartR\x05parts\"[\n" +
+	"\fRestoreReply\x12\x1f\n" +
+	"\vis_recorded\x18\x01 \x01(\bR\n" +
+	"isRecorded\x12\x14\n" +
+	"\x05stage\x18\x02 \x01(\x04R\x05stage\x12\x14\n" +
+	"\x05since\x18\x03 \x01(\x04R\x05since\"\xf2\x01\n" +
 	"\fSchemaChange\x12\x0e\n" +
 	"\x02ts\x18\x01 \x01(\x04R\x02ts\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -13486,7 +13679,12 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"MOVE_ABORT\x10\x05\x12\f\n" +
 	"\bMOVE_PIN\x10\x06\x12\x12\n" +
 	"\x0eMOVE_WANT_JOIN\x10\a\x12\x13\n" +
-	"\x0fMOVE_BEGIN_JOIN\x10\b2\xcd\a\n" +
+	"\x0fMOVE_BEGIN_JOIN\x10\b*[\n" +
+	"\x0fRestoreStepKind\x12\x11\n" +
+	"\rRESTORE_WRITE\x10\x00\x12\x11\n" +
+	"\rRESTORE_BEGIN\x10\x01\x12\x11\n" +
+	"\rRESTORE_STAGE\x10\x02\x12\x0f\n" +
+	"\vRESTORE_END\x10\x032\xcd\a\n" +
 	"\x04Zero\x12/\n" +
 	"\aConnect\x12\x12.dragg.JoinRequest\x1a\x10.dragg.JoinReply\x12>\n" +
 	"\n" +
@@ -13567,450 +13765,455 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 	return file_protos_pb_dragg_proto_rawDescData
 }
 
-var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 162)
+var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 163)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(TurnState)(0),                // 0: dragg.TurnState
 	(Isolation)(0),                // 1: dragg.Isolation
 	(AbortReason)(0),              // 2: dragg.AbortReason
 	(MoveOutcome)(0),              // 3: dragg.MoveOutcome
 	(MoveKind)(0),                 // 4: dragg.MoveKind
-	(*ZeroEntry)(nil),             // 5: dragg.ZeroEntry
-	(*Follower)(nil),              // 6: dragg.Follower
-	(*SiteProgress)(nil),          // 7: dragg.SiteProgress
-	(*BackupSchedule)(nil),        // 8: dragg.BackupSchedule
-	(*Feed)(nil),                  // 9: dragg.Feed
-	(*FollowerChange)(nil),        // 10: dragg.FollowerChange
-	(*Bootstrap)(nil),             // 11: dragg.Bootstrap
-	(*Term)(nil),                  // 12: dragg.Term
-	(*Lease)(nil),                 // 13: dragg.Lease
-	(*CommitBatch)(nil),           // 14: dragg.CommitBatch
-	(*StreamAck)(nil),             // 15: dragg.StreamAck
-	(*CommitRequest)(nil),         // 16: dragg.CommitRequest
-	(*TurnRequest)(nil),           // 17: dragg.TurnRequest
-	(*TurnReply)(nil),             // 18: dragg.TurnReply
-	(*ReadSet)(nil),               // 19: dragg.ReadSet
-	(*CommitReply)(nil),           // 20: dragg.CommitReply
-	(*AlterRequest)(nil),          // 21: dragg.AlterRequest
-	(*OwnSite)(nil),               // 22: dragg.OwnSite
-	(*Topology)(nil),              // 23: dragg.Topology
-	(*Site)(nil),                  // 24: dragg.Site
-	(*SiteLink)(nil),              // 25: dragg.SiteLink
-	(*Access)(nil),                // 26: dragg.Access
-	(*NodeRule)(nil),              // 27: dragg.NodeRule
-	(*GroupLimits)(nil),           // 28: dragg.GroupLimits
-	(*ProgramToken)(nil),          // 29: dragg.ProgramToken
-	(*SigningKey)(nil),            // 30: dragg.SigningKey
-	(*AccessNamespace)(nil),       // 31: dragg.AccessNamespace
-	(*Revocation)(nil),            // 32: dragg.Revocation
-	(*AccessChange)(nil),          // 33: dragg.AccessChange
-	(*CompletedAlter)(nil),        // 34: dragg.CompletedAlter
-	(*PredicateChange)(nil),       // 35: dragg.PredicateChange
-	(*TypeChange)(nil),            // 36: dragg.TypeChange
-	(*AlterReply)(nil),            // 37: dragg.AlterReply
-	(*Tablet)(nil),                // 38: dragg.Tablet
-	(*Move)(nil),                  // 39: dragg.Move
-	(*EndedMove)(nil),             // 40: dragg.EndedMove
-	(*PreviousCopy)(nil),          // 41: dragg.PreviousCopy
-	(*MoveStep)(nil),              // 42: dragg.MoveStep
-	(*MoveReply)(nil),             // 43: dragg.MoveReply
-	(*Digest)(nil),                // 44: dragg.Digest
-	(*Event)(nil),                 // 45: dragg.Event
-	(*Decision)(nil),              // 46: dragg.Decision
-	(*TabletSet)(nil),             // 47: dragg.TabletSet
-	(*TabletDrop)(nil),            // 48: dragg.TabletDrop
-	(*StreamBatch)(nil),           // 49: dragg.StreamBatch
-	(*JoinRequest)(nil),           // 50: dragg.JoinRequest
-	(*JoinReply)(nil),             // 51: dragg.JoinReply
-	(*Member)(nil),                // 52: dragg.Member
-	(*DrainRequest)(nil),          // 53: dragg.DrainRequest
-	(*RebalancePolicy)(nil),       // 54: dragg.RebalancePolicy
-	(*RemoveNodeRequest)(nil),     // 55: dragg.RemoveNodeRequest
-	(*RemoveReply)(nil),           // 56: dragg.RemoveReply
-	(*ZeroState)(nil),             // 57: dragg.ZeroState
-	(*GroupStream)(nil),           // 58: dragg.GroupStream
-	(*OracleState)(nil),           // 59: dragg.OracleState
-	(*GroupEntry)(nil),            // 60: dragg.GroupEntry
-	(*TabletChunk)(nil),           // 61: dragg.TabletChunk
-	(*Prewrite)(nil),              // 62: dragg.Prewrite
-	(*ShardMeta)(nil),             // 63: dragg.ShardMeta
-	(*IncomingTablet)(nil),        // 64: dragg.IncomingTablet
-	(*LocalBuild)(nil),            // 65: dragg.LocalBuild
-	(*PendingBuild)(nil),          // 66: dragg.PendingBuild
-	(*NodeSample)(nil),            // 67: dragg.NodeSample
-	(*RequestCounts)(nil),         // 68: dragg.RequestCounts
-	(*HistoryRequest)(nil),        // 69: dragg.HistoryRequest
-	(*HistoryReply)(nil),          // 70: dragg.HistoryReply
-	(*HistoryPoint)(nil),          // 71: dragg.HistoryPoint
-	(*GroupReport)(nil),           // 72: dragg.GroupReport
-	(*PredicateSet)(nil),          // 73: dragg.PredicateSet
-	(*TabletLoad)(nil),            // 74: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 75: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 76: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 77: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 78: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 79: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 80: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 81: dragg.TimestampsReply
-	(*Quorum)(nil),                // 82: dragg.Quorum
-	(*WitnessRequest)(nil),        // 83: dragg.WitnessRequest
-	(*OutcomeRequest)(nil),        // 84: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 85: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 86: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 87: dragg.LeaseReply
-	(*StateRequest)(nil),          // 88: dragg.StateRequest
-	(*StreamRequest)(nil),         // 89: dragg.StreamRequest
-	(*DemandRequest)(nil),         // 90: dragg.DemandRequest
-	(*AckReply)(nil),              // 91: dragg.AckReply
-	(*CallBatch)(nil),             // 92: dragg.CallBatch
-	(*CallPart)(nil),              // 93: dragg.CallPart
-	(*RaftBatch)(nil),             // 94: dragg.RaftBatch
-	(*RaftAck)(nil),               // 95: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 96: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 97: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 98: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 99: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 100: dragg.FollowRequest
-	(*Transaction)(nil),           // 101: dragg.Transaction
-	(*Change)(nil),                // 102: dragg.Change
-	(*Object)(nil),                // 103: dragg.Object
-	(*ObjectFacet)(nil),           // 104: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 105: dragg.BackupRequest
-	(*BackupPart)(nil),            // 106: dragg.BackupPart
-	(*BackupBegin)(nil),           // 107: dragg.BackupBegin
-	(*BackupFile)(nil),            // 108: dragg.BackupFile
-	(*RestoreReply)(nil),          // 109: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 110: dragg.SchemaChange
-	(*JobRequest)(nil),            // 111: dragg.JobRequest
-	(*JobReply)(nil),              // 112: dragg.JobReply
-	(*ContentsRequest)(nil),       // 113: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 114: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 115: dragg.ChangeList
-	(*CopyRequest)(nil),           // 116: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 117: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 118: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 119: dragg.InspectRequest
-	(*InspectReply)(nil),          // 120: dragg.InspectReply
-	(*Survey)(nil),                // 121: dragg.Survey
-	(*TaskRequest)(nil),           // 122: dragg.TaskRequest
-	(*TaskReply)(nil),             // 123: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 124: dragg.ForwardedRequest
-	(*Sender)(nil),                // 125: dragg.Sender
-	(*ForwardedReply)(nil),        // 126: dragg.ForwardedReply
-	(*Task)(nil),                  // 127: dragg.Task
-	(*TextFrequencies)(nil),       // 128: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 129: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 130: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 131: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 132: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 133: dragg.FacetSelection
-	(*FacetTree)(nil),             // 134: dragg.FacetTree
-	(*TaskResult)(nil),            // 135: dragg.TaskResult
-	(*FacetRow)(nil),              // 136: dragg.FacetRow
-	(*WriteRequest)(nil),          // 137: dragg.WriteRequest
-	(*WriteStep)(nil),             // 138: dragg.WriteStep
-	(*Edge)(nil),                  // 139: dragg.Edge
-	(*Value)(nil),                 // 140: dragg.Value
-	(*Facet)(nil),                 // 141: dragg.Facet
-	(*WriteReply)(nil),            // 142: dragg.WriteReply
-	(*LostWrite)(nil),             // 143: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 144: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 145: dragg.Greeting
-	(*PullRequest)(nil),           // 146: dragg.PullRequest
-	(*Window)(nil),                // 147: dragg.Window
-	(*SiteCopyRequest)(nil),       // 148: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 149: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 150: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 151: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 152: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 153: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 154: dragg.HomeLease
-	nil,                           // 155: dragg.Topology.HomesEntry
-	nil,                           // 156: dragg.Topology.ResolversEntry
-	nil,                           // 157: dragg.AlterReply.SeqsEntry
-	nil,                           // 158: dragg.MoveReply.SeqsEntry
-	nil,                           // 159: dragg.RemoveReply.SeqsEntry
-	nil,                           // 160: dragg.ZeroState.LeadersEntry
-	nil,                           // 161: dragg.ZeroState.LastDropsEntry
-	nil,                           // 162: dragg.ZeroState.BusyEntry
-	nil,                           // 163: dragg.CallPart.TraceEntry
-	nil,                           // 164: dragg.Task.FrequenciesEntry
-	nil,                           // 165: dragg.PullRequest.HasEntry
-	nil,                           // 166: dragg.Window.HasEntry
+	(RestoreStepKind)(0),          // 5: dragg.RestoreStepKind
+	(*ZeroEntry)(nil),             // 6: dragg.ZeroEntry
+	(*Follower)(nil),              // 7: dragg.Follower
+	(*SiteProgress)(nil),          // 8: dragg.SiteProgress
+	(*BackupSchedule)(nil),        // 9: dragg.BackupSchedule
+	(*Feed)(nil),                  // 10: dragg.Feed
+	(*FollowerChange)(nil),        // 11: dragg.FollowerChange
+	(*Bootstrap)(nil),             // 12: dragg.Bootstrap
+	(*Term)(nil),                  // 13: dragg.Term
+	(*Lease)(nil),                 // 14: dragg.Lease
+	(*CommitBatch)(nil),           // 15: dragg.CommitBatch
+	(*StreamAck)(nil),             // 16: dragg.StreamAck
+	(*CommitRequest)(nil),         // 17: dragg.CommitRequest
+	(*TurnRequest)(nil),           // 18: dragg.TurnRequest
+	(*TurnReply)(nil),             // 19: dragg.TurnReply
+	(*ReadSet)(nil),               // 20: dragg.ReadSet
+	(*CommitReply)(nil),           // 21: dragg.CommitReply
+	(*AlterRequest)(nil),          // 22: dragg.AlterRequest
+	(*OwnSite)(nil),               // 23: dragg.OwnSite
+	(*Topology)(nil),              // 24: dragg.Topology
+	(*Site)(nil),                  // 25: dragg.Site
+	(*SiteLink)(nil),              // 26: dragg.SiteLink
+	(*Access)(nil),                // 27: dragg.Access
+	(*NodeRule)(nil),              // 28: dragg.NodeRule
+	(*GroupLimits)(nil),           // 29: dragg.GroupLimits
+	(*ProgramToken)(nil),          // 30: dragg.ProgramToken
+	(*SigningKey)(nil),            // 31: dragg.SigningKey
+	(*AccessNamespace)(nil),       // 32: dragg.AccessNamespace
+	(*Revocation)(nil),            // 33: dragg.Revocation
+	(*AccessChange)(nil),          // 34: dragg.AccessChange
+	(*CompletedAlter)(nil),        // 35: dragg.CompletedAlter
+	(*PredicateChange)(nil),       // 36: dragg.PredicateChange
+	(*TypeChange)(nil),            // 37: dragg.TypeChange
+	(*AlterReply)(nil),            // 38: dragg.AlterReply
+	(*Tablet)(nil),                // 39: dragg.Tablet
+	(*Move)(nil),                  // 40: dragg.Move
+	(*EndedMove)(nil),             // 41: dragg.EndedMove
+	(*PreviousCopy)(nil),          // 42: dragg.PreviousCopy
+	(*MoveStep)(nil),              // 43: dragg.MoveStep
+	(*MoveReply)(nil),             // 44: dragg.MoveReply
+	(*Digest)(nil),                // 45: dragg.Digest
+	(*Event)(nil),                 // 46: dragg.Event
+	(*Decision)(nil),              // 47: dragg.Decision
+	(*TabletSet)(nil),             // 48: dragg.TabletSet
+	(*TabletDrop)(nil),            // 49: dragg.TabletDrop
+	(*StreamBatch)(nil),           // 50: dragg.StreamBatch
+	(*JoinRequest)(nil),           // 51: dragg.JoinRequest
+	(*JoinReply)(nil),             // 52: dragg.JoinReply
+	(*Member)(nil),                // 53: dragg.Member
+	(*DrainRequest)(nil),          // 54: dragg.DrainRequest
+	(*RebalancePolicy)(nil),       // 55: dragg.RebalancePolicy
+	(*RemoveNodeRequest)(nil),     // 56: dragg.RemoveNodeRequest
+	(*RemoveReply)(nil),           // 57: dragg.RemoveReply
+	(*ZeroState)(nil),             // 58: dragg.ZeroState
+	(*GroupStream)(nil),           // 59: dragg.GroupStream
+	(*OracleState)(nil),           // 60: dragg.OracleState
+	(*GroupEntry)(nil),            // 61: dragg.GroupEntry
+	(*TabletChunk)(nil),           // 62: dragg.TabletChunk
+	(*Prewrite)(nil),              // 63: dragg.Prewrite
+	(*ShardMeta)(nil),             // 64: dragg.ShardMeta
+	(*IncomingTablet)(nil),        // 65: dragg.IncomingTablet
+	(*LocalBuild)(nil),            // 66: dragg.LocalBuild
+	(*PendingBuild)(nil),          // 67: dragg.PendingBuild
+	(*NodeSample)(nil),            // 68: dragg.NodeSample
+	(*RequestCounts)(nil),         // 69: dragg.RequestCounts
+	(*HistoryRequest)(nil),        // 70: dragg.HistoryRequest
+	(*HistoryReply)(nil),          // 71: dragg.HistoryReply
+	(*HistoryPoint)(nil),          // 72: dragg.HistoryPoint
+	(*GroupReport)(nil),           // 73: dragg.GroupReport
+	(*PredicateSet)(nil),          // 74: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 75: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 76: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 77: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 78: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 79: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 80: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 81: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 82: dragg.TimestampsReply
+	(*Quorum)(nil),                // 83: dragg.Quorum
+	(*WitnessRequest)(nil),        // 84: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 85: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 86: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 87: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 88: dragg.LeaseReply
+	(*StateRequest)(nil),          // 89: dragg.StateRequest
+	(*StreamRequest)(nil),         // 90: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 91: dragg.DemandRequest
+	(*AckReply)(nil),              // 92: dragg.AckReply
+	(*CallBatch)(nil),             // 93: dragg.CallBatch
+	(*CallPart)(nil),              // 94: dragg.CallPart
+	(*RaftBatch)(nil),             // 95: dragg.RaftBatch
+	(*RaftAck)(nil),               // 96: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 97: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 98: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 99: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 100: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 101: dragg.FollowRequest
+	(*Transaction)(nil),           // 102: dragg.Transaction
+	(*Change)(nil),                // 103: dragg.Change
+	(*Object)(nil),                // 104: dragg.Object
+	(*ObjectFacet)(nil),           // 105: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 106: dragg.BackupRequest
+	(*BackupPart)(nil),            // 107: dragg.BackupPart
+	(*RestoreStep)(nil),           // 108: dragg.RestoreStep
+	(*BackupBegin)(nil),           // 109: dragg.BackupBegin
+	(*BackupFile)(nil),            // 110: dragg.BackupFile
+	(*RestoreReply)(nil),          // 111: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 112: dragg.SchemaChange
+	(*JobRequest)(nil),            // 113: dragg.JobRequest
+	(*JobReply)(nil),              // 114: dragg.JobReply
+	(*ContentsRequest)(nil),       // 115: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 116: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 117: dragg.ChangeList
+	(*CopyRequest)(nil),           // 118: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 119: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 120: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 121: dragg.InspectRequest
+	(*InspectReply)(nil),          // 122: dragg.InspectReply
+	(*Survey)(nil),                // 123: dragg.Survey
+	(*TaskRequest)(nil),           // 124: dragg.TaskRequest
+	(*TaskReply)(nil),             // 125: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 126: dragg.ForwardedRequest
+	(*Sender)(nil),                // 127: dragg.Sender
+	(*ForwardedReply)(nil),        // 128: dragg.ForwardedReply
+	(*Task)(nil),                  // 129: dragg.Task
+	(*TextFrequencies)(nil),       // 130: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 131: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 132: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 133: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 134: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 135: dragg.FacetSelection
+	(*FacetTree)(nil),             // 136: dragg.FacetTree
+	(*TaskResult)(nil),            // 137: dragg.TaskResult
+	(*FacetRow)(nil),              // 138: dragg.FacetRow
+	(*WriteRequest)(nil),          // 139: dragg.WriteRequest
+	(*WriteStep)(nil),             // 140: dragg.WriteStep
+	(*Edge)(nil),                  // 141: dragg.Edge
+	(*Value)(nil),                 // 142: dragg.Value
+	(*Facet)(nil),                 // 143: dragg.Facet
+	(*WriteReply)(nil),            // 144: dragg.WriteReply
+	(*LostWrite)(nil),             // 145: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 146: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 147: dragg.Greeting
+	(*PullRequest)(nil),           // 148: dragg.PullRequest
+	(*Window)(nil),                // 149: dragg.Window
+	(*SiteCopyRequest)(nil),       // 150: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 151: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 152: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 153: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 154: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 155: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 156: dragg.HomeLease
+	nil,                           // 157: dragg.Topology.HomesEntry
+	nil,                           // 158: dragg.Topology.ResolversEntry
+	nil,                           // 159: dragg.AlterReply.SeqsEntry
+	nil,                           // 160: dragg.MoveReply.SeqsEntry
+	nil,                           // 161: dragg.RemoveReply.SeqsEntry
+	nil,                           // 162: dragg.ZeroState.LeadersEntry
+	nil,                           // 163: dragg.ZeroState.LastDropsEntry
+	nil,                           // 164: dragg.ZeroState.BusyEntry
+	nil,                           // 165: dragg.CallPart.TraceEntry
+	nil,                           // 166: dragg.Task.FrequenciesEntry
+	nil,                           // 167: dragg.PullRequest.HasEntry
+	nil,                           // 168: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
-	11,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
-	12,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
-	13,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
-	14,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
-	21,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
-	50,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
-	55,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
-	42,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
-	53,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
-	54,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
-	52,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
-	10,  // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
-	9,   // 12: dragg.Follower.feed:type_name -> dragg.Feed
-	8,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
-	7,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
-	6,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
-	52,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
-	16,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
-	15,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
-	19,  // 19: dragg.CommitRequest.reads:type_name -> dragg.ReadSet
+	12,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
+	13,  // 1: dragg.ZeroEntry.term:type_name -> dragg.Term
+	14,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
+	15,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
+	22,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
+	51,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
+	56,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
+	43,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
+	54,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
+	55,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
+	53,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
+	11,  // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
+	10,  // 12: dragg.Follower.feed:type_name -> dragg.Feed
+	9,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
+	8,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
+	7,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
+	53,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
+	17,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
+	16,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
+	20,  // 19: dragg.CommitRequest.reads:type_name -> dragg.ReadSet
 	0,   // 20: dragg.TurnReply.state:type_name -> dragg.TurnState
 	1,   // 21: dragg.ReadSet.isolation:type_name -> dragg.Isolation
 	2,   // 22: dragg.CommitReply.reason:type_name -> dragg.AbortReason
-	35,  // 23: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
-	36,  // 24: dragg.AlterRequest.types:type_name -> dragg.TypeChange
-	33,  // 25: dragg.AlterRequest.access:type_name -> dragg.AccessChange
-	22,  // 26: dragg.AlterRequest.site:type_name -> dragg.OwnSite
-	23,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
-	24,  // 28: dragg.Topology.sites:type_name -> dragg.Site
-	25,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
-	155, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	156, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
-	30,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
-	31,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
-	32,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
-	29,  // 35: dragg.Access.programs:type_name -> dragg.ProgramToken
-	27,  // 36: dragg.Access.node_rules:type_name -> dragg.NodeRule
-	28,  // 37: dragg.Access.group_limits:type_name -> dragg.GroupLimits
-	31,  // 38: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
-	32,  // 39: dragg.AccessChange.revoke:type_name -> dragg.Revocation
-	31,  // 40: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
-	29,  // 41: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
-	27,  // 42: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
-	27,  // 43: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
-	28,  // 44: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
-	26,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
-	37,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
-	38,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	157, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
-	39,  // 49: dragg.Tablet.move:type_name -> dragg.Move
-	41,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
-	38,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
+	36,  // 23: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
+	37,  // 24: dragg.AlterRequest.types:type_name -> dragg.TypeChange
+	34,  // 25: dragg.AlterRequest.access:type_name -> dragg.AccessChange
+	23,  // 26: dragg.AlterRequest.site:type_name -> dragg.OwnSite
+	24,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
+	25,  // 28: dragg.Topology.sites:type_name -> dragg.Site
+	26,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
+	157, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	158, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	31,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
+	32,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
+	33,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
+	30,  // 35: dragg.Access.programs:type_name -> dragg.ProgramToken
+	28,  // 36: dragg.Access.node_rules:type_name -> dragg.NodeRule
+	29,  // 37: dragg.Access.group_limits:type_name -> dragg.GroupLimits
+	32,  // 38: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
+	33,  // 39: dragg.AccessChange.revoke:type_name -> dragg.Revocation
+	32,  // 40: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
+	30,  // 41: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
+	28,  // 42: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
+	28,  // 43: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
+	29,  // 44: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
+	27,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
+	38,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
+	39,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
+	159, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	40,  // 49: dragg.Tablet.move:type_name -> dragg.Move
+	42,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
+	39,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
 	3,   // 52: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
 	4,   // 53: dragg.MoveStep.kind:type_name -> dragg.MoveKind
-	44,  // 54: dragg.MoveStep.source:type_name -> dragg.Digest
-	44,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
+	45,  // 54: dragg.MoveStep.source:type_name -> dragg.Digest
+	45,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
 	3,   // 56: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
-	38,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	158, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
-	46,  // 59: dragg.Event.decision:type_name -> dragg.Decision
-	47,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
-	48,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
-	36,  // 62: dragg.Event.type_change:type_name -> dragg.TypeChange
-	52,  // 63: dragg.Event.member:type_name -> dragg.Member
-	52,  // 64: dragg.Event.removed_member:type_name -> dragg.Member
-	26,  // 65: dragg.Event.access:type_name -> dragg.Access
-	22,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
-	38,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
-	45,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
-	159, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
-	52,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
-	38,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
-	36,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
-	58,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
-	59,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
-	52,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
-	160, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
-	54,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	74,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	75,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
-	52,  // 80: dragg.ZeroState.unresponsive:type_name -> dragg.Member
-	40,  // 81: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
-	34,  // 82: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
-	26,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
-	6,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
-	22,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	161, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
-	52,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
-	73,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	162, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
-	45,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
-	62,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
-	49,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
-	61,  // 93: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
-	47,  // 94: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
-	36,  // 95: dragg.ShardMeta.types:type_name -> dragg.TypeChange
-	62,  // 96: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
-	48,  // 97: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
-	52,  // 98: dragg.ShardMeta.members:type_name -> dragg.Member
-	65,  // 99: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
-	64,  // 100: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
-	47,  // 101: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
-	26,  // 102: dragg.ShardMeta.access:type_name -> dragg.Access
-	110, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
-	22,  // 104: dragg.ShardMeta.site:type_name -> dragg.OwnSite
-	66,  // 105: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	66,  // 106: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	68,  // 107: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
-	67,  // 108: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
-	71,  // 109: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
-	74,  // 110: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	75,  // 111: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	73,  // 112: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
-	52,  // 113: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	82,  // 114: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
-	52,  // 115: dragg.Quorum.others:type_name -> dragg.Member
-	93,  // 116: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	163, // 117: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	102, // 118: dragg.Transaction.changes:type_name -> dragg.Change
-	110, // 119: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	103, // 120: dragg.Change.before:type_name -> dragg.Object
-	103, // 121: dragg.Change.after:type_name -> dragg.Object
-	139, // 122: dragg.Change.edge:type_name -> dragg.Edge
-	104, // 123: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	101, // 124: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	107, // 125: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	26,  // 126: dragg.BackupPart.access:type_name -> dragg.Access
-	106, // 127: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	26,  // 128: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	26,  // 129: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	102, // 130: dragg.ChangeList.changes:type_name -> dragg.Change
-	110, // 131: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	44,  // 132: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	121, // 133: dragg.InspectReply.survey:type_name -> dragg.Survey
-	127, // 134: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	127, // 135: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	135, // 136: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	125, // 137: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	132, // 138: dragg.Task.func:type_name -> dragg.TaskFunc
-	133, // 139: dragg.Task.facets:type_name -> dragg.FacetSelection
-	131, // 140: dragg.Task.edges:type_name -> dragg.TaskQuota
-	131, // 141: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	130, // 142: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	129, // 143: dragg.Task.search:type_name -> dragg.VectorSearch
-	164, // 144: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	134, // 145: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	134, // 146: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	136, // 147: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	141, // 148: dragg.FacetRow.facets:type_name -> dragg.Facet
-	138, // 149: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	139, // 150: dragg.WriteStep.edges:type_name -> dragg.Edge
-	140, // 151: dragg.Edge.value:type_name -> dragg.Value
-	141, // 152: dragg.Edge.facets:type_name -> dragg.Facet
-	140, // 153: dragg.Facet.value:type_name -> dragg.Value
-	143, // 154: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	139, // 155: dragg.LostWrite.edge:type_name -> dragg.Edge
-	23,  // 156: dragg.Greeting.topology:type_name -> dragg.Topology
-	165, // 157: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	110, // 158: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	139, // 159: dragg.Window.edges:type_name -> dragg.Edge
-	166, // 160: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	139, // 161: dragg.SiteDigest.found:type_name -> dragg.Edge
-	128, // 162: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	50,  // 163: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	80,  // 164: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	16,  // 165: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	84,  // 166: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	86,  // 167: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	21,  // 168: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	88,  // 169: dragg.Zero.State:input_type -> dragg.StateRequest
-	89,  // 170: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	15,  // 171: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	55,  // 172: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	42,  // 173: dragg.Zero.Move:input_type -> dragg.MoveStep
-	72,  // 174: dragg.Zero.Report:input_type -> dragg.GroupReport
-	53,  // 175: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	52,  // 176: dragg.Zero.JoinZero:input_type -> dragg.Member
-	54,  // 177: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	10,  // 178: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	76,  // 179: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	78,  // 180: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	83,  // 181: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	90,  // 182: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	19,  // 183: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
-	17,  // 184: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
-	17,  // 185: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
-	17,  // 186: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
-	67,  // 187: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
-	69,  // 188: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
-	92,  // 189: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	94,  // 190: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	96,  // 191: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	100, // 192: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	98,  // 193: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	105, // 194: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	106, // 195: dragg.Backup.Write:input_type -> dragg.BackupPart
-	137, // 196: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	144, // 197: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	122, // 198: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	119, // 199: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	116, // 200: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	116, // 201: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	76,  // 202: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	114, // 203: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	113, // 204: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	114, // 205: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	124, // 206: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	111, // 207: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	145, // 208: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	146, // 209: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	148, // 210: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	149, // 211: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	151, // 212: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	153, // 213: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	151, // 214: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	51,  // 215: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	81,  // 216: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	20,  // 217: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	85,  // 218: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	87,  // 219: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	37,  // 220: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	57,  // 221: dragg.Zero.State:output_type -> dragg.ZeroState
-	49,  // 222: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	91,  // 223: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	56,  // 224: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	43,  // 225: dragg.Zero.Move:output_type -> dragg.MoveReply
-	91,  // 226: dragg.Zero.Report:output_type -> dragg.AckReply
-	56,  // 227: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	57,  // 228: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	91,  // 229: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	6,   // 230: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	77,  // 231: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	79,  // 232: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	91,  // 233: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	91,  // 234: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	91,  // 235: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
-	18,  // 236: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
-	18,  // 237: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
-	18,  // 238: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
-	91,  // 239: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	70,  // 240: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	92,  // 241: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	95,  // 242: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	97,  // 243: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	101, // 244: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	99,  // 245: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	106, // 246: dragg.Backup.Read:output_type -> dragg.BackupPart
-	109, // 247: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	142, // 248: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	142, // 249: dragg.Peer.Close:output_type -> dragg.WriteReply
-	123, // 250: dragg.Peer.Run:output_type -> dragg.TaskReply
-	120, // 251: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	117, // 252: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	118, // 253: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	77,  // 254: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	115, // 255: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	115, // 256: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	115, // 257: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	126, // 258: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	112, // 259: dragg.Jobs.Find:output_type -> dragg.JobReply
-	145, // 260: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	147, // 261: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	147, // 262: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	150, // 263: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	152, // 264: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	154, // 265: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	152, // 266: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	215, // [215:267] is the sub-list for method output_type
-	163, // [163:215] is the sub-list for method input_type
-	163, // [163:163] is the sub-list for extension type_name
-	163, // [163:163] is the sub-list for extension extendee
-	0,   // [0:163] is the sub-list for field type_name
+	39,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
+	160, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	47,  // 59: dragg.Event.decision:type_name -> dragg.Decision
+	48,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
+	49,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
+	37,  // 62: dragg.Event.type_change:type_name -> dragg.TypeChange
+	53,  // 63: dragg.Event.member:type_name -> dragg.Member
+	53,  // 64: dragg.Event.removed_member:type_name -> dragg.Member
+	27,  // 65: dragg.Event.access:type_name -> dragg.Access
+	23,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
+	39,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
+	46,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
+	161, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	53,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
+	39,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
+	37,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
+	59,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
+	60,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
+	53,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
+	162, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	55,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
+	75,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	76,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	53,  // 80: dragg.ZeroState.unresponsive:type_name -> dragg.Member
+	41,  // 81: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
+	35,  // 82: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
+	27,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
+	7,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
+	23,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
+	163, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	53,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
+	74,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	164, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	46,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
+	63,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
+	50,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
+	62,  // 93: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
+	48,  // 94: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
+	37,  // 95: dragg.ShardMeta.types:type_name -> dragg.TypeChange
+	63,  // 96: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
+	49,  // 97: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
+	53,  // 98: dragg.ShardMeta.members:type_name -> dragg.Member
+	66,  // 99: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
+	65,  // 100: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
+	48,  // 101: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
+	27,  // 102: dragg.ShardMeta.access:type_name -> dragg.Access
+	112, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	23,  // 104: dragg.ShardMeta.site:type_name -> dragg.OwnSite
+	67,  // 105: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
+	67,  // 106: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	69,  // 107: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
+	68,  // 108: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
+	72,  // 109: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
+	75,  // 110: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	76,  // 111: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	74,  // 112: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	53,  // 113: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	83,  // 114: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	53,  // 115: dragg.Quorum.others:type_name -> dragg.Member
+	94,  // 116: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	165, // 117: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	103, // 118: dragg.Transaction.changes:type_name -> dragg.Change
+	112, // 119: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	104, // 120: dragg.Change.before:type_name -> dragg.Object
+	104, // 121: dragg.Change.after:type_name -> dragg.Object
+	141, // 122: dragg.Change.edge:type_name -> dragg.Edge
+	105, // 123: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	102, // 124: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	109, // 125: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	27,  // 126: dragg.BackupPart.access:type_name -> dragg.Access
+	108, // 127: dragg.BackupPart.step:type_name -> dragg.RestoreStep
+	5,   // 128: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
+	7,   // 129: dragg.BackupBegin.jobs:type_name -> dragg.Follower
+	107, // 130: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	27,  // 131: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	27,  // 132: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	103, // 133: dragg.ChangeList.changes:type_name -> dragg.Change
+	112, // 134: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	45,  // 135: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	123, // 136: dragg.InspectReply.survey:type_name -> dragg.Survey
+	129, // 137: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	129, // 138: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	137, // 139: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	127, // 140: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	134, // 141: dragg.Task.func:type_name -> dragg.TaskFunc
+	135, // 142: dragg.Task.facets:type_name -> dragg.FacetSelection
+	133, // 143: dragg.Task.edges:type_name -> dragg.TaskQuota
+	133, // 144: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	132, // 145: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	131, // 146: dragg.Task.search:type_name -> dragg.VectorSearch
+	166, // 147: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	136, // 148: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	136, // 149: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	138, // 150: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	143, // 151: dragg.FacetRow.facets:type_name -> dragg.Facet
+	140, // 152: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	141, // 153: dragg.WriteStep.edges:type_name -> dragg.Edge
+	142, // 154: dragg.Edge.value:type_name -> dragg.Value
+	143, // 155: dragg.Edge.facets:type_name -> dragg.Facet
+	142, // 156: dragg.Facet.value:type_name -> dragg.Value
+	145, // 157: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	141, // 158: dragg.LostWrite.edge:type_name -> dragg.Edge
+	24,  // 159: dragg.Greeting.topology:type_name -> dragg.Topology
+	167, // 160: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	112, // 161: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	141, // 162: dragg.Window.edges:type_name -> dragg.Edge
+	168, // 163: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	141, // 164: dragg.SiteDigest.found:type_name -> dragg.Edge
+	130, // 165: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	51,  // 166: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	81,  // 167: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	17,  // 168: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	85,  // 169: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	87,  // 170: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	22,  // 171: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	89,  // 172: dragg.Zero.State:input_type -> dragg.StateRequest
+	90,  // 173: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	16,  // 174: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	56,  // 175: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	43,  // 176: dragg.Zero.Move:input_type -> dragg.MoveStep
+	73,  // 177: dragg.Zero.Report:input_type -> dragg.GroupReport
+	54,  // 178: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	53,  // 179: dragg.Zero.JoinZero:input_type -> dragg.Member
+	55,  // 180: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	11,  // 181: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	77,  // 182: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	79,  // 183: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	84,  // 184: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	91,  // 185: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	20,  // 186: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
+	18,  // 187: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
+	18,  // 188: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
+	18,  // 189: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
+	68,  // 190: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	70,  // 191: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	93,  // 192: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	95,  // 193: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	97,  // 194: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	101, // 195: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	99,  // 196: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	106, // 197: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	107, // 198: dragg.Backup.Write:input_type -> dragg.BackupPart
+	139, // 199: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	146, // 200: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	124, // 201: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	121, // 202: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	118, // 203: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	118, // 204: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	77,  // 205: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	116, // 206: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	115, // 207: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	116, // 208: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	126, // 209: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	113, // 210: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	147, // 211: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	148, // 212: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	150, // 213: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	151, // 214: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	153, // 215: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	155, // 216: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	153, // 217: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	52,  // 218: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	82,  // 219: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	21,  // 220: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	86,  // 221: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	88,  // 222: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	38,  // 223: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	58,  // 224: dragg.Zero.State:output_type -> dragg.ZeroState
+	50,  // 225: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	92,  // 226: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	57,  // 227: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	44,  // 228: dragg.Zero.Move:output_type -> dragg.MoveReply
+	92,  // 229: dragg.Zero.Report:output_type -> dragg.AckReply
+	57,  // 230: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	58,  // 231: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	92,  // 232: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	7,   // 233: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	78,  // 234: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	80,  // 235: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	92,  // 236: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	92,  // 237: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	92,  // 238: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	19,  // 239: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
+	19,  // 240: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
+	19,  // 241: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
+	92,  // 242: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	71,  // 243: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	93,  // 244: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	96,  // 245: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	98,  // 246: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	102, // 247: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	100, // 248: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	107, // 249: dragg.Backup.Read:output_type -> dragg.BackupPart
+	111, // 250: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	144, // 251: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	144, // 252: dragg.Peer.Close:output_type -> dragg.WriteReply
+	125, // 253: dragg.Peer.Run:output_type -> dragg.TaskReply
+	122, // 254: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	119, // 255: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	120, // 256: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	78,  // 257: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	117, // 258: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	117, // 259: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	117, // 260: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	128, // 261: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	114, // 262: dragg.Jobs.Find:output_type -> dragg.JobReply
+	147, // 263: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	149, // 264: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	149, // 265: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	152, // 266: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	154, // 267: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	156, // 268: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	154, // 269: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	218, // [218:270] is the sub-list for method output_type
+	166, // [166:218] is the sub-list for method input_type
+	166, // [166:166] is the sub-list for extension type_name
+	166, // [166:166] is the sub-list for extension extendee
+	0,   // [0:166] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -14018,14 +14221,14 @@ func file_protos_pb_dragg_proto_init() {
 	if File_protos_pb_dragg_proto != nil {
 		return
 	}
-	file_protos_pb_dragg_proto_msgTypes[137].OneofWrappers = []any{}
+	file_protos_pb_dragg_proto_msgTypes[138].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
-			NumEnums:      5,
-			NumMessages:   162,
+			NumEnums:      6,
+			NumMessages:   163,
 			NumExtensions: 0,
 			NumServices:   14,
 		},

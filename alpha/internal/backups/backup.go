@@ -43,7 +43,7 @@ func (s *Service) Read(ctx context.Context, r *pb.BackupRequest, event audit.Eve
 		return err
 	}
 	if r.Upto == 0 {
-		if err := s.Txns.CatchUp(ctx); err != nil {
+		if err := s.advanceWatermark(ctx); err != nil {
 			return err
 		}
 	}
@@ -62,6 +62,19 @@ func (s *Service) Read(ctx context.Context, r *pb.BackupRequest, event audit.Eve
 		return fault.New(fault.Unavailable, "this Alpha is stopping; continue the backup at another one")
 	}
 	return err
+}
+
+// advanceWatermark moves the watermark to the present, because a backup ends there. In a cluster without writes, it would stay at the
+// last commit, and the backup would not show that nothing has happened since.
+func (s *Service) advanceWatermark(ctx context.Context) error {
+	_, err := s.Zero.ChangeSchema(ctx, &pb.AlterRequest{}) // changes nothing, but has a commit timestamp
+	if fault.ClassOf(err) == fault.Unknown {
+		return fault.New(fault.Unavailable, "choosing the end of the backup: %v", err)
+	}
+	if err != nil {
+		return err
+	}
+	return s.Txns.CatchUp(ctx)
 }
 
 // ReadScheduled sends a backup for a schedule of the cluster. It registers no follower, because the schedule already has one.
@@ -118,6 +131,7 @@ func (s *Service) beginBackup(ctx context.Context, r *pb.BackupRequest, event au
 			return nil, err
 		}
 		first.Begin.UidBounds = st.UidBounds
+		backup.SetJobs(first.Begin, st.Followers)
 		if r.Follower == "" {
 			return nil, nil
 		}

@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/internal/audit"
 	"dragg/internal/fault"
 	"dragg/internal/retry"
 	"dragg/load/backup"
@@ -32,21 +33,52 @@ func (s *Service) NewRestore(ctx context.Context, r RestoreRequest) (Job, error)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.CheckRestore(&pb.BackupBegin{Partial: r.Only != nil}); err != nil {
+	if err := s.checkPossible(ctx, r.Only); err != nil {
 		return nil, err
 	}
 	b, err := backup.Find(ctx, store, r.Series, r.Number)
 	if err != nil {
 		return nil, fault.Wrap(fault.NotFound, err)
 	}
-	cfg := backup.Config{Store: store, Target: s, Only: r.Only, KeyFile: r.KeyFile, Logger: s.Logger}
+	target := restoreTarget{backupSource{s, audit.Event{By: "restore"}}}
+	cfg := backup.Config{Store: store, Target: target, Only: r.Only, KeyFile: r.KeyFile, Logger: s.Logger}
 	if b.IsEncrypted && cfg.KeyFile == "" {
 		cfg.KeyFile = s.KeyFile
 	}
 	return func(ctx context.Context) error {
-		_, err := backup.Restore(ctx, cfg, b.Upto)
+		restored, err := backup.RestoreAndReport(ctx, cfg, b.Upto)
+		for _, f := range restored.Jobs {
+			s.Logger.Warn("a feed or schedule of backups is not restored; add it again", "name", f.Name, "namespace", f.Namespace,
+				"to", f.Feed.GetTo()+f.Backup.GetTo())
+		}
 		return err
 	}, nil
+}
+
+// checkPossible returns an error if a restore can neither begin nor continue an interrupted one.
+func (s *Service) checkPossible(ctx context.Context, only *backup.Selection) error {
+	st, err := s.Zero.State(ctx)
+	if err != nil {
+		return err
+	}
+	b := &pb.BackupBegin{Partial: only != nil}
+	if len(recordsOf(st)) > 0 {
+		b.After = 1 // permits existing predicates; the job finds out whether they are its own
+	}
+	return s.CheckRestore(b)
+}
+
+// restoreTarget implements backup.ResumableTarget for a restore that a request has started.
+type restoreTarget struct{ backupSource }
+
+// Write implements backup.Target.
+func (t restoreTarget) Write(ctx context.Context, part *pb.BackupPart) error {
+	return t.service.Write(ctx, part)
+}
+
+// BeginRestore implements backup.ResumableTarget.
+func (t restoreTarget) BeginRestore(ctx context.Context, part *pb.BackupPart) (*pb.RestoreReply, error) {
+	return t.service.Restore(ctx, part)
 }
 
 // Write restores a part of a backup. CheckRestore describes the conditions for the first part. The part with the state of access
@@ -55,19 +87,52 @@ func (s *Service) NewRestore(ctx context.Context, r RestoreRequest) (Job, error)
 // If part.Begin names predicates, the part meets data that is not in the backup, so Write checks @unique of types. Other restores repeat
 // the backup as it is, also with duplicates that sites have merged.
 func (s *Service) Write(ctx context.Context, part *pb.BackupPart) error {
+	_, err := s.Restore(ctx, part)
+	return err
+}
+
+// Restore is like Write, and also returns the reply to part.Step.
+func (s *Service) Restore(ctx context.Context, part *pb.BackupPart) (*pb.RestoreReply, error) {
 	if s.Shard.State().Access() != nil && !isPlainData(part) {
-		return errHasUsers
+		return nil, errHasUsers
 	}
 	if err := s.Txns.AcquireSlot(); err != nil {
-		return err
+		return nil, err
 	}
 	defer s.Txns.ReleaseSlot()
 	if err := s.Txns.CatchUp(ctx); err != nil {
-		return err
+		return nil, err
 	}
-	commit, define := s.Txns.CommitEdges, s.Txns.Alterer().RestoreDefinition
+	switch part.Step.GetKind() {
+	case pb.RestoreStepKind_RESTORE_BEGIN:
+		return s.beginRestore(ctx, part.Begin, part.Step)
+	case pb.RestoreStepKind_RESTORE_STAGE:
+		return &pb.RestoreReply{}, s.beginStage(ctx, part.Step)
+	case pb.RestoreStepKind_RESTORE_END:
+		return &pb.RestoreReply{}, s.endRestore(ctx, part)
+	default:
+		return &pb.RestoreReply{}, s.writePart(ctx, part)
+	}
+}
+
+// writePart writes the content of a part.
+func (s *Service) writePart(ctx context.Context, part *pb.BackupPart) error {
+	commitEdges, defineName := s.Txns.CommitEdges, s.Txns.Alterer().RestoreDefinition
 	if len(part.Begin.GetPredicates()) > 0 {
-		commit, define = s.Txns.CommitUniqueEdges, s.Txns.Alterer().RestoreUniqueDefinition
+		commitEdges, defineName = s.Txns.CommitUniqueEdges, s.Txns.Alterer().RestoreUniqueDefinition
+	}
+	// The sender may have given up this request and continued. A late write would then replace newer data.
+	commit := func(ctx context.Context, steps [][]graph.Edge) error {
+		if err := s.checkRun(ctx, part.Step); err != nil {
+			return err
+		}
+		return commitEdges(ctx, steps)
+	}
+	define := func(ctx context.Context, c *pb.SchemaChange) error {
+		if err := s.checkRun(ctx, part.Step); err != nil {
+			return err
+		}
+		return defineName(ctx, c)
 	}
 	if part.Begin != nil {
 		if err := s.CheckRestore(part.Begin); err != nil {

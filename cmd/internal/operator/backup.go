@@ -198,7 +198,8 @@ func Restore() *cobra.Command {
 		Use: "restore", Short: "Restore a backup", Args: cobra.NoArgs,
 		Long: "Restore the data of any moment between the first and the last backup into a new cluster.\n\n" +
 			"It may have another number of groups. " +
-			"Start the new cluster without --access. It has the users and groups of the backup afterwards.",
+			"Start the new cluster without --access. It has the users and groups of the backup afterwards.\n" +
+			"An interrupted restore continues when you run the command again, unless clients have written meanwhile.",
 		Example: "  dragg restore --from /backup/shop\n  dragg restore --from s3://backups/shop --at 2026-12-01T09:59:30Z\n" +
 			"  dragg restore --from /backup/shop --at 10m --predicates name,age     # into the running cluster\n" +
 			"  dragg restore --from /backup/shop --namespace 3 --into-namespace 7",
@@ -217,10 +218,15 @@ func Restore() *cobra.Command {
 				b.cfg.Only = only
 			}
 			return b.run(cmd, "from", func(ctx context.Context, cfg backup.Config) error {
-				ts, err := backup.Restore(ctx, cfg, ts)
-				if err == nil {
-					_, err = fmt.Fprintf(cmd.OutOrStdout(), "The data as of %s is restored.\n", timeOf(ts))
+				restored, err := backup.RestoreAndReport(ctx, cfg, ts)
+				if err != nil {
+					return err
 				}
+				text := fmt.Sprintf("The data as of %s is restored.\n", timeOf(restored.At))
+				if cfg.Only == nil {
+					text += describeJobs(restored)
+				}
+				_, err = fmt.Fprint(cmd.OutOrStdout(), text)
 				return err
 			})
 		},

@@ -63,11 +63,12 @@ func (b *backupFlags) recover(cmd *cobra.Command, c *recovery.Cluster, temp stri
 		return err
 	}
 	return b.run(cmd, "to", func(ctx context.Context, cfg backup.Config) error {
-		if _, err := backup.Restore(ctx, cfg, 0); err != nil {
+		restored, err := backup.RestoreAndReport(ctx, cfg, 0)
+		if err != nil {
 			return err
 		}
-		_, err := fmt.Fprintln(cmd.OutOrStdout(), "The data is restored. Do not start the old nodes again. Feeds, backup schedules and "+
-			"sites are not restored.")
+		_, err = fmt.Fprint(cmd.OutOrStdout(), "The data is restored. Do not start the old nodes again. Sites are not restored.\n",
+			describeJobs(restored))
 		return err
 	})
 }
