@@ -17,6 +17,8 @@ import (
 	"dragg/graph"
 	"dragg/load/backup"
 	"dragg/protos/pb"
+	"dragg/schema"
+	"dragg/zero/state"
 )
 
 // Config has the settings of a recovery.
@@ -30,6 +32,8 @@ type Config struct {
 // Cluster is what is left of a cluster. It implements backup.Source. Call Close afterwards.
 type Cluster struct {
 	groups []*group
+	// removed contains the groups that had left the cluster. Their tablets had moved to others.
+	removed []*group
 	// reference is the group whose watermark, schema and users the recovered data has.
 	reference *group
 	zero      *pb.ZeroState // state of the newest Zero; nil if none is left
@@ -61,24 +65,90 @@ func Open(ctx context.Context, cfg Config) (_ *Cluster, err error) {
 		}
 		c.groups = append(c.groups, g)
 	}
-	if err := c.applyDecisions(ctx, zeros, cfg); err != nil {
+	z, err := openZero(ctx, zeros, cfg)
+	if err != nil {
 		return nil, err
 	}
-	byWatermark := slices.SortedFunc(slices.Values(c.groups), func(a, b *group) int { return cmp.Compare(a.watermark(), b.watermark()) })
-	newest := byWatermark[len(byWatermark)-1]
-	c.reference = newest
-	for _, g := range byWatermark {
-		if g.mayLack(newest) && newest.watermark().Time().Sub(g.watermark().Time()) <= maxRewind && c.canRewindTo(g.watermark()) {
-			c.reference = g
-			break
-		}
+	if z != nil {
+		c.zero = z.State()
 	}
+	c.compareMembers()
+	if err := c.applyDecisions(z); err != nil {
+		return nil, err
+	}
+	c.chooseReference()
 	return c, nil
 }
 
-// canRewindTo reports whether all groups that are ahead of ts still have the snapshot at ts.
-func (c *Cluster) canRewindTo(ts graph.Timestamp) bool {
-	return !slices.ContainsFunc(c.groups, func(g *group) bool { return g.watermark() > ts && g.shard.OldestSnapshot() > ts })
+func compareWatermarks(a, b *group) int { return cmp.Compare(a.watermark(), b.watermark()) }
+
+// compareMembers counts the voters of each group, and sets aside the groups that were removed. A replica that was stopped before its
+// removal still takes itself for a voter, so the newest group and the Zero must agree with it.
+func (c *Cluster) compareMembers() {
+	newest := slices.MaxFunc(c.groups, compareWatermarks)
+	lists := [][]*pb.Member{newest.shard.State().Members()}
+	if c.isZeroCurrent(newest.watermark()) {
+		lists = append(lists, c.zero.Members)
+	}
+	for _, g := range c.groups {
+		g.countVoters(lists)
+		if g.watermark() < newest.watermark() && !slices.ContainsFunc(lists[0], func(m *pb.Member) bool { return m.Group == g.id.Group }) {
+			c.removed = append(c.removed, g)
+		}
+	}
+	// A group may also be unknown because it is new. It has no tablets then, but may get one from the decisions of Zero.
+	c.removed = slices.DeleteFunc(c.removed, func(g *group) bool {
+		return slices.ContainsFunc(lists[len(lists)-1], func(m *pb.Member) bool { return m.Group == g.id.Group })
+	})
+	c.groups = slices.DeleteFunc(c.groups, func(g *group) bool { return slices.Contains(c.removed, g) })
+}
+
+// isZeroCurrent reports whether a Zero is left that has reached ts.
+func (c *Cluster) isZeroCurrent(ts graph.Timestamp) bool {
+	return c.zero != nil && graph.Timestamp(c.zero.Decided) >= ts
+}
+
+// chooseReference chooses the recovered moment: that of the oldest group to which all others can return, or else the newest one.
+func (c *Cluster) chooseReference() {
+	byWatermark := slices.SortedFunc(slices.Values(c.groups), compareWatermarks)
+	newest := byWatermark[len(byWatermark)-1]
+	c.reference = newest
+	for _, g := range byWatermark {
+		if g.mayLack(newest) && newest.watermark().Time().Sub(g.watermark().Time()) <= maxRewind && c.canRewindTo(g, newest) {
+			c.reference = g
+			return
+		}
+	}
+}
+
+// canRewindTo reports whether all groups that are ahead of g still have the snapshot at its watermark. It also reports false if a tablet
+// was then in a group that is lost or further behind, and has left it since: a newer group may have its only complete copy.
+func (c *Cluster) canRewindTo(g, newest *group) bool {
+	ts := g.watermark()
+	if slices.ContainsFunc(c.groups, func(o *group) bool { return o.watermark() > ts && o.shard.OldestSnapshot() > ts }) {
+		return false
+	}
+	later := newest.shard.State().AllTablets()
+	for _, t := range g.shard.State().AllTablets() {
+		if slices.ContainsFunc(c.groups, func(o *group) bool { return o.id.Group == t.Group && !o.mayLack(g) }) {
+			continue
+		}
+		if !slices.ContainsFunc(later, func(o *pb.Tablet) bool { return o.Group == t.Group && o.Incarnation == t.Incarnation }) ||
+			countParts(later, t) > countParts(g.shard.State().AllTablets(), t) {
+			return false
+		}
+	}
+	return true
+}
+
+// countParts returns the number of the tablets of the predicate to which t belongs.
+func countParts(all []*pb.Tablet, t *pb.Tablet) (n int) {
+	for _, o := range all {
+		if o.Namespace == t.Namespace && schema.PredicateOf(o.Predicate) == schema.PredicateOf(t.Predicate) {
+			n++
+		}
+	}
+	return n
 }
 
 // openNodes returns the nodes by group. It returns an error if they belong to different clusters.
@@ -98,21 +168,28 @@ func openNodes(ctx context.Context, cfg Config) (map[uint32][]*node, error) {
 	return byGroup, nil
 }
 
-// applyDecisions passes the decisions of the newest Zero to the groups that have all changes for them.
-func (c *Cluster) applyDecisions(ctx context.Context, zeros []*node, cfg Config) error {
+// openZero returns the state of the newest of the Zeros, or nil if there are none.
+func openZero(ctx context.Context, zeros []*node, cfg Config) (*state.Machine, error) {
 	if len(zeros) == 0 {
-		return nil
+		return nil, nil //nolint:nilnil // a recovery needs no Zero
 	}
 	newest := slices.MaxFunc(zeros, compareLogs)
 	if err := newest.copyFiles(ctx, "zero.snapshot"); err != nil {
-		return err
+		return nil, err
 	}
 	z, err := fsck.OpenZero(newest.copy, cfg.KeyFile, cfg.Logger)
 	if err != nil {
-		return fmt.Errorf("%s: %w; if it is damaged, omit this directory", newest.dir, err)
+		return nil, fmt.Errorf("%s: %w; if it is damaged, omit this directory", newest.dir, err)
 	}
-	c.zero = z.State()
-	_, voters := countVoters(c.zero.Members, 0, zeros)
+	return z, nil
+}
+
+// applyDecisions passes the decisions of Zero, which may be nil, to the groups that have all changes for them.
+func (c *Cluster) applyDecisions(z *state.Machine) error {
+	if z == nil {
+		return nil
+	}
+	voters := len(votersIn(c.zero.Members, 0))
 	for _, g := range c.groups {
 		if !g.hasWholeLog() {
 			continue
@@ -121,14 +198,15 @@ func (c *Cluster) applyDecisions(ctx context.Context, zeros []*node, cfg Config)
 		if err != nil {
 			return fmt.Errorf("%s: %w", g.dir, err)
 		}
-		g.hasDecisions = complete && voters <= 1 // one of several Zeros may not know that its last entries are committed
+		g.isOldCopy = !complete && graph.Timestamp(c.zero.Decided) > g.watermark() // otherwise, the Zero is the older one
+		g.hasDecisions = complete && voters <= 1                                   // one of several Zeros may not know that its last entries are committed
 	}
 	return nil
 }
 
 // Close closes the copies of the replicas.
 func (c *Cluster) Close() (err error) {
-	for _, g := range c.groups {
+	for _, g := range slices.Concat(c.groups, c.removed) {
 		g.shard.Stop()
 		err = errors.Join(err, g.engine.Close())
 	}
@@ -152,6 +230,8 @@ func (c *Cluster) Report() Report {
 		r.Sources = append(r.Sources, fmt.Sprintf("group %d: %s, as of %s (%d of %d voters are left)", g.id.Group, g.dir,
 			textOf(g.watermark()), g.left, g.voters))
 		switch {
+		case g.isOldCopy:
+			risk("the commits of group %d after %s, because the Zero shows that the group had continued", g.id.Group, textOf(g.watermark()))
 		case !g.hasWholeLog():
 			risk("the commits of group %d after %s, because the lost voters may have been ahead", g.id.Group, textOf(g.watermark()))
 		case g.undecided() > 0 && !g.hasDecisions:
@@ -174,8 +254,30 @@ func (c *Cluster) Report() Report {
 			r.Lost = append(r.Lost, fmt.Sprintf("%s (group %d)", name, t.Group))
 		}
 	}
+	for _, g := range c.removed {
+		r.Sources = append(r.Sources, fmt.Sprintf("group %d: %s is not used, because the group was removed", g.id.Group, g.dir))
+	}
+	if later := c.laterPredicates(); len(later) > 0 {
+		risk("the predicates that were created after %s: %s", textOf(r.At), strings.Join(later, ", "))
+	}
 	slices.Sort(r.Lost)
 	return r
+}
+
+// laterPredicates returns the predicates that a newer group or the Zero knows, and the recovered moment lacks.
+func (c *Cluster) laterPredicates() (names []string) {
+	tablets := slices.MaxFunc(c.groups, compareWatermarks).shard.State().AllTablets()
+	if c.isZeroCurrent(c.reference.watermark()) {
+		tablets = slices.Concat(tablets, c.zero.Tablets)
+	}
+	for _, t := range tablets {
+		name := graph.Predicate{Namespace: graph.Namespace(t.Namespace), Name: schema.PredicateOf(t.Predicate)}
+		if _, exists := c.reference.shard.State().Schema().Predicate(name); !exists {
+			names = append(names, name.String())
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 func textOf(ts graph.Timestamp) string { return ts.Time().Format(time.RFC3339Nano) }

@@ -23,16 +23,18 @@ import (
 // group is the newest replica that is left of a group.
 type group struct {
 	*node
-	engine storage.Engine
-	shard  *shard.Shard
+	replicas []*node // all that are left
+	engine   storage.Engine
+	shard    *shard.Shard
 	// left and voters are the numbers of voters whose directories are left, and of all voters.
 	left, voters int
 	hasDecisions bool // it has received all decisions that the Zeros have made
+	isOldCopy    bool // the group has confirmed events to Zero that the replica lacks
 }
 
 // openGroup opens the newest of the replicas of a group.
 func openGroup(ctx context.Context, replicas []*node, lg *slog.Logger) (g *group, err error) {
-	g = &group{node: slices.MaxFunc(replicas, compareLogs)}
+	g = &group{node: slices.MaxFunc(replicas, compareLogs), replicas: replicas}
 	lg.Info("copying a replica", "group", g.id.Group, "directory", g.dir)
 	if err := g.copyFiles(ctx, "p"); err != nil {
 		return nil, err
@@ -46,25 +48,41 @@ func openGroup(ctx context.Context, replicas []*node, lg *slog.Logger) (g *group
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w; if it is damaged, omit this directory", g.dir, err), g.engine.Close())
 	}
-	g.left, g.voters = countVoters(g.shard.State().Members(), g.id.Group, replicas)
 	return g, nil
 }
 
-// countVoters returns the number of the voters of a group that are among the nodes, and that of all its voters.
-func countVoters(members []*pb.Member, group uint32, nodes []*node) (left, all int) {
-	for _, m := range members {
-		if m.Group != group || m.Learner {
-			continue
-		}
-		if all++; slices.ContainsFunc(nodes, func(n *node) bool { return n.id.Node == m.Id }) {
-			left++
+// countVoters sets g.left and g.voters from the replica's log and from lists of members. Where they differ, a node counts as a voter, but
+// not as one that is left: it was removed, or has not caught up yet.
+func (g *group) countVoters(lists [][]*pb.Member) {
+	counts := map[uint64]int{}
+	for _, id := range g.logVoters {
+		counts[id]++
+	}
+	for _, members := range lists {
+		for _, id := range votersIn(members, g.id.Group) {
+			counts[id]++
 		}
 	}
-	return left, all
+	g.left, g.voters = 0, len(counts)
+	for id, n := range counts {
+		if n == 1+len(lists) && slices.ContainsFunc(g.replicas, func(r *node) bool { return r.id.Node == id }) {
+			g.left++
+		}
+	}
+}
+
+// votersIn returns the ids of the voters of a group.
+func votersIn(members []*pb.Member, group uint32) (ids []uint64) {
+	for _, m := range members {
+		if m.Group == group && !m.Learner {
+			ids = append(ids, m.Id)
+		}
+	}
+	return ids
 }
 
 // hasWholeLog reports whether the replica has every committed entry. Each quorum contains one of half of the voters.
-func (g *group) hasWholeLog() bool { return g.left > 0 && 2*g.left >= g.voters }
+func (g *group) hasWholeLog() bool { return !g.isOldCopy && g.left > 0 && 2*g.left >= g.voters }
 
 // applyDecisions applies the events that Zero has for the group.
 func (g *group) applyDecisions(z *state.Machine) (complete bool, err error) {

@@ -11,6 +11,10 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 
 	"dragg/raftgroup/raftlog"
 	"dragg/storage/keyring"
@@ -21,7 +25,8 @@ type node struct {
 	dir, copy   string // the copy has the log and the keys, and later the rest
 	id          raftlog.Identity
 	keys        *keyring.Keyring
-	term, index uint64 // of the last entry of its log
+	term, index uint64   // of the last entry of its log
+	logVoters   []uint64 // voters of its group at that entry
 }
 
 // compareLogs orders two members of a group as an election does: the greater one has every committed entry of the other.
@@ -74,7 +79,29 @@ func openNode(ctx context.Context, dir, to, keyFile string, lg *slog.Logger) (*n
 	if last := len(st.Entries) - 1; last >= 0 {
 		n.term, n.index = st.Entries[last].GetTerm(), st.Entries[last].GetIndex()
 	}
-	return n, log.Close()
+	n.logVoters, err = votersAtEnd(st)
+	return n, errors.Join(err, log.Close())
+}
+
+// votersAtEnd returns the voters of a group after all changes of members in a log.
+func votersAtEnd(st *raftlog.State) ([]uint64, error) {
+	voters := slices.Clone(st.Checkpoint.ConfState.GetVoters())
+	for _, e := range st.Entries {
+		if e.GetType() != raftpb.EntryConfChangeV2 || e.GetIndex() <= st.Checkpoint.Index {
+			continue
+		}
+		var change raftpb.ConfChangeV2
+		if err := proto.Unmarshal(e.Data, &change); err != nil {
+			return nil, fmt.Errorf("log entry %d: %w", e.GetIndex(), err)
+		}
+		for _, c := range change.Changes {
+			voters = slices.DeleteFunc(voters, func(id uint64) bool { return id == c.GetNodeId() })
+			if c.GetType() == raftpb.ConfChangeAddNode {
+				voters = append(voters, c.GetNodeId())
+			}
+		}
+	}
+	return voters, nil
 }
 
 // copyFiles copies the named files and directories of the node, as far as they exist.
