@@ -2,7 +2,6 @@ package alpha
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 
 	"dragg/alpha/access"
@@ -30,7 +29,7 @@ func (n *Node) enableAccess(ctx context.Context) error {
 	if err := n.alterer.ChangeAccess(ctx, &pb.AccessChange{
 		Enable: true, Root: &pb.AccessNamespace{RootPassword: first.Hash}, DefaultPassword: first.Default,
 	}); err != nil {
-		return errors.Join(err, first.Discard())
+		return err // the file stays, because Zero may have made the change
 	}
 	// Another Alpha may have enabled access control at the same time, with another password.
 	if hash, _ := access.RootPassword(n.shard.State().Access(), 0); hash != first.Hash {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"dragg/graph/types"
+	"dragg/internal/file"
 )
 
 // FirstPassword is the first password of the user groot.
@@ -45,10 +46,10 @@ func NewRootPassword(source, generated string) (p FirstPassword, err error) {
 	return p, nil
 }
 
-// writeSecret creates a file that only its owner can read. It replaces an existing file, which an interrupted start may have
-// left.
+// writeSecret creates a file that only its owner can read. An existing file gets another name. It is from an interrupted start,
+// which may have set its password.
 func writeSecret(path, text string) error {
-	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+	if _, err := file.SetAside(path); err != nil {
 		return err
 	}
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"dragg/internal/neighbors"
+
 	"dragg/internal/fault"
 )
 
@@ -221,6 +223,7 @@ func TestDiskFails(t *testing.T) {
 
 func TestOldFilesAreDeleted(t *testing.T) {
 	dir := t.TempDir()
+	neighbors.Plant(t, dir, "audit-0.jsonl", "audit-20261201.jsonl", "audit.log")
 	l := open(t, dir, Options{MaxBytes: 500, MaxAge: time.Hour})
 	record(t, l, 20)
 	l.deleteOld(time.Now().Add(2 * time.Hour))

@@ -121,7 +121,7 @@ func eachLine(f *os.File, visit func(line []byte) error) error {
 
 // create begins a new file, which is named after its first line.
 func (l *Log) create() error {
-	f, err := os.OpenFile(filepath.Join(l.dir, fmt.Sprintf("audit-%012d.jsonl", l.seq+1)), os.O_CREATE|os.O_EXCL|os.O_RDWR, fileMode)
+	f, err := os.OpenFile(filepath.Join(l.dir, fileName(l.seq+1)), os.O_CREATE|os.O_EXCL|os.O_RDWR, fileMode)
 	if err != nil {
 		return err
 	}
@@ -315,6 +315,9 @@ type logFile struct {
 	first uint64 // number of its first line
 }
 
+// fileName returns the name of the file whose first line has the given number.
+func fileName(first uint64) string { return fmt.Sprintf("audit-%012d.jsonl", first) }
+
 // list returns the files of a log, oldest first.
 func list(dir string) ([]logFile, error) {
 	entries, err := os.ReadDir(dir)
@@ -327,7 +330,7 @@ func list(dir string) ([]logFile, error) {
 		if !ok || !strings.HasSuffix(e.Name(), ".jsonl") {
 			continue
 		}
-		if first, err := strconv.ParseUint(number, 10, 64); err == nil {
+		if first, err := strconv.ParseUint(number, 10, 64); err == nil && e.Name() == fileName(first) {
 			files = append(files, logFile{filepath.Join(dir, e.Name()), first})
 		}
 	}

@@ -143,10 +143,23 @@ func sign(dir, name string, c, parent *x509.Certificate, key, signer *ecdsa.Priv
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
+	if err := setAsideForeign(dir, name, parent); err != nil {
+		return err
+	}
 	if err := write(keyPath(dir, name), "PRIVATE KEY", private, 0o600); err != nil {
 		return err
 	}
 	return write(certPath(dir, name), "CERTIFICATE", der, 0o644)
+}
+
+// setAsideForeign renames the certificate and the key with a name, unless the authority has issued them and so can do that again.
+func setAsideForeign(dir, name string, authority *x509.Certificate) error {
+	if old, err := readCert(certPath(dir, name)); err == nil && name != caName && old.CheckSignatureFrom(authority) == nil {
+		return nil
+	}
+	_, keyErr := file.SetAside(keyPath(dir, name))
+	_, certErr := file.SetAside(certPath(dir, name))
+	return errors.Join(keyErr, certErr)
 }
 
 // write durably replaces a file by one that contains der as a PEM block of the given kind.

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"dragg/internal/file"
 )
 
 // Info describes a certificate in a certificate directory.
@@ -22,7 +24,7 @@ type Info struct {
 
 // List returns the certificates in dir, by name.
 func List(dir string) ([]Info, error) {
-	files, err := filepath.Glob(filepath.Join(dir, "*.crt"))
+	files, err := file.Glob(dir, "*.crt")
 	if err != nil {
 		return nil, err
 	}

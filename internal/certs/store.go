@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
+
+	"dragg/internal/file"
 )
 
 // checkInterval is the minimum time between two checks of whether the files have changed.
@@ -46,7 +48,7 @@ func OpenClient(dir, name string) (*Store, error) {
 	if name != "" {
 		return open(dir, "client."+name, slog.New(slog.DiscardHandler))
 	}
-	found, err := filepath.Glob(filepath.Join(dir, "client.*.crt"))
+	found, err := file.Glob(dir, "client.*.crt")
 	if err != nil {
 		return nil, err
 	}

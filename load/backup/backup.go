@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"time"
 
@@ -279,7 +280,7 @@ func (w *writer) finish(ctx context.Context, incomplete []*Manifest) error {
 	for _, old := range incomplete {
 		if old.dir != w.m.directory() && old.Cluster == w.m.Cluster && time.Since(old.Upto.Time()) > incompleteRetention {
 			names, err := w.cfg.Store.List(ctx)
-			if err == nil {
+			if err == nil && !slices.Contains(names, old.dir+"/"+manifestName) { // another process may have completed it meanwhile
 				err = remove(ctx, w.cfg.Store, names, old.dir+"/", progressName)
 			}
 			if err != nil {

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -119,5 +120,40 @@ func TestBrokenChainGetsAFullBackup(t *testing.T) {
 	}
 	if m, err := backUp(t, dir, emptyCluster{"own", 0}, false, 0); err != nil || !m.IsFull() {
 		t.Errorf("got %+v, %v, want a full backup", m, err)
+	}
+}
+
+// completingStore completes an interrupted backup, as another process would, while a newer one is written.
+type completingStore struct {
+	Store
+	old *Manifest
+}
+
+func (s completingStore) Put(ctx context.Context, name string, data []byte) error {
+	text, err := s.old.encode()
+	return errors.Join(err, s.Store.Put(ctx, s.old.directory()+"/"+manifestName, text), s.Store.Put(ctx, name, data))
+}
+
+// Old incomplete backups are deleted, but not those of another cluster, and not one that has just been completed.
+func TestOnlyOwnIncompleteBackupsAreDeleted(t *testing.T) {
+	store := directory(t.TempDir())
+	var old []*Manifest
+	for i, cluster := range []string{"own", "other", "own"} {
+		m := &Manifest{Version: fileVersion, Cluster: cluster, After: 1, Upto: graph.Timestamp(10 + i)}
+		text, err := m.encode()
+		err = errors.Join(err, store.Put(t.Context(), m.directory()+"/"+progressName, text),
+			store.Put(t.Context(), m.directory()+"/000001-a.changes", nil))
+		if old = append(old, m); err != nil {
+			t.Fatal(err)
+		}
+	}
+	cfg := Config{Store: completingStore{store, old[2]}, Source: emptyCluster{"own", 0}, Full: true, Logger: slog.New(slog.DiscardHandler)}
+	if _, err := Run(t.Context(), cfg); err != nil {
+		t.Fatal(err)
+	}
+	for i, m := range old {
+		if isLeft := slices.Contains(filesOf(t, string(store)), m.directory()+"/000001-a.changes"); isLeft != (i > 0) {
+			t.Errorf("backup %d is left: %t", i, isLeft)
+		}
 	}
 }

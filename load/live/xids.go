@@ -102,6 +102,9 @@ func (x *xids) readBlocks(r *bufio.Reader) (validBytes int64, err error) {
 			return validBytes, ignoreTornTail(err)
 		}
 		n := binary.BigEndian.Uint32(head[:])
+		if n > maxBlockBytes && validBytes == 0 {
+			return 0, errors.New("xids.log is damaged, or is the file of another program: move it away, or use another directory")
+		}
 		if n > maxBlockBytes {
 			return validBytes, nil
 		}

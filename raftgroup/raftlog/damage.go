@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
@@ -22,7 +21,7 @@ var ErrDamaged = errors.New("raftlog: committed entries are damaged")
 // the segment unreadable from some offset on. Nothing follows an incomplete write. A damaged entry that was committed is followed by a
 // record with a higher commit index, because Save writes the commit index of an entry later than the entry.
 func checkTail(dir string) error {
-	names, err := filepath.Glob(filepath.Join(dir, "*.wal"))
+	names, err := segmentFiles(dir)
 	if err != nil || len(names) == 0 {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
@@ -33,7 +32,7 @@ type Excerpt struct {
 // ReadExcerpt returns the entry at index, or the last n entries if index is 0. It reads every segment, but holds only these
 // entries in memory. The log may be damaged or in use by another process, because ReadExcerpt neither locks nor changes it.
 func ReadExcerpt(ctx context.Context, dir string, keys *keyring.Keyring, index uint64, n int) (x Excerpt, err error) {
-	names, err := filepath.Glob(filepath.Join(dir, "*.wal"))
+	names, err := segmentFiles(dir)
 	if err != nil {
 		return x, err
 	}

@@ -14,7 +14,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"slices"
+	"strings"
 	"sync"
 
 	"go.etcd.io/etcd/server/v3/storage/wal"
@@ -24,6 +24,7 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
 
+	"dragg/internal/file"
 	"dragg/storage/keyring"
 )
 
@@ -210,7 +211,7 @@ func removePreallocated(dir string) error {
 }
 
 func eachPreallocated(dir string, fn func(path string, size int64) error) error {
-	names, err := filepath.Glob(filepath.Join(dir, "*.tmp"))
+	names, err := file.Glob(dir, "[01].tmp") // the names that the library uses
 	if err != nil {
 		return err
 	}
@@ -351,13 +352,18 @@ func (l *Log) release(index uint64) error {
 	return l.deleteBelow(index)
 }
 
+// segmentFiles returns the paths of the segments in dir, in order. Like the library, it ignores other files, such as a user's copies.
+func segmentFiles(dir string) ([]string, error) {
+	number := strings.Repeat("[0-9a-f]", 16)
+	return file.Glob(dir, number+"-"+number+".wal")
+}
+
 // deleteBelow deletes the segment files that only contain entries below index.
 func (l *Log) deleteBelow(index uint64) error {
-	names, err := filepath.Glob(filepath.Join(l.dir, "*.wal"))
+	names, err := segmentFiles(l.dir)
 	if err != nil {
 		return err
 	}
-	slices.Sort(names)
 	for i := 0; i+1 < len(names); i++ {
 		var seq, first uint64
 		if _, err := fmt.Sscanf(filepath.Base(names[i+1]), "%016x-%016x.wal", &seq, &first); err != nil {

@@ -3,7 +3,6 @@ package raftlog
 import (
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
@@ -20,7 +19,7 @@ func dropSuperseded(dir string, checkpoint *walpb.Snapshot, entries []*raftpb.En
 	if len(entries) == 0 || checkpoint.GetIndex() == 0 {
 		return entries, nil
 	}
-	names, err := filepath.Glob(filepath.Join(dir, "*.wal"))
+	names, err := segmentFiles(dir)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -54,12 +55,14 @@ func setCurrent(dir string, n int) (named bool, err error) {
 
 // removeStaleGenerations deletes all generations except the current one and, if keepStaged is true, the staged one after it.
 func removeStaleGenerations(dir string, current int, keepStaged bool) error {
-	folders, err := filepath.Glob(filepath.Join(dir, contentPrefix+"*"))
+	folders, err := file.Glob(dir, contentPrefix+"*")
 	if err != nil {
 		return err
 	}
 	for _, f := range folders {
-		if f != generationDir(dir, current) && !(keepStaged && f == generationDir(dir, current+1)) {
+		n, err := strconv.Atoi(strings.TrimPrefix(filepath.Base(f), contentPrefix))
+		isGeneration := err == nil && n > 0 && f == generationDir(dir, n) // and not, for example, a user's copy of one
+		if isGeneration && n != current && !(keepStaged && n == current+1) {
 			if err := os.RemoveAll(f); err != nil {
 				return err
 			}
@@ -71,6 +74,10 @@ func removeStaleGenerations(dir string, current int, keepStaged bool) error {
 	return removeGeneration(dir, 0)
 }
 
+// generationFile matches the names of the files of a generation: those of Badger, and the engine's own.
+var generationFile = regexp.MustCompile(
+	`^(\d+\.(sst|vlog|mem)|MANIFEST(-REWRITE)?|(REWRITE-)?KEYREGISTRY|DISCARD|LOCK|batch-\d+\.journal|memtable\.size(\.tmp)?)$`)
+
 // removeGeneration deletes the files of generation n.
 func removeGeneration(dir string, n int) error {
 	if n > 0 {
@@ -81,11 +88,7 @@ func removeGeneration(dir string, n int) error {
 		return err
 	}
 	for _, f := range entries {
-		switch f.Name() {
-		case currentName, currentName + ".tmp", stagedName, stagedName + ".tmp":
-			continue
-		}
-		if f.IsDir() {
+		if f.IsDir() || !generationFile.MatchString(f.Name()) {
 			continue
 		}
 		if err := os.Remove(filepath.Join(dir, f.Name())); err != nil {

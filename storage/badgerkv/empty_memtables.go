@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"path/filepath"
+
+	"dragg/internal/file"
 )
 
 // removeEmptyMemtables deletes memtable files of length zero. A process leaves such a file if it is killed between creating and
 // extending it. The file contains no data, but Badger would refuse to open the store.
 func removeEmptyMemtables(dir string, lg *slog.Logger) error {
-	files, err := filepath.Glob(filepath.Join(dir, "*.mem"))
+	files, err := file.Glob(dir, "[0-9]*.mem")
 	if err != nil {
 		return err
 	}

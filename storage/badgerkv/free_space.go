@@ -13,6 +13,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/table"
 
+	"dragg/internal/file"
 	"dragg/storage"
 	"dragg/storage/diskspace"
 )
@@ -129,7 +130,11 @@ func OpenBytes(dir string) (int64, error) {
 	if err := errors.Join(err, f.Close()); err != nil {
 		return 0, fmt.Errorf("reading the manifest of the store: %w", err)
 	}
-	bytes, err := allocated(filepath.Join(dir, "*.mem"))
+	memtables, err := file.Glob(dir, "*.mem")
+	if err != nil {
+		return 0, err
+	}
+	bytes, err := allocated(memtables...)
 	if err != nil {
 		return 0, err
 	}
@@ -148,12 +153,8 @@ func OpenBytes(dir string) (int64, error) {
 	return bytes, nil
 }
 
-// allocated returns the disk space that the files of a pattern use. Memtable files are sparse and thus longer.
-func allocated(pattern string) (bytes int64, err error) {
-	names, err := filepath.Glob(pattern)
-	if err != nil {
-		return 0, err
-	}
+// allocated returns the disk space that the named files use. Memtable files are sparse and thus longer.
+func allocated(names ...string) (bytes int64, err error) {
 	for _, name := range names {
 		n, err := diskBytes(name)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -112,7 +111,7 @@ func (e *generation) Sync(ctx context.Context) error {
 	// Memtables that wait to be flushed also contain batches. fsync on any descriptor of a file writes the pages that Badger has
 	// changed through its memory mapping.
 	for _, pattern := range []string{"*.mem", "*.vlog"} {
-		names, err := filepath.Glob(filepath.Join(e.dir, pattern))
+		names, err := file.Glob(e.dir, pattern)
 		if err != nil {
 			return fmt.Errorf("sync store: %w", err)
 		}

@@ -19,7 +19,7 @@ const memtableName = "memtable.size"
 // process if it finds a memtable larger than the configured size, for example after a kill and a restart with less memory. So
 // the old size remains until the existing memtables are flushed.
 func memtableBytes(dir string, configured int64) (int64, error) {
-	left, err := filepath.Glob(filepath.Join(dir, "*.mem"))
+	left, err := file.Glob(dir, "*.mem")
 	if err != nil {
 		return 0, err
 	}

@@ -6,10 +6,11 @@ import (
 	"hash/crc32"
 	"io"
 	"os"
-	"path/filepath"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/y"
+
+	"dragg/internal/file"
 )
 
 // A memtable file or value log of Badger begins with | id of the data key (8) | base IV (12) |. An entry is
@@ -25,7 +26,7 @@ const (
 // so with a damaged header it would silently read wrong keys and values.
 func verifyLogHeaders(dir string, keys *badger.KeyRegistry) error {
 	for _, pattern := range []string{"*.mem", "*.vlog"} {
-		names, err := filepath.Glob(filepath.Join(dir, pattern))
+		names, err := file.Glob(dir, pattern)
 		if err != nil {
 			return err
 		}

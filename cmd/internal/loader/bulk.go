@@ -70,7 +70,7 @@ func Bulk() *cobra.Command {
 				return err
 			}
 			defer func() { err = errors.Join(err, stop()) }()
-			if err := os.MkdirAll(load.TempDir, 0o700); err != nil {
+			if load.TempDir, err = os.MkdirTemp(f.Data, "bulk-"); err != nil { // has none of the user's files, so it can be deleted
 				return err
 			}
 			err = bulk.Run(cmd.Context(), load)
@@ -110,7 +110,7 @@ func bulkConfig(f *serve.Flags, a *serve.AlphaFlags, files live.Config, groups i
 	}
 	c := bulk.Config{
 		Live: files, Zero: f.Zero(zero.DefaultConfig(), dir("zero", 0), files.Logger), Alpha: a.Config(f, dir("alpha", 0), memory, files.Logger),
-		TempDir: filepath.Join(f.Data, "bulk"), Workers: runtime.GOMAXPROCS(0),
+		Workers: runtime.GOMAXPROCS(0),
 	}
 	for i := 1; i < groups; i++ {
 		more := a.Config(f, dir("alpha", i), memory, files.Logger)

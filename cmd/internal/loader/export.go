@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
 	"dragg/cmd/internal/operator"
+	"dragg/cmd/internal/serve"
 	"dragg/load/convert"
 )
 
@@ -46,6 +48,9 @@ func Export() *cobra.Command {
 					return err
 				}
 				defer func() { err = errors.Join(err, os.RemoveAll(filepath.Dir(data))) }()
+			}
+			if err := checkOwnGraphQL(dir); err != nil {
+				return err
 			}
 			connect := func(fn func(*client.Client) error) error { return client.WithClient(cmd.Context(), dst, false, fn) }
 			if stopped.Dirs = dirs; len(dirs) > 0 {
@@ -85,6 +90,14 @@ func Export() *cobra.Command {
 	dst.AddAlpha(f)
 	dst.AddOffset(f)
 	return cli.Configurable(cmd)
+}
+
+// checkOwnGraphQL returns an error if dir has a file export.graphql that is not from an earlier export. An export replaces or deletes it.
+func checkOwnGraphQL(dir string) error {
+	if serve.Contains(dir, "export.graphql") && !serve.Contains(dir, "export.schema") {
+		return fmt.Errorf("--to: %s has a file export.graphql, but no earlier export; give another directory", dir)
+	}
+	return nil
 }
 
 // tablesSource returns the name of a file for the N-Quads from which tables are written, in a new directory.
@@ -135,9 +148,17 @@ func exportGraphQL(cmd *cobra.Command, query convert.QueryFunc, name string) err
 		}
 		return nil
 	}
-	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+	if err := writeText(name, text); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote the GraphQL schema to %s; the load uploads it\n", name)
 	return err
+}
+
+// writeText creates or replaces a file. If it fails, an earlier file stays as it is.
+func writeText(name, text string) error {
+	return convert.WriteFile(name, func(w io.Writer) error {
+		_, err := io.WriteString(w, text)
+		return err
+	})
 }

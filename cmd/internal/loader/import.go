@@ -169,7 +169,7 @@ func (i *importer) run(cmd *cobra.Command, source func(context.Context, *convert
 		return err
 	}
 	if i.graphQL != "" {
-		if err := os.WriteFile(filepath.Join(dir, "import.graphql"), []byte(i.graphQL), 0o600); err != nil {
+		if err := writeText(filepath.Join(dir, "import.graphql"), i.graphQL); err != nil {
 			return err
 		}
 	}

@@ -3,11 +3,13 @@ package loader
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"dragg/internal/file"
 	"dragg/load/live"
 )
 
@@ -88,7 +90,7 @@ func (l *loadFlags) set(cmd *cobra.Command, cfg *live.Config) error {
 			if p.Mapping == "" {
 				return fmt.Errorf("--write-mapping: none of the files is a table, so %s is not written", l.mappingTo)
 			}
-			err = os.WriteFile(l.mappingTo, []byte(p.Mapping), 0o600)
+			err = writeMapping(out, l.mappingTo, p.Mapping)
 		}
 		if err == nil && cfg.DryRun {
 			_, err = fmt.Fprintf(out, "dry run: %d records read = %d to load + %d to skip\n", p.Records, p.Records-p.Skipped, p.Skipped)
@@ -96,4 +98,21 @@ func (l *loadFlags) set(cmd *cobra.Command, cfg *live.Config) error {
 		return err
 	}
 	return l.setEnds(&cfg.Table)
+}
+
+// writeMapping writes a mapping to a file. An earlier file with another content gets a new name, because users edit mappings.
+func writeMapping(out io.Writer, name, mapping string) error {
+	if info, err := os.Lstat(name); err == nil && info.Mode().IsRegular() && info.Size() > 0 {
+		if earlier, err := os.ReadFile(name); err != nil || string(earlier) == mapping {
+			return err
+		}
+		old, err := file.SetAside(name)
+		if err != nil {
+			return err
+		}
+		if _, err := fmt.Fprintf(out, "the earlier file %s is now %s\n", name, old); err != nil {
+			return err
+		}
+	}
+	return os.WriteFile(name, []byte(mapping), 0o600)
 }

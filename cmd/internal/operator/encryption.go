@@ -4,12 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"dragg/cmd/internal/cli"
+	"dragg/cmd/internal/serve"
+	"dragg/internal/file"
 	"dragg/storage/keyring"
 )
 
@@ -47,18 +49,18 @@ func keyRotate() *cobra.Command {
 // rotateKeys replaces the encryption key of the node in dir, and of all nodes in its subdirectories. After an error, rotateKeys
 // can be called again.
 func rotateKeys(dir, oldFile, newFile string, out io.Writer) error {
-	files, err := filepath.Glob(filepath.Join(dir, "*", keyring.FileName))
+	candidates, err := file.Glob(dir, "*")
 	if err != nil {
 		return err
 	}
-	if _, err := os.Stat(filepath.Join(dir, keyring.FileName)); err == nil {
-		files = append(files, filepath.Join(dir, keyring.FileName))
-	}
-	if len(files) == 0 {
+	// Another subdirectory with keys can be a destination of backups, whose key is the user's choice.
+	candidates = slices.DeleteFunc(candidates, func(c string) bool { return !serve.Contains(c, "wal") && hasBackups(c) })
+	dirs := slices.DeleteFunc(append(candidates, filepath.Clean(dir)), func(c string) bool { return !serve.Contains(c, keyring.FileName) })
+	if len(dirs) == 0 {
 		return fmt.Errorf("--data: there is no encrypted data in %s", dir)
 	}
-	for _, file := range files {
-		changed, err := keyring.Rotate(filepath.Dir(file), oldFile, newFile)
+	for _, d := range dirs {
+		changed, err := keyring.Rotate(d, oldFile, newFile)
 		if err != nil {
 			return err
 		}
@@ -66,9 +68,15 @@ func rotateKeys(dir, oldFile, newFile string, out io.Writer) error {
 		if !changed {
 			text = "%s already needs the key %s\n"
 		}
-		if _, err := fmt.Fprintf(out, text, filepath.Dir(file), newFile); err != nil {
+		if _, err := fmt.Fprintf(out, text, d, newFile); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// hasBackups reports whether dir contains a full backup.
+func hasBackups(dir string) bool {
+	full, _ := file.Glob(dir, "[0-9]*-full") // what cannot be listed has no keys to replace either
+	return len(full) > 0
 }

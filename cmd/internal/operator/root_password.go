@@ -1,14 +1,13 @@
 package operator
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 
 	"github.com/spf13/cobra"
 
 	"dragg/alpha/access"
+	"dragg/internal/file"
 )
 
 func addPasswordFlags(cmd *cobra.Command, from, to *string) {
@@ -19,17 +18,7 @@ func addPasswordFlags(cmd *cobra.Command, from, to *string) {
 // newRootPassword reads a password from the file from, or writes a random one to a new file. That file is to, unless it exists: it may
 // contain the only valid password of this cluster or another one.
 func newRootPassword(from, to string) (access.FirstPassword, error) {
-	return access.NewRootPassword(from, unusedName(to, "new"))
-}
-
-// unusedName returns path if no such file exists. Otherwise it appends a suffix and a number.
-func unusedName(path, suffix string) string {
-	for name, n := path, 1; ; n++ {
-		if _, err := os.Lstat(name); err != nil { // writing the file reports other errors
-			return name
-		}
-		name = fmt.Sprintf("%s.%s%d", path, suffix, n)
-	}
+	return access.NewRootPassword(from, file.UnusedName(to, "new"))
 }
 
 // withPendingPassword adds the file of a random password to the error of a request. The file remains, because the request may have
@@ -49,8 +38,8 @@ func publishPassword(cmd *cobra.Command, p access.FirstPassword, to string) erro
 	}
 	note := ""
 	if p.File != to {
-		old := unusedName(to, "old")
-		if err := os.Rename(to, old); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		old, err := file.SetAside(to)
+		if err != nil {
 			return fmt.Errorf("the new password is in the file %s: %w", p.File, err)
 		}
 		if err := os.Rename(p.File, to); err != nil {

@@ -1,0 +1,2 @@
+// Package neighbors lets tests check that an operation leaves the files of others alone.
+package neighbors
