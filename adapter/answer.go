@@ -68,7 +68,9 @@ func (a *answers) take(mark string) (rows []*outRow) {
 func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 	sent := b.answers.take(t.Applied)
 	b.inDatabase.seen(t.Applied)
-	b.state.echoed = t.Applied
+	if !isOlder(t.Applied, b.state.echoed) { // a restored dump contains an old mark
+		b.state.echoed = t.Applied
+	}
 	b.doubts.reach(t.Applied)
 	answered := map[*outRow]bool{}
 	rows := joinMoves(sent, t.Rows)

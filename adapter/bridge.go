@@ -26,6 +26,12 @@ type Client interface {
 	LeaseUIDs(ctx context.Context, n uint64) (uint64, error)
 }
 
+// ClusterClient is a Client that knows its cluster. With it, an adapter distinguishes its graph from a restored copy.
+type ClusterClient interface {
+	// ClusterID returns the id of the cluster, or "" if the server does not report it.
+	ClusterID(ctx context.Context) (string, error)
+}
+
 // Config has the dependencies of a Bridge.
 type Config struct {
 	Client   Client
@@ -98,7 +104,7 @@ func Run(ctx context.Context, c Config) error {
 		b := newBridge(c, m)
 		err := b.start(ctx)
 		if err == nil {
-			if err = b.exchange(ctx); !errors.Is(err, errNewVersion) {
+			if err = b.exchange(ctx); !errors.Is(err, errNewVersion) && !errors.Is(err, errOtherMark) {
 				return err
 			}
 			hasRun = true
@@ -282,12 +288,15 @@ func (b *Bridge) storePositions(ctx context.Context) error {
 	return err
 }
 
-// retry repeats fn until it succeeds or ctx ends. It shows every error except an abort.
+// retry repeats fn until it succeeds, ctx ends, or the adapter must start again. It shows every error except an abort.
 func (b *Bridge) retry(ctx context.Context, fn func() error) error {
 	for {
 		err := fn()
 		if err == nil || ctx.Err() != nil {
 			return ctx.Err()
+		}
+		if errors.Is(err, errOtherMark) {
+			return err
 		}
 		if fault.ClassOf(err) == fault.Aborted {
 			_ = sleep.For(ctx, time.Millisecond) // the loop checks ctx

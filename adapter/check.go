@@ -11,7 +11,7 @@ import (
 )
 
 // Check tests whether an implementation of Database does what a Bridge needs. It writes a row to a table and deletes it. report
-// receives the name and the result of each test. Do not run it while an adapter uses the database.
+// receives the name and the result of each test. It refuses a database that has the position of an adapter, or has that row.
 func Check(ctx context.Context, db Database, table string, report func(name string, err error)) error {
 	c := &checker{db: db}
 	for _, one := range []struct {
@@ -87,6 +87,9 @@ func (c *checker) describe(ctx context.Context, name string) error {
 	if len(c.row.Key) == 0 {
 		return fmt.Errorf("table %s has no key", name)
 	}
+	if mark, err := c.db.Apply(ctx, nil); err == nil && isClaimed(mark) { // a later test reports an error
+		return errors.New("the test would replace the position of an adapter: use another database, or run dragg adapter remove")
+	}
 	return nil
 }
 
@@ -101,6 +104,9 @@ func (c *checker) readAll(ctx context.Context) error {
 		for _, r := range t.Rows {
 			if r.Table != c.table.Name || len(r.Key) != len(c.table.Key) || r.Op != Insert {
 				return fmt.Errorf("unexpected row %+v", r)
+			}
+			if slices.Equal(r.Key, c.row.Key) {
+				return fmt.Errorf("the test would replace and delete the row with the key %v: use another table, or delete this row", r.Key)
 			}
 		}
 		c.first = t.Position

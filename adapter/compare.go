@@ -17,6 +17,7 @@ type comparison struct {
 	now, sent map[rowID]*nodeState // in the graph now, and at the last transaction that the database has
 	absent    map[rowID]bool       // rows to which others refer, and which neither side has
 	late      map[rowID]bool       // rows to which others refer, and which only the database has
+	neighbors map[string]string    // for a repair, the result of neighborOf by table
 }
 
 func (c *comparison) read(ctx context.Context) (err error) {
@@ -25,6 +26,9 @@ func (c *comparison) read(ctx context.Context) (err error) {
 		return err
 	}
 	c.respell()
+	if err := c.findNeighbors(ctx); err != nil {
+		return err
+	}
 	if c.now, err = c.reader(0).rows(ctx, c.ids); err != nil {
 		return err
 	}
@@ -32,6 +36,21 @@ func (c *comparison) read(ctx context.Context) (err error) {
 		c.sent, err = c.reader(c.state.sent).rows(ctx, c.ids)
 	}
 	return err
+}
+
+// findNeighbors sets c.neighbors.
+func (c *comparison) findNeighbors(ctx context.Context) (err error) {
+	if c.request == nil || !c.request.Repair {
+		return nil
+	}
+	c.neighbors = map[string]string{}
+	tables, _ := keysByTable(c.ids)
+	for _, name := range tables {
+		if c.neighbors[name], err = c.neighborOf(ctx, c.mapping.Tables[name]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // findTargets asks the database for the rows to which the scanned rows refer, if the graph lacks them.
@@ -131,6 +150,11 @@ func (c *comparison) judge(w *batch, id rowID) bool {
 			c.request.response.Differences = append(c.request.response.Differences, differenceOf(fix))
 		}
 		if !isRepair {
+			return true
+		}
+		if neighbor := c.neighbors[id.table]; neighbor != "" && fix != nil && fix.Op == Delete {
+			c.request.response.Error = fmt.Sprintf("row %s of table %s is only in the graph, but may belong to adapter %s, which has the same "+
+				"predicates: give the table other predicates in the mapping file, or remove that adapter", id.key, id.table, neighbor)
 			return true
 		}
 		c.discardRefusals(id)

@@ -95,10 +95,17 @@ func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, err erro
 // finish handles the rows that are not in the database. If a row of an inferred table refers to such a row, the graph keeps a node with
 // only its key. Otherwise, finish deletes the row if it comes from an earlier, interrupted copy.
 func (c *copier) finish(ctx context.Context) error {
-	m := &mutation{}
+	m, isOwn := &mutation{}, map[string]bool{}
+	for name, t := range c.mapping.Tables {
+		neighbor, err := c.neighborOf(ctx, t)
+		if err != nil {
+			return err
+		}
+		isOwn[name] = c.state.ownRows && neighbor == ""
+	}
 	for id, uid := range c.copied {
 		flags, t := c.flags[id], c.mapping.Tables[id.table]
-		if flags&isCopied != 0 || flags == wasKnown && !c.state.ownRows {
+		if flags&isCopied != 0 || flags&wasKnown != 0 && !isOwn[id.table] {
 			continue
 		}
 		if flags&wasKnown != 0 {

@@ -45,13 +45,14 @@ func (x *translation) completeKeys(ctx context.Context, at graph.Timestamp, mayW
 			c.IsNew = c.IsNew || c.OldKey == nil
 		}
 	}
+	if err := x.withholdTakenKeys(ctx, at, now); err != nil {
+		return err
+	}
+	given = slices.DeleteFunc(given, func(c *graphChange) bool { return !now[c.nodeID].hasKey }) // a node with a key would look like a row
 	for part := range slices.Chunk(given, 1000) {
 		if err := x.storeKeys(ctx, part, now); err != nil {
 			return err
 		}
-	}
-	if err := x.withholdTakenKeys(ctx, at, now); err != nil {
-		return err
 	}
 	for id, s := range x.states {
 		if n := now[id]; n != nil && !s.hasKey {

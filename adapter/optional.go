@@ -62,6 +62,18 @@ type KeyUser interface {
 var ErrHistoryDeleted = errors.New("the database has deleted changes that the graph has not received: to copy it again, " +
 	"run dragg adapter remove, dragg adapter run, and dragg adapter verify --repair")
 
+// ErrRewound is the error of Read if the database no longer has transactions that it has sent. It also matches ErrHistoryDeleted.
+var ErrRewound error = rewoundError{}
+
+type rewoundError struct{}
+
+func (rewoundError) Error() string {
+	return "the database has gone back in time, as after a restore or a failover, so only the graph may have the latest rows: save those " +
+		"that you need, and to copy the database again, run dragg adapter remove, dragg adapter run, and dragg adapter verify --repair"
+}
+
+func (rewoundError) Is(target error) bool { return target == ErrHistoryDeleted }
+
 // RefusedError is the error of Apply if the database has not executed the transaction because of one of its rows: a constraint, a value
 // that does not fit, a missing right or column, or a lock of another client. The Bridge sets the row aside, and applies the others. After
 // other errors, it first repeats the whole transaction.

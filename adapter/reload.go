@@ -83,13 +83,18 @@ func (l *reloader) next(ctx context.Context, b *Bridge) func() {
 		return ok
 	})]
 	l.isRunning, b.doubts.reloading = true, name
-	mayDelete := b.doubts.tables[name]
+	t, mayDelete, ownRows := b.mapping.Tables[name], b.doubts.tables[name], b.state.ownRows
 	b.cfg.Logger.Info("reloading a table", "table", name)
 	return func() {
 		for ctx.Err() == nil {
-			_, err := candidates(ctx, b.reader(0), b.scanner, b.mapping.Tables[name], mayDelete, func(ids []rowID) error {
-				return deliver(ctx, l.found, ids)
-			})
+			var isBoth bool
+			var err error
+			if mayDelete {
+				isBoth, err = b.mayDeleteUnnamed(ctx, t, ownRows)
+			}
+			if err == nil {
+				_, err = candidates(ctx, b.reader(0), b.scanner, t, isBoth, func(ids []rowID) error { return deliver(ctx, l.found, ids) })
+			}
 			if err == nil {
 				b.readErrors.Delete("reload")
 				_ = deliver(ctx, l.found, nil) // if ctx has ended, the next run reloads the table

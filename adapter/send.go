@@ -283,21 +283,31 @@ func (b *Bridge) apply(ctx context.Context, rows []*outRow, upto graph.Timestamp
 	return refusal, nil
 }
 
+// markInterval is the time after which the adapter reads its mark before it replaces it, because the database may have been restored. A
+// check before each transaction would double their cost.
+const markInterval = time.Second
+
 // applyOnce calls Apply with a new position. failure is its error if the transaction has surely not committed. If applyOnce cannot find
 // that out, it returns err; its next call for t then tries again.
 func (b *Bridge) applyOnce(ctx context.Context, t *Transaction, upto graph.Timestamp) (failure, err error) {
 	s, isStored := &b.state, false
 	check := func() error {
 		stored, err := b.cfg.Database.Apply(ctx, nil)
-		isStored = err == nil && stored == t.Position
-		return err
+		if err != nil {
+			return err
+		}
+		if isStored = t.Position != "" && stored == t.Position; !isStored && stored != s.mark {
+			return errOtherMark
+		}
+		s.checkedAt = time.Now()
+		return nil
 	}
-	if t.Position != "" {
+	if t.Position != "" || time.Since(s.checkedAt) > markInterval {
 		err = check()
 	}
 	if err == nil && !isStored {
 		s.sequence++
-		t.Position, t.Received = fmt.Sprintf("%d.%d", uint64(upto), s.sequence), s.stored
+		t.Position, t.Received = s.owner().mark(upto, s.sequence), s.stored
 		_, failure = b.cfg.Database.Apply(ctx, t)
 		if _, isRefused := errors.AsType[*RefusedError](failure); failure != nil && !isRefused {
 			err = check()

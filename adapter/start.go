@@ -18,8 +18,12 @@ import (
 
 // Plan checks what Run checks at its start, and returns the changes that Run will make to the database apart from rows. It changes nothing.
 func Plan(ctx context.Context, c Config) ([]string, error) {
-	_, changes, err := newBridge(c, &meter{}).examine(ctx)
-	return changes, err
+	b := newBridge(c, &meter{})
+	_, changes, err := b.examine(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return changes, b.checkMark(ctx)
 }
 
 // examine reads the state of the adapter, and checks the mapping and the database. It changes nothing on either side.
@@ -28,6 +32,9 @@ func (b *Bridge) examine(ctx context.Context) (stored storedState, changes []str
 		return stored, nil, err
 	}
 	s := &b.state
+	if s.cluster, err = clusterOf(ctx, b.cfg.Client); err != nil {
+		return stored, nil, err
+	}
 	s.uid, s.ownRows, s.received, s.written = stored.UID, stored.Own, stored.Position, stored.Written
 	if s.received != "" {
 		s.echoed = stored.Echoed
@@ -88,6 +95,9 @@ func (b *Bridge) bindMapping(ctx context.Context) error {
 // start makes the first copy, or restores the state of an earlier run.
 func (b *Bridge) start(ctx context.Context) error {
 	stored, changes, err := b.examine(ctx)
+	if err == nil && stored.Position == "" { // otherwise recover checks it, and the status shows the error
+		err = b.checkMark(ctx)
+	}
 	if err != nil {
 		return err
 	}
@@ -165,8 +175,12 @@ func (b *Bridge) isEmpty(ctx context.Context, t *TableMapping) (bool, error) {
 
 // begin makes the first copy, and sets the positions after it.
 func (b *Bridge) begin(ctx context.Context) error {
+	b.claim(ctx)
 	position, err := b.copyAll(ctx)
 	if err != nil {
+		return err
+	}
+	if err := b.checkMark(ctx); err != nil { // another adapter may have started at the same moment
 		return err
 	}
 	if err := b.saveAside(ctx); err != nil {
@@ -177,7 +191,7 @@ func (b *Bridge) begin(ctx context.Context) error {
 	}
 	s := &b.state
 	s.sent = s.committed
-	s.applied, s.appliedAt, s.mark = s.sent, time.Now(), fmt.Sprint(uint64(s.sent), ".0")
+	s.applied, s.appliedAt, s.mark = s.sent, time.Now(), s.owner().mark(s.sent, 0)
 	_, err = b.cfg.Database.Apply(ctx, &Transaction{Position: s.mark, Time: time.Now()})
 	if b.readOnly = errors.Is(err, ErrReadOnly); err != nil && !b.readOnly {
 		return err
@@ -193,7 +207,7 @@ func (b *Bridge) recover(ctx context.Context, stored storedState) error {
 		return err
 	}
 	b.doubts.restore(b.mapping, doubts)
-	mark, err := b.cfg.Database.Apply(ctx, nil)
+	mark, err := b.readMark(ctx)
 	if b.readOnly = errors.Is(err, ErrReadOnly); b.readOnly {
 		return nil
 	}
@@ -201,11 +215,7 @@ func (b *Bridge) recover(ctx context.Context, stored storedState) error {
 		return err
 	}
 	s := &b.state
-	if s.sent = timestampOf(mark); s.sent == 0 {
-		return fmt.Errorf("the database has the position %q for adapter %s: %w", mark, b.mapping.Name, ErrHistoryDeleted)
-	}
-	_, sequence, _ := strings.Cut(mark, ".")
-	s.sequence, _ = strconv.Atoi(sequence)
+	s.sent, s.sequence = timestampOf(mark), sequenceOf(mark)
 	s.applied, s.mark = s.sent, mark
 	marks, err := b.recoverDatabase(ctx)
 	if err != nil {
@@ -257,12 +267,7 @@ func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks 
 			if err != nil {
 				return err
 			}
-			rows = slices.DeleteFunc(rows, func(r *outRow) bool { return r.problem != nil })
-			for _, r := range rows {
-				b.doubts.add(r.id(), r.oldID())
-				b.doubtSent(r)
-			}
-			b.answers.add(b.mapping, openTransaction{marks[0], rows}, time.Time{})
+			b.answers.add(b.mapping, openTransaction{marks[0], b.doubtRestored(rows)}, time.Time{})
 			waiting = nil
 		}
 		return nil
@@ -287,5 +292,21 @@ func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks 
 	if err != nil {
 		return err
 	}
-	return restoreSent(b.state.sent)
+	if err := restoreSent(b.state.sent); err != nil || len(waiting) == 0 {
+		return err
+	}
+	// The database has received these transactions, but Read does not report what it has made of them. Cassandra has no log of them.
+	rows, err := b.rowsOf(ctx, b.changesOf(waiting), b.state.sent, false)
+	b.doubtRestored(rows)
+	return err
+}
+
+// doubtRestored adds doubts for rows that an earlier run has sent, and returns the rows without a problem.
+func (b *Bridge) doubtRestored(rows []*outRow) []*outRow {
+	rows = slices.DeleteFunc(rows, func(r *outRow) bool { return r.problem != nil })
+	for _, r := range rows {
+		b.doubts.add(r.id(), r.oldID())
+		b.doubtSent(r)
+	}
+	return rows
 }

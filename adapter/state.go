@@ -4,8 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"strconv"
-	"strings"
 	"time"
 
 	"dragg/graph"
@@ -40,6 +38,7 @@ const (
 // state has the positions of an adapter.
 type state struct {
 	uid                   string // of its node
+	cluster               string // see owner
 	ownRows               bool   // see ownPredicate
 	isPrepared, isCopying bool
 	isFailing             bool // the graph may contain an error of the adapter; see showError
@@ -69,7 +68,8 @@ type toDatabase struct {
 	applied   graph.Timestamp // the value of sent that is stored in the database
 	appliedAt time.Time
 	sequence  int       // distinguishes the marks of transactions with the same timestamp
-	mark      string    // of the last transaction: its timestamp, a dot, and its sequence
+	mark      string    // of the last transaction
+	checkedAt time.Time // when the adapter has last found its mark in the database
 	retriedAt time.Time // when rows that are set aside were last repeated
 }
 
@@ -77,13 +77,6 @@ type toDatabase struct {
 type partial struct {
 	Position string `json:"position,omitempty"`
 	Rows     int    `json:"rows,omitempty"`
-}
-
-// timestampOf returns the timestamp in a mark, or 0 if there is none.
-func timestampOf(mark string) graph.Timestamp {
-	text, _, _ := strings.Cut(mark, ".")
-	ts, _ := strconv.ParseUint(text, 10, 64)
-	return graph.Timestamp(ts)
 }
 
 // storedState is the node of an adapter, as a query returns it.

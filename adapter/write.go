@@ -214,17 +214,20 @@ func (b *Bridge) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
 	return left, nil
 }
 
-// truncate deletes all rows of a table from the graph.
+// truncate deletes all rows of a table from the graph. A node that has the type, but no key, has never been one of them.
 func (b *Bridge) truncate(ctx context.Context, t *TableMapping) error {
-	find, remove := fmt.Sprintf("type(<%s>)", t.Type), "*"
+	if ok, err := b.mayDeleteUnnamed(ctx, t, b.state.ownRows); !ok {
+		return err
+	}
+	find, remove := fmt.Sprintf("(func: type(<%s>), first: 1000) @filter(has(<%s>))", t.Type, t.Key), "*"
 	if t.Edge != "" {
-		find, remove = fmt.Sprintf("has(<%s>)", t.Edge), "<"+t.Edge+">"
+		find, remove = fmt.Sprintf("(func: has(<%s>), first: 1000)", t.Edge), "<"+t.Edge+">"
 	}
 	for {
 		r := b.reader(0)
 		r.isWriter = true
 		var found struct{ Q []keyed }
-		if err := r.query(ctx, fmt.Sprintf("{ q(func: %s, first: 1000) { uid } }", find), &found); err != nil || len(found.Q) == 0 {
+		if err := r.query(ctx, fmt.Sprintf("{ q%s { uid } }", find), &found); err != nil || len(found.Q) == 0 {
 			return err
 		}
 		m := &mutation{}

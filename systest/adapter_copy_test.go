@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 	"testing"
 	"time"
 
@@ -51,6 +52,27 @@ func (*notes) NewKey(context.Context, string) ([]string, error) { return nil, ad
 // If the first copy is interrupted, the next one also removes the rows that the database has deleted in the meantime.
 func TestInterruptedCopy(t *testing.T) {
 	t.Parallel() // the test mostly waits
+	checkCopies(t, noteCopy{"notes", notes{keys: []string{"a", "b"}}, `{"q":[{"note.id":"a"},{"note.id":"b"}]}`},
+		noteCopy{"notes", notes{keys: []string{"b"}, position: "1"}, `{"q":[{"note.id":"b"}]}`})
+}
+
+// The copy after an interrupted one keeps the rows that another adapter has written to the same predicates in the meantime.
+func TestInterruptedCopyKeepsNeighbor(t *testing.T) {
+	t.Parallel() // the test mostly waits
+	const both = `{"q":[{"note.id":"a"},{"note.id":"b"}]}`
+	checkCopies(t, noteCopy{"notes", notes{keys: []string{"a"}}, `{"q":[{"note.id":"a"}]}`},
+		noteCopy{"other", notes{keys: []string{"b"}, position: "1"}, both}, noteCopy{"notes", notes{keys: []string{"a"}, position: "1"}, both})
+}
+
+// noteCopy is the first copy of an adapter, and the notes that the graph has after it.
+type noteCopy struct {
+	name string
+	db   notes
+	want string
+}
+
+// checkCopies makes copies into one graph, one after the other.
+func checkCopies(t *testing.T, runs ...noteCopy) {
 	connection, err := grpc.NewClient(serveTCP(t, embedded.ForTest(t)), grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		t.Fatal(err)
@@ -68,19 +90,17 @@ func TestInterruptedCopy(t *testing.T) {
 			return err
 		})
 	}
-	for _, run := range []struct {
-		db   notes
-		want string
-	}{
-		{notes{keys: []string{"a", "b"}}, `{"q":[{"note.id":"a"},{"note.id":"b"}]}`},
-		{notes{keys: []string{"b"}, position: "1"}, `{"q":[{"note.id":"b"}]}`},
-	} {
+	for _, run := range runs {
 		ctx, stop := context.WithCancel(t.Context())
 		done := make(chan error, 1)
 		go func() {
-			m, _ := adapter.Propose("notes", "test", []adapter.Table{{Name: "note", Key: []string{"id"}, Columns: []adapter.Column{{Name: "id", Type: "string"}}}})
+			m, _ := adapter.Propose(run.name, "test", []adapter.Table{{Name: "note", Key: []string{"id"}, Columns: []adapter.Column{{Name: "id", Type: "string"}}}})
 			done <- adapter.Run(ctx, adapter.Config{Client: client, Database: &run.db, Mapping: m, Logger: slog.New(slog.DiscardHandler)})
 		}()
+		await.Until(t, "the position", func() bool {
+			all, _ := adapter.Statuses(ctx, client)
+			return slices.ContainsFunc(all, func(s adapter.Status) bool { return s.Name == run.name && s.Position == run.db.position })
+		})
 		expect(run.want)
 		stop()
 		<-done

@@ -6,10 +6,12 @@ import (
 	"io"
 	"log/slog"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 
 	"dragg/adapter"
 	"dragg/internal/await"
@@ -204,7 +206,7 @@ func (p *Pair) AwaitEqual() {
 	})
 }
 
-// client implements adapter.Client.
+// client implements adapter.Client and adapter.ClusterClient.
 type client struct{ api api.DgraphClient }
 
 func (c client) Query(ctx context.Context, r *api.Request) (*api.Response, error) {
@@ -215,6 +217,12 @@ func (c client) Query(ctx context.Context, r *api.Request) (*api.Response, error
 func (c client) Alter(ctx context.Context, op *api.Operation) error {
 	_, err := c.api.Alter(ctx, op)
 	return fault.FromGRPC(err)
+}
+
+func (c client) ClusterID(ctx context.Context) (string, error) {
+	var header metadata.MD
+	_, err := c.api.CheckVersion(ctx, &api.Check{}, grpc.Header(&header))
+	return strings.Join(header.Get("cluster"), ""), fault.FromGRPC(err)
 }
 
 func (c client) LeaseUIDs(ctx context.Context, n uint64) (uint64, error) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -81,4 +82,13 @@ func (m *MongoDB) Start() {
 func (m *MongoDB) Kill() {
 	_ = m.server.Process.Kill()
 	_ = m.server.Wait()
+}
+
+// Backup copies the directory of the server after it has killed it. restore puts the copy back in the same way.
+func (m *MongoDB) Backup() (restore func()) {
+	m.t.Helper()
+	return backUp(m.t, m.args[slices.Index(m.args, "--dbpath")+1], m.Kill, func() {
+		m.Start()
+		await.Until(m.t, "a primary", func() error { return m.DB.Client().Ping(m.t.Context(), nil) })
+	})
 }

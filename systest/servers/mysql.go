@@ -105,6 +105,12 @@ func (m *MySQL) Stop() {
 	_ = m.server.Wait()
 }
 
+// Backup copies the directory of the server while it is stopped. restore puts the copy back in the same way.
+func (m *MySQL) Backup() (restore func()) {
+	m.t.Helper()
+	return backUp(m.t, strings.TrimPrefix(m.options[1], "--datadir="), m.Stop, m.Start)
+}
+
 func (m *MySQL) run(database, statements string) (string, error) {
 	cmd := exec.Command(m.client, "--no-defaults", "--default-character-set=utf8mb4", "--comments", "-N", "-B", "-u", "root",
 		"-h", "127.0.0.1", "-P", fmt.Sprint(m.port), database)

@@ -118,6 +118,23 @@ func (p *Postgres) Stop() {
 	_ = p.server.Wait()
 }
 
+// Backup copies the directory of the server while it is stopped. restore puts the copy back in the same way.
+func (p *Postgres) Backup() (restore func()) {
+	p.t.Helper()
+	return backUp(p.t, filepath.Join(p.dir, "data"), p.Stop, p.Start)
+}
+
+// Promote restarts the server as a standby, and promotes it, so that it continues on a new timeline.
+func (p *Postgres) Promote() {
+	p.t.Helper()
+	p.Stop()
+	if err := os.WriteFile(filepath.Join(p.dir, "data", "standby.signal"), nil, 0o644); err != nil {
+		p.t.Fatal(err)
+	}
+	p.Start()
+	p.Exec("SELECT pg_promote()")
+}
+
 // Database creates a database, and returns the server as its client sees it. options follow the name in CREATE DATABASE.
 func (p *Postgres) Database(t testing.TB, name, options string) *Postgres {
 	t.Helper()

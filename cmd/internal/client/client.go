@@ -158,6 +158,13 @@ func (c *Client) DescribeServer(ctx context.Context, cfg *live.Config) error {
 	return fault.FromGRPC(err)
 }
 
+// ClusterID returns the id of the cluster, or "" if the server does not report it.
+func (c *Client) ClusterID(ctx context.Context) (string, error) {
+	var header metadata.MD
+	_, err := c.Dgraph.CheckVersion(ctx, &api.Check{}, grpc.Header(&header))
+	return strings.Join(header.Get(server.ClusterKey), ""), fault.FromGRPC(err)
+}
+
 // ReachTimeout is the time to wait until a server accepts a connection.
 const ReachTimeout = 5 * time.Second
 

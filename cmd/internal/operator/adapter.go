@@ -145,14 +145,15 @@ func checkAdapter() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			hasBegun := false // the first test changes nothing, and fails if an adapter has the same name
 			err = adapter.Check(cmd.Context(), db, args[1], func(name string, err error) {
-				result := "ok"
-				if err != nil {
-					result = "FAILED"
+				result := "FAILED"
+				if err == nil {
+					result, hasBegun = "ok", true
 				}
 				_, _ = fmt.Fprintf(cmd.OutOrStdout(), "%-7s %s\n", result, name)
 			})
-			if r, ok := db.(adapter.Remover); ok && !strings.HasPrefix(args[0], "grpc:") { // a plugin serves only one adapter
+			if r, ok := db.(adapter.Remover); ok && hasBegun && !strings.HasPrefix(args[0], "grpc:") { // a plugin serves only one adapter
 				_, failed := r.Remove(cmd.Context())
 				err = errors.Join(err, failed)
 			}

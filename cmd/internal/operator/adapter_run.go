@@ -161,7 +161,8 @@ func removeAdapter() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "remove FILE", Short: "Undo the changes of a stopped adapter to its database", Args: cobra.ExactArgs(1),
 		Long: "Undo what an adapter has changed in its database, and delete its state in the graph. Both sides keep their rows, and no longer\n" +
-			"keep history for the adapter.",
+			"keep history for the adapter. If an adapter of another graph has the same name in the database, only --database-only\n" +
+			"changes the database.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			remove := func(c adapter.Config) error {
 				changes, err := adapter.Remove(cmd.Context(), c)
