@@ -128,6 +128,8 @@ func TestCases(t *testing.T) {
 			{name: "taken", tables: takenTables, run: testTakenKey},
 			{name: "revived", tables: revivedTables, run: testRevived},
 			{name: "late", tables: lateTables, run: testLateKey},
+			{name: "withheld", tables: lateTables, run: testWithheldKey},
+			{name: "zone", tables: zoneTables, run: testTimeZone},
 			{name: "arrays", tables: arrayTables, run: testArrays},
 			{name: "unstorable", tables: unstorableTables, run: testUnstorable},
 			{name: "migration", tables: migrationTables, run: testMigration},
@@ -479,6 +481,48 @@ func testLateKey(s *shop) {
 	}()
 	s.awaitRow("SELECT string_agg(v, ' ' ORDER BY a) FROM t", "new last")
 	s.AwaitSetAside()
+}
+
+// A new node does not get a key that the adapter cannot send yet. It would look like a row that the database lacks, until the next attempt.
+func testWithheldKey(s *shop) {
+	s.Start()
+	s.Mutate("", "_:n <dgraph.type> \"t\" .\n_:n <t.a> \"1\" .\n_:n <t.b> \"1\" .\n_:n <t.v> \"new\" .", "")
+	await.Until(s.T, "the duplicate is set aside", func() bool { return len(s.Status().SetAside) == 1 })
+	retry := func() {
+		if err := adapter.Retry(s.Context(), s.Client, s.Mapping.Name); err != nil {
+			s.Fatal(err)
+		}
+	}
+	func() {
+		s.stream.Lock()
+		defer s.stream.Unlock()
+		s.db.Exec("DELETE FROM t")
+		s.Await(`{ q(func: type(t)) { t.v } }`, `{"q":[{"t.v":"new"}]}`)
+		retry()
+		s.Await(`{ q(func: has(t.key)) { t.key } }`, `{"q":[]}`)
+	}()
+	retry()
+	s.awaitRow("SELECT v FROM t", "new")
+}
+
+const zoneTables = `ALTER DATABASE zone SET timezone = 'Pacific/Kiritimati';
+	CREATE TABLE note (id int PRIMARY KEY, zone text DEFAULT current_setting('timezone'), at timestamptz, seen timestamptz[]);
+	CREATE FUNCTION zone() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.zone = NEW.zone || '' '' || current_setting(''timezone''); RETURN NEW; END';
+	CREATE TRIGGER zone BEFORE UPDATE ON note FOR EACH ROW EXECUTE FUNCTION zone();
+	CREATE FUNCTION noon() RETURNS timestamptz LANGUAGE sql AS $$SELECT timestamptz '2020-06-01 12:00Z'$$;
+	CREATE TABLE event (at timestamptz DEFAULT noon(), day date DEFAULT noon(), local timestamp DEFAULT noon(), PRIMARY KEY (at, day, local))`
+
+// Defaults and triggers have the time zone of the database, also those of keys. The times of the graph keep their meaning.
+func testTimeZone(s *shop) {
+	s.Start()
+	s.Mutate("", `_:n <dgraph.type> "note" .
+		_:n <note.id> "1" .
+		_:n <note.at> "2020-06-01T12:00:00Z" .
+		_:n <note.seen> "2020-06-01T12:00:00Z" .
+		_:e <dgraph.type> "event" .`, "")
+	s.awaitRow("SELECT concat_ws(' ', at = noon(), day, local) FROM event", "t 2020-06-02 2020-06-02 02:00:00")
+	s.Mutate("n as var(func: has(note.id))", `uid(n) <note.seen> "2020-06-01T13:00:00Z" .`, "")
+	s.awaitRow("SELECT concat_ws(' ', zone, at = noon(), seen = ARRAY[noon(), noon() + '1h']) FROM note", "Pacific/Kiritimati Pacific/Kiritimati t t")
 }
 
 const partitionTables = `CREATE TABLE p (id int PRIMARY KEY, a int, b int) PARTITION BY RANGE (id);

@@ -15,8 +15,8 @@ type decoder struct {
 	owners    map[string]*table // see catalog.owners
 	relations map[uint32]*relation
 	txn       *adapter.Transaction
-	xid       uint32        // of the last transaction
-	end       pglogrepl.LSN // position after it
+	xid       uint32   // of the last transaction
+	end       position // position after it
 }
 
 // relation is a table as it was at the present position of the log.
@@ -52,7 +52,8 @@ func (r *decoder) next(data []byte) (*adapter.Transaction, error) {
 		}
 	case *pglogrepl.CommitMessage:
 		t := r.txn
-		r.txn, r.end, t.Position = nil, m.TransactionEndLSN, m.TransactionEndLSN.String()
+		r.txn, r.end = nil, position{m.TransactionEndLSN, m.CommitTime.UnixMicro()}
+		t.Position = r.end.String()
 		return t, nil
 	}
 	return nil, nil

@@ -14,7 +14,10 @@ import (
 	"dragg/internal/sleep"
 )
 
-const createStateTable = "CREATE TABLE IF NOT EXISTS " + stateTable + " (name text PRIMARY KEY, position text NOT NULL)"
+const (
+	stateColumns     = " (name text PRIMARY KEY, position text NOT NULL)"
+	createStateTable = "CREATE TABLE IF NOT EXISTS " + stateTable + stateColumns
+)
 
 // identityPrefix begins the name of a row in the state table that has the former replica identity of a table. The oid follows.
 const identityPrefix = "identity "
@@ -22,7 +25,7 @@ const identityPrefix = "identity "
 // step is a change of the database.
 type step struct {
 	description string
-	statements  string // one transaction; "" if the first copy makes the change
+	statements  string // one transaction; "" if a later call makes the change
 	isOptional  bool   // it is skipped if the table is always in use
 }
 
@@ -69,6 +72,8 @@ func (d *Database) plan(ctx context.Context, conn *pgx.Conn, tables []string, af
 	}
 	if s.settings.StateTable == 0 {
 		steps = append(steps, step{description: "create the table " + stateTable + ", for positions", statements: createStateTable})
+	} else if len(s.settings.Including) > 0 {
+		steps = append(steps, step{description: "store its position in the table " + stateTable + "; " + s.subscriberAdvice()})
 	}
 	steps = slices.Concat(steps, s.identitySteps(), s.publicationSteps(), s.restoreSteps(former))
 	if after == "" {
@@ -83,7 +88,7 @@ func (d *Database) prepare(ctx context.Context, tables []string, after string) e
 	return d.withConn(ctx, func(conn *pgx.Conn) error {
 		s, steps, err := d.plan(ctx, conn, tables, after)
 		if err == nil && after != "" {
-			err = s.checkHistory(after)
+			err = s.checkSlot()
 		}
 		if err != nil {
 			return err
@@ -94,8 +99,7 @@ func (d *Database) prepare(ctx context.Context, tables []string, after string) e
 			}
 		}
 		if after == "" {
-			_, err := conn.Exec(ctx, "DELETE FROM "+stateTable+" WHERE name = $1", d.name)
-			return err
+			return nil
 		}
 		var added []uint32
 		for _, m := range s.members {
@@ -202,7 +206,8 @@ func (s *survey) publicationSteps() (out []step) {
 		})
 	}
 	if !v.HasPublication {
-		add("create the publication %s for the tables %s", "CREATE PUBLICATION %s FOR TABLE %s WITH ("+options+")", added)
+		add("create the publication %s for the tables %s", "CREATE PUBLICATION %[1]s FOR TABLE %[2]s WITH ("+options+"); "+
+			"COMMENT ON PUBLICATION %[1]s IS '"+publicationComment+"'", added)
 		return out
 	}
 	if !v.ViaRoot || s.version >= 18 && !v.HasStored {
@@ -223,7 +228,7 @@ func (s *survey) publicationSteps() (out []step) {
 // readIdentities returns the replica identities that adapters have replaced, in SQL, by the oid of the table.
 func readIdentities(ctx context.Context, conn *pgx.Conn, s *survey) (map[uint32]string, error) {
 	out := map[uint32]string{}
-	if s.settings.StateTable == 0 {
+	if !s.settings.IsOwnState {
 		return out, nil
 	}
 	var name, identity string

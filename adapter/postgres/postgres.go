@@ -67,45 +67,25 @@ func (d *Database) Close(ctx context.Context) (err error) {
 	return err
 }
 
-// configure sets the parameters of every connection, so that values have one text, whatever the defaults of the server and the user are.
-func configure(c *pgconn.Config) {
-	for name, value := range map[string]string{
-		"datestyle": "ISO", "timezone": "UTC", "extra_float_digits": "3", "bytea_output": "hex", "client_encoding": "UTF8",
-		"statement_timeout": "0", "lock_timeout": "0", "idle_in_transaction_session_timeout": "0",
-	} {
-		c.RuntimeParams[name] = value
-	}
-	if c.RuntimeParams["application_name"] == "" {
-		c.RuntimeParams["application_name"] = "dragg"
-	}
-	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
-		if conn.ParameterStatus("server_encoding") != "SQL_ASCII" {
-			return nil
-		}
-		// Such a server stores any bytes, and would end the connection at the first that are not UTF-8.
-		return conn.Exec(ctx, "SET client_encoding = 'SQL_ASCII'").Close()
-	}
-}
-
-// connect opens a connection. lockTimeout is "0" for none.
+// connect opens a connection that returns times in UTC. lockTimeout is "0" for none.
 func (d *Database) connect(ctx context.Context, lockTimeout string) (*pgx.Conn, error) {
-	c, err := pgx.ParseConfig(d.url)
+	c, err := parseAddress(d.url)
 	if err != nil {
 		return nil, err
 	}
-	configure(&c.Config)
+	setParameter(&c.Config, "timezone", "UTC")
 	c.RuntimeParams["lock_timeout"] = lockTimeout
 	return pgx.ConnectConfig(ctx, c)
 }
 
 func (d *Database) connectForReplication(ctx context.Context) (*pgconn.PgConn, error) {
-	c, err := pgconn.ParseConfig(d.url)
+	c, err := parseAddress(d.url)
 	if err != nil {
 		return nil, err
 	}
-	configure(c)
+	setParameter(&c.Config, "timezone", "UTC")
 	c.RuntimeParams["replication"] = "database"
-	return pgconn.ConnectConfig(ctx, c)
+	return pgconn.ConnectConfig(ctx, &c.Config)
 }
 
 // withConn calls fn with a connection that no other call uses.

@@ -26,16 +26,16 @@ func (d *Database) Read(ctx context.Context, tables []string, after string, send
 			return err
 		}
 	}
-	from, err := pglogrepl.ParseLSN(after)
+	from, err := parsePosition(after)
 	if err != nil {
-		return fmt.Errorf("position %q: %w", after, err)
+		return err
 	}
 	s := &stream{database: d, owners: d.follow(tables).owners(tables), position: from, send: send}
 	for attempts := 0; ; {
 		switch err := s.run(ctx); {
 		case errors.Is(err, errBlocked):
 			attempts = 0
-		case codeOf(err) == objectInUse && attempts < 40: // the server has not yet noticed the end of the last connection
+		case (codeOf(err) == objectInUse || errors.Is(err, errSlotInUse)) && attempts < 40: // the last connection is still ending
 			attempts++
 			_ = sleep.For(ctx, 25*time.Millisecond) // run checks ctx
 		default:
@@ -95,18 +95,25 @@ const (
 	maxBlocked = 5 * time.Second
 )
 
-var errBlocked = errors.New("the receiver has blocked the stream")
+var (
+	errBlocked   = errors.New("the receiver has blocked the stream")
+	errSlotInUse = errors.New("another process reads the replication slot: stop the other adapter with this name")
+)
 
 // stream sends the transactions after a position.
+//
+// A server that was restored, or a standby that was promoted, writes other transactions to the same places of its log, and accepts any
+// position. So the stream begins at the position of the slot, and must find the last transaction that it has sent before it sends more.
 type stream struct {
 	database *Database
 	owners   map[string]*table // see catalog.owners
-	position pglogrepl.LSN     // after the last transaction that was sent
+	position position          // after the last transaction that was sent
 	send     func(*adapter.Transaction) error
 
 	conn     *pgconn.PgConn
 	decoder  *decoder
 	end      pglogrepl.LSN // of the log when the connection began
+	isFound  bool          // the stream has reached position
 	isIdle   bool          // the stream has reached end
 	watchdog *time.Timer
 }
@@ -122,13 +129,17 @@ func (s *stream) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := pglogrepl.StartReplication(ctx, conn, s.database.name, s.position, pglogrepl.StartReplicationOptions{
+	from, err := s.findStart(ctx, conn, now.XLogPos)
+	if err != nil {
+		return err
+	}
+	if err := pglogrepl.StartReplication(ctx, conn, s.database.name, from, pglogrepl.StartReplicationOptions{
 		PluginArgs: []string{"proto_version '1'", "publication_names '" + s.database.name + "'"},
 	}); err != nil {
 		return err
 	}
 	socket := conn.Conn()
-	s.conn, s.end, s.isIdle = conn, now.XLogPos, false
+	s.conn, s.end, s.isFound, s.isIdle = conn, now.XLogPos, from == s.position.lsn, false
 	s.decoder = &decoder{name: s.database.name, owners: s.owners, relations: map[uint32]*relation{}}
 	s.watchdog = time.AfterFunc(maxBlocked, func() { _ = socket.Close() })
 	s.watchdog.Stop()
@@ -137,7 +148,7 @@ func (s *stream) run(ctx context.Context) error {
 	for reported, deadline := (time.Time{}), (time.Time{}); ctx.Err() == nil; {
 		if now := time.Now(); !now.Before(deadline) {
 			if deadline = now.Add(pollInterval); !s.isIdle || now.Sub(reported) > statusInterval {
-				at := pglogrepl.LSN(s.database.received.Load())
+				at := s.confirmed()
 				reported, err = now, s.report(at, at)
 			}
 			if err := errors.Join(err, socket.SetReadDeadline(deadline)); err != nil {
@@ -155,6 +166,48 @@ func (s *stream) run(ctx context.Context) error {
 		}
 	}
 	return ctx.Err()
+}
+
+// findStart returns the position of the slot, and checks it. end is the end of the log.
+func (s *stream) findStart(ctx context.Context, conn *pgconn.PgConn, end pglogrepl.LSN) (pglogrepl.LSN, error) {
+	name := s.database.name
+	if end < s.position.lsn {
+		return 0, fmt.Errorf("the log ends at %s, and the graph is at %s: %w", end, s.position.lsn, adapter.ErrRewound)
+	}
+	found, err := conn.Exec(ctx, "SELECT confirmed_flush_lsn, active FROM pg_replication_slots WHERE slot_name = '"+name+"'").ReadAll()
+	switch {
+	case err != nil:
+		return 0, err
+	case len(found[0].Rows) == 0:
+		return 0, fmt.Errorf("the replication slot %s is missing: %w", name, adapter.ErrHistoryDeleted)
+	case string(found[0].Rows[0][1]) == "t": // its position may still change
+		return 0, errSlotInUse
+	}
+	from, err := pglogrepl.ParseLSN(string(found[0].Rows[0][0]))
+	if err == nil && from > s.position.lsn { // the server would silently begin there
+		err = fmt.Errorf("the replication slot %s is at %s, and the graph at %s: %w", name, from, s.position.lsn, adapter.ErrHistoryDeleted)
+	}
+	return from, err
+}
+
+// confirmed returns the position up to which the server may delete its log, or 0 for no change. The slot never moves in another history.
+func (s *stream) confirmed() pglogrepl.LSN {
+	if !s.isFound {
+		return 0
+	}
+	return pglogrepl.LSN(s.database.received.Load())
+}
+
+// skip handles a transaction that the stream has sent before.
+func (s *stream) skip(end position) error {
+	if s.isFound = end.matches(s.position); s.isFound || end.lsn < s.position.lsn {
+		return nil
+	}
+	return s.rewound()
+}
+
+func (s *stream) rewound() error {
+	return fmt.Errorf("the log no longer has the transaction that the graph has received at %s: %w", s.position.lsn, adapter.ErrRewound)
 }
 
 // report tells the server up to where the stream has read the log, and up to where the server may delete it. flushed is 0 for no change;
@@ -190,6 +243,9 @@ func (s *stream) handle(m pgproto3.BackendMessage) error {
 		if t == nil {
 			return err
 		}
+		if !s.isFound {
+			return s.skip(s.decoder.end)
+		}
 		d := s.database
 		d.mu.Lock()
 		d.finishing[d.sent%len(d.finishing)] = s.decoder.xid
@@ -215,6 +271,9 @@ func (s *stream) keepAlive(data []byte) error {
 	}
 	if s.isIdle || k.ServerWALEnd < s.end || s.decoder.txn != nil {
 		return nil
+	}
+	if !s.isFound {
+		return s.rewound()
 	}
 	s.isIdle = true
 	return s.pass(&adapter.Transaction{})

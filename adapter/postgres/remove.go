@@ -42,35 +42,52 @@ func (d *Database) removal(ctx context.Context, conn *pgx.Conn) (steps []step, e
 	}
 	s.members = slices.CompactFunc(s.members, func(a, b member) bool { return a.OID == b.OID })
 	v := &s.settings
-	if v.SlotDatabase != nil && *v.SlotDatabase == v.Database {
+	if v.IsOwnSlot {
 		steps = append(steps, s.dropSlot())
+	} else if v.SlotDatabase != nil && *v.SlotDatabase == v.Database {
+		steps = append(steps, step{description: "keep the replication slot " + d.name + ", because nothing shows that an adapter has created it"})
 	}
-	if v.HasPublication {
+	if slices.Contains(v.OfAdapters, d.name) {
 		steps = append(steps, step{description: "drop the publication " + d.name, statements: "DROP PUBLICATION " + d.name})
+	} else if v.HasPublication {
+		steps = append(steps, step{description: "keep the publication " + d.name + ", because nothing shows that an adapter has created it"})
 	}
 	steps = append(steps, s.restoreSteps(former)...)
 	for _, m := range s.members {
-		if m.Identity == "f" && m.OID != v.StateTable && (former[m.OID] == "" && len(m.Others) == 0 || former[m.OID] != "" && m.isShared()) {
+		if m.Identity == "f" && m.OID != v.StateTable && (former[m.OID] == "" && len(m.Others) == 0 || former[m.OID] != "" && m.isShared) {
 			steps = append(steps, step{description: fmt.Sprintf("keep REPLICA IDENTITY FULL for table %s; if nothing else needs it, run "+
 				"ALTER TABLE %[1]s REPLICA IDENTITY DEFAULT", m.Name)})
 		}
 	}
-	if v.StateTable == 0 {
+	if !v.IsOwnState {
 		return steps, nil
 	}
-	var isShared, hasRow bool
-	if err := conn.QueryRow(ctx, `SELECT EXISTS (SELECT FROM `+stateTable+` WHERE name <> $1 AND NOT starts_with(name, $2))
-		OR EXISTS (SELECT FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE prrelid = $3 AND pubname <> $1),
-		EXISTS (SELECT FROM `+stateTable+` WHERE name = $1)`, d.name, identityPrefix, v.StateTable).Scan(&isShared, &hasRow); err != nil {
+	last, err := d.stateRemoval(ctx, conn, s)
+	return append(steps, last...), err
+}
+
+// stateRemoval returns the steps that drop the state table, or else delete the row of the adapter.
+func (d *Database) stateRemoval(ctx context.Context, conn *pgx.Conn, s *survey) (steps []step, err error) {
+	isNeeded := fmt.Sprintf(`EXISTS (SELECT FROM %s WHERE name <> '%s' AND NOT starts_with(name, '%s')) OR
+		EXISTS (SELECT FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE prrelid = %d AND pubname <> '%[2]s')`,
+		stateTable, d.name, identityPrefix, s.settings.StateTable)
+	var isShared bool
+	if err := conn.QueryRow(ctx, "SELECT "+isNeeded).Scan(&isShared); err != nil {
 		return nil, err
 	}
-	if !isShared {
-		steps = append(steps, step{description: "drop the table " + stateTable, statements: "DROP TABLE " + stateTable})
-	} else if hasRow {
+	if !isShared && len(s.settings.Including) == 0 {
+		return []step{{description: "drop the table " + stateTable, statements: fmt.Sprintf(`LOCK TABLE %s;
+			DO $$ BEGIN IF %s THEN RAISE 'another adapter has just begun to use it; repeat the command'; END IF; END $$; DROP TABLE %[1]s`,
+			stateTable, isNeeded)}}, nil
+	}
+	if s.settings.HasPosition {
 		steps = append(steps, step{
 			description: "delete the position of the adapter in the table " + stateTable,
 			statements:  fmt.Sprintf("DELETE FROM %s WHERE name = '%s'", stateTable, d.name),
 		})
+	}
+	if len(s.settings.Including) > 0 {
+		steps = append(steps, step{description: "keep the table " + stateTable + "; " + s.subscriberAdvice()})
 	}
 	return steps, nil
 }

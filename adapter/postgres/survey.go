@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/jackc/pglogrepl"
 	"github.com/jackc/pgx/v5"
 
 	"dragg/adapter"
@@ -26,6 +25,7 @@ type survey struct {
 		HasPublication, ViaRoot, HasStored     bool
 		SlotDatabase, SlotPosition, SlotStatus *string // nil without a slot
 		OwnsPublication, OwnsState             bool
+		neighbors
 	}
 	members []member
 }
@@ -56,7 +56,8 @@ type member struct {
 	IsReadable  bool
 	HasPolicies bool // row-level security hides rows from the user
 
-	owner *table // the mapped table to which its rows belong, or nil
+	owner    *table // the mapped table to which its rows belong, or nil
+	isShared bool   // a publication has it that does not belong to an adapter
 }
 
 const membersQuery = `
@@ -90,6 +91,9 @@ func (d *Database) survey(ctx context.Context, conn *pgx.Conn, all catalog, owne
 		&v.OwnsPublication, &v.OwnsState); err != nil {
 		return nil, fmt.Errorf("reading the settings of the server: %w", err)
 	}
+	if err := v.neighbors.read(ctx, conn, d.name, s.version); err != nil {
+		return nil, fmt.Errorf("reading the publications and replication slots: %w", err)
+	}
 	byOID := map[uint32]*table{}
 	for name, owner := range owners {
 		byOID[all[name].oid] = owner
@@ -100,7 +104,9 @@ func (d *Database) survey(ctx context.Context, conn *pgx.Conn, all catalog, owne
 		return nil, fmt.Errorf("reading the definitions of the tables: %w", err)
 	}
 	for i := range members {
-		members[i].owner = byOID[members[i].Root]
+		m := &members[i]
+		m.owner = byOID[m.Root]
+		m.isShared = slices.ContainsFunc(m.Others, func(name string) bool { return !slices.Contains(v.OfAdapters, name) })
 	}
 	s.members = members
 	return s, nil
@@ -131,7 +137,9 @@ func (s *survey) problems(isFirstCopy bool) error {
 	check(!v.OwnsPublication, "user %s does not own the publication %s: run ALTER PUBLICATION %[2]s OWNER TO %[1]s", v.User, s.name)
 	check(v.StateTable == 0 && !v.MayCreate, "user %s cannot create the table %s: run GRANT CREATE ON SCHEMA public TO %[1]s",
 		v.User, stateTable)
-	check(!v.HasPublication && !v.OwnsState, "user %s does not own the table %s: use the user of the other adapters", v.User, stateTable)
+	check(!v.HasPublication && !v.OwnsState, "user %s does not own the table %s: use the user of the other adapters, or change its owner",
+		v.User, stateTable)
+	errs = append(errs, s.checkStateTable(), s.checkNames())
 	for i := range s.members {
 		m := &s.members[i]
 		if m.owner == nil {
@@ -150,21 +158,13 @@ func (s *survey) problems(isFirstCopy bool) error {
 	return errors.Join(errs...)
 }
 
-// checkHistory returns an error if the slot lacks transactions after a position. The server would silently begin later.
-func (s *survey) checkHistory(after string) error {
+// checkSlot returns an error if the slot has no history.
+func (s *survey) checkSlot() error {
 	v := &s.settings
 	if v.SlotPosition == nil || v.SlotStatus != nil && *v.SlotStatus == "lost" {
 		return fmt.Errorf("the replication slot %s is missing or lost: %w", s.name, adapter.ErrHistoryDeleted)
 	}
-	from, err := pglogrepl.ParseLSN(after)
-	if err != nil {
-		return fmt.Errorf("position %q: %w", after, err)
-	}
-	confirmed, err := pglogrepl.ParseLSN(*v.SlotPosition)
-	if err == nil && confirmed > from {
-		err = fmt.Errorf("the replication slot %s is at %s, and the graph at %s: %w", s.name, confirmed, from, adapter.ErrHistoryDeleted)
-	}
-	return err
+	return nil
 }
 
 // logsKey reports whether the index of the replica identity has the key of the mapped table.
@@ -175,23 +175,18 @@ func (m *member) logsKey() bool {
 // needsFull reports whether the log lacks the key of changed rows. The server may then also refuse updates of a published table.
 func (m *member) needsFull() bool { return m.IsLeaf && m.Identity != "f" && !m.logsKey() }
 
-// isShared reports whether a publication has the table that does not belong to an adapter.
-func (m *member) isShared() bool {
-	return slices.ContainsFunc(m.Others, func(name string) bool { return !strings.HasPrefix(name, "dragg_") })
-}
-
 func (s *survey) hasVirtual(m *member) bool { return m.IsLeaf && slices.Contains(m.Generated, "v") }
 
 // isFullHarmful reports whether REPLICA IDENTITY FULL may make updates fail. The server requires that each publication has all columns of
 // the identity; since version 18, this includes generated ones.
 func (s *survey) isFullHarmful(m *member) bool {
-	return s.hasVirtual(m) || m.isShared() && (len(m.Logged) > 0 || s.version >= 18 && len(m.Generated) > 0)
+	return s.hasVirtual(m) || m.isShared && (len(m.Logged) > 0 || s.version >= 18 && len(m.Generated) > 0)
 }
 
 // prefersFull reports whether the log should have the old values of a table, which saves the adapter a query. Since version 18, a later
 // virtual column would make the updates of such a table fail.
 func (s *survey) prefersFull(m *member) bool {
-	return s.version < 18 && m.Identity == "d" && m.IsOwned && len(m.Generated) == 0 && !m.isShared()
+	return s.version < 18 && m.Identity == "d" && m.IsOwned && len(m.Generated) == 0 && !m.isShared
 }
 
 // mustReset reports whether an earlier version of the adapter has made the updates of a table fail.

@@ -76,10 +76,13 @@ func (t *table) keyOf(values map[string]adapter.Value) []string {
 }
 
 // input returns a text of the graph as the server reads it. The server would ignore the offset of a time in a column without a time zone.
+// A time without an offset is in UTC, whatever the zone of the connection is.
 func (c *column) input(text string) string {
 	if strings.HasPrefix(c.base, "timestamp") {
-		if at, err := time.Parse(time.RFC3339Nano, text); err == nil {
-			return at.UTC().Format(time.RFC3339Nano)
+		for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05", time.DateTime, time.DateOnly} {
+			if at, err := time.Parse(layout, text); err == nil {
+				return at.UTC().Format(time.RFC3339Nano)
+			}
 		}
 	}
 	return text

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/jackc/pglogrepl"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -19,12 +18,22 @@ import (
 // the adapter loses a deadlock.
 const writerLockTimeout = "100ms"
 
-func (d *Database) openWriter(ctx context.Context) (err error) {
-	if d.writer == nil || d.writer.IsClosed() {
-		d.writer, err = d.connect(ctx, writerLockTimeout)
+// openWriter opens the connection for writes. It has the time zone of other clients, because defaults and triggers depend on it.
+func (d *Database) openWriter(ctx context.Context) error {
+	if d.writer != nil && !d.writer.IsClosed() {
+		return nil
 	}
+	c, err := parseAddress(d.url)
+	if err != nil {
+		return err
+	}
+	c.RuntimeParams["lock_timeout"] = writerLockTimeout
+	d.writer, err = pgx.ConnectConfig(ctx, c)
 	return err
 }
+
+// readInUTC is an expression after which the writer returns times as the other connections do, until the end of the transaction.
+const readInUTC = "set_config('timezone', 'UTC', true)"
 
 // NewKey implements adapter.Database. It uses the defaults of the key columns.
 func (d *Database) NewKey(ctx context.Context, table string) ([]string, error) {
@@ -46,19 +55,21 @@ func (d *Database) KeyFor(ctx context.Context, table string, values map[string]a
 			continue
 		}
 		var expression *string
+		var timeType string // a time becomes a day, or loses its zone, in the time zone of the writer
 		if err := d.writer.QueryRow(ctx, `
 			SELECT CASE WHEN a.attidentity <> '' THEN 'nextval(' || quote_literal(pg_get_serial_sequence($1, $2)) || ')'
-				WHEN a.attgenerated = '' THEN coalesce(pg_get_expr(d.adbin, d.adrelid), pg_get_expr(t.typdefaultbin, 0)) END
+				WHEN a.attgenerated = '' THEN coalesce(pg_get_expr(d.adbin, d.adrelid), pg_get_expr(t.typdefaultbin, 0)) END,
+				CASE WHEN t.typcategory = 'D' THEN '::' || format_type(a.atttypid, a.atttypmod) ELSE '' END
 			FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
-			WHERE a.attrelid = $1::regclass AND a.attname = $2`, t.quoted, name).Scan(&expression); err != nil {
+			WHERE a.attrelid = $1::regclass AND a.attname = $2`, t.quoted, name).Scan(&expression, &timeType); err != nil {
 			return nil, err
 		}
 		if expression == nil {
 			return nil, fmt.Errorf("column %s has no default, so set it", name)
 		}
-		missing, expressions = append(missing, n), append(expressions, *expression)
+		missing, expressions = append(missing, n), append(expressions, "("+*expression+")"+timeType)
 	}
-	result := d.writer.PgConn().ExecParams(ctx, "SELECT "+strings.Join(expressions, ", "), nil, nil, nil, nil).Read()
+	result := d.writer.PgConn().ExecParams(ctx, "SELECT "+strings.Join(append(expressions, readInUTC), ", "), nil, nil, nil, nil).Read()
 	if result.Err != nil {
 		return nil, result.Err
 	}
@@ -87,17 +98,31 @@ func (d *Database) Apply(ctx context.Context, t *adapter.Transaction) (string, e
 	}
 	err := d.write(ctx, t)
 	if _, isRefused := errors.AsType[*adapter.RefusedError](err); !isRefused && codeOf(err) == undefinedTable {
-		if _, err = d.writer.Exec(ctx, createStateTable); err == nil {
+		if err = d.createState(ctx); err == nil {
 			err = d.write(ctx, t)
 		}
 	}
 	if err != nil {
 		return "", err
 	}
-	if lsn, err := pglogrepl.ParseLSN(t.Received); err == nil {
-		d.received.Store(uint64(lsn))
+	if at, err := parsePosition(t.Received); err == nil {
+		d.received.Store(uint64(at.lsn))
 	}
 	return t.Position, nil
+}
+
+// createState creates the state table, unless this would stop a subscriber.
+func (d *Database) createState(ctx context.Context) error {
+	return d.withConn(ctx, func(conn *pgx.Conn) error {
+		s, err := d.survey(ctx, conn, nil, nil)
+		if err == nil {
+			err = s.checkStateTable()
+		}
+		if err == nil {
+			_, err = conn.Exec(ctx, createStateTable)
+		}
+		return err
+	})
 }
 
 // write executes a transaction. Unless it must read rows first, it needs one round trip.
@@ -112,6 +137,8 @@ func (d *Database) write(ctx context.Context, t *adapter.Transaction) (err error
 		if s := rows[i].reading(); s != nil {
 			if len(reads.rows) == 0 {
 				reads.add(noRow, &statement{text: "BEGIN"})
+				reads.add(noRow, &statement{text: "SET LOCAL timezone = 'UTC'"})
+				writes.add(noRow, &statement{text: "SET LOCAL timezone TO DEFAULT"})
 			}
 			reads.add(i, s)
 		}
