@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -103,11 +104,22 @@ func (s *session) createState() error {
 	if s.hasState {
 		return nil
 	}
-	err := s.exec("SELECT 1 FROM " + stateTable + " LIMIT 0")
+	err := s.checkState()
 	if isMissingTable(err) {
 		err = s.exec("CREATE TABLE IF NOT EXISTS " + stateTable + stateColumns)
 	}
 	s.hasState = err == nil
+	return err
+}
+
+var errForeignState = errors.New("the table " + stateTable + " is not that of an adapter: rename it")
+
+// checkState returns errForeignState if the state table has other columns than an adapter gives it.
+func (s *session) checkState() error {
+	r, err := s.conn.Execute("SELECT * FROM " + stateTable + " LIMIT 0")
+	if err == nil && (len(r.Fields) != 2 || string(r.Fields[0].Name) != "name" || string(r.Fields[1].Name) != "position") {
+		return errForeignState
+	}
 	return err
 }
 

@@ -52,6 +52,7 @@ func TestServers(t *testing.T) {
 			{"Keys", testKeys},
 			{"TimeZone", testTimeZone},
 			{"Plan", testPlan},
+			{"Neighbors", testNeighbors},
 			{"Shop", testShop},
 			{"ReusedKeys", testReusedKeys},
 			{"NoTransactions", testNoTransactions},

@@ -105,9 +105,9 @@ func (d *dump) next(wanted func(replication.EventType) bool) (*replication.Binlo
 		}
 	}
 	if rotation, ok := e.Event.(*replication.RotateEvent); ok {
-		d.at.file, d.at.offset = string(rotation.NextLogName), uint32(rotation.Position)
+		d.at.file, d.at.offset, d.at.last = string(rotation.NextLogName), uint32(rotation.Position), fingerprint{}
 	} else if e.Header.LogPos > 0 && (typ != replication.FORMAT_DESCRIPTION_EVENT || d.at.offset <= 4) {
-		d.at.offset = e.Header.LogPos
+		d.at.offset, d.at.last = e.Header.LogPos, fingerprintOf(e.Header, data)
 		d.hasStarted = d.hasStarted || typ != replication.FORMAT_DESCRIPTION_EVENT
 	}
 	return e, nil

@@ -10,16 +10,22 @@ import (
 	protocol "github.com/go-mysql-org/go-mysql/mysql"
 )
 
-// position is a place in the binary log. Its text is "file:offset/server/gtids". Earlier releases have stored only "file:offset".
+// position is a place in the binary log. Its text is "file:offset@size-sum/server/gtids". Earlier releases have stored no fingerprint,
+// or only "file:offset".
 type position struct {
 	file   string
 	offset uint32
+	last   fingerprint      // of the event that ends there
 	server string           // identifies the server that has the file
 	gtids  protocol.GTIDSet // the transactions before the place, which have the same ids on all replicas; nil if they are unknown
 }
 
 func (p position) String() string {
-	text := p.file + ":" + strconv.FormatUint(uint64(p.offset), 10) + "/" + p.server
+	text := p.file + ":" + strconv.FormatUint(uint64(p.offset), 10)
+	if p.last.size > 0 {
+		text += fmt.Sprintf("@%d-%d", p.last.size, p.last.sum)
+	}
+	text += "/" + p.server
 	if p.gtids != nil {
 		text += "/" + p.gtids.String()
 	}
@@ -30,11 +36,16 @@ func parsePosition(text string, isMariaDB bool) (p position, err error) {
 	place, rest, _ := strings.Cut(text, "/")
 	server, gtids, hasGTIDs := strings.Cut(rest, "/")
 	colon := strings.LastIndexByte(place, ':')
-	offset, err := strconv.ParseUint(place[colon+1:], 10, 32)
+	digits, event, hasEvent := strings.Cut(place[colon+1:], "@")
+	offset, err := strconv.ParseUint(digits, 10, 32)
+	var last fingerprint
+	if err == nil && hasEvent {
+		_, err = fmt.Sscanf(event, "%d-%d", &last.size, &last.sum)
+	}
 	if err != nil || colon < 0 {
 		return p, fmt.Errorf("%q is no position in a binary log: use another name in the mapping file for this database", text)
 	}
-	p = position{file: place[:colon], offset: uint32(offset), server: server}
+	p = position{file: place[:colon], offset: uint32(offset), last: last, server: server}
 	if hasGTIDs {
 		if p.gtids, err = parseGTIDs(gtids, isMariaDB); err != nil {
 			return p, fmt.Errorf("position %q is from another kind of server: %w", text, err)

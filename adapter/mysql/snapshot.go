@@ -27,12 +27,7 @@ type snapshot struct {
 
 // copyAll sends all rows, and returns the position from which the binary log continues them.
 func (d *Database) copyAll(ctx context.Context, tables []string, send func(*adapter.Transaction) error) (at position, err error) {
-	if err := d.writers.use(ctx, func(s *session) error {
-		if err := s.createState(); err != nil {
-			return err
-		}
-		return s.exec("DELETE FROM " + stateTable + " WHERE name = " + quoteText(d.name))
-	}); err != nil {
+	if err := d.writers.use(ctx, (*session).createState); err != nil {
 		return at, err
 	}
 	if err := d.readers.use(ctx, func(s *session) (err error) {

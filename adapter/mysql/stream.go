@@ -83,6 +83,11 @@ func (s *stream) start(ctx context.Context, after string) (err error) {
 	if isOtherServer && s.last.gtids == nil {
 		return fmt.Errorf("position %s is from another server, and a failover needs gtid_mode=ON: %w", after, adapter.ErrHistoryDeleted)
 	}
+	if !isReleased && !isOtherServer {
+		if err := s.db.address.checkHistory(ctx, s.last, end); err != nil {
+			return err
+		}
+	}
 	if s.watch.isMariaDB && s.last.gtids == nil {
 		if err := s.db.readers.use(ctx, func(c *session) error {
 			s.last.gtids = c.gtidsAt(s.last)

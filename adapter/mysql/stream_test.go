@@ -207,7 +207,11 @@ func TestFailover(t *testing.T) {
 				return nil
 			}), "binary log")
 
+			_, err := f.open(replica.Address()).Plan(t.Context(), f.tables, "")
+			f.wantError(err, "is a replica")
 			replica.Exec("STOP REPLICA")
+			_, err = f.open(replica.Address()).Plan(t.Context(), f.tables, "")
+			f.check(err)
 			f.MySQL = replica
 			f.app, f.db = f.connect(), f.open(replica.Address())
 			if name == "MySQLOff" {
