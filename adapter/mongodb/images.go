@@ -25,6 +25,7 @@ var errBusy = errors.New("other clients have open transactions in it; try again 
 type imageUsers struct {
 	ID       struct{ Images string } `bson:"_id"`
 	Adapters []string
+	UUID     *bson.Binary // of the collection, because a client may replace it; nil if a release before 0.2.0 has enabled the images
 }
 
 func imageUsersOf(name string) bson.D { return byID(bson.D{{Key: "images", Value: name}}) }
@@ -41,7 +42,11 @@ func (d *Database) keepImages(ctx context.Context, tables []string) (busy error)
 		if !ok {
 			continue
 		}
-		_, err := d.db.Collection(stateCollection).UpdateOne(ctx, imageUsersOf(name), bson.M{"$addToSet": bson.M{"adapters": d.name}},
+		change := bson.M{"$addToSet": bson.M{"adapters": d.name}}
+		if !c.Options.Images.Enabled && len(c.Info.UUID.Data) > 0 {
+			change["$set"] = bson.M{"uuid": c.Info.UUID}
+		}
+		_, err := d.db.Collection(stateCollection).UpdateOne(ctx, imageUsersOf(name), change,
 			options.UpdateOne().SetUpsert(!c.Options.Images.Enabled))
 		if err == nil && !c.Options.Images.Enabled {
 			err = d.setImages(ctx, name, true)
@@ -80,6 +85,13 @@ func (d *Database) setImages(ctx context.Context, name string, isEnabled bool) (
 
 // Remove implements adapter.Remover. It disables the images that adapters have enabled, unless another adapter needs them.
 func (d *Database) Remove(ctx context.Context) (changes []string, err error) {
+	if err := d.checkState(ctx); err != nil {
+		return nil, err
+	}
+	existing, err := d.collections(ctx)
+	if err != nil {
+		return nil, err
+	}
 	own := d.db.Collection(stateCollection)
 	found, err := own.Find(ctx, bson.M{"adapters": d.name})
 	if err != nil {
@@ -93,6 +105,8 @@ func (d *Database) Remove(ctx context.Context) (changes []string, err error) {
 		name := users.ID.Images
 		if len(users.Adapters) > 1 {
 			_, err = own.UpdateOne(ctx, imageUsersOf(name), bson.M{"$pull": bson.M{"adapters": d.name}})
+		} else if users.UUID != nil && !users.UUID.Equal(existing[name].Info.UUID) { // the images are those of another collection
+			_, err = own.DeleteOne(ctx, imageUsersOf(name))
 		} else if err = d.setImages(ctx, name, false); err == nil {
 			changes = append(changes, "disable changeStreamPreAndPostImages for collection "+name)
 			_, err = own.DeleteOne(ctx, imageUsersOf(name))

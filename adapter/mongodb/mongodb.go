@@ -80,6 +80,7 @@ func (d *Database) Close(ctx context.Context) error {
 // collection is the description of a collection.
 type collection struct {
 	Name, Type string
+	Info       struct{ UUID bson.Binary }
 	Options    struct {
 		Capped bool
 		Images struct{ Enabled bool } `bson:"changeStreamPreAndPostImages"`

@@ -1,6 +1,7 @@
 package mongodb
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"go.mongodb.org/mongo-driver/v2/bson"
+	"go.mongodb.org/mongo-driver/v2/mongo"
 	"go.mongodb.org/mongo-driver/v2/mongo/options"
 
 	"dragg/adapter/document"
@@ -20,6 +22,9 @@ func (d *Database) Plan(ctx context.Context, tables []string, after string) (cha
 		return nil, err
 	}
 	errs := []error{d.checkServer(ctx)}
+	if errs[0] == nil {
+		errs[0] = d.checkState(ctx)
+	}
 	needed := map[string][]string{"": {"changeStream", "find"}, stateCollection: {"insert", "update", "remove"}}
 	if _, ok := existing[stateCollection]; !ok {
 		changes = append(changes, "create the collection "+stateCollection)
@@ -42,6 +47,7 @@ func (d *Database) checkServer(ctx context.Context) error {
 	var hello struct {
 		SetName     string `bson:"setName"`
 		Msg         string
+		Secondary   bool
 		WireVersion int `bson:"maxWireVersion"`
 	}
 	switch err := d.db.RunCommand(ctx, bson.D{{Key: "hello", Value: 1}}).Decode(&hello); {
@@ -49,10 +55,25 @@ func (d *Database) checkServer(ctx context.Context) error {
 		return err
 	case hello.WireVersion < version6:
 		return errors.New("the server is too old: use MongoDB 6 or later")
+	case hello.Secondary:
+		return errors.New("the server is a secondary: use the address of the primary, or remove directConnection from the address")
 	case hello.SetName == "" && hello.Msg != "isdbgrid":
 		return errors.New("the server has no change stream: start it with --replSet and run rs.initiate(); one member is enough")
 	}
 	return nil
+}
+
+// checkState returns an error if the state collection has a document that no adapter has written.
+func (d *Database) checkState(ctx context.Context) error {
+	const unauthorized = 13
+	err := d.db.Collection(stateCollection).FindOne(ctx, bson.M{"$nor": bson.A{
+		bson.M{"position": bson.M{"$type": "string"}, "$expr": bson.M{"$eq": bson.A{bson.M{"$size": bson.M{"$objectToArray": "$$ROOT"}}, 2}}},
+		bson.M{"_id.images": bson.M{"$type": "string"}},
+	}}).Err()
+	if errors.Is(err, mongo.ErrNoDocuments) || hasCode(err, unauthorized) { // checkRights names the right
+		return nil
+	}
+	return cmp.Or(err, errors.New("the collection "+stateCollection+" is not that of an adapter: rename it"))
 }
 
 // checkRights returns an error if the user lacks one of the actions on a collection, or on the whole database for "".

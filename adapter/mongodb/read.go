@@ -38,7 +38,10 @@ func (d *Database) Read(ctx context.Context, tables []string, after string, send
 			return send(t)
 		})
 	}
-	if hasCode(err, historyLost, tokenNotFound) {
+	if hasCode(err, tokenNotFound) { // the log has events before and after the position, but not that event
+		return fmt.Errorf("%w (%w)", adapter.ErrRewound, err)
+	}
+	if hasCode(err, historyLost) {
 		return fmt.Errorf("%w (%w)", adapter.ErrHistoryDeleted, err)
 	}
 	return err
@@ -62,8 +65,8 @@ func (d *Database) read(ctx context.Context, tables []string, after string, send
 		if err := bson.Unmarshal(stream.ResumeToken(), &position); err != nil {
 			return fmt.Errorf("the change stream has no position: %w", err)
 		}
-		// This write also waits until a majority has all changes before the stream, so that the copy contains them.
-		if _, err := d.db.Collection(stateCollection).DeleteOne(ctx, byID(d.name)); err != nil {
+		// This write changes nothing, but waits until a majority has all changes before the stream, so that the copy contains them.
+		if _, err := d.db.Collection(stateCollection).DeleteOne(ctx, byID(bson.D{{Key: "none", Value: true}})); err != nil {
 			return err
 		}
 		for _, name := range tables {
