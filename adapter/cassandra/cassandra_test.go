@@ -111,12 +111,16 @@ func TestCassandra(t *testing.T) {
 	c := &cluster{kafka: servers.StartKafka(t), Cassandra: servers.StartCassandra(t)}
 	const columns = " (p int, c int, v text, tags set<text>, l list<int>, PRIMARY KEY (p, c)) WITH cdc = true"
 	c.Exec(t, "CREATE TABLE direct"+columns, "CREATE TABLE topics"+columns+" AND CLUSTERING ORDER BY (c DESC)", "CREATE TABLE written"+columns,
+		"CREATE TABLE interrupted"+columns, "CREATE TABLE neighbors"+columns,
 		"CREATE TABLE chosen (id uuid PRIMARY KEY, v text, at timestamp) WITH cdc = true", "CREATE TABLE unlogged_rows (id int PRIMARY KEY)",
 		"CREATE TABLE counted (id int PRIMARY KEY, n counter) WITH cdc = true", "CREATE TYPE address (city text)",
 		"CREATE TABLE typed (id int PRIMARY KEY, a list<frozen<address>>) WITH cdc = true")
 	c.StartDebezium(t, c.kafka)
 	t.Run("cases", func(t *testing.T) {
-		for name, test := range map[string]func(*testing.T){"direct": c.testDirect, "topics": c.testTopics, "writes": c.testWrites, "types": c.testTypes} {
+		for name, test := range map[string]func(*testing.T){
+			"direct": c.testDirect, "topics": c.testTopics, "writes": c.testWrites, "types": c.testTypes,
+			"interrupted": c.testInterrupted, "neighbors": c.testNeighbors,
+		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				test(t)

@@ -106,7 +106,10 @@ func (d *Database) Tables(ctx context.Context) (out []adapter.Table, err error) 
 	if d.tables, err = d.describe(ctx); err != nil {
 		return nil, err
 	}
-	_, d.hasState = d.tables[stateTable]
+	state := d.tables[stateTable]
+	if d.hasState = state != nil; d.hasState && !state.isState() {
+		return nil, errors.New("the table " + stateTable + " is not that of an adapter: copy it to another name, and drop it")
+	}
 	delete(d.tables, stateTable)
 	for _, name := range slices.Sorted(maps.Keys(d.tables)) {
 		out = append(out, d.tables[name].Table)
@@ -165,6 +168,11 @@ func (t *table) add(c column) {
 	}
 	c.setType()
 	t.columns = append(t.columns, c)
+}
+
+// isState reports whether a table has the columns of the state table.
+func (t *table) isState() bool {
+	return slices.Equal(t.Key, []string{"name"}) && len(t.columns) == 2 && t.columns[1].Name == "position" && t.columns[1].cql == "text"
 }
 
 func (d *Database) table(name string) (*table, error) {

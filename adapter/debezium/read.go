@@ -3,6 +3,7 @@ package debezium
 import (
 	"cmp"
 	"context"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -40,6 +41,8 @@ type partition struct {
 	sent   int64 // offset after the sent messages
 	last   int64 // offset after the last message in Kafka
 	paused bool
+	// topicID is a part of the id of the topic, which differs if it was deleted and created again. It is 0 unless the reader is key-only.
+	topicID int64
 	// resumed is the offset after the messages that an earlier reader has sent. They are only read for the values that expire.
 	resumed int64
 }
@@ -193,6 +196,9 @@ func (r *reader) discover(ctx context.Context, position map[string]int64) error 
 		}
 		for _, n := range slices.Sorted(slices.Values(numbers)) {
 			p := &partition{id: kadm.Partition{Topic: topic.Topic, Partition: n}, table: table, collection: collection}
+			if r.isKeyOnly {
+				p.topicID = int64(binary.BigEndian.Uint32(topic.ID[:]))
+			}
 			first, _ := starts.Lookup(topic.Topic, n)
 			if err := r.consume(p, position, first.Offset); err != nil {
 				return err
@@ -205,6 +211,9 @@ func (r *reader) discover(ctx context.Context, position map[string]int64) error 
 // consume begins to read a partition, whose oldest message has the offset first.
 func (r *reader) consume(p *partition, position map[string]int64, first int64) error {
 	at, known := position[p.name()]
+	if id, ok := position[p.name()+topicSuffix]; ok && id != p.topicID { // the offset is one of another topic
+		at = -1
+	}
 	if known && at < first && p.table != nil {
 		if r.isKeyOnly { // the rows can be read again
 			p.events = []*event{{row: &adapter.Row{Table: p.table.Name, Op: adapter.Reload}, offset: first - 1, from: p}}
@@ -230,6 +239,9 @@ func (r *reader) consume(p *partition, position map[string]int64, first int64) e
 // expirySuffix follows the name of a partition in positions, for the offset of its oldest value that has yet to expire.
 const expirySuffix = " expiring"
 
+// topicSuffix follows the name of a partition in positions, for its topicID.
+const topicSuffix = " topic"
+
 // name returns the name of a partition in positions.
 func (p *partition) name() string { return fmt.Sprintf("%s/%d", p.collection, p.id.Partition) }
 
@@ -238,6 +250,9 @@ func (r *reader) position() string {
 	out := make(map[string]int64, len(r.byID))
 	for _, p := range r.byID {
 		out[p.name()] = max(p.sent, p.resumed)
+		if p.topicID != 0 {
+			out[p.name()+topicSuffix] = p.topicID
+		}
 		if oldest, ok := r.expiring.oldest(p); ok {
 			out[p.name()+expirySuffix] = oldest
 		} else if p.sent < p.resumed {
