@@ -5,71 +5,20 @@
 package telemetry
 
 import (
-	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"log/slog"
 	"net/http"
 	"strings"
-	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-	bridge "go.opentelemetry.io/contrib/bridges/prometheus"
 	"go.opentelemetry.io/contrib/instrumentation/google.golang.org/grpc/otelgrpc"
 	"go.opentelemetry.io/contrib/instrumentation/net/http/otelhttp"
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
-	"go.opentelemetry.io/otel/exporters/otlp/otlpmetric/otlpmetricgrpc"
-	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc"
 	"go.opentelemetry.io/otel/propagation"
-	"go.opentelemetry.io/otel/sdk/metric"
-	"go.opentelemetry.io/otel/sdk/resource"
-	"go.opentelemetry.io/otel/sdk/trace"
 	traces "go.opentelemetry.io/otel/trace"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
 )
-
-// Config configures Start.
-type Config struct {
-	Collector string // URL of the collector's gRPC port, such as http://collector:4317
-	Node      string // kind of this node, such as alpha
-	Version   string
-	Metrics   []prometheus.Gatherer
-	// MetricsInterval is the time between two reports of the metrics; default one minute.
-	MetricsInterval time.Duration
-	Logger          *slog.Logger
-}
-
-// Start sends traces and metrics from now on. Requests whose client does not trace them are traced, too; the environment variable
-// OTEL_TRACES_SAMPLER limits their number. The function stop sends the remaining data and ends the sending.
-func Start(ctx context.Context, c Config) (stop func(context.Context) error, err error) {
-	spans, err := otlptracegrpc.New(ctx, otlptracegrpc.WithEndpointURL(c.Collector))
-	if err != nil {
-		return nil, fmt.Errorf("connecting to the collector: %w", err)
-	}
-	values, err := otlpmetricgrpc.New(ctx, otlpmetricgrpc.WithEndpointURL(c.Collector))
-	if err != nil {
-		return nil, fmt.Errorf("connecting to the collector: %w", err)
-	}
-	about, err := resource.Merge(resource.Default(), resource.NewSchemaless(
-		attribute.String("service.name", "dragg-"+c.Node), attribute.String("service.version", c.Version)))
-	if err != nil {
-		return nil, err
-	}
-	tracer := trace.NewTracerProvider(trace.WithBatcher(spans), trace.WithResource(about))
-	options := []metric.PeriodicReaderOption{metric.WithInterval(cmp.Or(c.MetricsInterval, time.Minute))}
-	for _, g := range c.Metrics {
-		options = append(options, metric.WithProducer(bridge.NewMetricProducer(bridge.WithGatherer(g))))
-	}
-	meter := metric.NewMeterProvider(metric.WithReader(metric.NewPeriodicReader(values, options...)), metric.WithResource(about))
-	otel.SetTracerProvider(tracer)
-	otel.SetTextMapPropagator(propagation.NewCompositeTextMapPropagator(propagation.TraceContext{}, propagation.Baggage{}))
-	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { c.Logger.Warn("traces or metrics were not sent", "err", err) }))
-	return func(ctx context.Context) error { return errors.Join(tracer.Shutdown(ctx), meter.Shutdown(ctx)) }, nil
-}
 
 // traceKey is the name of the response header or trailer with the id of the trace, which helps to find the trace of an error.
 const traceKey = "x-trace-id"

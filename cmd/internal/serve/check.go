@@ -10,6 +10,7 @@ import (
 	"dragg/alpha"
 	"dragg/cmd/internal/cli"
 	"dragg/internal/kafkanet"
+	"dragg/internal/telemetry"
 	"dragg/schema"
 )
 
@@ -19,7 +20,8 @@ const minMemoryBytes = 48 << 20
 
 // Check returns an error if one of the flags that all servers share is invalid.
 func (f *Flags) Check() error {
-	problems := []error{checkSystem(), f.Security.check()}
+	_, badCollector := telemetry.ReadSettings(f.collector, os.Getenv)
+	problems := []error{checkSystem(), f.Security.check(), badCollector}
 	if f.ownAddress != "" {
 		problems = append(problems, checkAddresses("my", f.ownAddress))
 	}

@@ -96,7 +96,7 @@ func (l *listeners) close() error {
 
 // httpOn returns a function that serves h on a port until ctx ends. The security flags determine which clients are admitted.
 func (f *Flags) httpOn(h http.Handler) func(ctx context.Context, listener net.Listener) error {
-	if f.telemetryTo() != "" {
+	if f.isTraced() {
 		h = telemetry.Handler(h)
 	}
 	return HTTPOn(f.Security.webGuard().Protect(h), f.Security.clientTLS())

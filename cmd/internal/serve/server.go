@@ -45,7 +45,7 @@ func (f *Flags) Add(flags *pflag.FlagSet, data string) {
 	cli.AddKeyFile(flags, &f.KeyFile)
 	flags.StringVar(&f.Profile, "cpu-profile", "", "file for a CPU profile of the whole run, for pprof")
 	flags.StringVar(&f.collector, "otlp", "",
-		"URL of an OpenTelemetry collector for traces and metrics, such as http://collector:4317; default OTEL_EXPORTER_OTLP_ENDPOINT")
+		"URL of an OpenTelemetry collector, such as http://collector:4317, or port 4318 for HTTP; default OTEL_EXPORTER_OTLP_ENDPOINT")
 	f.reserve = cli.Size(alpha.DefaultConfig().DiskReserveBytes)
 	flags.Var(&f.reserve, "disk-reserve", "free disk space below which writes are rejected")
 }

@@ -1,7 +1,6 @@
 package serve
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"log/slog"
@@ -16,22 +15,28 @@ import (
 	"dragg/internal/telemetry"
 )
 
-// telemetryTo returns the URL of the OpenTelemetry collector, or "" if there is none.
-func (f *Flags) telemetryTo() string {
-	return cmp.Or(f.collector, os.Getenv("OTEL_EXPORTER_OTLP_ENDPOINT"))
+// isTraced reports whether the node sends traces.
+func (f *Flags) isTraced() bool {
+	s, err := telemetry.ReadSettings(f.collector, os.Getenv)
+	return err == nil && s.IsTraced() // Check reports the error
 }
 
 // startTelemetry begins to send traces and metrics if there is a collector. The returned function ends this.
 func (f *Flags) startTelemetry(ctx context.Context, node string, lg *slog.Logger, all ...*metrics.Registry) (stop func(), err error) {
-	if f.telemetryTo() == "" {
-		return func() {}, nil
+	settings, err := telemetry.ReadSettings(f.collector, os.Getenv)
+	if err != nil {
+		return nil, err
+	}
+	port := cli.AlphaNodePort
+	if node == "zero" {
+		port = cli.ZeroNodePort
 	}
 	var gatherers []prometheus.Gatherer
 	for _, r := range all {
 		gatherers = append(gatherers, r.Gatherer())
 	}
 	end, err := telemetry.Start(ctx, telemetry.Config{
-		Collector: f.telemetryTo(), Node: node, Version: cli.Version(), Metrics: gatherers, Logger: lg,
+		Settings: settings, Node: node, Address: f.address(port), Version: cli.Version(), Metrics: gatherers, Logger: lg,
 	})
 	if err != nil {
 		return nil, err
@@ -48,7 +53,7 @@ func (f *Flags) startTelemetry(ctx context.Context, node string, lg *slog.Logger
 // grpcOptions returns the options of a gRPC server.
 func (f *Flags) grpcOptions(lg *slog.Logger, requestBytes int, secure *tls.Config) []grpc.ServerOption {
 	options := grpcOptions(lg, requestBytes, secure)
-	if f.telemetryTo() != "" {
+	if f.isTraced() {
 		options = append(options, telemetry.ServerOptions()...)
 	}
 	return options
@@ -62,7 +67,7 @@ func (f *Flags) newSitePool() *rpc.Pool { return f.poolWith(rpc.Config{IsDistant
 
 func (f *Flags) poolWith(cfg rpc.Config) *rpc.Pool {
 	cfg.MaxMessageBytes, cfg.TLS = nodeMessageBytes, f.Security.dialTLS()
-	if f.telemetryTo() != "" {
+	if f.isTraced() {
 		cfg.Options = append(cfg.Options, telemetry.DialOption())
 	}
 	return rpc.NewPool(cfg)
