@@ -60,13 +60,13 @@ func check(expr string, known map[string][]string) error {
 			return fmt.Errorf("%s is not documented", name)
 		}
 		if !ok {
-			has = []string{"job", "instance"}
+			has = []string{"job", "instance", "app"}
 		}
 		if strings.HasSuffix(f[1], "_duration_seconds") {
 			return fmt.Errorf("%s is a histogram: use its buckets, sum or count", name)
 		}
 		labels = append(labels, has...)
-		if counter := part || strings.HasSuffix(name, "_total"); counter != (f[3] != "") {
+		if counter := part || strings.HasSuffix(name, "_total"); counter != (f[3] != "") && !strings.Contains(expr, "_over_time("+f[0]) {
 			return fmt.Errorf("%s with the window %q", f[1], f[3])
 		}
 		if f[3] != "" && !window.MatchString(f[3]) {

@@ -1,14 +1,26 @@
-# Alert rules for Prometheus. docs/metrics.md describes the metrics.
+# Alert rules for Prometheus. docs/metrics.md describes the metrics. Each alert needs cases in systest/alerts_test.go.
 groups:
   - name: dragg
     rules:
       - alert: DraggNodeDown
-        expr: up{job=~"dragg-.*"} == 0
+        # A node is known by its job, by the label app of the Helm chart's pods, or by the metrics that it has sent before.
+        expr: >-
+          up{job=~"dragg-.*"} == 0
+          or up{app=~".*dragg.*-(alpha|zero)"} == 0
+          or up == 0 and ignoring (version) last_over_time(dragg_build_info[1d])
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} is down"
           description: "Each group and the Zeros need a running majority. Start the node again. If its data is lost, remove it from the cluster and start a new one."
+      - alert: DraggNodeMissing
+        # Kubernetes has no target for a pod that is deleted or cannot be scheduled, so DraggNodeDown does not notice it.
+        expr: max by (group) (dragg_zero_nodes) unless max by (group) (dragg_zero_nodes) <= count by (group) (dragg_raft_has_leader)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "a member of group {{ $labels.group }} sends no metrics"
+          description: "dragg cluster nodes shows whether it responds. Start it, remove it from the cluster, or add it to the targets of Prometheus."
       - alert: DraggNotReady
         expr: dragg_ready == 0
         for: 5m

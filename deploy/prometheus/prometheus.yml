@@ -1,4 +1,4 @@
-# For docker-compose.yml. In Kubernetes, annotations of the pods have the same effect.
+# For docker-compose.yml. In Kubernetes, the usual job for the annotation prometheus.io/scrape finds the pods; add alerts.yml there.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -59,11 +59,11 @@ func (m *Metrics) Observe(k Kind, startTime time.Time, err error) {
 	m.seconds[k].Observe(time.Since(startTime).Seconds())
 }
 
-// failures emits the counts. It omits zeros, except for internal errors: an alert on their increase would miss the first ones.
+// failures emits the counts. It omits zeros, except for the classes with alerts: an alert on an increase would miss the first ones.
 func (m *Metrics) failures(emit metrics.Emit) {
 	for k := range m.failed {
 		for c := range m.failed[k] {
-			if n := m.failed[k][c].Load(); n > 0 || fault.Class(c) == fault.Internal {
+			if n := m.failed[k][c].Load(); n > 0 || fault.Class(c) == fault.Internal || fault.Class(c) == fault.Exhausted {
 				emit(float64(n), Kind(k).String(), fault.Class(c).String())
 			}
 		}
