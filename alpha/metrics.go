@@ -31,7 +31,8 @@ func (n *Node) sample() *pb.NodeSample {
 	st := n.raft.Status()
 	return &pb.NodeSample{
 		ClusterId: n.id.Cluster, Group: uint32(n.group), Id: n.id.Node, Version: n.cfg.Version, MemoryLimitBytes: n.cfg.MemoryBytes,
-		LagMs: n.txns.Staleness().Milliseconds(), Unapplied: st.Commit - min(st.Commit, st.Applied), Requests: n.txns.RequestCounts(),
+		LagMs: n.txns.Lag().Milliseconds(), Unapplied: st.Commit - min(st.Commit, st.Applied), Requests: n.txns.RequestCounts(),
+		Leader: st.Leader, Term: st.Term,
 	}
 }
 

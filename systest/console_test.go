@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -44,7 +45,8 @@ func TestConsole(t *testing.T) {
 		defer func() { _ = d.Kill() }()
 		env = append(env, name+"="+d.HTTP()+"/")
 	}
-	env = append(env, "DRAGG_DAMAGED_URL="+startDamagedCluster(t)+"/")
+	damaged, pid := startDamagedCluster(t)
+	env = append(env, "DRAGG_DAMAGED_URL="+damaged+"/", "DRAGG_DAMAGED_PID="+strconv.Itoa(pid))
 	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)
@@ -84,11 +86,11 @@ func runIn(t *testing.T, dir string, env []string, name string, args ...string) 
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), name, args...)
 	cmd.Dir, cmd.Env = dir, env
-	if out, err := cmd.CombinedOutput(); err != nil {
+	out, err := cmd.CombinedOutput()
+	if err != nil {
 		t.Fatalf("%s: %v\n%s", name, err, out)
-	} else if os.Getenv("BENCH") != "" {
-		t.Logf("%s", out)
 	}
+	t.Logf("%s", out)
 }
 
 // With --console=false, the address of the console returns the empty response that load balancers expect.

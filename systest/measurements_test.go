@@ -39,8 +39,9 @@ func awaitReports(t *testing.T, url string, n int) {
 	})
 }
 
-// startDamagedCluster starts a Zero and three Alphas, and kills Alpha 3 after its first report. It returns the URL of another Alpha.
-func startDamagedCluster(t *testing.T) string {
+// startDamagedCluster starts a Zero and three Alphas, and kills Alpha 3 after its first report. It returns the URL of another Alpha,
+// and the process id of the third.
+func startDamagedCluster(t *testing.T) (url string, pid int) {
 	t.Helper()
 	c, _ := startCluster(t, 1, 3, 3)
 	awaitReports(t, c.Alphas[0].HTTP(), 4)
@@ -55,7 +56,7 @@ func startDamagedCluster(t *testing.T) string {
 	if err := c.Alphas[i].Kill(); err != nil {
 		t.Fatal(err)
 	}
-	return c.Alphas[(i+1)%3].HTTP()
+	return c.Alphas[(i+1)%3].HTTP(), c.Alphas[(i+2)%3].PID()
 }
 
 // Nodes still report, and their reports can be read, after the Zeros have lost their quorum.
@@ -70,4 +71,14 @@ func TestMeasurementsNeedNoQuorum(t *testing.T) {
 	}
 	awaitReports(t, c.Alphas[0].HTTP(), 2)
 	awaitReports(t, c.Zeros[2].ZeroHTTP(), 2)
+	await.Until(t, "the outage of the Zeros", func() bool {
+		var found struct {
+			Outages []struct{ Group, Voters int }
+		}
+		return fetchJSON(t, c.Alphas[0].HTTP()+"/outages", &found) && len(found.Outages) == 1 && found.Outages[0].Group == 0
+	})
+	var all admin.ClusterEvents
+	if !fetchJSON(t, c.Alphas[0].HTTP()+"/v1/events", &all) || len(all.Events) < 4 {
+		t.Errorf("the events lack the starts of the nodes: %v", all)
+	}
 }

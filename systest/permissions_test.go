@@ -69,7 +69,7 @@ func httpPermissions() map[string]string {
 		"alpha /admin/config/cache_mb": "login root admin", // only returns an error
 		"alpha /login":                 everybody, "alpha /health": everybody, "alpha GET /ready": everybody, "alpha GET /metrics": everybody,
 		"alpha GET /debug/prometheus_metrics": everybody, "alpha /probe/graphql": everybody, "alpha GET /ui/keywords": everybody,
-		"alpha GET /{$}":     everybody,
+		"alpha GET /{$}": everybody, "alpha GET /outages": everybody,
 		"alpha GET /changes": "tenant root", "alpha /state": "login tenant root",
 		"alpha GET /debug/pprof/": "login root", "alpha GET /debug/list": "login root", "alpha GET /debug/log": "login root",
 		"alpha GET /debug/shard": "login root",
@@ -100,7 +100,7 @@ func httpPermissions() map[string]string {
 		"zero PUT /v1/tablets/{name}/pin": operators, "zero DELETE /v1/tablets/{name}/pin": operators,
 		"zero POST /v1/rebalance/run": operators, "zero POST /v1/example": operators,
 		"zero GET /v1/queries": operators, "zero DELETE /v1/queries/{id}": operators,
-		"zero GET /v1/queries/shapes": operators, "zero GET /v1/measurements": viewers,
+		"zero GET /v1/queries/shapes": operators, "zero GET /v1/measurements": viewers, "zero GET /v1/events": viewers,
 	}
 	for route, allowed := range maps.Clone(table) {
 		if path, ok := strings.CutPrefix(route, "zero "); ok && strings.Contains(path, "/v1/") {

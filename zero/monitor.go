@@ -34,7 +34,10 @@ func (s *Server) monitors() vitals.Zeros {
 // sample returns the measurements of this Zero for vitals.Report.
 func (s *Server) sample() *pb.NodeSample {
 	st := s.group.Status()
-	return &pb.NodeSample{ClusterId: s.id.Cluster, Id: s.cfg.ID, Version: s.cfg.Version, Unapplied: st.Commit - min(st.Commit, st.Applied)}
+	return &pb.NodeSample{
+		ClusterId: s.id.Cluster, Id: s.cfg.ID, Version: s.cfg.Version, Unapplied: st.Commit - min(st.Commit, st.Applied),
+		Leader: st.Leader, Term: st.Term,
+	}
 }
 
 // monitorService implements the gRPC service for samples. It calls no other Zero.

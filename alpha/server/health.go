@@ -70,6 +70,7 @@ type healthReporter struct {
 	*permissions
 	cfg     *Config
 	started time.Time
+	outages *outageFinder
 }
 
 // nodes returns the state of all nodes for a guardian.

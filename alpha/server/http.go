@@ -95,6 +95,7 @@ func (s *Server) routes() []route {
 		{"/admin/config/cache_mb", everybody, postOnly(s.withAdminToken(invalidToken, s.operationHandler("config")))},
 		{"/health", everybody, http.HandlerFunc(s.health.serve)},
 		{"GET /ready", everybody, admin.ReadyHandler(s.cfg.Readiness)},
+		{"GET /outages", everybody, s.health.outages},
 		{"GET /changes", checked, http.HandlerFunc(s.httpChanges)},
 		{"/state", guardians, http.HandlerFunc(s.httpState)},
 		{"GET /metrics", everybody, metrics}, // contains only numbers; collectors cannot log in

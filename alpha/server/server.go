@@ -91,7 +91,7 @@ func New(c Config) *Server {
 		permissions: &permissions{adminToken: c.AdminToken, authorizer: authorizer, shard: c.Shard, txns: c.Executor},
 		cfg:         c.complete(), auditor: admin.Auditor{Log: c.Audit, Logger: c.Logger},
 	}
-	s.health = &healthReporter{permissions: s.permissions, cfg: &s.cfg, started: time.Now()}
+	s.health = &healthReporter{permissions: s.permissions, cfg: &s.cfg, started: time.Now(), outages: &outageFinder{cfg: &s.cfg}}
 	s.graphql = graphql.New(graphql.Config{
 		Executor: c.Executor, Changes: c.Changes, Context: c.Context, Logger: c.Logger, Options: c.GraphQL,
 		Definitions:      func() schema.Snapshot { return c.Shard.State().Schema() },

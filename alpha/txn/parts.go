@@ -64,6 +64,9 @@ func (e *Executor) TakeSamples(on bool) []*pb.PredicateSet { return e.runner.Tak
 // Staleness returns the time since this replica was last known to have every acknowledged commit.
 func (e *Executor) Staleness() time.Duration { return e.staleness.Age() }
 
+// Lag is like Staleness, without the time between two measurements. It is about 0 for a replica that keeps up.
+func (e *Executor) Lag() time.Duration { return e.staleness.Lag() }
+
 // CheckStaleness returns an error of class fault.Unavailable if best-effort reads fail, because the data may be older than the limit.
 func (e *Executor) CheckStaleness() error { return e.staleness.Check() }
 

@@ -2,7 +2,9 @@ package admin
 
 import (
 	"context"
+	"math"
 	"net/http"
+	"slices"
 	"strconv"
 	"time"
 
@@ -31,7 +33,7 @@ type NodeMeasurements struct {
 	Processors       uint32    `json:"processors"`
 	DiskFreeBytes    int64     `json:"disk_free_bytes"`
 	DiskBytes        int64     `json:"disk_bytes"` // 0 if it is unknown
-	LagMs            int64     `json:"lag_ms"`     // staleness of an Alpha's replica
+	LagMs            int64     `json:"lag_ms"`     // time for which an Alpha has failed to confirm that it has every commit
 	UnappliedEntries uint64    `json:"unapplied_entries"`
 }
 
@@ -67,6 +69,38 @@ func (z LeadingZero) History(ctx context.Context, r *pb.HistoryRequest) (*pb.His
 	return nil, errNoMeasurements()
 }
 
+func (v *V1) history(ctx context.Context, r *pb.HistoryRequest) (*pb.HistoryReply, error) {
+	zeros, ok := v.zeros.(historian)
+	if !ok {
+		return nil, errNoMeasurements()
+	}
+	return zeros.History(ctx, r)
+}
+
+// nodes returns the nodes with the versions of their last reports.
+func (v *V1) nodes(r *http.Request) (any, error) {
+	st, err := v.zeros.State(r.Context())
+	if err != nil {
+		return nil, err
+	}
+	out := nodesOf(st)
+	if h, err := v.history(r.Context(), &pb.HistoryRequest{Id: math.MaxUint64}); err == nil { // no node has this id, so there are no points
+		out.SetVersions(measurementsOf(h))
+	}
+	return out, nil
+}
+
+// SetVersions sets the version of each node that has a report in m.
+func (all Nodes) SetVersions(m Measurements) {
+	for _, nodes := range [][]Node{all.Nodes, all.Removed} {
+		for i, n := range nodes {
+			if j := slices.IndexFunc(m.Nodes, func(r NodeMeasurements) bool { return r.ID == n.ID && r.Kind == n.Kind }); j >= 0 {
+				nodes[i].Version = m.Nodes[j].Version
+			}
+		}
+	}
+}
+
 // measurements returns the last report of each node, and the last hour of the cluster or of the node that the parameters select.
 func (v *V1) measurements(r *http.Request) (any, error) {
 	kind, node := r.URL.Query().Get("kind"), r.URL.Query().Get("node")
@@ -77,11 +111,7 @@ func (v *V1) measurements(r *http.Request) (any, error) {
 	if node != "" && (err != nil || id == 0) {
 		return nil, fault.New(fault.Invalid, "node: %q is not the id of a node; GET /v1/nodes lists the nodes", node)
 	}
-	zeros, ok := v.zeros.(historian)
-	if !ok {
-		return nil, errNoMeasurements()
-	}
-	h, err := zeros.History(r.Context(), &pb.HistoryRequest{Id: id, IsZero: kind == "zero"})
+	h, err := v.history(r.Context(), &pb.HistoryRequest{Id: id, IsZero: kind == "zero"})
 	if err != nil {
 		return nil, err
 	}

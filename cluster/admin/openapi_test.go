@@ -31,6 +31,7 @@ var schemaTypes = map[string]any{
 	"Sites": Sites{}, "SiteProgress": SiteProgress{}, "Topology": topology.Document{}, "Site": topology.Site{},
 	"LoadedExample": LoadedExample{}, "RunningQuery": RunningQuery{}, "RunningQueries": RunningQueries{},
 	"CanceledQuery": CanceledQuery{}, "Pin": Pin{}, "Join": JoinRequest{}, "QueryShape": QueryShape{}, "QueryShapes": QueryShapes{},
+	"ClusterEvent": ClusterEvent{}, "ClusterEvents": ClusterEvents{},
 	"Measurements": Measurements{}, "NodeMeasurements": NodeMeasurements{}, "MeasuredPoint": MeasuredPoint{},
 }
 
@@ -106,7 +107,7 @@ func objectSchema(t *testing.T, name string, stored jsonSchema) jsonSchema {
 			}
 		}
 		s.Properties[key] = p
-		if !slices.Contains(partialSchemas, name) || slices.Contains(stored.Required, key) {
+		if !slices.Contains(partialSchemas, name) && options != "omitempty" || slices.Contains(stored.Required, key) {
 			s.Required = append(s.Required, key)
 		}
 	}

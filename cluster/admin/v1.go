@@ -80,8 +80,9 @@ type route struct {
 func (v *V1) routes() []route {
 	return []route{
 		{"GET /v1/cluster", Viewer, "", stateHandler(v, clusterOf)},
-		{"GET /v1/nodes", Viewer, "", stateHandler(v, nodesOf)},
+		{"GET /v1/nodes", Viewer, "", v.nodes},
 		{"GET /v1/measurements", Viewer, "", v.measurements},
+		{"GET /v1/events", Viewer, "", v.events},
 		{"GET /v1/groups", Viewer, "", stateHandler(v, groupsOf)},
 		{"GET /v1/tablets", Viewer, "", stateHandler(v, tabletsOf)},
 		{"GET /v1/moves", Viewer, "", stateHandler(v, movesOf)},

@@ -158,7 +158,7 @@ func TestV1Reads(t *testing.T) {
 			`{"id":3,"kind":"alpha","group":2,"address":"a3:7080","leader":false,"learner":true,"unresponsive":true,"draining":false,"joining":false,"silent":true}],` +
 			`"removed":[{"id":4,"kind":"alpha","group":1,"address":"a4:7080","leader":false,"learner":false,"unresponsive":false,"draining":false,"joining":false,"silent":false}]}`,
 		"/v1/groups": `{"groups":[{"id":0,"leader":1,"voters":[1],"learners":[],"tablets":0,"bytes":0,"busy":0},` +
-			`{"id":1,"leader":2,"voters":[1,2],"learners":[],"tablets":2,"bytes":1000,"busy":0.25},` +
+			`{"id":1,"leader":2,"voters":[1,2],"learners":[],"tablets":2,"bytes":1000,"busy":0.25,"unknown_sizes":1},` +
 			`{"id":2,"leader":0,"voters":[],"learners":[3],"tablets":0,"bytes":0,"busy":0}]}`,
 		"/v1/tablets": `{"tablets":[{"namespace":0,"predicate":"knows","group":1,"incarnation":9,"epoch":10,"bytes":null,"load":null,"moving_to":2,"pinned_to":2},` +
 			`{"namespace":0,"predicate":"name","group":1,"incarnation":7,"epoch":8,"bytes":1000,"load":2.5,"moving_to":0,"pinned_to":0}]}`,

@@ -34,6 +34,8 @@ type Node struct {
 	Draining bool `json:"draining"`
 	// Joining reports whether the node is a learner only until it has received the data of its group.
 	Joining bool `json:"joining"`
+	// Version is that of the node's last report. It is missing if the Zeros have none; version 0.1.0-a988e687 sends none.
+	Version string `json:"version,omitempty"`
 }
 
 // Nodes is the response of GET /v1/nodes.
@@ -51,6 +53,8 @@ type GroupInfo struct {
 	Tablets  int      `json:"tablets"`
 	Bytes    int64    `json:"bytes"` // approximate size on disk of the tablets whose size is known
 	Busy     float64  `json:"busy"`  // the part of its processors that the leader of a group of Alphas uses, from 0 to 1
+	// UnknownSizes is the number of tablets that Bytes omits, because the group has not reported their size recently.
+	UnknownSizes int `json:"unknown_sizes,omitempty"`
 }
 
 // Groups is the response of GET /v1/groups.
@@ -159,7 +163,10 @@ func groupsOf(s *pb.ZeroState) Groups {
 	for _, t := range s.Tablets {
 		g := group(t.Group)
 		g.Tablets++
-		g.Bytes += bytes[t.Incarnation]
+		size, isKnown := bytes[t.Incarnation]
+		if g.Bytes += size; !isKnown {
+			g.UnknownSizes++
+		}
 	}
 	out := Groups{Groups: []GroupInfo{}}
 	for _, g := range by {

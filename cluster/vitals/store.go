@@ -27,8 +27,10 @@ type Store struct {
 	members func() []*pb.Member
 	cluster string
 
-	mu    sync.Mutex // guards nodes
-	nodes map[nodeKey]*series
+	mu      sync.Mutex // guards the following fields
+	nodes   map[nodeKey]*series
+	events  []*pb.NodeEvent // the elements are immutable
+	firstAt time.Time       // time of the first sample
 }
 
 // nodeKey identifies a node. Zeros and Alphas have separate ids.
@@ -43,6 +45,8 @@ func keyOf(s *pb.NodeSample) nodeKey { return nodeKey{s.Group, s.Id} }
 type series struct {
 	last  *pb.NodeSample // immutable
 	slots [maxSlots]slot // a ring
+
+	isRemoved bool // the event of the removal is recorded
 }
 
 // slot contains the sums and the maxima of the samples that arrived within one slotDuration.
@@ -70,15 +74,29 @@ func (s *Store) Add(sample *pb.NodeSample, now time.Time) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	maps.DeleteFunc(s.nodes, func(k nodeKey, n *series) bool {
-		return now.Sub(time.UnixMilli(n.last.ReceivedMs)) > time.Hour && !isMember(k)
-	})
+	if s.firstAt.IsZero() {
+		s.firstAt = now
+	}
+	for k, n := range s.nodes {
+		if !n.isRemoved && !isMember(k) {
+			n.isRemoved = true
+			if e := silenceOf(n.last, now.UnixMilli()); e != nil {
+				s.record(e)
+			}
+			s.record(eventOf(n.last, now.UnixMilli(), removed, "was removed"))
+		}
+		if n.isRemoved && now.Sub(time.UnixMilli(n.last.ReceivedMs)) > time.Hour {
+			delete(s.nodes, k)
+		}
+	}
 	if s.nodes[key] == nil {
 		s.nodes[key] = &series{}
 	}
 	n, number := s.nodes[key], slotAt(now)
+	last := n.last
 	n.last = proto.CloneOf(sample)
 	n.last.ReceivedMs = now.UnixMilli()
+	s.record(eventsBetween(last, n.last)...)
 	if n.slots[number%maxSlots].number != number {
 		n.slots[number%maxSlots] = slot{number: number}
 	}
@@ -97,7 +115,7 @@ func (t *slot) add(s *pb.NodeSample) {
 	}
 }
 
-// History returns the last sample of each node, and a point for each complete slot of the last hour that has samples.
+// History returns the last sample of each node, a point for each complete slot of the last hour that has samples, and the events.
 func (s *Store) History(r *pb.HistoryRequest, now time.Time) *pb.HistoryReply {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -114,7 +132,11 @@ func (s *Store) History(r *pb.HistoryRequest, now time.Time) *pb.HistoryReply {
 			points[p.TimeMs] = p
 		}
 	}
-	return replyOf(nodes, points)
+	reply := replyOf(nodes, points)
+	if !s.firstAt.IsZero() {
+		reply.Events, reply.WatchedMs = s.eventsAt(now), now.Sub(s.firstAt).Milliseconds()
+	}
+	return reply
 }
 
 // pointAt combines one slot of several nodes.

@@ -65,10 +65,15 @@ func (z Zeros) callAll(ctx context.Context, call func(ctx context.Context, i int
 	calls.Wait()
 }
 
-// merge returns the newest sample of each node and, for each time, the point that includes the most nodes.
+// merge returns the newest sample of each node and, for each time, the point that includes the most nodes. The events are those of
+// the Zero that has run longest, because each Zero has its own times for the same events.
 func merge(replies []*pb.HistoryReply) *pb.HistoryReply {
 	nodes, points := map[nodeKey]*pb.NodeSample{}, map[int64]*pb.HistoryPoint{}
+	var oldest *pb.HistoryReply
 	for _, r := range replies {
+		if r.GetWatchedMs() > oldest.GetWatchedMs() {
+			oldest = r
+		}
 		for _, s := range r.GetNodes() {
 			if key := keyOf(s); s.ReceivedMs > nodes[key].GetReceivedMs() {
 				nodes[key] = s
@@ -80,5 +85,14 @@ func merge(replies []*pb.HistoryReply) *pb.HistoryReply {
 			}
 		}
 	}
-	return replyOf(nodes, points)
+	reply := replyOf(nodes, points)
+	reply.WatchedMs = oldest.GetWatchedMs()
+	reply.Events = slices.DeleteFunc(slices.Clone(oldest.GetEvents()), func(e *pb.NodeEvent) bool {
+		// A node is not silent if only this Zero receives nothing from it.
+		isLast := slices.ContainsFunc(oldest.Nodes, func(s *pb.NodeSample) bool {
+			return keyOf(s) == nodeKey{e.Group, e.Id} && s.ReceivedMs == e.TimeMs
+		})
+		return e.Kind == silent && isLast && silenceOf(&pb.NodeSample{ReceivedMs: e.TimeMs}, nodes[nodeKey{e.Group, e.Id}].ReceivedMs) != nil
+	})
+	return reply
 }

@@ -57,6 +57,11 @@ func watchedZero(t *testing.T, served func(*http.Request)) (address string) {
 	if err := z.Report(ctx, report); err != nil {
 		t.Fatal(err)
 	}
+	st, err := z.State(ctx)
+	if err != nil {
+		t.Fatal(err)
+	}
+	z.RecordSample(ctx, &pb.NodeSample{ClusterId: st.ClusterId, Group: 1, Id: 1, Version: "v7", IntervalMs: 1})
 	h := z.Handler()
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.ServeHTTP(w, r); served(r) }))
 	t.Cleanup(func() {
@@ -91,18 +96,22 @@ func TestClusterCommands(t *testing.T) {
 	}{
 		{"status", []string{
 			": 1 Zero, 2 groups of up to 2 voters, 3 Alphas, 2 tablets.", "GROUP  LEADER  VOTERS  LEARNERS  TABLETS  SIZE\n",
-			"0      1       1       -         0        0 B\n", "1      2       1,2     -         2        1.5 MiB\n",
-			"2      -       3       -         0        0 B\n", "! Group 1 has 2 voters", "! Node 3 of group 2 at a3:7080 is unresponsive.", "! Group 2 has no leader.",
+			"0      1       1       -         0        0 B\n", "1      2       1,2     -         2        1.5 MiB or more\n",
+			"2      -       3       -         0        0 B\n", "! Group 1 has 2 voters", "! Node 3 of group 2 at a3:7080 is unresponsive.",
+			"0 B\n\n! Group 2 has no leader. It has no majority, so its writes and strong reads fail. Start 1 of its unresponsive voters (3)",
 		}, false},
-		{"nodes", []string{"ID  KIND   GROUP  ADDRESS  ROLE      NOTES\n", "1   zero   0      z:5080   leader    -\n", "3   alpha  2      a3:7080  follower  unresponsive\n"}, false},
-		{"groups", []string{"1      2       1,2     -         2        1.5 MiB\n"}, false},
+		{"nodes", []string{"ID  KIND   GROUP  ADDRESS  ROLE      VERSION  NOTES\n", "1   zero   0      z:5080   leader    unknown  -\n", "3   alpha  2      a3:7080  follower  unknown  unresponsive\n"}, false},
+		{"nodes", []string{"a1:7080  follower  v7       -\n"}, false},
+		{"nodes --json", []string{`"version": "v7"`}, false},
+		{"events", []string{"TIME ", "Alpha 1 started with version v7\n"}, false},
+		{"groups", []string{"1      2       1,2     -         2        1.5 MiB or more\n"}, false},
 		{"tablets", []string{"PREDICATE  GROUP  SIZE     LOAD  EPOCH  MOVING-TO  PINNED-TO\n", "name       1      1.5 MiB  ", "film       1      -        "}, false},
 		{"remove 9", []string{"!there is no Alpha 9", "!(not_found)"}, true},
 		{"remove 1 --kind zero", []string{"!(invalid)"}, true},
 		{"remove 1 --kind one", []string{"!kind: must be alpha or zero"}, true},
 		{"remove x", []string{`!NODE: "x" is not a number`}, true},
 		{"remove 3", []string{"Node 3 at a3:7080 was removed from group 2.\n"}, false},
-		{"nodes", []string{"3   alpha  2      a3:7080  removed   -\n"}, false},
+		{"nodes", []string{"3   alpha  2      a3:7080  removed   unknown  -\n"}, false},
 		{"transfer-leader 0 1", []string{"Node 1 leads group 0.\n"}, false},
 		{"transfer-leader 1 1", []string{"!(disabled)"}, true},
 		{"transfer-leader x y", []string{"!GROUP: \"x\"", "!NODE: \"y\""}, true},
@@ -132,6 +141,7 @@ func TestClusterCommands(t *testing.T) {
 		{"move nobody 1", []string{"!name: there is no predicate nobody"}, true},
 		{"move a/b 1", []string{"!name: there is no predicate a/b"}, true},
 		{"move name 1", []string{"!(invalid)"}, true},
+		{"pin name age 1", []string{"!there is no predicate age, so no pin was changed"}, true},
 		{"pin name film 1", []string{"Predicate name is pinned to group 1.\nPredicate film is pinned to group 1.\n"}, false},
 		{"tablets", []string{"-          group 1\n"}, false},
 		{"unpin name", []string{"Predicate name is not pinned.\n"}, false},

@@ -24,7 +24,8 @@ import { TourStrip } from "./parts/tour_strip.tsx";
 import { theme } from "./parts/theme.ts";
 import { goTo, route, setAddress } from "./state/route.ts";
 import { findNodes } from "./server/find.ts";
-import { connected, watchConnection } from "./server/http.ts";
+import { connected } from "./server/http.ts";
+import { watchOutages } from "./server/outages.ts";
 import { loadPermissions } from "./server/permissions.ts";
 import { mustLogIn, session } from "./server/session.ts";
 import { loadSchema, schema } from "./server/schema.ts";
@@ -141,4 +142,4 @@ effect(() => {
   void loadSchema().catch(() => {}); // the page shows a lost connection, or the login
   void loadPermissions().catch(() => {});
 });
-watchConnection();
+watchOutages();

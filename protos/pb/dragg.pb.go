@@ -5962,6 +5962,8 @@ type NodeSample struct {
 	Unapplied        uint64                 `protobuf:"varint,14,opt,name=unapplied,proto3" json:"unapplied,omitempty"`                     // committed log entries that the node has not applied
 	Requests         *RequestCounts         `protobuf:"bytes,15,opt,name=requests,proto3" json:"requests,omitempty"`                        // in the interval
 	ReceivedMs       int64                  `protobuf:"varint,16,opt,name=received_ms,json=receivedMs,proto3" json:"received_ms,omitempty"` // set by Zero: Unix time
+	Leader           uint64                 `protobuf:"varint,17,opt,name=leader,proto3" json:"leader,omitempty"`                           // of the node's group; 0 if the node knows none
+	Term             uint64                 `protobuf:"varint,18,opt,name=term,proto3" json:"term,omitempty"`
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -6108,6 +6110,97 @@ func (x *NodeSample) GetReceivedMs() int64 {
 	return 0
 }
 
+func (x *NodeSample) GetLeader() uint64 {
+	if x != nil {
+		return x.Leader
+	}
+	return 0
+}
+
+func (x *NodeSample) GetTerm() uint64 {
+	if x != nil {
+		return x.Term
+	}
+	return 0
+}
+
+// NodeEvent is something that a Zero has concluded from the samples of a node.
+type NodeEvent struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	TimeMs        int64                  `protobuf:"varint,1,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"`
+	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	Group         uint32                 `protobuf:"varint,3,opt,name=group,proto3" json:"group,omitempty"`
+	Id            uint64                 `protobuf:"varint,4,opt,name=id,proto3" json:"id,omitempty"`
+	Text          string                 `protobuf:"bytes,5,opt,name=text,proto3" json:"text,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeEvent) Reset() {
+	*x = NodeEvent{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeEvent) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeEvent) ProtoMessage() {}
+
+func (x *NodeEvent) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeEvent.ProtoReflect.Descriptor instead.
+func (*NodeEvent) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+}
+
+func (x *NodeEvent) GetTimeMs() int64 {
+	if x != nil {
+		return x.TimeMs
+	}
+	return 0
+}
+
+func (x *NodeEvent) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *NodeEvent) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+func (x *NodeEvent) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *NodeEvent) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
 // RequestCounts contains numbers of client requests.
 type RequestCounts struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6120,7 +6213,7 @@ type RequestCounts struct {
 
 func (x *RequestCounts) Reset() {
 	*x = RequestCounts{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6132,7 +6225,7 @@ func (x *RequestCounts) String() string {
 func (*RequestCounts) ProtoMessage() {}
 
 func (x *RequestCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6145,7 +6238,7 @@ func (x *RequestCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestCounts.ProtoReflect.Descriptor instead.
 func (*RequestCounts) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *RequestCounts) GetQueries() []uint64 {
@@ -6179,7 +6272,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6191,7 +6284,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6204,7 +6297,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *HistoryRequest) GetId() uint64 {
@@ -6225,13 +6318,15 @@ type HistoryReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Nodes         []*NodeSample          `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"` // the last sample of each node
 	Points        []*HistoryPoint        `protobuf:"bytes,2,rep,name=points,proto3" json:"points,omitempty"`
+	Events        []*NodeEvent           `protobuf:"bytes,3,rep,name=events,proto3" json:"events,omitempty"`                         // the oldest first
+	WatchedMs     int64                  `protobuf:"varint,4,opt,name=watched_ms,json=watchedMs,proto3" json:"watched_ms,omitempty"` // time since this Zero received its first sample
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *HistoryReply) Reset() {
 	*x = HistoryReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6243,7 +6338,7 @@ func (x *HistoryReply) String() string {
 func (*HistoryReply) ProtoMessage() {}
 
 func (x *HistoryReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6256,7 +6351,7 @@ func (x *HistoryReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryReply.ProtoReflect.Descriptor instead.
 func (*HistoryReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HistoryReply) GetNodes() []*NodeSample {
@@ -6271,6 +6366,20 @@ func (x *HistoryReply) GetPoints() []*HistoryPoint {
 		return x.Points
 	}
 	return nil
+}
+
+func (x *HistoryReply) GetEvents() []*NodeEvent {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
+func (x *HistoryReply) GetWatchedMs() int64 {
+	if x != nil {
+		return x.WatchedMs
+	}
+	return 0
 }
 
 // HistoryPoint describes the ten seconds before its time. Requests are sums over the nodes, per second. Resources are maxima.
@@ -6291,7 +6400,7 @@ type HistoryPoint struct {
 
 func (x *HistoryPoint) Reset() {
 	*x = HistoryPoint{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6303,7 +6412,7 @@ func (x *HistoryPoint) String() string {
 func (*HistoryPoint) ProtoMessage() {}
 
 func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6316,7 +6425,7 @@ func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryPoint.ProtoReflect.Descriptor instead.
 func (*HistoryPoint) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *HistoryPoint) GetTimeMs() int64 {
@@ -6403,7 +6512,7 @@ type GroupReport struct {
 
 func (x *GroupReport) Reset() {
 	*x = GroupReport{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6415,7 +6524,7 @@ func (x *GroupReport) String() string {
 func (*GroupReport) ProtoMessage() {}
 
 func (x *GroupReport) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6428,7 +6537,7 @@ func (x *GroupReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupReport.ProtoReflect.Descriptor instead.
 func (*GroupReport) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *GroupReport) GetGroup() uint32 {
@@ -6520,7 +6629,7 @@ type PredicateSet struct {
 
 func (x *PredicateSet) Reset() {
 	*x = PredicateSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6532,7 +6641,7 @@ func (x *PredicateSet) String() string {
 func (*PredicateSet) ProtoMessage() {}
 
 func (x *PredicateSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6545,7 +6654,7 @@ func (x *PredicateSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateSet.ProtoReflect.Descriptor instead.
 func (*PredicateSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *PredicateSet) GetNamespace() uint64 {
@@ -6584,7 +6693,7 @@ type TabletLoad struct {
 
 func (x *TabletLoad) Reset() {
 	*x = TabletLoad{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6596,7 +6705,7 @@ func (x *TabletLoad) String() string {
 func (*TabletLoad) ProtoMessage() {}
 
 func (x *TabletLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6609,7 +6718,7 @@ func (x *TabletLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
 func (*TabletLoad) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *TabletLoad) GetIncarnation() uint64 {
@@ -6672,7 +6781,7 @@ type MoveProgress struct {
 
 func (x *MoveProgress) Reset() {
 	*x = MoveProgress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6684,7 +6793,7 @@ func (x *MoveProgress) String() string {
 func (*MoveProgress) ProtoMessage() {}
 
 func (x *MoveProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6697,7 +6806,7 @@ func (x *MoveProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProgress.ProtoReflect.Descriptor instead.
 func (*MoveProgress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *MoveProgress) GetId() uint64 {
@@ -6732,7 +6841,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6744,7 +6853,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6757,7 +6866,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *TransferLeaderRequest) GetGroup() uint32 {
@@ -6782,7 +6891,7 @@ type TransferLeaderReply struct {
 
 func (x *TransferLeaderReply) Reset() {
 	*x = TransferLeaderReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6794,7 +6903,7 @@ func (x *TransferLeaderReply) String() string {
 func (*TransferLeaderReply) ProtoMessage() {}
 
 func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6807,7 +6916,7 @@ func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderReply.ProtoReflect.Descriptor instead.
 func (*TransferLeaderReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 type IdentifyRequest struct {
@@ -6818,7 +6927,7 @@ type IdentifyRequest struct {
 
 func (x *IdentifyRequest) Reset() {
 	*x = IdentifyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6830,7 +6939,7 @@ func (x *IdentifyRequest) String() string {
 func (*IdentifyRequest) ProtoMessage() {}
 
 func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6843,7 +6952,7 @@ func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyRequest.ProtoReflect.Descriptor instead.
 func (*IdentifyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 type IdentifyReply struct {
@@ -6857,7 +6966,7 @@ type IdentifyReply struct {
 
 func (x *IdentifyReply) Reset() {
 	*x = IdentifyReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6869,7 +6978,7 @@ func (x *IdentifyReply) String() string {
 func (*IdentifyReply) ProtoMessage() {}
 
 func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6882,7 +6991,7 @@ func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyReply.ProtoReflect.Descriptor instead.
 func (*IdentifyReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *IdentifyReply) GetClusterId() string {
@@ -6920,7 +7029,7 @@ type TimestampsRequest struct {
 
 func (x *TimestampsRequest) Reset() {
 	*x = TimestampsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6932,7 +7041,7 @@ func (x *TimestampsRequest) String() string {
 func (*TimestampsRequest) ProtoMessage() {}
 
 func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6945,7 +7054,7 @@ func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsRequest.ProtoReflect.Descriptor instead.
 func (*TimestampsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *TimestampsRequest) GetCount() uint32 {
@@ -6997,7 +7106,7 @@ type TimestampsReply struct {
 
 func (x *TimestampsReply) Reset() {
 	*x = TimestampsReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7009,7 +7118,7 @@ func (x *TimestampsReply) String() string {
 func (*TimestampsReply) ProtoMessage() {}
 
 func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7022,7 +7131,7 @@ func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsReply.ProtoReflect.Descriptor instead.
 func (*TimestampsReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *TimestampsReply) GetFirst() uint64 {
@@ -7080,7 +7189,7 @@ type Quorum struct {
 
 func (x *Quorum) Reset() {
 	*x = Quorum{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7092,7 +7201,7 @@ func (x *Quorum) String() string {
 func (*Quorum) ProtoMessage() {}
 
 func (x *Quorum) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7105,7 +7214,7 @@ func (x *Quorum) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quorum.ProtoReflect.Descriptor instead.
 func (*Quorum) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Quorum) GetClusterId() string {
@@ -7147,7 +7256,7 @@ type WitnessRequest struct {
 
 func (x *WitnessRequest) Reset() {
 	*x = WitnessRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7159,7 +7268,7 @@ func (x *WitnessRequest) String() string {
 func (*WitnessRequest) ProtoMessage() {}
 
 func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7172,7 +7281,7 @@ func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
 func (*WitnessRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *WitnessRequest) GetClusterId() string {
@@ -7205,7 +7314,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7217,7 +7326,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7230,7 +7339,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -7250,7 +7359,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7262,7 +7371,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7275,7 +7384,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -7301,7 +7410,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7313,7 +7422,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7326,7 +7435,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -7346,7 +7455,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7358,7 +7467,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7371,7 +7480,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -7396,7 +7505,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7408,7 +7517,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7421,7 +7530,7 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 type StreamRequest struct {
@@ -7435,7 +7544,7 @@ type StreamRequest struct {
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7447,7 +7556,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7460,7 +7569,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -7493,7 +7602,7 @@ type DemandRequest struct {
 
 func (x *DemandRequest) Reset() {
 	*x = DemandRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7505,7 +7614,7 @@ func (x *DemandRequest) String() string {
 func (*DemandRequest) ProtoMessage() {}
 
 func (x *DemandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7518,7 +7627,7 @@ func (x *DemandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemandRequest.ProtoReflect.Descriptor instead.
 func (*DemandRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DemandRequest) GetGroup() uint32 {
@@ -7536,7 +7645,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7548,7 +7657,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7561,7 +7670,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 // CallBatch contains the requests or replies that were waiting when it was sent.
@@ -7575,7 +7684,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7587,7 +7696,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7600,7 +7709,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *CallBatch) GetMethods() []string {
@@ -7634,7 +7743,7 @@ type CallPart struct {
 
 func (x *CallPart) Reset() {
 	*x = CallPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7646,7 +7755,7 @@ func (x *CallPart) String() string {
 func (*CallPart) ProtoMessage() {}
 
 func (x *CallPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7659,7 +7768,7 @@ func (x *CallPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
 func (*CallPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *CallPart) GetId() uint64 {
@@ -7732,7 +7841,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7744,7 +7853,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7757,7 +7866,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -7803,7 +7912,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7815,7 +7924,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7828,7 +7937,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 type SnapshotRequest struct {
@@ -7843,7 +7952,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7855,7 +7964,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7868,7 +7977,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -7908,7 +8017,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7920,7 +8029,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7933,7 +8042,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -7954,7 +8063,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7966,7 +8075,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7979,7 +8088,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -8011,7 +8120,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8023,7 +8132,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8036,7 +8145,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 type FollowRequest struct {
@@ -8056,7 +8165,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8068,7 +8177,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8081,7 +8190,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -8147,7 +8256,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8159,7 +8268,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8172,7 +8281,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -8220,7 +8329,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8232,7 +8341,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8245,7 +8354,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -8316,7 +8425,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8328,7 +8437,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8341,7 +8450,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Object) GetType() string {
@@ -8376,7 +8485,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8388,7 +8497,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8401,7 +8510,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -8438,7 +8547,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8450,7 +8559,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8463,7 +8572,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -8515,7 +8624,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8527,7 +8636,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8540,7 +8649,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -8592,7 +8701,7 @@ type RestoreStep struct {
 
 func (x *RestoreStep) Reset() {
 	*x = RestoreStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8604,7 +8713,7 @@ func (x *RestoreStep) String() string {
 func (*RestoreStep) ProtoMessage() {}
 
 func (x *RestoreStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8617,7 +8726,7 @@ func (x *RestoreStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreStep.ProtoReflect.Descriptor instead.
 func (*RestoreStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *RestoreStep) GetKind() RestoreStepKind {
@@ -8673,7 +8782,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8685,7 +8794,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8698,7 +8807,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -8781,7 +8890,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8793,7 +8902,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8806,7 +8915,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -8828,7 +8937,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8840,7 +8949,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8853,7 +8962,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *RestoreReply) GetIsRecorded() bool {
@@ -8895,7 +9004,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8907,7 +9016,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8920,7 +9029,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -8981,7 +9090,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8993,7 +9102,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9006,7 +9115,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -9029,7 +9138,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9041,7 +9150,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9054,7 +9163,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *JobReply) GetKind() string {
@@ -9096,7 +9205,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9108,7 +9217,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9121,7 +9230,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -9161,7 +9270,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9173,7 +9282,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9186,7 +9295,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -9244,7 +9353,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9256,7 +9365,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9269,7 +9378,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -9317,7 +9426,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9329,7 +9438,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9342,7 +9451,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -9405,7 +9514,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9417,7 +9526,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9430,7 +9539,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -9463,7 +9572,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9475,7 +9584,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9488,7 +9597,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -9513,7 +9622,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9525,7 +9634,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9538,7 +9647,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -9600,7 +9709,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9612,7 +9721,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9625,7 +9734,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9655,7 +9764,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9667,7 +9776,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9680,7 +9789,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -9730,7 +9839,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9742,7 +9851,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9755,7 +9864,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -9823,7 +9932,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9835,7 +9944,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9848,7 +9957,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -9888,7 +9997,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9900,7 +10009,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9913,7 +10022,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -10063,7 +10172,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10075,7 +10184,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10088,7 +10197,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -10148,7 +10257,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10160,7 +10269,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10173,7 +10282,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -10298,7 +10407,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10310,7 +10419,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10323,7 +10432,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -10490,7 +10599,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10502,7 +10611,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10515,7 +10624,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -10538,7 +10647,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10550,7 +10659,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10563,7 +10672,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -10606,7 +10715,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10618,7 +10727,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10631,7 +10740,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10666,7 +10775,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10678,7 +10787,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10691,7 +10800,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -10720,7 +10829,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10732,7 +10841,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10745,7 +10854,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -10787,7 +10896,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10799,7 +10908,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10812,7 +10921,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -10849,7 +10958,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10861,7 +10970,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10874,7 +10983,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -10934,7 +11043,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10946,7 +11055,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10959,7 +11068,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -11062,7 +11171,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11074,7 +11183,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11087,7 +11196,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -11119,7 +11228,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11131,7 +11240,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11144,7 +11253,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -11247,7 +11356,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11259,7 +11368,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11272,7 +11381,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -11306,7 +11415,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11318,7 +11427,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11331,7 +11440,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -11429,7 +11538,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11441,7 +11550,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11454,7 +11563,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Value) GetType() uint32 {
@@ -11481,7 +11590,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11493,7 +11602,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11506,7 +11615,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Facet) GetKey() string {
@@ -11539,7 +11648,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11551,7 +11660,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11564,7 +11673,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -11636,7 +11745,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11648,7 +11757,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11661,7 +11770,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -11711,7 +11820,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11723,7 +11832,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11736,7 +11845,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -11785,7 +11894,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11797,7 +11906,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11810,7 +11919,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -11895,7 +12004,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11907,7 +12016,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11920,7 +12029,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -11967,7 +12076,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11979,7 +12088,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11992,7 +12101,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -12046,7 +12155,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12058,7 +12167,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12071,7 +12180,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -12093,7 +12202,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12105,7 +12214,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12118,7 +12227,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -12163,7 +12272,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12175,7 +12284,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12188,7 +12297,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -12250,7 +12359,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12262,7 +12371,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12275,7 +12384,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -12353,7 +12462,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12365,7 +12474,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12378,7 +12487,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -12417,7 +12526,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12429,7 +12538,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12442,7 +12551,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
 }
 
 type HomeLease struct {
@@ -12455,7 +12564,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12467,7 +12576,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12480,7 +12589,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -13056,7 +13165,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\aearlier\x18\x04 \x03(\v2\x13.dragg.PendingBuildR\aearlier\"4\n" +
 	"\fPendingBuild\x12\x14\n" +
 	"\x05names\x18\x01 \x03(\tR\x05names\x12\x0e\n" +
-	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\x8c\x04\n" +
+	"\x02ts\x18\x02 \x01(\x04R\x02ts\"\xb8\x04\n" +
 	"\n" +
 	"NodeSample\x12\x1d\n" +
 	"\n" +
@@ -13081,17 +13190,28 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tunapplied\x18\x0e \x01(\x04R\tunapplied\x120\n" +
 	"\brequests\x18\x0f \x01(\v2\x14.dragg.RequestCountsR\brequests\x12\x1f\n" +
 	"\vreceived_ms\x18\x10 \x01(\x03R\n" +
-	"receivedMs\"_\n" +
+	"receivedMs\x12\x16\n" +
+	"\x06leader\x18\x11 \x01(\x04R\x06leader\x12\x12\n" +
+	"\x04term\x18\x12 \x01(\x04R\x04term\"r\n" +
+	"\tNodeEvent\x12\x17\n" +
+	"\atime_ms\x18\x01 \x01(\x03R\x06timeMs\x12\x12\n" +
+	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x14\n" +
+	"\x05group\x18\x03 \x01(\rR\x05group\x12\x0e\n" +
+	"\x02id\x18\x04 \x01(\x04R\x02id\x12\x12\n" +
+	"\x04text\x18\x05 \x01(\tR\x04text\"_\n" +
 	"\rRequestCounts\x12\x18\n" +
 	"\aqueries\x18\x01 \x03(\x04R\aqueries\x12\x18\n" +
 	"\achanges\x18\x02 \x01(\x04R\achanges\x12\x1a\n" +
 	"\bfailures\x18\x03 \x01(\x04R\bfailures\"9\n" +
 	"\x0eHistoryRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x17\n" +
-	"\ais_zero\x18\x02 \x01(\bR\x06isZero\"d\n" +
+	"\ais_zero\x18\x02 \x01(\bR\x06isZero\"\xad\x01\n" +
 	"\fHistoryReply\x12'\n" +
 	"\x05nodes\x18\x01 \x03(\v2\x11.dragg.NodeSampleR\x05nodes\x12+\n" +
-	"\x06points\x18\x02 \x03(\v2\x13.dragg.HistoryPointR\x06points\"\xfe\x01\n" +
+	"\x06points\x18\x02 \x03(\v2\x13.dragg.HistoryPointR\x06points\x12(\n" +
+	"\x06events\x18\x03 \x03(\v2\x10.dragg.NodeEventR\x06events\x12\x1d\n" +
+	"\n" +
+	"watched_ms\x18\x04 \x01(\x03R\twatchedMs\"\xfe\x01\n" +
 	"\fHistoryPoint\x12\x17\n" +
 	"\atime_ms\x18\x01 \x01(\x03R\x06timeMs\x12\x14\n" +
 	"\x05nodes\x18\x02 \x01(\rR\x05nodes\x12\x18\n" +
@@ -13766,7 +13886,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 163)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 164)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(TurnState)(0),                // 0: dragg.TurnState
 	(Isolation)(0),                // 1: dragg.Isolation
@@ -13837,106 +13957,107 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*LocalBuild)(nil),            // 66: dragg.LocalBuild
 	(*PendingBuild)(nil),          // 67: dragg.PendingBuild
 	(*NodeSample)(nil),            // 68: dragg.NodeSample
-	(*RequestCounts)(nil),         // 69: dragg.RequestCounts
-	(*HistoryRequest)(nil),        // 70: dragg.HistoryRequest
-	(*HistoryReply)(nil),          // 71: dragg.HistoryReply
-	(*HistoryPoint)(nil),          // 72: dragg.HistoryPoint
-	(*GroupReport)(nil),           // 73: dragg.GroupReport
-	(*PredicateSet)(nil),          // 74: dragg.PredicateSet
-	(*TabletLoad)(nil),            // 75: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 76: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 77: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 78: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 79: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 80: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 81: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 82: dragg.TimestampsReply
-	(*Quorum)(nil),                // 83: dragg.Quorum
-	(*WitnessRequest)(nil),        // 84: dragg.WitnessRequest
-	(*OutcomeRequest)(nil),        // 85: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 86: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 87: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 88: dragg.LeaseReply
-	(*StateRequest)(nil),          // 89: dragg.StateRequest
-	(*StreamRequest)(nil),         // 90: dragg.StreamRequest
-	(*DemandRequest)(nil),         // 91: dragg.DemandRequest
-	(*AckReply)(nil),              // 92: dragg.AckReply
-	(*CallBatch)(nil),             // 93: dragg.CallBatch
-	(*CallPart)(nil),              // 94: dragg.CallPart
-	(*RaftBatch)(nil),             // 95: dragg.RaftBatch
-	(*RaftAck)(nil),               // 96: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 97: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 98: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 99: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 100: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 101: dragg.FollowRequest
-	(*Transaction)(nil),           // 102: dragg.Transaction
-	(*Change)(nil),                // 103: dragg.Change
-	(*Object)(nil),                // 104: dragg.Object
-	(*ObjectFacet)(nil),           // 105: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 106: dragg.BackupRequest
-	(*BackupPart)(nil),            // 107: dragg.BackupPart
-	(*RestoreStep)(nil),           // 108: dragg.RestoreStep
-	(*BackupBegin)(nil),           // 109: dragg.BackupBegin
-	(*BackupFile)(nil),            // 110: dragg.BackupFile
-	(*RestoreReply)(nil),          // 111: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 112: dragg.SchemaChange
-	(*JobRequest)(nil),            // 113: dragg.JobRequest
-	(*JobReply)(nil),              // 114: dragg.JobReply
-	(*ContentsRequest)(nil),       // 115: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 116: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 117: dragg.ChangeList
-	(*CopyRequest)(nil),           // 118: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 119: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 120: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 121: dragg.InspectRequest
-	(*InspectReply)(nil),          // 122: dragg.InspectReply
-	(*Survey)(nil),                // 123: dragg.Survey
-	(*TaskRequest)(nil),           // 124: dragg.TaskRequest
-	(*TaskReply)(nil),             // 125: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 126: dragg.ForwardedRequest
-	(*Sender)(nil),                // 127: dragg.Sender
-	(*ForwardedReply)(nil),        // 128: dragg.ForwardedReply
-	(*Task)(nil),                  // 129: dragg.Task
-	(*TextFrequencies)(nil),       // 130: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 131: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 132: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 133: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 134: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 135: dragg.FacetSelection
-	(*FacetTree)(nil),             // 136: dragg.FacetTree
-	(*TaskResult)(nil),            // 137: dragg.TaskResult
-	(*FacetRow)(nil),              // 138: dragg.FacetRow
-	(*WriteRequest)(nil),          // 139: dragg.WriteRequest
-	(*WriteStep)(nil),             // 140: dragg.WriteStep
-	(*Edge)(nil),                  // 141: dragg.Edge
-	(*Value)(nil),                 // 142: dragg.Value
-	(*Facet)(nil),                 // 143: dragg.Facet
-	(*WriteReply)(nil),            // 144: dragg.WriteReply
-	(*LostWrite)(nil),             // 145: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 146: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 147: dragg.Greeting
-	(*PullRequest)(nil),           // 148: dragg.PullRequest
-	(*Window)(nil),                // 149: dragg.Window
-	(*SiteCopyRequest)(nil),       // 150: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 151: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 152: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 153: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 154: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 155: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 156: dragg.HomeLease
-	nil,                           // 157: dragg.Topology.HomesEntry
-	nil,                           // 158: dragg.Topology.ResolversEntry
-	nil,                           // 159: dragg.AlterReply.SeqsEntry
-	nil,                           // 160: dragg.MoveReply.SeqsEntry
-	nil,                           // 161: dragg.RemoveReply.SeqsEntry
-	nil,                           // 162: dragg.ZeroState.LeadersEntry
-	nil,                           // 163: dragg.ZeroState.LastDropsEntry
-	nil,                           // 164: dragg.ZeroState.BusyEntry
-	nil,                           // 165: dragg.CallPart.TraceEntry
-	nil,                           // 166: dragg.Task.FrequenciesEntry
-	nil,                           // 167: dragg.PullRequest.HasEntry
-	nil,                           // 168: dragg.Window.HasEntry
+	(*NodeEvent)(nil),             // 69: dragg.NodeEvent
+	(*RequestCounts)(nil),         // 70: dragg.RequestCounts
+	(*HistoryRequest)(nil),        // 71: dragg.HistoryRequest
+	(*HistoryReply)(nil),          // 72: dragg.HistoryReply
+	(*HistoryPoint)(nil),          // 73: dragg.HistoryPoint
+	(*GroupReport)(nil),           // 74: dragg.GroupReport
+	(*PredicateSet)(nil),          // 75: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 76: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 77: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 78: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 79: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 80: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 81: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 82: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 83: dragg.TimestampsReply
+	(*Quorum)(nil),                // 84: dragg.Quorum
+	(*WitnessRequest)(nil),        // 85: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 86: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 87: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 88: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 89: dragg.LeaseReply
+	(*StateRequest)(nil),          // 90: dragg.StateRequest
+	(*StreamRequest)(nil),         // 91: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 92: dragg.DemandRequest
+	(*AckReply)(nil),              // 93: dragg.AckReply
+	(*CallBatch)(nil),             // 94: dragg.CallBatch
+	(*CallPart)(nil),              // 95: dragg.CallPart
+	(*RaftBatch)(nil),             // 96: dragg.RaftBatch
+	(*RaftAck)(nil),               // 97: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 98: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 99: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 100: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 101: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 102: dragg.FollowRequest
+	(*Transaction)(nil),           // 103: dragg.Transaction
+	(*Change)(nil),                // 104: dragg.Change
+	(*Object)(nil),                // 105: dragg.Object
+	(*ObjectFacet)(nil),           // 106: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 107: dragg.BackupRequest
+	(*BackupPart)(nil),            // 108: dragg.BackupPart
+	(*RestoreStep)(nil),           // 109: dragg.RestoreStep
+	(*BackupBegin)(nil),           // 110: dragg.BackupBegin
+	(*BackupFile)(nil),            // 111: dragg.BackupFile
+	(*RestoreReply)(nil),          // 112: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 113: dragg.SchemaChange
+	(*JobRequest)(nil),            // 114: dragg.JobRequest
+	(*JobReply)(nil),              // 115: dragg.JobReply
+	(*ContentsRequest)(nil),       // 116: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 117: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 118: dragg.ChangeList
+	(*CopyRequest)(nil),           // 119: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 120: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 121: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 122: dragg.InspectRequest
+	(*InspectReply)(nil),          // 123: dragg.InspectReply
+	(*Survey)(nil),                // 124: dragg.Survey
+	(*TaskRequest)(nil),           // 125: dragg.TaskRequest
+	(*TaskReply)(nil),             // 126: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 127: dragg.ForwardedRequest
+	(*Sender)(nil),                // 128: dragg.Sender
+	(*ForwardedReply)(nil),        // 129: dragg.ForwardedReply
+	(*Task)(nil),                  // 130: dragg.Task
+	(*TextFrequencies)(nil),       // 131: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 132: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 133: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 134: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 135: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 136: dragg.FacetSelection
+	(*FacetTree)(nil),             // 137: dragg.FacetTree
+	(*TaskResult)(nil),            // 138: dragg.TaskResult
+	(*FacetRow)(nil),              // 139: dragg.FacetRow
+	(*WriteRequest)(nil),          // 140: dragg.WriteRequest
+	(*WriteStep)(nil),             // 141: dragg.WriteStep
+	(*Edge)(nil),                  // 142: dragg.Edge
+	(*Value)(nil),                 // 143: dragg.Value
+	(*Facet)(nil),                 // 144: dragg.Facet
+	(*WriteReply)(nil),            // 145: dragg.WriteReply
+	(*LostWrite)(nil),             // 146: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 147: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 148: dragg.Greeting
+	(*PullRequest)(nil),           // 149: dragg.PullRequest
+	(*Window)(nil),                // 150: dragg.Window
+	(*SiteCopyRequest)(nil),       // 151: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 152: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 153: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 154: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 155: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 156: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 157: dragg.HomeLease
+	nil,                           // 158: dragg.Topology.HomesEntry
+	nil,                           // 159: dragg.Topology.ResolversEntry
+	nil,                           // 160: dragg.AlterReply.SeqsEntry
+	nil,                           // 161: dragg.MoveReply.SeqsEntry
+	nil,                           // 162: dragg.RemoveReply.SeqsEntry
+	nil,                           // 163: dragg.ZeroState.LeadersEntry
+	nil,                           // 164: dragg.ZeroState.LastDropsEntry
+	nil,                           // 165: dragg.ZeroState.BusyEntry
+	nil,                           // 166: dragg.CallPart.TraceEntry
+	nil,                           // 167: dragg.Task.FrequenciesEntry
+	nil,                           // 168: dragg.PullRequest.HasEntry
+	nil,                           // 169: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	12,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -13969,8 +14090,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	24,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
 	25,  // 28: dragg.Topology.sites:type_name -> dragg.Site
 	26,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
-	157, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	158, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	158, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	159, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	31,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
 	32,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	33,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -13987,7 +14108,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	27,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
 	38,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	39,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	159, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	160, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	40,  // 49: dragg.Tablet.move:type_name -> dragg.Move
 	42,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	39,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -13997,7 +14118,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	45,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
 	3,   // 56: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	39,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	160, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	161, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	47,  // 59: dragg.Event.decision:type_name -> dragg.Decision
 	48,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	49,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -14008,27 +14129,27 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	23,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
 	39,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	46,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
-	161, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	162, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	53,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
 	39,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	37,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	59,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	60,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	53,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
-	162, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	163, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	55,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	75,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	76,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	76,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	77,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
 	53,  // 80: dragg.ZeroState.unresponsive:type_name -> dragg.Member
 	41,  // 81: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
 	35,  // 82: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
 	27,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
 	7,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
 	23,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	163, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	164, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	53,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
-	74,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	164, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	75,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	165, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	46,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
 	63,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	50,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -14042,178 +14163,179 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	65,  // 100: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
 	48,  // 101: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
 	27,  // 102: dragg.ShardMeta.access:type_name -> dragg.Access
-	112, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	113, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
 	23,  // 104: dragg.ShardMeta.site:type_name -> dragg.OwnSite
 	67,  // 105: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
 	67,  // 106: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	69,  // 107: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
+	70,  // 107: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
 	68,  // 108: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
-	72,  // 109: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
-	75,  // 110: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	76,  // 111: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	74,  // 112: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
-	53,  // 113: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	83,  // 114: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
-	53,  // 115: dragg.Quorum.others:type_name -> dragg.Member
-	94,  // 116: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	165, // 117: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	103, // 118: dragg.Transaction.changes:type_name -> dragg.Change
-	112, // 119: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	104, // 120: dragg.Change.before:type_name -> dragg.Object
-	104, // 121: dragg.Change.after:type_name -> dragg.Object
-	141, // 122: dragg.Change.edge:type_name -> dragg.Edge
-	105, // 123: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	102, // 124: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	109, // 125: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	27,  // 126: dragg.BackupPart.access:type_name -> dragg.Access
-	108, // 127: dragg.BackupPart.step:type_name -> dragg.RestoreStep
-	5,   // 128: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
-	7,   // 129: dragg.BackupBegin.jobs:type_name -> dragg.Follower
-	107, // 130: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	27,  // 131: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	27,  // 132: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	103, // 133: dragg.ChangeList.changes:type_name -> dragg.Change
-	112, // 134: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	45,  // 135: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	123, // 136: dragg.InspectReply.survey:type_name -> dragg.Survey
-	129, // 137: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	129, // 138: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	137, // 139: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	127, // 140: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	134, // 141: dragg.Task.func:type_name -> dragg.TaskFunc
-	135, // 142: dragg.Task.facets:type_name -> dragg.FacetSelection
-	133, // 143: dragg.Task.edges:type_name -> dragg.TaskQuota
-	133, // 144: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	132, // 145: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	131, // 146: dragg.Task.search:type_name -> dragg.VectorSearch
-	166, // 147: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	136, // 148: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	136, // 149: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	138, // 150: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	143, // 151: dragg.FacetRow.facets:type_name -> dragg.Facet
-	140, // 152: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	141, // 153: dragg.WriteStep.edges:type_name -> dragg.Edge
-	142, // 154: dragg.Edge.value:type_name -> dragg.Value
-	143, // 155: dragg.Edge.facets:type_name -> dragg.Facet
-	142, // 156: dragg.Facet.value:type_name -> dragg.Value
-	145, // 157: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	141, // 158: dragg.LostWrite.edge:type_name -> dragg.Edge
-	24,  // 159: dragg.Greeting.topology:type_name -> dragg.Topology
-	167, // 160: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	112, // 161: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	141, // 162: dragg.Window.edges:type_name -> dragg.Edge
-	168, // 163: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	141, // 164: dragg.SiteDigest.found:type_name -> dragg.Edge
-	130, // 165: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	51,  // 166: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	81,  // 167: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	17,  // 168: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	85,  // 169: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	87,  // 170: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	22,  // 171: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	89,  // 172: dragg.Zero.State:input_type -> dragg.StateRequest
-	90,  // 173: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	16,  // 174: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	56,  // 175: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	43,  // 176: dragg.Zero.Move:input_type -> dragg.MoveStep
-	73,  // 177: dragg.Zero.Report:input_type -> dragg.GroupReport
-	54,  // 178: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	53,  // 179: dragg.Zero.JoinZero:input_type -> dragg.Member
-	55,  // 180: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	11,  // 181: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	77,  // 182: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	79,  // 183: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	84,  // 184: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	91,  // 185: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	20,  // 186: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
-	18,  // 187: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
-	18,  // 188: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
-	18,  // 189: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
-	68,  // 190: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
-	70,  // 191: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
-	93,  // 192: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	95,  // 193: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	97,  // 194: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	101, // 195: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	99,  // 196: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	106, // 197: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	107, // 198: dragg.Backup.Write:input_type -> dragg.BackupPart
-	139, // 199: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	146, // 200: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	124, // 201: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	121, // 202: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	118, // 203: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	118, // 204: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	77,  // 205: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	116, // 206: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	115, // 207: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	116, // 208: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	126, // 209: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	113, // 210: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	147, // 211: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	148, // 212: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	150, // 213: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	151, // 214: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	153, // 215: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	155, // 216: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	153, // 217: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	52,  // 218: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	82,  // 219: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	21,  // 220: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	86,  // 221: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	88,  // 222: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	38,  // 223: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	58,  // 224: dragg.Zero.State:output_type -> dragg.ZeroState
-	50,  // 225: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	92,  // 226: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	57,  // 227: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	44,  // 228: dragg.Zero.Move:output_type -> dragg.MoveReply
-	92,  // 229: dragg.Zero.Report:output_type -> dragg.AckReply
-	57,  // 230: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	58,  // 231: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	92,  // 232: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	7,   // 233: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	78,  // 234: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	80,  // 235: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	92,  // 236: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	92,  // 237: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	92,  // 238: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
-	19,  // 239: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
-	19,  // 240: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
-	19,  // 241: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
-	92,  // 242: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	71,  // 243: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	93,  // 244: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	96,  // 245: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	98,  // 246: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	102, // 247: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	100, // 248: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	107, // 249: dragg.Backup.Read:output_type -> dragg.BackupPart
-	111, // 250: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	144, // 251: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	144, // 252: dragg.Peer.Close:output_type -> dragg.WriteReply
-	125, // 253: dragg.Peer.Run:output_type -> dragg.TaskReply
-	122, // 254: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	119, // 255: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	120, // 256: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	78,  // 257: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	117, // 258: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	117, // 259: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	117, // 260: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	128, // 261: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	114, // 262: dragg.Jobs.Find:output_type -> dragg.JobReply
-	147, // 263: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	149, // 264: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	149, // 265: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	152, // 266: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	154, // 267: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	156, // 268: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	154, // 269: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	218, // [218:270] is the sub-list for method output_type
-	166, // [166:218] is the sub-list for method input_type
-	166, // [166:166] is the sub-list for extension type_name
-	166, // [166:166] is the sub-list for extension extendee
-	0,   // [0:166] is the sub-list for field type_name
+	73,  // 109: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
+	69,  // 110: dragg.HistoryReply.events:type_name -> dragg.NodeEvent
+	76,  // 111: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	77,  // 112: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	75,  // 113: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	53,  // 114: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	84,  // 115: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	53,  // 116: dragg.Quorum.others:type_name -> dragg.Member
+	95,  // 117: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	166, // 118: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	104, // 119: dragg.Transaction.changes:type_name -> dragg.Change
+	113, // 120: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	105, // 121: dragg.Change.before:type_name -> dragg.Object
+	105, // 122: dragg.Change.after:type_name -> dragg.Object
+	142, // 123: dragg.Change.edge:type_name -> dragg.Edge
+	106, // 124: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	103, // 125: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	110, // 126: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	27,  // 127: dragg.BackupPart.access:type_name -> dragg.Access
+	109, // 128: dragg.BackupPart.step:type_name -> dragg.RestoreStep
+	5,   // 129: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
+	7,   // 130: dragg.BackupBegin.jobs:type_name -> dragg.Follower
+	108, // 131: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	27,  // 132: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	27,  // 133: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	104, // 134: dragg.ChangeList.changes:type_name -> dragg.Change
+	113, // 135: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	45,  // 136: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	124, // 137: dragg.InspectReply.survey:type_name -> dragg.Survey
+	130, // 138: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	130, // 139: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	138, // 140: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	128, // 141: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	135, // 142: dragg.Task.func:type_name -> dragg.TaskFunc
+	136, // 143: dragg.Task.facets:type_name -> dragg.FacetSelection
+	134, // 144: dragg.Task.edges:type_name -> dragg.TaskQuota
+	134, // 145: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	133, // 146: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	132, // 147: dragg.Task.search:type_name -> dragg.VectorSearch
+	167, // 148: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	137, // 149: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	137, // 150: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	139, // 151: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	144, // 152: dragg.FacetRow.facets:type_name -> dragg.Facet
+	141, // 153: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	142, // 154: dragg.WriteStep.edges:type_name -> dragg.Edge
+	143, // 155: dragg.Edge.value:type_name -> dragg.Value
+	144, // 156: dragg.Edge.facets:type_name -> dragg.Facet
+	143, // 157: dragg.Facet.value:type_name -> dragg.Value
+	146, // 158: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	142, // 159: dragg.LostWrite.edge:type_name -> dragg.Edge
+	24,  // 160: dragg.Greeting.topology:type_name -> dragg.Topology
+	168, // 161: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	113, // 162: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	142, // 163: dragg.Window.edges:type_name -> dragg.Edge
+	169, // 164: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	142, // 165: dragg.SiteDigest.found:type_name -> dragg.Edge
+	131, // 166: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	51,  // 167: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	82,  // 168: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	17,  // 169: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	86,  // 170: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	88,  // 171: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	22,  // 172: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	90,  // 173: dragg.Zero.State:input_type -> dragg.StateRequest
+	91,  // 174: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	16,  // 175: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	56,  // 176: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	43,  // 177: dragg.Zero.Move:input_type -> dragg.MoveStep
+	74,  // 178: dragg.Zero.Report:input_type -> dragg.GroupReport
+	54,  // 179: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	53,  // 180: dragg.Zero.JoinZero:input_type -> dragg.Member
+	55,  // 181: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	11,  // 182: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	78,  // 183: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	80,  // 184: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	85,  // 185: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	92,  // 186: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	20,  // 187: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
+	18,  // 188: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
+	18,  // 189: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
+	18,  // 190: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
+	68,  // 191: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	71,  // 192: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	94,  // 193: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	96,  // 194: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	98,  // 195: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	102, // 196: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	100, // 197: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	107, // 198: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	108, // 199: dragg.Backup.Write:input_type -> dragg.BackupPart
+	140, // 200: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	147, // 201: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	125, // 202: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	122, // 203: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	119, // 204: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	119, // 205: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	78,  // 206: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	117, // 207: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	116, // 208: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	117, // 209: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	127, // 210: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	114, // 211: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	148, // 212: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	149, // 213: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	151, // 214: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	152, // 215: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	154, // 216: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	156, // 217: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	154, // 218: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	52,  // 219: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	83,  // 220: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	21,  // 221: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	87,  // 222: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	89,  // 223: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	38,  // 224: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	58,  // 225: dragg.Zero.State:output_type -> dragg.ZeroState
+	50,  // 226: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	93,  // 227: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	57,  // 228: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	44,  // 229: dragg.Zero.Move:output_type -> dragg.MoveReply
+	93,  // 230: dragg.Zero.Report:output_type -> dragg.AckReply
+	57,  // 231: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	58,  // 232: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	93,  // 233: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	7,   // 234: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	79,  // 235: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	81,  // 236: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	93,  // 237: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	93,  // 238: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	93,  // 239: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	19,  // 240: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
+	19,  // 241: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
+	19,  // 242: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
+	93,  // 243: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	72,  // 244: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	94,  // 245: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	97,  // 246: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	99,  // 247: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	103, // 248: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	101, // 249: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	108, // 250: dragg.Backup.Read:output_type -> dragg.BackupPart
+	112, // 251: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	145, // 252: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	145, // 253: dragg.Peer.Close:output_type -> dragg.WriteReply
+	126, // 254: dragg.Peer.Run:output_type -> dragg.TaskReply
+	123, // 255: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	120, // 256: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	121, // 257: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	79,  // 258: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	118, // 259: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	118, // 260: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	118, // 261: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	129, // 262: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	115, // 263: dragg.Jobs.Find:output_type -> dragg.JobReply
+	148, // 264: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	150, // 265: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	150, // 266: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	153, // 267: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	155, // 268: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	157, // 269: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	155, // 270: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	219, // [219:271] is the sub-list for method output_type
+	167, // [167:219] is the sub-list for method input_type
+	167, // [167:167] is the sub-list for extension type_name
+	167, // [167:167] is the sub-list for extension extendee
+	0,   // [0:167] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -14221,14 +14343,14 @@ func file_protos_pb_dragg_proto_init() {
 	if File_protos_pb_dragg_proto != nil {
 		return
 	}
-	file_protos_pb_dragg_proto_msgTypes[138].OneofWrappers = []any{}
+	file_protos_pb_dragg_proto_msgTypes[139].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   163,
+			NumMessages:   164,
 			NumExtensions: 0,
 			NumServices:   14,
 		},

@@ -68,15 +68,21 @@ const (
 	probeTimeout = 2 * time.Second
 )
 
+func (s *Staleness) probeInterval() time.Duration {
+	if s.limit > 0 {
+		return min(max(s.limit/probesPerBound, minProbeInterval), maxProbeInterval)
+	}
+	return maxProbeInterval
+}
+
+// Lag returns the time for which a measurement is overdue. Unlike Age, it does not grow between the measurements of a current replica.
+func (s *Staleness) Lag() time.Duration { return max(0, s.Age()-s.probeInterval()) }
+
 // Watch periodically measures whether this replica has every acknowledged commit. Like a strong read, it gets the
 // highest commit timestamp from a quorum of the Zeros and waits until the replica has applied that commit. So a replica that is
 // cut off from its leader or from Zero detects that its data is old. The replicas of an idle cluster stay current.
 func (s *Staleness) Watch(ctx context.Context) error {
-	interval := maxProbeInterval
-	if s.limit > 0 {
-		interval = min(max(s.limit/probesPerBound, minProbeInterval), maxProbeInterval)
-	}
-	ticker := time.NewTicker(interval)
+	ticker := time.NewTicker(s.probeInterval())
 	defer ticker.Stop()
 	for refused := false; ; {
 		s.probe(ctx)

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -24,4 +25,17 @@ func TestBestEffortWithoutALimit(t *testing.T) {
 	if err := f.Check(); err != nil {
 		t.Error(err)
 	}
+}
+
+// The time between two measurements is no lag.
+func TestLagBeginsAfterTheProbeInterval(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := NewStaleness(nil, time.Hour)
+		for age, want := range map[time.Duration]time.Duration{maxProbeInterval: 0, time.Minute: time.Minute - maxProbeInterval} {
+			f.base = time.Now().Add(-age)
+			if got := f.Lag(); got != want {
+				t.Errorf("at an age of %v, the lag is %v, want %v", age, got, want)
+			}
+		}
+	})
 }

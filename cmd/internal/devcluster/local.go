@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize/english"
 	"github.com/spf13/pflag"
 
 	"dragg/cmd/internal/cli"
@@ -120,7 +121,8 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 	out := &lineMux{to: stderr}
 	err = startLocal(ctx, zeros, alphas, out)
 	if err == nil {
-		fmt.Fprintf(stdout, "%d Zeros and %d groups of %d Alphas are running:\n", l.zeros, l.groups, l.replicas)
+		fmt.Fprintf(stdout, "%s and %s of %s are running:\n",
+			english.Plural(l.zeros, "Zero", "Zeros"), english.Plural(l.groups, "group", ""), english.Plural(l.replicas, "Alpha", ""))
 		for i, n := range alphas {
 			fmt.Fprintf(stdout, "  %-8s pid %-7d gRPC %s  HTTP %s\n",
 				n.name, n.cmd.Process.Pid, f.LocalAddress(cli.AlphaGRPCPort+i), f.LocalAddress(cli.AlphaHTTPPort+i))

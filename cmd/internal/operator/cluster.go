@@ -15,11 +15,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize/english"
 	"github.com/spf13/cobra"
 
 	"dragg/cluster/admin"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/client"
+	"dragg/internal/fault"
 )
 
 // Cluster returns the command that displays and changes a cluster.
@@ -37,7 +39,8 @@ func Cluster() *cobra.Command {
 	}
 	cmd.AddCommand(
 		showCommand("status", "Show a summary of the cluster and its problems", showStatus),
-		showCommand("nodes", "Show the nodes, including removed ones", showNodes),
+		showCommand("nodes", "Show the nodes and their versions, including removed ones", showNodes),
+		showCommand("events", "Show recent starts, failures, elections and moves", showEvents),
 		showCommand("groups", "Show the leader, members and size of each group", showGroups),
 		showCommand("tablets", "Show the group, size and load of each tablet", showTablets),
 		addNode(), removeNode(), transferLeader(), drain(), undrain(),
@@ -237,9 +240,20 @@ func showGroups(ctx context.Context, o *Operation) error {
 func (o *Operation) groups(a admin.Groups) error {
 	var rows [][]any
 	for _, g := range a.Groups {
-		rows = append(rows, []any{g.ID, formatLeader(g.Leader), list(g.Voters), list(g.Learners), g.Tablets, formatBytes(g.Bytes)})
+		rows = append(rows, []any{g.ID, formatLeader(g.Leader), list(g.Voters), list(g.Learners), g.Tablets, sizeOf(g)})
 	}
 	return o.printTable("GROUP LEADER VOTERS LEARNERS TABLETS SIZE", rows)
+}
+
+// sizeOf formats the size of a group.
+func sizeOf(g admin.GroupInfo) string {
+	switch {
+	case g.Tablets > 0 && g.Bytes == 0 && (g.UnknownSizes > 0 || g.Leader == 0): // an older Zero does not count the unknown sizes
+		return "unknown"
+	case g.UnknownSizes > 0:
+		return formatBytes(g.Bytes) + " or more"
+	}
+	return formatBytes(g.Bytes)
 }
 
 func showTablets(ctx context.Context, o *Operation) error {
@@ -270,6 +284,10 @@ func showTablets(ctx context.Context, o *Operation) error {
 func showStatus(ctx context.Context, o *Operation) error {
 	var c admin.Cluster
 	if show, err := o.call(ctx, http.MethodGet, "/v1/cluster", nil, &c); !show {
+		if e, ok := errors.AsType[apiError](err); ok && e.Code == fault.Unavailable.String() {
+			return fmt.Errorf("%w\nIf this persists, the Zeros have no majority, and nothing can commit. dragg cluster events shows which ones "+
+				"have stopped: start them again with their directories. %s", err, recoveryAdvice)
+		}
 		return err
 	}
 	var groups admin.Groups
@@ -296,22 +314,27 @@ func showStatus(ctx context.Context, o *Operation) error {
 }
 
 // counted returns a number with a noun, such as "1 group" or "2 groups".
-func counted(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
-}
+func counted(n int, noun string) string { return english.Plural(n, noun, noun+"s") }
 
 // isDrained reports whether all nodes of a group are being drained.
 func isDrained(group uint32, nodes admin.Nodes) bool {
 	return !slices.ContainsFunc(nodes.Nodes, func(n admin.Node) bool { return n.Group == group && !n.Draining })
 }
 
+// recoveryAdvice is the last resort for a group without a majority.
+const recoveryAdvice = "If the directories are lost, see dragg recover --help."
+
 // problems returns the problems of a cluster that an operator should investigate.
 func problems(c admin.Cluster, groups admin.Groups, nodes admin.Nodes) (out []string) {
 	for _, g := range groups.Groups {
+		down := slices.DeleteFunc(slices.Clone(g.Voters), func(id uint64) bool {
+			return !slices.ContainsFunc(nodes.Nodes, func(n admin.Node) bool { return n.Group == g.ID && n.ID == id && n.Unresponsive })
+		})
 		switch {
+		case len(down) > 0 && 2*len(down) >= len(g.Voters):
+			out = slices.Insert(out, 0, fmt.Sprintf("Group %d has no leader. It has no majority, so its writes and strong reads fail. "+
+				"Start %d of its unresponsive voters (%s) again with the same --data. %s",
+				g.ID, len(down)-(len(g.Voters)-1)/2, list(down), recoveryAdvice))
 		case g.Leader == 0:
 			out = append(out, fmt.Sprintf("Group %d has no leader. If this persists, check that a majority of its members is running.", g.ID))
 		case isDrained(g.ID, nodes) && g.Tablets == 0: // it has nothing to lose

@@ -1,22 +1,50 @@
 package operator
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"dragg/cluster/admin"
+	"dragg/cmd/internal/cli"
 )
 
-func showNodes(ctx context.Context, o *Operation) error {
-	var a admin.Nodes
-	if show, err := o.call(ctx, http.MethodGet, "/v1/nodes", nil, &a); !show {
+// get requests a path and decodes the response into result, also with --json.
+func (o *Operation) get(ctx context.Context, path string, result any) error {
+	raw, err := o.Send(ctx, http.MethodGet, path, nil)
+	if err != nil {
 		return err
+	}
+	return o.Read(raw, result)
+}
+
+func showNodes(ctx context.Context, o *Operation) error {
+	raw, err := o.Send(ctx, http.MethodGet, "/v1/nodes", nil)
+	if err != nil {
+		return err
+	}
+	var a admin.Nodes
+	if err := o.Read(raw, &a); err != nil {
+		return err
+	}
+	// A Zero of version 0.1.0-08dd9995 has the versions only in its measurements.
+	var m admin.Measurements
+	if !slices.ContainsFunc(a.Nodes, func(n admin.Node) bool { return n.Version != "" }) && o.get(ctx, "/v1/measurements", &m) == nil {
+		a.SetVersions(m)
+		if raw, err = json.Marshal(a); err != nil {
+			return err
+		}
+	}
+	if o.asJSON {
+		return cli.PrintJSON(o.out, raw)
 	}
 	var rows [][]any
 	row := func(n admin.Node, role string) {
@@ -30,7 +58,7 @@ func showNodes(ctx context.Context, o *Operation) error {
 		if n.Draining {
 			notes = append(notes, "draining")
 		}
-		rows = append(rows, []any{n.ID, n.Kind, n.Group, n.Address, role, strings.Join(notes, ", ")})
+		rows = append(rows, []any{n.ID, n.Kind, n.Group, n.Address, role, cmp.Or(n.Version, "unknown"), strings.Join(notes, ", ")})
 	}
 	for _, n := range a.Nodes {
 		switch {
@@ -45,7 +73,7 @@ func showNodes(ctx context.Context, o *Operation) error {
 	for _, n := range a.Removed {
 		row(n, "removed")
 	}
-	return o.printTable("ID KIND GROUP ADDRESS ROLE NOTES", rows)
+	return o.printTable("ID KIND GROUP ADDRESS ROLE VERSION NOTES", rows)
 }
 
 func addNode() *cobra.Command {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -27,7 +29,7 @@ func pin() *cobra.Command {
 			if want.Group = uint32(group); uint64(want.Group) != group {
 				return fmt.Errorf("GROUP: %d is not a valid group", group)
 			}
-			return o.setPins(cmd.Context(), args[:last], http.MethodPut, "", want)
+			return o.setPins(cmd.Context(), want.Namespace, args[:last], http.MethodPut, "", want)
 		},
 	}
 	cmd.Flags().Uint64Var(&want.Namespace, "namespace", 0, "namespace of the predicates")
@@ -39,15 +41,27 @@ func unpin() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "unpin PREDICATE...", Short: "Let rebalancing move pinned predicates again", Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.setPins(cmd.Context(), args, http.MethodDelete, fmt.Sprintf("?namespace=%d", namespace), nil)
+			return o.setPins(cmd.Context(), namespace, args, http.MethodDelete, fmt.Sprintf("?namespace=%d", namespace), nil)
 		},
 	}
 	cmd.Flags().Uint64Var(&namespace, "namespace", 0, "namespace of the predicates")
 	return o.add(cmd)
 }
 
-// setPins sends the same request about the pin of each predicate, and prints the results.
-func (o *Operation) setPins(ctx context.Context, predicates []string, method, query string, body any) error {
+// setPins sends the same request about the pin of each predicate, and prints the results. It changes nothing if a name is unknown.
+func (o *Operation) setPins(ctx context.Context, namespace uint64, predicates []string, method, query string, body any) error {
+	if len(predicates) > 1 {
+		var all admin.Tablets
+		if err := o.get(ctx, "/v1/tablets", &all); err != nil {
+			return err
+		}
+		unknown := slices.DeleteFunc(slices.Clone(predicates), func(name string) bool {
+			return slices.ContainsFunc(all.Tablets, func(t admin.TabletInfo) bool { return t.Namespace == namespace && t.Predicate == name })
+		})
+		if len(unknown) > 0 {
+			return fmt.Errorf("there is no predicate %s, so no pin was changed; dragg cluster tablets lists them", strings.Join(unknown, " or "))
+		}
+	}
 	for _, name := range predicates {
 		var p admin.Pin
 		show, err := o.call(ctx, method, "/v1/tablets/"+url.PathEscape(name)+"/pin"+query, body, &p)

@@ -1,7 +1,9 @@
 import { h, useState } from "../../lib/preact.js";
+import { EventList } from "../parts/event_list.tsx";
 import { formatBytes, formatTime } from "../parts/format.ts";
 import { HistoryCharts } from "../parts/history_charts.tsx";
-import { type Act, OperationsPage, useLive } from "../parts/operations.tsx";
+import { type Act, List, OperationsPage, useLive } from "../parts/operations.tsx";
+import { capitalize, headlineOf } from "../parts/outage_strip.tsx";
 import { TabletList } from "../parts/tablet_list.tsx";
 import {
   type ClusterNode,
@@ -14,22 +16,28 @@ import {
   commandToAdd,
   drain,
   fetchCluster,
+  isDown,
   makeLeader,
   rebalance,
   rolesOf,
+  withOutages,
 } from "../server/cluster.ts";
 import { fetchMeasurements, type Measurements, reportOf } from "../server/measurements.ts";
+import { outageOf, outages } from "../server/outages.ts";
 import { operatorRefusal } from "../server/permissions.ts";
 
 /** ClusterPage shows the nodes, groups, tablets and sites, and changes them. */
 export function ClusterPage() {
   const live = useLive(fetchCluster);
   const measured = useLive(fetchMeasurements, 5);
-  const { value: state, act } = live;
+  const { act } = live;
+  const state = live.error || outageOf(0) ? undefined : live.value; // an earlier state would say that all nodes respond
   return (
     <OperationsPage title="Cluster" live={live}>
       {operatorRefusal.value && <p class="panel notice dim">{operatorRefusal.value}</p>}
       {state && <GroupPanel state={state} measured={measured.value} act={act} />}
+      {!state && (live.error || outageOf(0)) && measured.value && <LastReports measured={measured.value} />}
+      <EventList now={measured.value?.time} />
       <HistoryCharts
         live={measured}
         note="Up to the last hour of the whole cluster. Lag, processor and memory are those of the node with the highest value."
@@ -47,7 +55,9 @@ interface Shared {
 }
 
 function GroupPanel({ state, measured, act }: { state: ClusterState } & Shared) {
-  const { nodes, groups, moves, operations, plan } = state;
+  const { groups, moves, operations, plan } = state;
+  const nodes = withOutages(state.nodes);
+  const hasOutage = outages.value.length > 0;
   const silent = nodes.filter((n) => n.unresponsive).length;
   const drains = operations.filter((o) => o.kind === "drain" && o.state === "running");
   const joins = operations.filter((o) => o.kind === "join");
@@ -60,13 +70,14 @@ function GroupPanel({ state, measured, act }: { state: ClusterState } & Shared) 
             "All nodes respond"
           ) : (
             <span class="bad">
-              {silent} of {nodes.length} nodes do not respond
+              {hasOutage && `${capitalize(headlineOf(outages.value))}: `}
+              {silent} of {nodes.length} nodes {silent === 1 ? "does" : "do"} not respond
             </span>
           )}
         </h2>
         <span class="fill" />
-        <AddNode />
-        {nodes.length > 2 && plan.moves.length > 0 && (
+        {!hasOutage && <AddNode />}
+        {!hasOutage && nodes.length > 2 && plan.moves.length > 0 && (
           <span class="row">
             <span class="dim" title={plan.moves.map((m) => `${m.predicate}: ${m.reason}`).join("\n")}>
               Planned moves:{" "}
@@ -128,32 +139,62 @@ function GroupPanel({ state, measured, act }: { state: ClusterState } & Shared) 
   );
 }
 
+/** LastReports lists the nodes while no Zero knows the state of the cluster. */
+function LastReports({ measured }: { measured: Measurements }) {
+  const rows = measured.nodes.map((r) => [
+    <a class="button" href={`#node?kind=${r.kind}&id=${r.id}`}>
+      {r.kind} {r.id}
+    </a>,
+    r.version,
+    <span class={Date.parse(measured.time) - Date.parse(r.reported_at) > 15_000 ? "bad" : ""}>
+      {formatTime(r.reported_at, measured.time)}
+    </span>,
+  ]);
+  return <List title="Nodes" columns={["Node", "Version", "Last report"]} rows={rows} empty="No node has reported." />;
+}
+
+function sizeOf({ tablets, bytes, unknown_sizes: unknown = 0 }: Group): string {
+  if (unknown === 0) return formatBytes(bytes);
+  return unknown === tablets || bytes === 0 ? "size unknown" : `at least ${formatBytes(bytes)}`;
+}
+
 function GroupRow({ group, nodes, isOnly, measured, act }: { group: Group; nodes: ClusterNode[]; isOnly: boolean } & Shared) {
   return (
     <li class="group">
-      <b>{group.id === 0 ? "Zeros" : `Group ${group.id}`}</b>
+      <b>
+        {group.id === 0 ? "Zeros" : `Group ${group.id}`}
+        {isDown(group) && <span class="bad"> has no {outageOf(group.id) ? "majority" : "leader"}</span>}
+      </b>
       <ul>
         {nodes.map((node) => (
           <NodeRow
             key={node.address}
             node={node}
             measured={measured}
-            canDrain={node.kind === "alpha" && !(isOnly && nodes.length === 1)}
-            canLead={nodes.length > 1 && node.kind === "alpha"}
+            canDrain={node.kind === "alpha" && (node.draining || !isDown(group)) && !(isOnly && nodes.length === 1)}
+            canLead={nodes.length > 1 && node.kind === "alpha" && !isDown(group)}
+            canReplace={!isDown(group)}
             act={act}
           />
         ))}
       </ul>
       {group.id > 0 && (
         <span class="dim">
-          {group.tablets} tablets, {formatBytes(group.bytes)}
+          {group.tablets} {group.tablets === 1 ? "tablet" : "tablets"}, {sizeOf(group)}
         </span>
       )}
     </li>
   );
 }
 
-function NodeRow({ node, canDrain, canLead, measured, act }: { node: ClusterNode; canDrain: boolean; canLead: boolean } & Shared) {
+interface NodeProperties extends Shared {
+  node: ClusterNode;
+  canDrain: boolean;
+  canLead: boolean;
+  canReplace: boolean;
+}
+
+function NodeRow({ node, canDrain, canLead, canReplace, measured, act }: NodeProperties) {
   const page = `#node?kind=${node.kind}&id=${node.id}`;
   const report = reportOf(measured, node);
   return (
@@ -166,13 +207,15 @@ function NodeRow({ node, canDrain, canLead, measured, act }: { node: ClusterNode
       {node.unresponsive && (
         <span class="bad">does not respond{report && `; last report ${formatTime(report.reported_at, measured!.time)}`}</span>
       )}
-      <span class="small dim">{node.address}</span>
+      <span class="small dim">
+        {node.address}, {node.version ?? "version unknown"}
+      </span>
       {canLead && !node.leader && !node.learner && !node.unresponsive && (
         <button disabled={operatorRefusal.value !== ""} onClick={() => act(() => makeLeader(node.group, node.id))}>
           Let lead
         </button>
       )}
-      {node.unresponsive && (
+      {canReplace && node.unresponsive && (
         <a class="button" href={page}>
           Replace…
         </a>

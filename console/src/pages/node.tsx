@@ -2,8 +2,9 @@ import { h, useState } from "../../lib/preact.js";
 import { formatBytes, formatTime } from "../parts/format.ts";
 import { HistoryCharts } from "../parts/history_charts.tsx";
 import { type Act, OperationsPage, Remove, useLive } from "../parts/operations.tsx";
-import { type ClusterNode, commandToAdd, fetchNodeList, type NodeList, removeNode, rolesOf } from "../server/cluster.ts";
+import { type ClusterNode, commandToAdd, fetchNodeList, type NodeList, removeNode, rolesOf, withOutages } from "../server/cluster.ts";
 import { fetchMeasurements, type Report, reportOf } from "../server/measurements.ts";
+import { outageOf } from "../server/outages.ts";
 import { operatorRefusal } from "../server/permissions.ts";
 import { route } from "../state/route.ts";
 
@@ -18,7 +19,7 @@ function NodeView({ kind, id }: { kind: string; id: string }) {
   const measured = useLive(() => fetchMeasurements(kind, id), 5);
   const find = (nodes?: ClusterNode[]) => nodes?.find((n) => n.kind === kind && n.id === Number(id));
   const removed = find(live.value?.removed);
-  const node = find(live.value?.nodes) ?? removed;
+  const node = find(live.value && withOutages(live.value.nodes)) ?? removed;
   const report = reportOf(measured.value, { kind, id: Number(id) });
   const title = `${kind === "zero" ? "Zero" : "Alpha"} ${id}`;
   return (
@@ -46,9 +47,12 @@ function NodeView({ kind, id }: { kind: string; id: string }) {
           measured.value && <p class="notice dim">No report since the Zeros were started. Older versions send none.</p>
         )}
       </section>
-      {node && (node.unresponsive || removed || live.value!.nodes.some((n) => n.group === node.group && n !== node)) && (
-        <Replacement node={node} all={live.value!} isRemoved={node === removed} act={live.act} />
-      )}
+      {node &&
+        !outageOf(node.group) &&
+        !outageOf(0) &&
+        (node.unresponsive || removed || live.value!.nodes.some((n) => n.group === node.group && n !== node)) && (
+          <Replacement node={node} all={live.value!} isRemoved={node === removed} act={live.act} />
+        )}
       <HistoryCharts live={measured} isZero={kind === "zero"} note="Up to the last hour of this node." />
     </OperationsPage>
   );

@@ -1,7 +1,9 @@
 import { type ComponentChildren, Fragment, h } from "../../lib/preact.js";
 import { connected } from "../server/http.ts";
+import { outages } from "../server/outages.ts";
 import { logOut, session } from "../server/session.ts";
 import { Icon, Logo } from "./icons.tsx";
+import { headlineOf, OutageStrip } from "./outage_strip.tsx";
 import { paletteOpen } from "./palette.tsx";
 
 export interface Tab {
@@ -21,9 +23,12 @@ interface Properties {
 
 /** Frame is the menu of pages at the left, and the open queries, the search and the state of the connection above the page. */
 export function Frame({ pages, current, tabs, addTab, children }: Properties) {
+  const problem = !connected.value ? "no response" : outages.value.length > 0 ? headlineOf(outages.value) : "";
   return (
     <>
-      {connected.value ? null : (
+      {connected.value ? (
+        outages.value.length > 0 && <OutageStrip all={outages.value} />
+      ) : (
         <div class="strip" role="alert">
           <b>No response from {location.host}.</b> Your text is kept. Trying again every second.
         </div>
@@ -65,10 +70,10 @@ export function Frame({ pages, current, tabs, addTab, children }: Properties) {
           Find a node, page or command <kbd>Ctrl K</kbd>
         </button>
         {session.value && <button onClick={logOut}>Log out {session.value.user}</button>}
-        <span class={`status ${connected.value ? "" : "lost"}`}>
+        <span class={`status ${problem && "lost"}`}>
           <i />
           <span>
-            {location.hostname}, {connected.value ? "connected" : "no response"}
+            {location.hostname}, {problem || "connected"}
           </span>
         </span>
       </header>

@@ -3,14 +3,15 @@ import type { Measurements, Point } from "../server/measurements.ts";
 import { ChartView } from "./chart_view.tsx";
 import type { Live } from "./operations.tsx";
 
-const charts: [title: string, unit: string, value: (p: Point) => number][] = [
-  ["Queries", "a second", (p) => p.queries],
-  ["99 % of queries take at most", "ms", (p) => p.p99_ms || NaN],
-  ["Changes", "a second", (p) => p.changes],
-  ["Failed requests", "a second", (p) => p.failures],
-  ["Lag", "s", (p) => p.lag_ms / 1000],
-  ["Processor", "% of one", (p) => p.processors_used * 100],
-  ["Memory", "MB", (p) => p.memory_bytes / 1e6],
+/** charts have colours of tokens.css. Only failures are red. */
+const charts: [title: string, unit: string, colour: string, value: (p: Point) => number][] = [
+  ["Queries", "a second", "n1", (p) => p.queries],
+  ["99 % of queries take at most", "ms", "n2", (p) => p.p99_ms || NaN],
+  ["Changes", "a second", "n3", (p) => p.changes],
+  ["Failed requests", "a second", "n5", (p) => p.failures],
+  ["Lag", "s", "n4", (p) => p.lag_ms / 1000],
+  ["Processor", "% of one", "n6", (p) => p.processors_used * 100],
+  ["Memory", "MB", "n7", (p) => p.memory_bytes / 1e6],
 ];
 
 /** HistoryCharts shows the last hour. A time without reports is a gap. */
@@ -29,8 +30,8 @@ export function HistoryCharts({ live, note, isZero }: { live: Live<Measurements>
   }, [live.value]);
   return (
     <section class="panel charts" aria-label="Charts">
-      {charts.slice(isZero ? 5 : 0).map(([title, unit, value], i) => (
-        <ChartView title={title} unit={unit} colourName={`n${i + 1}`} times={times} values={points.map((p) => (p ? value(p) : NaN))} />
+      {charts.slice(isZero ? 5 : 0).map(([title, unit, colour, value]) => (
+        <ChartView title={title} unit={unit} colourName={colour} times={times} values={points.map((p) => (p ? value(p) : NaN))} />
       ))}
       <p class={live.error ? "bad" : "small dim"}>{live.error?.message ?? note}</p>
     </section>

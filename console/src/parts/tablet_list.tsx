@@ -1,5 +1,5 @@
 import { h, useMemo, useState } from "../../lib/preact.js";
-import { type ClusterState, joinParts, moveTablet, pinTablet, type Tablet } from "../server/cluster.ts";
+import { type ClusterState, isDown, joinParts, moveTablet, pinTablet, type Tablet, type Group } from "../server/cluster.ts";
 import { operatorRefusal } from "../server/permissions.ts";
 import { isReserved } from "../server/schema.ts";
 import { formatBytes } from "./format.ts";
@@ -65,13 +65,14 @@ export function TabletList({ state, act }: Properties) {
         count={shown.length}
         height={33}
         header={header}
-        render={(i) => <Row key={shown[i]!.predicate} tablet={shown[i]!} groups={groups.map((g) => g.id)} act={act} />}
+        render={(i) => <Row key={shown[i]!.predicate} tablet={shown[i]!} groups={groups} act={act} />}
       />
     </section>
   );
 }
 
-function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: number[]; act: Properties["act"] }) {
+function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: Group[]; act: Properties["act"] }) {
+  const isStuck = groups.some((g) => g.id === t.group && isDown(g)); // nothing can be copied from its group
   return (
     <div role="row" class="tablet">
       <div role="cell">
@@ -79,7 +80,7 @@ function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: number[]; act
         {t.predicate.includes("@") && (
           <button
             aria-label={`Join ${t.predicate} and the other parts`}
-            disabled={operatorRefusal.value !== ""}
+            disabled={operatorRefusal.value !== "" || isStuck}
             onClick={() => act(() => joinParts(t))}
           >
             Join parts
@@ -90,12 +91,12 @@ function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: number[]; act
         {groups.length > 1 && !t.moving_to ? (
           <select
             aria-label={`Group of ${t.predicate}`}
-            disabled={operatorRefusal.value !== "" || t.pinned_to === t.group}
+            disabled={operatorRefusal.value !== "" || t.pinned_to === t.group || isStuck}
             value={t.group}
             onChange={(e) => act(() => moveTablet(t, Number(e.currentTarget.value)))}
           >
             {groups.map((g) => (
-              <option>{g}</option>
+              <option disabled={isDown(g)}>{g.id}</option>
             ))}
           </select>
         ) : t.moving_to && t.moving_to !== t.group ? (
@@ -115,7 +116,7 @@ function Row({ tablet: t, groups, act }: { tablet: Tablet; groups: number[]; act
         )}
       </div>
       <div role="cell" class="number">
-        {t.bytes === null ? "" : formatBytes(t.bytes)}
+        {t.bytes === null ? "unknown" : formatBytes(t.bytes)}
       </div>
       <div role="cell" class="number">
         {t.load?.toFixed(1)}

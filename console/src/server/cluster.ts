@@ -1,5 +1,6 @@
 // The API for operators.
 import { send } from "./http.ts";
+import { outageOf } from "./outages.ts";
 
 export interface ClusterNode {
   id: number;
@@ -11,6 +12,7 @@ export interface ClusterNode {
   unresponsive: boolean;
   draining: boolean;
   joining: boolean;
+  version?: string;
 }
 
 export interface NodeList {
@@ -23,6 +25,16 @@ export const rolesOf = (node: ClusterNode) =>
     .filter(Boolean)
     .join(", ");
 
+/** withOutages marks the nodes of groups without a majority, whose failure the Zeros notice only after some seconds. */
+export const withOutages = (nodes: ClusterNode[]) =>
+  nodes.map((n) => {
+    const outage = outageOf(n.group);
+    return outage ? { ...n, leader: false, unresponsive: n.learner ? n.unresponsive : outage.unresponsive.includes(n.id) } : n;
+  });
+
+/** isDown reports whether a group can change nothing. */
+export const isDown = (group: Group) => group.leader === 0 || outageOf(group.id) !== undefined;
+
 export interface Group {
   id: number;
   leader: number;
@@ -30,6 +42,7 @@ export interface Group {
   learners: number[];
   tablets: number;
   bytes: number;
+  unknown_sizes?: number; // tablets that bytes omits
 }
 
 export interface Tablet {

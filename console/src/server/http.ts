@@ -111,12 +111,3 @@ function isUnknownUser(response: Response, body: unknown): boolean {
   const error = errorOf(body) ?? statusError(response, body);
   return error?.class === "unauthenticated";
 }
-
-/** watchConnection calls the server every five seconds while the page is visible, and every second after it stopped responding. */
-export function watchConnection(): void {
-  let seconds = 0;
-  setInterval(() => {
-    seconds++;
-    if (!document.hidden && (!connected.value || seconds % 5 === 0)) void send("/health").catch(() => {}); // send sets connected
-  }, 1000);
-}

@@ -1,6 +1,7 @@
 // The permissions of the user. The server checks them; the page only hides actions that the server would refuse.
 import { computed, signal } from "../../lib/preact.js";
 import { send } from "./http.ts";
+import { outageOf } from "./outages.ts";
 import { operatorToken, session } from "./session.ts";
 
 // Permissions, as the server numbers them.
@@ -43,6 +44,7 @@ const isLocal = /^(localhost|.*\.localhost|127\..*|\[::1\])$/.test(location.host
 
 /** operatorRefusal is the reason why the user cannot change the cluster, or "". */
 export const operatorRefusal = computed(() => {
+  if (outageOf(0)) return "The cluster cannot be changed until the Zeros have a majority.";
   if (session.value) return operatorToken.value === "" ? "Only guardians of namespace 0 can change the cluster." : "";
   return isLocal || location.protocol === "https:"
     ? ""

@@ -1,10 +1,12 @@
 // Starts a browser and checks what every page must fulfil.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { type Browser, type BrowserContext, type Page, chromium } from "playwright-core";
 
 export const address = process.env.DRAGG_URL!;
 const pictures = process.env.PICTURES; // directory for a picture of each page
+const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 export const phone = { width: 390, height: 844 };
 export const desktop = { width: 1280, height: 720 };
@@ -51,13 +53,14 @@ export class Visitor {
   /** check looks for violations of accessibility in both themes, and keeps a picture of each. */
   async check(name: string): Promise<void> {
     const { page } = this;
-    const axe = createRequire(import.meta.url).resolve("axe-core");
+    if (!(await page.evaluate(() => "axe" in window))) {
+      const session = await page.context().newCDPSession(page); // the page's security policy forbids a script element
+      await session.send("Runtime.evaluate", { expression: axeSource });
+      await session.detach();
+    }
     for (const colorScheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme });
       if (pictures) await page.screenshot({ path: `${pictures}/${name}-${colorScheme}.png` });
-      const session = await page.context().newCDPSession(page); // the page's security policy forbids a script element
-      const { readFile } = await import("node:fs/promises");
-      await session.send("Runtime.evaluate", { expression: await readFile(axe, "utf8") });
       const violations = await page.evaluate(async (scheme) => {
         const { axe } = window as unknown as {
           axe: { run: (options: object) => Promise<{ violations: { id: string; nodes: { html: string; failureSummary: string }[] }[] }> };
@@ -75,7 +78,6 @@ export class Visitor {
         );
       }, colorScheme);
       assert.deepEqual(violations, [], `${name}, ${colorScheme}`);
-      await session.detach();
     }
   }
 

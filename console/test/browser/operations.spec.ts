@@ -28,10 +28,10 @@ async function logIn(page: Page, user: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a dead node shows its last report, and is replaced", async () => {
+test("a dead node shows its last report, and is replaced; a lost majority is the first thing on every page", async () => {
   const visitor = await Visitor.open(browser, "#cluster", desktop, process.env.DRAGG_DAMAGED_URL!); // its Alpha 3 was killed
   const { page } = visitor;
-  await page.getByText("1 of 4 nodes do not respond").waitFor();
+  await page.getByText("1 of 4 nodes does not respond").waitFor();
   await page.getByText(/last report .* ago/).waitFor();
   await page.getByRole("button", { name: "Add a node…" }).waitFor();
   await visitor.picture("cluster-dead-node");
@@ -48,6 +48,23 @@ test("a dead node shows its last report, and is replaced", async () => {
   await page.getByText("All nodes respond").waitFor();
   await page.getByRole("link", { name: "zero 1" }).click();
   await page.getByText(/^v\d/).waitFor();
+  await page.setViewportSize(desktop);
+  await page.getByRole("link", { name: "Overview" }).click();
+  await page.getByRole("button", { name: "Drain" }).first().waitFor();
+  assert.equal(await page.getByText(/^\S+:\d+, v\d/).count(), 3); // the address and version of each node
+
+  process.kill(Number(process.env.DRAGG_DAMAGED_PID), "SIGKILL"); // one of the two voters that are left
+  const alert = page.getByRole("alert").filter({ hasText: /^Group 1 has no majority\..*does not respond: start it again.*dragg recover/ });
+  await alert.waitFor();
+  await page.getByText("1 of 3 nodes does not respond").waitFor();
+  await page.getByRole("banner").getByText("group 1 has no majority").waitFor();
+  assert.equal(await page.getByText(/^(Let lead|Drain|Replace…|Add a node…)$/).count(), 0);
+  await page.getByRole("region", { name: "Events" }).getByText("Alpha 3 was removed").waitFor();
+  await visitor.check("no-majority");
+  for (const name of ["Query", "Schema"]) {
+    await page.getByRole("link", { name, exact: true }).click();
+    assert.equal((await alert.boundingBox())?.y, 0);
+  }
   await visitor.close();
 });
 
