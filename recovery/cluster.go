@@ -122,7 +122,7 @@ func (c *Cluster) chooseReference() {
 }
 
 // canRewindTo reports whether all groups that are ahead of g still have the snapshot at its watermark. It also reports false if a tablet
-// was then in a group that is lost or further behind, and has left it since: a newer group may have its only complete copy.
+// of that moment is incomplete or deleted, and was replaced since: the newer copy may be the only complete one.
 func (c *Cluster) canRewindTo(g, newest *group) bool {
 	ts := g.watermark()
 	if slices.ContainsFunc(c.groups, func(o *group) bool { return o.watermark() > ts && o.shard.OldestSnapshot() > ts }) {
@@ -130,7 +130,7 @@ func (c *Cluster) canRewindTo(g, newest *group) bool {
 	}
 	later := newest.shard.State().AllTablets()
 	for _, t := range g.shard.State().AllTablets() {
-		if slices.ContainsFunc(c.groups, func(o *group) bool { return o.id.Group == t.Group && !o.mayLack(g) }) {
+		if slices.ContainsFunc(c.groups, func(o *group) bool { return o.id.Group == t.Group && !o.mayLack(g) && o.hasCopy(t) }) {
 			continue
 		}
 		if !slices.ContainsFunc(later, func(o *pb.Tablet) bool { return o.Group == t.Group && o.Incarnation == t.Incarnation }) ||

@@ -109,6 +109,12 @@ func (g *group) serves(t *pb.Tablet) bool {
 	return err == nil && uint64(incarnation) == t.Incarnation
 }
 
+// hasCopy is like serves, and also finds a copy that is only kept for old snapshots. That of a dropped predicate usually is not.
+func (g *group) hasCopy(t *pb.Tablet) bool {
+	_, moved := g.shard.State().MovingCopies()
+	return g.serves(t) || slices.Contains(moved, graph.Incarnation(t.Incarnation))
+}
+
 // undecided returns the number of transactions with pending changes.
 func (g *group) undecided() int {
 	pending, _ := g.shard.UndecidedTxns()

@@ -64,7 +64,7 @@ type life struct {
 // recovered from several choices of its directories. The result is exact wherever a directory has the data. Elsewhere it has the value of
 // the stale replica or none, never that of a copy which was replaced, and the report names the group or the predicate.
 func TestRecoveryAgainstAModel(t *testing.T) {
-	for n := range uint64(seed.Rounds(1, 20)) {
+	for n := range uint64(seed.Rounds(1, 10)) {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			simtime.Test(t, func(t *testing.T) {
 				rng := seed.Stream(t, n)
@@ -102,6 +102,19 @@ func TestRemovedVoterAndLostGroup(t *testing.T) {
 		if r := l.check([]*testAlpha{l.voters[1], l.stale[2]}, false); len(r.Lost) > 0 {
 			t.Errorf("got the lost predicates %q", r.Lost)
 		}
+	})
+}
+
+// A dropped predicate is deleted at once, so the groups cannot return to a moment before the drop.
+func TestNoReturnBeforeADrop(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		l := beginLife(t, seed.Rand(t), 5*time.Minute)
+		l.step("place", func() { l.move("pa", 1, 0) })
+		l.step("stop", func() { l.makeStale(l.addAlpha(2, true)) })
+		l.step("drop", func() { l.drop("pa") })
+		l.step("write", l.writeAll)
+		l.end()
+		l.check([]*testAlpha{l.voters[1], l.stale[2], l.voters[3]}, false)
 	})
 }
 

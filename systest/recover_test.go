@@ -74,6 +74,20 @@ func TestRecover(t *testing.T) {
 	recoverFrom("3 of 3 voters are left", append(one, two...)...)
 	recoverFrom("the lost voters may have been ahead", one[0], two[2])
 
+	// A repeated recovery continues an interrupted one only if it yields the same content.
+	var contents [2]string
+	for i := range contents {
+		to := t.TempDir()
+		out, err := runDragg(t, "recover", one[0], two[2], c.Zeros[0].Data, "--to", to)
+		files, _ := filepath.Glob(filepath.Join(to, "*", "*.changes"))
+		if err != nil || len(files) != 1 {
+			t.Fatalf("%v, files %q\n%s", err, files, out)
+		}
+		content, err := os.ReadFile(files[0])
+		if contents[i] = string(content); err != nil || contents[i] != contents[0] {
+			t.Errorf("two recoveries differ, error %v", err)
+		}
+	}
 	if out, err := runDragg(t, "recover", one[0], "--to", t.TempDir()); err == nil || !strings.Contains(out, "(group 2)") {
 		t.Errorf("recovery without a group: %v\n%s", err, out)
 	}

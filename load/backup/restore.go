@@ -201,7 +201,7 @@ func (r *restorer) run(ctx context.Context) error {
 func (r *restorer) attempt(ctx context.Context) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	r.out, r.deferred, r.types = newStageWriter(r.cfg, r.survey, cancel), nil, nil
+	r.out, r.changes, r.deferred, r.types = newStageWriter(r.cfg, r.survey, cancel), 0, nil, nil
 	first := &pb.BackupPart{Begin: proto.CloneOf(r.survey.first)}
 	r.sift(first)
 	if err := r.out.begin(ctx, first); err != nil {
