@@ -199,7 +199,8 @@ func (c *Cluster) applyDecisions(z *state.Machine) error {
 			return fmt.Errorf("%s: %w", g.dir, err)
 		}
 		g.isOldCopy = !complete && graph.Timestamp(c.zero.Decided) > g.watermark() // otherwise, the Zero is the older one
-		g.hasDecisions = complete && voters <= 1                                   // one of several Zeros may not know that its last entries are committed
+		// One of several Zeros may not know that its last entries are committed.
+		g.hasDecisions = complete && voters <= 1
 	}
 	return nil
 }

@@ -83,7 +83,9 @@ func (s *Service) beginRestore(ctx context.Context, b *pb.BackupBegin, step *pb.
 }
 
 // beginNewRestore reserves the uids of a backup, and records the restore. earlier contains the records that the cluster has.
-func (s *Service) beginNewRestore(ctx context.Context, b *pb.BackupBegin, step *pb.RestoreStep, earlier []record) (*pb.RestoreReply, error) {
+func (s *Service) beginNewRestore(
+	ctx context.Context, b *pb.BackupBegin, step *pb.RestoreStep, earlier []record,
+) (*pb.RestoreReply, error) {
 	if b.Partial {
 		earlier = nil // they may be of other predicates; in an empty cluster, however, nothing of them is left
 	}
