@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"dragg/internal/neighbors"
+	"dragg/internal/ports"
 	"dragg/storage/keyring"
 	"dragg/systest/embedded"
 )
@@ -20,7 +21,7 @@ func TestCommandsKeepOtherFiles(t *testing.T) {
 	client, _ := openBackups(t, d)
 	commit(t, client, `_:a <name> "Ann" .`)
 	neighbors.Plant(t, dir, "export/notes.txt", "schemas/export.graphql", "tables/nodes.csv", "full/bulk/notes.txt", "ids/xids.log",
-		"tmp/dragg-recover-1/notes.txt", "tmp/dragg-bulk-1/notes.txt", "tmp/dragg-import-1/notes.txt")
+		"tmp/dragg-recover-1/notes.txt", "tmp/dragg-bulk-1/notes.txt", "bundle.zip")
 	for name, text := range map[string]string{"people.csv": "id,name\n1,Bob\n", "mapping.yaml": neighbors.Text} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -37,6 +38,7 @@ func TestCommandsKeepOtherFiles(t *testing.T) {
 		{"bulk -f DIR/people.csv --data DIR/full", "not empty"},
 		{"bulk -f DIR/people.csv --dry-run --data DIR/unused", "<nil>"},
 		{"bulk -f DIR/people.csv --data DIR/new[1]", "<nil>"},
+		{"debug bundle --to DIR/bundle.zip --zero " + ports.Address(t), "exists"},
 		{"recover DIR/new[1] --dry-run --tmp DIR/tmp", "<nil>"},
 	} {
 		out, err := runDragg(t, strings.Fields(strings.ReplaceAll(c[0], "DIR", dir))...)
