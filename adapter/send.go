@@ -296,7 +296,8 @@ func (b *Bridge) applyOnce(ctx context.Context, t *Transaction, upto graph.Times
 		if err != nil {
 			return err
 		}
-		if isStored = t.Position != "" && stored == t.Position; !isStored && stored != s.mark {
+		// Without a mark, a client has dropped the database or the table with it, and Read reports what became of the rows.
+		if isStored = t.Position != "" && stored == t.Position; !isStored && stored != s.mark && stored != "" {
 			return errOtherMark
 		}
 		s.checkedAt = time.Now()
