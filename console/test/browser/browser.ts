@@ -11,10 +11,24 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/
 export const phone = { width: 390, height: 844 };
 export const desktop = { width: 1280, height: 720 };
 
+// Chromium loads two pages for the address bar of each window, which costs about as much as the console. Its flag for features replaces
+// that of Playwright, so the list continues with the features that Playwright disables.
+const disabledFeatures = `WebUIOmniboxPopup WebUIOmniboxAimPopup
+  AvoidUnnecessaryBeforeUnloadCheckSync DestroyProfileOnBrowserClose HttpsUpgrades HttpsFirstBalancedModeAutoEnable LensOverlay
+  MediaRouter PaintHolding SuppressFullscreenFromUnfocusedView ThirdPartyStoragePartitioning AvoidCorsURLLoaderRestartOnRedirect
+  TcpPortRandomizationWin OptimizationHints NetworkTimeServiceQuerying AimEnabled PreconnectToSearch msForceBrowserSignIn
+  msEdgeUpdateLaunchServicesPreferredVersion`.split(/\s+/);
+
 export async function startBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: process.env.CHROMIUM!,
-    args: ["--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
+    args: [
+      "--disable-quic",
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--disable-sync",
+      `--disable-features=${disabledFeatures.join()}`,
+    ],
   });
 }
 
