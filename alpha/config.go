@@ -35,7 +35,7 @@ type Config struct {
 	TickInterval time.Duration
 	// ZeroName is the name of Zero in log lines, for example "zero at localhost:5080".
 	ZeroName string
-	// Version is the version that CheckVersion and /health return.
+	// Version is the version that /health returns. CheckVersion appends it to the version of the API.
 	Version string
 	// Engine stores the posting lists instead of Badger in Dir. The node closes it.
 	Engine storage.Engine

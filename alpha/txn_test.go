@@ -378,7 +378,7 @@ func TestOtherRequests(t *testing.T) {
 	s, ctx := server.NewService(n.server), context.Background()
 	var header headerRecorder
 	v, err := s.CheckVersion(grpc.NewContextWithServerTransportStream(ctx, &header), &api.Check{})
-	if err != nil || v.Tag != "v9" || !slices.Equal(header.sent.Get(server.ClusterKey), []string{n.id.Cluster}) || n.id.Cluster == "" {
+	if err != nil || v.Tag != "v25.0.0+dragg.9" || !slices.Equal(header.sent.Get(server.ClusterKey), []string{n.id.Cluster}) || n.id.Cluster == "" {
 		t.Errorf("version %v, header %v, %v", v, header.sent, err)
 	}
 	a, err := s.AllocateIDs(ctx, &api.AllocateIDsRequest{HowMany: 10, LeaseType: api.LeaseType_UID})

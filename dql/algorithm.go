@@ -18,6 +18,7 @@ const (
 	Clustering       = "clustering"
 	Distances        = "distances"
 	Betweenness      = "betweenness"
+	Jaccard          = "jaccard"
 )
 
 // ScoreVar is the name of the variable in a comparison or an order by score(). No other variable can have a name that begins with it.
@@ -41,13 +42,16 @@ type Algorithm struct {
 	Depth int
 	// Samples is the number of graph nodes from which betweenness is estimated; 0 means all.
 	Samples int
+	// HasStart reports that the option from is given. It may have no graph nodes.
+	HasStart bool
 }
 
 // algorithmSyntax returns the defaults of an algorithm, and its options except nodes, which all have.
 func algorithmSyntax(name string) (defaults Algorithm, options []string, ok bool) {
 	switch name {
 	case PageRank:
-		return Algorithm{IsDirected: true, Iterations: 20, Damping: 0.85}, []string{"iterations", "damping", "weight", "directed"}, true
+		options = []string{"iterations", "damping", "weight", "directed", "from"}
+		return Algorithm{IsDirected: true, Iterations: 20, Damping: 0.85}, options, true
 	case Components, StrongComponents, Triangles:
 		return Algorithm{}, nil, true
 	case LabelPropagation:
@@ -58,6 +62,8 @@ func algorithmSyntax(name string) (defaults Algorithm, options []string, ok bool
 		return Algorithm{}, []string{"directed"}, true
 	case Distances:
 		return Algorithm{IsDirected: true, Depth: -1}, []string{"from", "depth", "weight", "directed"}, true
+	case Jaccard:
+		return Algorithm{IsDirected: true}, []string{"from", "directed"}, true
 	case Betweenness:
 		return Algorithm{IsDirected: true}, []string{"samples", "directed"}, true
 	}
@@ -84,6 +90,10 @@ func algorithmKnownAs(name string) string {
 		return Triangles
 	case "lcc", "clusteringcoefficient":
 		return Clustering
+	case "nodesimilarity", "similarity", "jaccardcoefficient":
+		return Jaccard
+	case "personalizedpagerank", "ppr":
+		return PageRank
 	case "bfs", "sssp", "dijkstra":
 		return Distances
 	}
@@ -130,8 +140,8 @@ func (p *parser) parseAlgorithm(f *Func, name *token) error {
 	switch {
 	case len(a.Edges) == 0:
 		return p.failAt(name, "%s needs a predicate with edges, as in %[1]s(friend)", f.Name)
-	case f.Name == Distances && !slices.Contains(seen, "from"):
-		return p.failAt(name, "distances needs a start, as in distances(friend, from: 0x1) or distances(friend, from: uid(v))")
+	case (f.Name == Distances || f.Name == Jaccard) && !a.HasStart:
+		return p.failAt(name, "%s needs a start, as in %[1]s(friend, from: 0x1) or %[1]s(friend, from: uid(v))", f.Name)
 	case f.Name == Distances && a.Weight != "" && a.Depth >= 0:
 		return p.failAt(name, "distances cannot have both depth and weight: store score() in a variable, and filter by its value")
 	}
@@ -172,6 +182,7 @@ func (p *parser) parseAlgorithmOption(f *Func, key string) (err error) {
 	case key == "nodes":
 		return p.parseAlgorithmNodes(f)
 	case key == "from":
+		f.Algorithm.HasStart = true
 		return p.parseAlgorithmStart(f)
 	case key == "weight" && t.kind == tIRI:
 		text = p.next().text
@@ -251,7 +262,7 @@ func (f *Func) appendAlgorithm(dst []byte) []byte {
 	for _, attr := range f.Algorithm.Edges {
 		dst = attr.appendText(appendSep(dst, start))
 	}
-	if f.Name == Distances {
+	if f.Name == Distances || f.Algorithm.HasStart {
 		dst = (&Func{Name: "uid", Args: f.Args}).appendText(append(dst, ", from: "...))
 	}
 	if nodes := f.Algorithm.Nodes; nodes != nil {

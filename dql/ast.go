@@ -21,6 +21,8 @@ type Document struct {
 	Schema *SchemaQuery
 	// HasPassword reports whether the text or the query variables contain a password for checkpwd.
 	HasPassword bool
+	// Warnings describes query variables that probably do not mean what the sender intends.
+	Warnings []string
 
 	tree *documentMemory // nil if Release has no effect
 }

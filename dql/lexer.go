@@ -251,7 +251,11 @@ func (l *lexer) iri() error {
 			if !utf8.ValidString(name) {
 				return l.fail(start, "Name is not valid UTF-8")
 			}
-			l.emit(tIRI, start, name)
+			if name == "uid" || name == "_all_" { // query builders put every name in brackets, also these words
+				l.emit(tName, start, name)
+			} else {
+				l.emit(tIRI, start, name)
+			}
 			l.off++
 			return nil
 		case c <= ' ' || c == '<' || c == '"' || c == 0x7f:

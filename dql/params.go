@@ -8,6 +8,19 @@ import (
 	"strings"
 )
 
+// queryParams contains the query variables of a document.
+type queryParams struct {
+	params map[string]string   // values of the declared query variables
+	lists  map[string][]string // elements of those that are lists
+	unset  map[string]bool     // declared numbers, booleans and lists without a value
+	// vectorParams contains the declared query variables of type float32vector, and vectors those that formulas use.
+	vectorParams map[string]bool
+	vectors      []VectorParam
+	omitted      omittedParams
+	warnings     []string
+	hasEmptyList bool // an argument of the present function was an empty list
+}
+
 func sorted(set map[string]bool) []string { return slices.Sorted(maps.Keys(set)) }
 
 // parseQueryHead parses the name and the declared variables between the word query and the brace.
@@ -46,9 +59,9 @@ func (p *parser) parseParam() error {
 	if err := p.expect(":"); err != nil {
 		return err
 	}
-	typ := p.next()
-	if typ.kind != tName {
-		return p.failAt(typ, "Expected the type of variable %s. Got: %s", name.text, typ.quoted())
+	typ, isList, err := p.parseParamType(name)
+	if err != nil {
+		return err
 	}
 	mandatory := p.accept("!")
 	value, given := p.vars[name.text]
@@ -69,19 +82,25 @@ func (p *parser) parseParam() error {
 	if mandatory && value == "" {
 		return p.failAt(name, "Variable %s should be initialised", name.text)
 	}
-	if value == "" && (typ.text == "int" || typ.text == "float" || typ.text == "bool") {
+	if isList {
+		err = p.declareList(name.text, typ, value)
+	} else if value != "" || typ != "int" && typ != "float" && typ != "bool" {
+		err = checkParam(typ, value)
+	}
+	if err != nil {
+		return &SyntaxError{Pos: name.pos, Msg: fmt.Sprintf("variable %s: %v", name.text, err), Err: err}
+	}
+	if value == "" && (isList || typ == "int" || typ == "float" || typ == "bool") {
 		if p.unset == nil {
 			p.unset = map[string]bool{}
 		}
 		p.unset[name.text] = true
-	} else if err := checkParam(typ.text, value); err != nil {
-		return &SyntaxError{Pos: name.pos, Msg: fmt.Sprintf("variable %s: %v", name.text, err), Err: err}
 	}
 	if p.params == nil {
 		p.params = map[string]string{}
 	}
 	p.params[name.text] = value
-	if typ.text == "float32vector" {
+	if typ == "float32vector" {
 		if p.vectorParams == nil {
 			p.vectorParams = map[string]bool{}
 		}
@@ -124,8 +143,16 @@ func checkParam(typ, value string) error {
 	return err
 }
 
-// parseValue returns the value of a declared query variable.
+// parseValue returns the value of a declared query variable that is no list.
 func (p *parser) parseValue(t *token) (string, error) {
+	if _, isList := p.lists[t.text]; isList {
+		return "", p.failAt(t, "Variable %s is a list, which only eq, uid and uid_in accept", t.text)
+	}
+	return p.parseText(t)
+}
+
+// parseText returns the text of a declared query variable.
+func (p *parser) parseText(t *token) (string, error) {
 	v, ok := p.params[t.text]
 	if !ok {
 		return "", p.failAt(t, "Variable not defined %s", t.text)

@@ -58,13 +58,8 @@ type parser struct {
 	nodes int
 	args  int
 
-	vars   map[string]string // values of query variables from the caller
-	params map[string]string // values of the declared query variables
-	unset  map[string]bool   // declared numbers and booleans without a value
-	// vectorParams contains the declared query variables of type float32vector, and vectors those that formulas use.
-	vectorParams map[string]bool
-	vectors      []VectorParam
-	omitted      omittedParams
+	vars map[string]string // values of query variables from the caller
+	queryParams
 
 	fragments map[string]int // index of the { of each fragment
 	expanding []string       // fragments whose expansion is in progress
@@ -209,7 +204,7 @@ func (p *parser) document() (*Document, error) {
 			return nil, err
 		}
 	}
-	doc.Vectors = p.vectors
+	doc.Vectors, doc.Warnings = p.vectors, p.warnings
 	return doc, nil
 }
 
@@ -254,7 +249,7 @@ func (p *parser) topLevel() (bodies []int, doc *Document, err error) {
 			return nil, nil, p.failAt(t, "Mutation block no longer allowed inside a query")
 		case t.kind == tName && t.text == "schema":
 			return nil, nil, p.failAt(t, "A schema block cannot follow a query block")
-		case t.kind == tPunct && !strings.Contains("()[]}", t.text):
+		case t.kind == tPunct && !strings.Contains("()}", t.text):
 		default:
 			return nil, nil, p.failAt(t, "Unexpected %s at the top level: expected query, fragment, schema or {",
 				t.quoted())

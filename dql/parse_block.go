@@ -307,7 +307,7 @@ func (p *parser) bracketVar() (string, error) {
 		return "", err
 	}
 	t := p.next()
-	if t.kind != tName {
+	if !t.isVariableName() {
 		return "", p.failAt(t, "Expected a variable name. Got: %s", t.quoted())
 	}
 	p.useVar(t.text)

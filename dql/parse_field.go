@@ -155,7 +155,7 @@ func (p *parser) fieldNames(f *Field) error {
 		case p.peekAt(1).is(":") && f.Alias == "":
 			f.Alias = t.text
 			p.i += 2
-		case t.kind == tName && p.peekAt(1).isAs() && f.Var == "":
+		case t.isVariableName() && p.peekAt(1).isAs() && f.Var == "":
 			if err := p.define(t); err != nil {
 				return err
 			}

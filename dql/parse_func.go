@@ -102,13 +102,17 @@ func (p *parser) parseFunction(root bool) (*Func, error) {
 	if f.Attr.Name == "uid" { // queries such as ge(uid, 0x10) should use the argument after instead
 		return nil, p.failAt(t, "Argument cannot be \"uid\"")
 	}
-	for !p.accept(")") {
+	for p.hasEmptyList = false; !p.accept(")"); {
 		if err := p.expect(","); err != nil {
 			return nil, err
 		}
 		if err := p.parseFunctionArg(f); err != nil {
 			return nil, err
 		}
+	}
+	if p.hasEmptyList && len(f.Args) == 0 { // no value is in an empty list, and no graph node in uid()
+		*f = Func{Pos: f.Pos, Name: "uid"}
+		return f, nil
 	}
 	return f, p.checkArity(f, t)
 }
@@ -230,6 +234,8 @@ func (p *parser) parseOneArg(f *Func) error {
 		return p.parseRegexpArg(f)
 	case f.Name == "uid_in":
 		return p.parseUIDInArg(f)
+	case f.Name == "eq" && t.kind == tVar:
+		return p.parseEqParam(f)
 	case t.kind == tName && p.peekAt(1).is("("):
 		if !strings.EqualFold(t.text, "val") {
 			return p.failAt(t, "Only val(x) can be an argument of %s. Got: %s(", f.Name, t.text)
@@ -318,7 +324,12 @@ func (p *parser) parseUIDArgs() ([]Arg, error) {
 		if err := p.countArg(); err != nil {
 			return nil, err
 		}
-		switch t := p.next(); t.kind {
+		t := p.next()
+		kind := t.kind
+		if t.isVariableName() {
+			kind = tName
+		}
+		switch kind {
 		case tName:
 			p.useVar(t.text)
 			args = append(args, Arg{Kind: UIDVarArg, Text: t.text})
@@ -343,7 +354,7 @@ func (p *parser) parseUIDArgs() ([]Arg, error) {
 
 // parseUIDValue parses the value of a query variable: a uid or a list of uids in brackets.
 func (p *parser) parseUIDValue(t *token) ([]Arg, error) {
-	s, err := p.parseValue(t)
+	s, err := p.parseText(t)
 	if err != nil {
 		return nil, err
 	}

@@ -31,6 +31,12 @@ func (t *token) is(s string) bool {
 	return (t.kind == tPunct || t.kind == tOp) && t.text == s
 }
 
+// isVariableName reports whether t is a word that can name a variable. It may stand in angle brackets.
+func (t *token) isVariableName() bool {
+	isOther := func(r rune) bool { return r > 0x7f || !isLetter(byte(r)) && !isDigit(byte(r)) }
+	return t.kind == tName || t.kind == tIRI && t.text != "" && isLetter(t.text[0]) && !strings.ContainsFunc(t.text, isOther)
+}
+
 // isAs reports whether t is the keyword as.
 func (t *token) isAs() bool { return t.kind == tName && strings.EqualFold(t.text, "as") }
 

@@ -177,7 +177,8 @@ func TestBuild(t *testing.T) {
 		"a password is encrypted":                 {set: `<1> <pwd> "secret1" .`, want: "0x1 pwd password:encrypted"},
 		"a short password":                        {set: `<1> <pwd> "abc" .`, want: "!password"},
 		"a password to delete":                    {del: `<1> <pwd> "secret1" .`, want: "del 0x1 pwd default:secret1"},
-		"a vector of json without quotes":         {set: `{"uid":"1","vec":[1.0,2.0]}`, want: "!Did you forget to add quotes before []?"},
+		"a vector of json without quotes":         {set: `{"uid":"1","vec":[1.0,2.0]}`, want: "0x1 vec float32vector:[1,2]"},
+		"a vector with a text":                    {set: `{"uid":"1","vec":[1.0,"a"]}`, want: "!Did you forget to add quotes before []?"},
 		"a text that is too long":                 {set: `<1> <big> "` + long + `" .`, want: "!too large for the index"},
 		"a long text without an index":            {set: `<1> <plain> "` + long + `" .`, want: "0x1 plain string:" + long},
 

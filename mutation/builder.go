@@ -90,6 +90,8 @@ type Result struct {
 	Implied Implied
 	// Keys contains the conflict keys that the directives @unique of types need, in addition to those of the edges.
 	Keys []uint64
+	// Warnings describes the values that lose a part when they get the type of their predicate.
+	Warnings []string
 
 	schema  schema.Snapshot // with NewPredicates
 	edges   []graph.Edge    // the memory of all Steps
@@ -137,14 +139,14 @@ func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 	all := b.Schema.With(schema.Update{Predicates: unknown})
 	e := expansion{b: b, schema: all, edges: make([]graph.Edge, 0, quads)}
 	built := &Result{UIDs: b.assigned, NewPredicates: unknown, Steps: make([][]graph.Edge, 0, len(steps))}
-	for _, s := range steps {
+	for i := range steps {
 		from := len(e.edges)
-		if err := e.step(ctx, s); err != nil {
+		if err := e.step(ctx, steps[i:]); err != nil {
 			return nil, err
 		}
 		built.Steps = append(built.Steps, e.edges[from:len(e.edges):len(e.edges)])
 	}
-	built.Edges, built.Bytes, built.Implied = len(e.edges), e.bytes, e.implied
+	built.Edges, built.Bytes, built.Implied, built.Warnings = len(e.edges), e.bytes, e.implied, e.warnings
 	built.schema, built.edges, built.secrets = all, e.edges, e.secrets
 	return built, nil
 }

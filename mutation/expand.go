@@ -26,12 +26,17 @@ type expansion struct {
 	// facetVars contains the facets of the present statement that have the values of variables.
 	facetVars []facetVar
 	implied   Implied
+	warnings  []string
+	remaining []Step             // the present step and the later ones
 	stepStart int                // index of the first edge of the present step
 	cleared   map[nodeField]bool // fields whose edges the present step deletes; set by deleteEdgesTo
 }
 
-func (e *expansion) step(ctx context.Context, s Step) error {
-	e.stepStart = len(e.edges)
+// step adds the edges of the first of the remaining steps.
+func (e *expansion) step(ctx context.Context, remaining []Step) error {
+	s := remaining[0]
+	s.Set, s.Delete = joinVectors(s.Set, e.schema), joinVectors(s.Delete, e.schema)
+	e.stepStart, e.remaining = len(e.edges), remaining
 	if err := e.deleteQuads(ctx, s); err != nil {
 		return err
 	}
@@ -109,7 +114,7 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	case q.ValueOf != "":
 		return e.valueOf(q.ValueOf, subjects, edge, def)
 	case q.HasValue():
-		if edge.Value, err = convert(literal(q, def), def, deletes); err != nil {
+		if edge.Value, err = e.convert(literal(q, def), def, deletes); err != nil {
 			return err
 		}
 		from := len(e.edges)
@@ -156,7 +161,7 @@ func (e *expansion) valueOf(variable string, subjects []graph.UID, edge graph.Ed
 			continue
 		}
 		var err error
-		if edge.Value, err = convert(v, def, edge.Op == graph.Delete); err != nil {
+		if edge.Value, err = e.convert(v, def, edge.Op == graph.Delete); err != nil {
 			return err
 		}
 		edge.Subject = s
@@ -196,12 +201,34 @@ func checkKind(q *nquad.Quad, def *schema.Predicate, deletes bool) error {
 // has at most 65,000 bytes, and its other parts need the rest.
 const maxTokenBytes = 64900
 
-// literal returns the value of a statement. For a bigfloat, it returns the decimal digits of a float, which 64 bits would round.
+// literal returns the value of a statement. For a bigfloat, it returns the decimal digits of a float, which 64 bits would round. A text
+// keeps the digits of a whole number that is too large for an int.
 func literal(q *nquad.Quad, def *schema.Predicate) types.Value {
+	if def.Type.IsString() && q.Origin != nquad.FromRDF && q.Digits != "" && !strings.ContainsAny(q.Digits, ".eE") {
+		return types.OfString(q.Digits)
+	}
 	if def.Type != types.BigFloat || q.Value.Type() != types.Float {
 		return q.Value
 	}
 	return types.OfString(cmp.Or(q.Digits, q.Value.Text()))
+}
+
+// maxWarnings is the maximum number of warnings of a request.
+const maxWarnings = 10
+
+// convert is like the function convert, and adds a warning if the value changes its meaning. The warning has no value, because the user
+// may be unable to read the source of a variable.
+func (e *expansion) convert(v types.Value, def *schema.Predicate, deletes bool) (types.Value, error) {
+	out, err := convert(v, def, deletes)
+	if err != nil || v.Type() == out.Type() || v.Type().Textual() || len(e.warnings) == maxWarnings || types.IsLossless(v, out) {
+		return out, err
+	}
+	w := fmt.Sprintf("predicate %s has the type %s, which cuts or rounds a value of type %s: round the value first, or change the type",
+		def.Name.Name, def.Type, v.Type())
+	if !slices.Contains(e.warnings, w) {
+		e.warnings = append(e.warnings, w)
+	}
+	return out, nil
 }
 
 // convert converts a value to the type of the schema. It does not hash passwords; secrets.hash does that at the end.

@@ -42,7 +42,7 @@ func (e *expansion) findOwned(ctx context.Context, s Step, roots []graph.UID) ([
 		return nil, err
 	}
 	var owned []graph.UID
-	seen := map[graph.UID]bool{}
+	seen := e.adopted() // these are skipped, with what they own
 	for level := roots; len(level)+len(batch) > 0; batch = nil {
 		for _, p := range owning {
 			if len(level) > 0 {
@@ -61,6 +61,24 @@ func (e *expansion) findOwned(ctx context.Context, s Step, roots []graph.UID) ([
 		}
 	}
 	return distinct(owned), nil
+}
+
+// adopted returns the graph nodes to which the present step or a later one sets an owning edge. They keep their data, although their
+// former owner is deleted.
+func (e *expansion) adopted() map[graph.UID]bool {
+	var uids []graph.UID
+	for _, s := range e.remaining {
+		for i := range s.Set {
+			if q := &s.Set[i]; e.owningPredicate(e.schema.Resolve(q.Predicate)) != nil {
+				uids = e.b.appendNamed(uids, q.Object)
+			}
+		}
+	}
+	set := make(map[graph.UID]bool, len(uids))
+	for _, u := range uids {
+		set[u] = true
+	}
+	return set
 }
 
 // owningPredicate returns the definition of p if it has @owns, otherwise nil.

@@ -57,9 +57,20 @@ type scores struct {
 // runAlgorithm computes the scores of a graph. Their memory belongs to the query, and not to the graph.
 func runAlgorithm(ctx context.Context, g *analytics.Graph, f *dql.Func, start []graph.UID, memory *graphMemory) (scores, error) {
 	c, a := scoreConverter{g.UIDs, memory}, f.Algorithm
+	var sources []analytics.Node
+	for _, u := range start {
+		if v, ok := g.Find(u); ok {
+			sources = append(sources, v)
+		}
+	}
 	switch f.Name {
 	case dql.PageRank:
+		if a.HasStart {
+			return c.positive(g.PageRankFrom(ctx, sources, a.Iterations, a.Damping))
+		}
 		return c.floats(g.PageRank(ctx, a.Iterations, a.Damping))
+	case dql.Jaccard:
+		return c.positive(g.Jaccard(ctx, sources))
 	case dql.Components:
 		return c.communities(g.Components(ctx))
 	case dql.StrongComponents:
@@ -74,12 +85,6 @@ func runAlgorithm(ctx context.Context, g *analytics.Graph, f *dql.Func, start []
 		return c.floats(g.Clustering(ctx, a.IsDirected))
 	case dql.Betweenness:
 		return c.floats(g.Betweenness(ctx, a.Samples))
-	}
-	var sources []analytics.Node
-	for _, u := range start {
-		if v, ok := g.Find(u); ok {
-			sources = append(sources, v)
-		}
 	}
 	distances, err := g.Distances(ctx, sources)
 	if err != nil {
@@ -119,6 +124,15 @@ func (c scoreConverter) floats(list []float64, err error) (scores, error) {
 		return scores{}, err
 	}
 	v, err := c.variable(func(i int) (types.Value, bool) { return types.OfFloat(list[i]), true })
+	return scores{v, v, true}, err
+}
+
+// positive is like floats, but omits the graph nodes with the score 0.
+func (c scoreConverter) positive(list []float64, err error) (scores, error) {
+	if err != nil {
+		return scores{}, err
+	}
+	v, err := c.variable(func(i int) (types.Value, bool) { return types.OfFloat(list[i]), list[i] > 0 })
 	return scores{v, v, true}, err
 }
 

@@ -2,6 +2,7 @@ package query
 
 import (
 	"fmt"
+	"slices"
 
 	"dragg/dql"
 	"dragg/graph/types"
@@ -63,6 +64,9 @@ func (l *level) compute(r *execution) error {
 		n := len(l.parent.rows.uids)
 		if l.parent.parent == nil {
 			n = len(l.parent.rows.targets)
+		}
+		if l.parent.mayBePruned() {
+			n = len(l.parent.reachedUIDs())
 		}
 		if l.parent.counts != nil {
 			n = int(l.parent.counts[0])
@@ -148,14 +152,20 @@ func (l *level) computeAggregate(r *execution) error {
 		return &plan.LevelError{Field: l.Key}
 	}
 	c := v.column(edge.rows.uids)
+	valueOf := func(element int) (types.Value, bool) { return c.at(int(edge.rows.index[element])) }
+	if i := slices.IndexFunc(edge.FacetVars, func(k dql.FacetKey) bool { return k.Var == l.Field.ValVar }); i >= 0 {
+		// The variable has the sum of the facets of all edges to a target, also of those from other graph nodes.
+		valueOf = func(element int) (types.Value, bool) {
+			return facetOf(edge.rows.facets, element, edge.FacetVars[i].Key)
+		}
+	}
 	l.setRows(edge.rows.len(), func(i int) (types.Value, bool) {
 		agg.Reset()
 		if r.isCanceled() {
 			return types.Value{}, false
 		}
-		from, to := edge.rows.row(i)
-		for _, at := range edge.rows.index[from:to] {
-			if x, ok := c.at(int(at)); ok {
+		for element, to := edge.rows.row(i); element < to; element++ {
+			if x, ok := valueOf(element); ok && edge.shows(element) {
 				agg.Add(x)
 			}
 		}
@@ -226,24 +236,28 @@ func (l *level) mathOperand(r *execution, name string) valueColumn {
 	}
 	c := v.column(loc.level.rows.uids)
 	for i := len(steps) - 1; i >= 0; i-- {
-		c = c.moveDown(&steps[i].rows, r.isCanceled)
+		c = c.moveDown(steps[i], r.isCanceled)
 	}
 	return c
 }
 
-// moveDown returns, for each target of the edges x, the sum of the values of all graph nodes with an edge to it. It ignores
+// moveDown returns, for each target of the edges of l, the sum of the values of all graph nodes with an edge to it. It ignores
 // values other than ints and floats. If canceled returns true, it stops and the result is invalid.
-func (c *valueColumn) moveDown(x *rows, canceled func() bool) valueColumn {
+func (c *valueColumn) moveDown(l *level, canceled func() bool) valueColumn {
+	x := &l.rows
 	out := valueColumn{values: make([]types.Value, len(x.uids)), exists: make([]bool, len(x.uids))}
 	for i := range x.len() {
 		v, ok := c.at(i)
 		if !ok || v.Type() != types.Int && v.Type() != types.Float {
 			continue
 		}
-		from, to := x.row(i)
-		for _, at := range x.index[from:to] {
+		for element, to := x.row(i); element < to; element++ {
+			at := x.index[element]
 			if canceled() {
 				return out
+			}
+			if !l.shows(element) {
+				continue
 			}
 			if !out.exists[at] {
 				out.values[at], out.exists[at] = v, true

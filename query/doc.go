@@ -31,8 +31,8 @@
 // among them. The fields below it are columns over the distinct targets. If only the graph nodes matter (plan.Block.ReachOnly),
 // a level may have a single row.
 //
-// When a block has no pending tasks, its formulas and aggregates are computed, @cascade removes incomplete graph nodes, and its
-// variables become visible to other blocks. After all blocks are done, their levels are converted to [output.Data].
+// When a block has no pending tasks, @cascade removes incomplete graph nodes. Then its variables, formulas and aggregates are computed
+// from the graph nodes that remain, and become visible to other blocks. After all blocks are done, their levels are converted to [output.Data].
 //
 // Counts of a root, totals of a variable and the sizes of groups are computed by the tablets; see summary.go.
 //

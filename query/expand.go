@@ -95,6 +95,8 @@ func (r *execution) expanded(c *level, name string) (*plan.Node, error) {
 	}
 	if !ok {
 		n = nil
+	} else if c.block.Document.IgnoreReflex && c.block.recursion == nil {
+		n.WidenPages(c.depth - 1)
 	}
 	if r.expansions == nil {
 		r.expansions = map[expansion]*plan.Node{}

@@ -339,6 +339,11 @@ func (r *execution) functionTexts(fn *plan.Function) (texts []string, ok bool, e
 			}
 		}
 	}
+	if r.comparesInts(fn) && len(texts) > 0 {
+		if texts = wholeBounds(fn.Name, texts); len(texts) == 0 {
+			return nil, false, nil
+		}
+	}
 	if !fromVar {
 		return texts, true, nil
 	}

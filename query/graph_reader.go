@@ -209,7 +209,7 @@ func (g *graphReader) weight(res *task.Result, i uint32) (float64, bool) {
 		return 0, false
 	}
 	w, ok := toWeight(facet)
-	ok = ok && !math.IsInf(w, 1)
+	ok = ok && w >= 0 && !math.IsInf(w, 1)
 	g.hasWeights = g.hasWeights || ok
 	return w, ok
 }

@@ -53,7 +53,7 @@ func (r *execution) fetchGroups(l *level) error {
 		}
 		tasks = append(tasks, t)
 	}
-	if l.CountsGroups() && l.rows.len() == 1 && len(l.rows.targets) == len(src) {
+	if l.CountsGroups() && !l.mayBePruned() && l.rows.len() == 1 && len(l.rows.targets) == len(src) {
 		return r.countGroups(l, tasks[0])
 	}
 	var bodies []int // index of the task of each child, or -1
@@ -72,7 +72,7 @@ func (r *execution) fetchGroups(l *level) error {
 					return err
 				}
 			}
-			g.keys = append(g.keys, keyColumn{&res[i], k.Edges})
+			g.keys = append(g.keys, keyColumn{&res[i], k.Edges, k.IsList()})
 		}
 		for _, at := range bodies {
 			if at < 0 {
@@ -93,17 +93,18 @@ const (
 	memberBytes = 8
 )
 
-// keyColumn contains the values of one key of @groupby for each graph node: all targets of an edge, but only the first value of a list.
+// keyColumn contains the values of one key of @groupby for each graph node: the targets of its edges, or its values.
 type keyColumn struct {
-	res   *task.Result
-	edges bool
+	res    *task.Result
+	edges  bool
+	isList bool
 }
 
 // rangeOf returns the range of a graph node's values in the column. node is its index in the frontier.
 func (k keyColumn) rangeOf(node uint32) (from, to uint32) {
 	from, to = k.res.Offsets[node], k.res.Offsets[node+1]
-	if !k.edges {
-		to = min(to, from+1)
+	if !k.edges && !k.isList {
+		to = min(to, from+1) // one of several languages
 	}
 	return from, to
 }
@@ -132,7 +133,7 @@ func (g *grouping) finish(r *execution) error {
 			l.groups[i] = append(l.groups[i], g.outputGroup(b))
 		}
 	}
-	return g.variables(r)
+	return l.afterPruning(func() error { return g.variables(r) })
 }
 
 // variables defines the variables of the body. For this purpose, it groups the graph nodes of all rows together.
@@ -144,8 +145,12 @@ func (g *grouping) variables(r *execution) error {
 			continue
 		}
 		if buckets == nil {
+			nodes := ascending(len(l.rows.uids))
+			if l.mayBePruned() {
+				nodes = slices.DeleteFunc(nodes, func(i uint32) bool { return !l.reached()[i] })
+			}
 			var err error
-			if buckets, err = g.fillBuckets(r, ascending(len(l.rows.uids))); err != nil {
+			if buckets, err = g.fillBuckets(r, nodes); err != nil {
 				return err
 			}
 		}
@@ -225,7 +230,7 @@ func (d *groupBuilder) addNode(node uint32, keys []types.Value) error {
 	d.text = d.text[:0]
 	for _, v := range keys {
 		at := len(d.text)
-		d.text = types.AppendBinary(append(d.text, byte(v.Type()), 0, 0, 0, 0), v)
+		d.text = types.AppendCanonical(append(d.text, byte(v.Type()), 0, 0, 0, 0), v)
 		binary.BigEndian.PutUint32(d.text[at+1:], uint32(len(d.text)-at))
 	}
 	b := d.byKeys[string(d.text)]
@@ -313,11 +318,11 @@ func compareKeys(a, b types.Value) int {
 func (g *grouping) outputGroup(b *groupBucket) output.Group {
 	out := output.Group{Members: make([]output.Member, 0, len(g.level.GroupBy)+len(g.level.Node.Children))}
 	for i, k := range g.level.GroupBy {
-		out.Members = append(out.Members, output.Member{Key: k.Key, Value: b.keys[i]})
+		out.Members = append(out.Members, output.Member{Key: k.Key, Value: b.keys[i], Aliased: k.Aliased})
 	}
 	for i, c := range g.level.Node.Children {
 		if v, ok := g.fieldValue(i, b); ok {
-			out.Members = append(out.Members, output.Member{Key: c.Key, Value: v})
+			out.Members = append(out.Members, output.Member{Key: c.Key, Value: v, Aliased: c.Aliased})
 		}
 	}
 	return out

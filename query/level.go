@@ -1,6 +1,9 @@
 package query
 
 import (
+	"math"
+	"strings"
+
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -27,6 +30,8 @@ type level struct {
 	fetched bool
 	// hidden reports that the level was fetched only for a variable.
 	hidden bool
+	// isShown is parallel to rows.targets if markShown has run. isReached caches the result of reached.
+	isShown, isReached []bool
 }
 
 // values contains the values of one field. Row i belongs to the i-th uid of the parent's frontier.
@@ -166,10 +171,11 @@ func (r *execution) cutAndDescend(l *level, paged bool, continuation func(*execu
 func (l *level) applyPage(lim *limiter) {
 	p := l.Page
 	if len(l.Order) > 0 && l.Order[0].VarName == "" && p.First == 0 {
-		p.First = lim.opts.MaxSortedRows
+		p.First = l.maxSorted(lim)
 		for i := range l.rows.len() {
 			if from, to := l.rows.row(i); to-from-p.Offset > p.First {
-				lim.result.Truncated = true
+				lim.result.cut(strings.TrimSuffix(l.block.Root.Key+"."+l.path(), "."), p.First)
+				break
 			}
 		}
 	}
@@ -177,6 +183,14 @@ func (l *level) applyPage(lim *limiter) {
 		return
 	}
 	l.rows.page(p.First, p.Offset, p.After)
+}
+
+// maxSorted returns the maximum length of a list that has an order by a predicate, but not the argument first.
+func (l *level) maxSorted(lim *limiter) int {
+	if l.Order[0].KeepsAll {
+		return math.MaxInt32
+	}
+	return lim.opts.MaxSortedRows
 }
 
 // filter removes the targets that do not satisfy the filter of the level.

@@ -17,7 +17,7 @@ type Options struct {
 	// RecurseDepth is the maximum number of levels of a @recurse, whatever depth it specifies. Default 10,000.
 	RecurseDepth int
 	// MaxSortedRows is the maximum length of a list that is ordered by a predicate without the argument "first"
-	// (docs/dql-facts.md, fact 43). Default 1,000.
+	// (docs/dql-facts.md, fact 43). It does not apply to lists that fill variables. Default 1,000.
 	MaxSortedRows int
 	// PathFrontier is the maximum number of unfinished paths that the search of a shortest block keeps if the block has no
 	// maxfrontiersize. Default 1,000,000.

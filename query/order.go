@@ -343,7 +343,7 @@ func (l *level) pageEnd(lim *limiter) int {
 	case p.First > 0:
 		return p.Offset + p.First
 	case l.Order[0].VarName == "":
-		return p.Offset + lim.opts.MaxSortedRows + 1 // one more, to detect that the list is longer
+		return p.Offset + l.maxSorted(lim) + 1 // one more, to detect that the list is longer
 	}
 	return 0
 }

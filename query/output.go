@@ -37,6 +37,7 @@ func (r *execution) addToOutput(b *blockExecution) {
 func (l *level) outputEdge(n *output.Field, alloc *fieldMemory) {
 	n.Kind, n.Key, n.Aliased, n.List, n.Normalize = output.Edge, l.Key, l.Aliased, l.List, l.Normalize
 	n.Offsets, n.Targets, n.Index = l.rows.offsets, l.rows.targets, l.rows.index
+	n.Page = l.shownPage()
 	n.Children = l.outputFields(alloc)
 	if l.FacetKeys != nil && l.rows.facets != nil {
 		n.Facets, n.FacetKeys = l.rows.facets, l.FacetKeys

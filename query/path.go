@@ -60,8 +60,11 @@ func (r *execution) startPath(b *blockExecution) error {
 }
 
 // countsHops reports whether the result is a single path with the fewest edges.
-func (s *pathSearch) countsHops() bool {
-	return !s.enumerates && !slices.ContainsFunc(s.edges, func(n *plan.Node) bool {
+func (s *pathSearch) countsHops() bool { return !s.enumerates && !s.hasWeights() }
+
+// hasWeights reports whether a facet contains the weights of some edges.
+func (s *pathSearch) hasWeights() bool {
+	return slices.ContainsFunc(s.edges, func(n *plan.Node) bool {
 		_, weighed := weightFacet(n)
 		return weighed
 	})

@@ -1,7 +1,7 @@
 package query
 
 import (
-	"slices"
+	"iter"
 
 	"dragg/dql"
 	"dragg/graph"
@@ -10,12 +10,30 @@ import (
 
 // pruneBlock applies @cascade. From the leaves up, it removes graph nodes without a required field, and then applies first and
 // offset, which count only the remaining graph nodes (docs/dql-facts.md, facts 51 to 53). Rows lose elements, but frontiers stay
-// unchanged, so that the columns below remain valid. If the query was canceled, the result is invalid.
-func (r *execution) pruneBlock(b *blockExecution) {
-	if b.root == nil || b.Fn == nil {
-		return
+// unchanged, so that the columns below remain valid. It then defines the variables that have waited for this.
+func (r *execution) pruneBlock(b *blockExecution) error {
+	if b.root != nil && b.Fn != nil {
+		b.root.prune(&r.limiter)
+		if err := r.markShown(b); err != nil {
+			return err
+		}
 	}
-	b.root.prune(&r.limiter)
+	b.isPruned = true
+	for _, define := range b.delayed {
+		if err := define(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// afterPruning calls define as soon as it is known which graph nodes of l remain.
+func (l *level) afterPruning(define func() error) error {
+	if l.block.isPruned || !l.mayBePruned() {
+		return define()
+	}
+	l.block.delayed = append(l.block.delayed, define)
+	return nil
 }
 
 func (l *level) prune(lim *limiter) {
@@ -60,16 +78,6 @@ func (l *level) complete(fields *level, i int) bool {
 	return true
 }
 
-// recount sets the variables of count(uid) to the number of graph nodes that remain after @cascade. In @recurse, several levels
-// define the same variable, and the first one counts.
-func (b *blockExecution) recount() {
-	for _, l := range slices.Backward(b.computed) {
-		if l.Kind == dql.CountUIDField && l.mayBePruned() {
-			b.locals[l.VarName].v = &Var{Constant: types.OfInt(int64(len(l.parent.reachedUIDs()))), IsConstant: true}
-		}
-	}
-}
-
 // reachedUIDs returns the graph nodes of a level that remain after @cascade, in ascending order. For the field uid, these are the
 // graph nodes of its parent.
 func (l *level) reachedUIDs() []graph.UID {
@@ -89,30 +97,64 @@ func (l *level) reachedUIDs() []graph.UID {
 	return out
 }
 
-// mayBePruned reports whether @cascade at l or above may have removed graph nodes that are still in the frontier.
+// mayBePruned reports whether the response may lack graph nodes that are still in the frontier, because of @cascade at l or above, or
+// because of @ignorereflex.
 func (l *level) mayBePruned() bool {
 	for up := l; up != nil; up = up.parent {
 		if up.Cascade != nil {
 			return true
 		}
 	}
-	return false
+	return l.block.Document.IgnoreReflex
 }
 
-// reached reports, for each graph node of the frontier, whether it can still be reached from the root.
+// reached reports, for each graph node of the frontier, whether it can still be reached from the root. The caller must not change the
+// result.
 func (l *level) reached() []bool {
-	out := make([]bool, len(l.rows.uids))
-	var rows []bool // nil for all
-	if up := l.edgeAbove(); up != nil {
-		rows = up.reached()
+	if l.Kind == dql.ExpandField {
+		return l.edgeAbove().reached()
 	}
-	for i := range l.rows.len() {
-		if rows != nil && !rows[i] {
-			continue
+	if l.isReached == nil {
+		l.isReached = make([]bool, len(l.rows.uids))
+		for i := range l.remainingEdges() {
+			l.isReached[l.rows.index[i]] = true
 		}
-		from, to := l.rows.row(i)
-		for _, at := range l.rows.index[from:to] {
-			out[at] = true
+	}
+	return l.isReached
+}
+
+// remainingEdges returns the indexes of the elements of l.rows that can still be reached from the root.
+func (l *level) remainingEdges() iter.Seq[int] {
+	return func(yield func(int) bool) {
+		var rows []bool // nil for all
+		if up := l.edgeAbove(); up != nil && l.block.isPruned && up.mayBePruned() {
+			rows = up.reached()
+		}
+		for row := range l.rows.len() {
+			if rows != nil && !rows[row] {
+				continue
+			}
+			for i, to := l.rows.row(row); i < to; i++ {
+				if l.shows(i) && !yield(i) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// keepRemaining returns v without the graph nodes of l that were pruned. v must have only graph nodes of l.
+func (l *level) keepRemaining(v *Var) *Var {
+	if !l.mayBePruned() {
+		return v
+	}
+	out, reached, at := &Var{Values: []types.Value{}, names: v.names}, l.reached(), 0
+	for i, u := range v.UIDs {
+		for l.rows.uids[at] < u {
+			at++
+		}
+		if reached[at] {
+			out.UIDs, out.Values = append(out.UIDs, u), append(out.Values, v.Values[i])
 		}
 	}
 	return out

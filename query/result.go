@@ -1,6 +1,7 @@
 package query
 
 import (
+	"fmt"
 	"slices"
 
 	"dragg/graph"
@@ -20,6 +21,8 @@ type Result struct {
 	NumUIDs map[string]uint64
 	// Truncated reports that a sorted list was cut at Options.MaxSortedRows.
 	Truncated bool
+	// Warnings describes the lists that were cut.
+	Warnings []string
 	// Rounds is the number of calls of the Runner, and Lists the number of posting lists that it read.
 	Rounds, Lists int
 	// Profile is the plan with the cost of its steps; nil without Options.Profile.
@@ -60,6 +63,16 @@ func (r *Result) Release() {
 		r.fields.Reset()
 		outputPool.Put(r.fields)
 		r.fields = nil
+	}
+}
+
+// cut records that the lists of a field were cut.
+func (r *Result) cut(field string, rows int) {
+	r.Truncated = true
+	w := fmt.Sprintf("the list %s is cut after %d nodes, because it has an order but no page: add first with the number that you need",
+		field, rows)
+	if !slices.Contains(r.Warnings, w) {
+		r.Warnings = append(r.Warnings, w)
 	}
 }
 

@@ -41,7 +41,11 @@ type blockExecution struct {
 	// uidVars contains the levels whose frontiers are uid variables.
 	uidVars []uidVarSource
 	// computed contains the fields to compute after the data of the block is fetched.
-	computed  []*level
+	computed []*level
+	// delayed contains the definitions of variables that wait for pruneBlock, which sets isPruned.
+	delayed  []func() error
+	isPruned bool
+
 	recursion *recursion  // set for @recurse
 	search    *pathSearch // set for shortest
 	// rankValues contains the results of distance() or score(); nil unless the root function is similar_to or ranks graph nodes.
@@ -150,13 +154,14 @@ func (r *execution) isReady(b *blockExecution) bool {
 	return b.doneNeeds == len(b.Needs)
 }
 
-// finishBlock computes the values of a block, applies @cascade and makes its variables visible to other blocks.
+// finishBlock applies @cascade and @ignorereflex, computes the values of a block and makes its variables visible to other blocks.
 func (r *execution) finishBlock(b *blockExecution) error {
+	if err := r.pruneBlock(b); err != nil {
+		return err
+	}
 	if err := r.computeFields(b); err != nil {
 		return err
 	}
-	r.pruneBlock(b)
-	b.recount()
 	if err := r.canceledError(); err != nil {
 		return err
 	}

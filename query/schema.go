@@ -71,7 +71,10 @@ func chosenTypes(s schema.Snapshot, q *dql.SchemaQuery) []*schema.Type {
 // appendPredicate appends the entry of a predicate. It omits properties that are false or empty. If fields is not empty, it
 // includes only the named ones.
 func appendPredicate(dst []byte, p *schema.Predicate, fields []string) []byte {
-	wanted := func(name string) bool { return len(fields) == 0 || slices.Contains(fields, name) }
+	wanted := func(name string) bool {
+		return len(fields) == 0 || slices.Contains(fields, name) || name == "no_conflict" && slices.Contains(fields, "noconflict") ||
+			name == "index_specs" && slices.Contains(fields, "vector_specs") // the names by which clients of Dgraph select them
+	}
 	dst = types.AppendQuoted(append(dst, `{"predicate":`...), p.Name.Name)
 	if wanted("type") {
 		dst = types.AppendQuoted(append(dst, `,"type":`...), p.Type.String())

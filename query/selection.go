@@ -42,7 +42,7 @@ func endOf(p dql.Page) int {
 func (r *execution) goalOf(l *level) goal {
 	g := goal{need: endOf(l.Page), isOrdered: len(l.Order) > 0, cascades: l.prunes()}
 	if g.isOrdered && l.Page.First == 0 && l.parent == nil {
-		g.need = endOf(dql.Page{First: r.opts.MaxSortedRows + 1, Offset: l.Page.Offset}) // one more, to detect that the list is longer
+		g.need = endOf(dql.Page{First: l.maxSorted(&r.limiter) + 1, Offset: l.Page.Offset}) // one more, to detect that the list is longer
 	}
 	if g.need == needsAll || len(l.FacetOrder) > 0 || l.block.recursion != nil && l.parent != nil ||
 		g.isOrdered && (l.Kind == dql.CountField || !l.Order[0].HasIndex(r.plan.Schema)) || g.cascades && !l.block.CanPruneEarly(l.Node) {
@@ -88,7 +88,7 @@ func (r *execution) newSelection(l *level, g goal, list nodeSource, done func([]
 // selectsRoot reports whether a selection may save work for the root of a block that a tablet cannot paginate.
 func (r *execution) selectsRoot(l *level, g goal) bool {
 	switch name := task.FuncName(l.block.Fn.Name); {
-	case l.block.Fn.Count: // a comparison of counts has other results in a filter
+	case l.block.Fn.Count, name == task.Fuzzy: // these have other results in a filter, which tests the membership of a piece
 		return false
 	case g.need != needsAll:
 		return true

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"dragg/dql"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/query/arith"
@@ -66,6 +67,17 @@ func (l *level) valueVariable() error {
 	if l.VarName == "" {
 		return nil
 	}
+	return l.parent.afterPruning(func() error {
+		v, err := l.toVariable()
+		if err != nil {
+			return err
+		}
+		return l.block.define(l.VarName, l.parent, l.parent.keepRemaining(v), nil)
+	})
+}
+
+// toVariable returns the values or counts of a field, by graph node.
+func (l *level) toVariable() (*Var, error) {
 	v := &Var{}
 	src := l.parent.rows.uids
 	if l.counts != nil {
@@ -74,12 +86,12 @@ func (l *level) valueVariable() error {
 		for i, n := range l.counts {
 			v.Values[i] = types.OfInt(n)
 		}
-		return l.block.define(l.VarName, l.parent, v, nil)
+		return v, nil
 	}
 	offsets := l.values.offsets
 	if len(l.values.values) == len(src) && !slices.ContainsFunc(offsets[1:], isNotSingle(offsets)) {
 		v.UIDs, v.Values = src, l.values.values
-		return l.block.define(l.VarName, l.parent, v, nil)
+		return v, nil
 	}
 	v.Values = []types.Value{}
 	for i, u := range src {
@@ -87,13 +99,13 @@ func (l *level) valueVariable() error {
 		case n > 1 && l.HasSeveralValues:
 			v.names = append(v.names, l.values.values[offsets[i]:offsets[i+1]]...)
 		case n > 1:
-			return fmt.Errorf("Value variables not supported for predicate with list type. Got: %s", l.Attr.Name)
+			return nil, fmt.Errorf("Value variables not supported for predicate with list type. Got: %s", l.Attr.Name)
 		case n == 1:
 			v.UIDs = append(v.UIDs, u)
 			v.Values = append(v.Values, l.values.values[offsets[i]])
 		}
 	}
-	return l.block.define(l.VarName, l.parent, v, nil)
+	return v, nil
 }
 
 // isNotSingle returns a function that reports whether a row has no value or several values. It must be called with the end
@@ -111,33 +123,48 @@ func isNotSingle(offsets []uint32) func(end uint32) bool {
 // (docs/dql-facts.md, fact 64).
 func (r *execution) facetVariables(l *level) error {
 	for _, k := range l.FacetVars {
-		values := make([]types.Value, len(l.rows.uids))
-		exists := make([]bool, len(l.rows.uids))
-		for i, at := range l.rows.index {
-			if r.isCanceled() {
-				return r.canceledError()
-			}
-			x, ok := facetOf(l.rows.facets, i, k.Key)
-			if !ok {
-				continue
-			}
-			if !exists[at] {
-				values[at], exists[at] = x, true
-				continue
-			}
-			sum, err := addFacets(values[at], x)
-			if err != nil {
-				return fmt.Errorf("facet variable %s: %w", k.Var, err)
-			}
-			values[at] = sum
-		}
-		v := newVar(l.rows.uids, values, exists)
-		if err := l.block.define(k.Var, l, v, addFacets); err != nil {
+		v, err := r.facetVariable(l, k)
+		if err != nil {
 			return err
 		}
 		r.result.set(k.Var, v) // preliminary value for the filters below; finishBlock sets the final one
+		err = l.afterPruning(func() (err error) {
+			if l.block.isPruned {
+				if v, err = r.facetVariable(l, k); err != nil {
+					return err
+				}
+			}
+			return l.block.define(k.Var, l, v, addFacets)
+		})
+		if err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+func (r *execution) facetVariable(l *level, k dql.FacetKey) (*Var, error) {
+	values := make([]types.Value, len(l.rows.uids))
+	exists := make([]bool, len(l.rows.uids))
+	for i := range l.remainingEdges() {
+		if r.isCanceled() {
+			return nil, r.canceledError()
+		}
+		x, ok := facetOf(l.rows.facets, i, k.Key)
+		if !ok {
+			continue
+		}
+		at := l.rows.index[i]
+		if exists[at] {
+			sum, err := addFacets(values[at], x)
+			if err != nil {
+				return nil, fmt.Errorf("facet variable %s: %w", k.Var, err)
+			}
+			x = sum
+		}
+		values[at], exists[at] = x, true
+	}
+	return newVar(l.rows.uids, values, exists), nil
 }
 
 func addFacets(a, b types.Value) (types.Value, error) {

@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"container/heap"
+	"fmt"
 	"math"
 	"slices"
 
@@ -32,6 +33,8 @@ type weightSearch struct {
 	arcs  int  // total number of arcs
 	steps int  // number of arcs read or followed since the last computeRemaining
 	stale bool // whether arcs were read since the last computeRemaining
+
+	lookAheads int // number of rounds of lookAhead
 }
 
 // waypoint is a graph node that the search has found.
@@ -91,7 +94,7 @@ func (s *weightSearch) advance(r *execution) error {
 		}
 		l := s.open[0]
 		if s.spec.MaxWeight != nil && l.bound.weight > *s.spec.MaxWeight*(1+rounding) {
-			return nil
+			break
 		}
 		at := &s.waypoints[l.waypoint]
 		switch {
@@ -110,7 +113,31 @@ func (s *weightSearch) advance(r *execution) error {
 			}
 		}
 	}
-	return nil
+	return s.lookAhead(r)
+}
+
+// Limits of lookAhead: its rounds, and the arcs of the whole search.
+const (
+	maxLookAheads    = 3
+	maxLookAheadArcs = 1000
+)
+
+// lookAhead reads some more edges after the search has ended, so that addArcs notices negative weights: with one, a path that the search
+// has given up may be the lightest. Only reading all edges could exclude that, which would cost much more than most searches do.
+func (s *weightSearch) lookAhead(r *execution) error {
+	if s.lookAheads++; s.lookAheads > maxLookAheads || s.arcs > maxLookAheadArcs || !s.hasWeights() {
+		return nil
+	}
+	var unknown []int32
+	for i := range s.waypoints {
+		if n := int32(i); !s.waypoints[i].edgesKnown && n != s.goal {
+			unknown = append(unknown, n)
+		}
+	}
+	if len(unknown) == 0 {
+		return nil
+	}
+	return s.readEdges(r, unknown)
 }
 
 // recordPath records a path to the goal if its weight is within the limits.
@@ -195,6 +222,11 @@ func (s *weightSearch) read(r *execution) error {
 			next = append(next, l.waypoint)
 		}
 	}
+	return s.readEdges(r, next)
+}
+
+// readEdges reads the edges of waypoints, unless they are known, and continues the search.
+func (s *weightSearch) readEdges(r *execution, next []int32) error {
 	var src []graph.UID
 	for _, n := range next {
 		if p := &s.waypoints[n]; !p.edgesKnown && n != s.goal {
@@ -258,6 +290,10 @@ func (s *weightSearch) addArcs(r *execution, n *plan.Node, src []graph.UID, x *r
 				if a.weight, ok = toWeight(w); !ok {
 					continue
 				}
+				if a.weight < 0 {
+					return fmt.Errorf("an edge of node %s has the negative weight %v: shortest needs weights from 0, or a filter "+
+						"that excludes the others, such as @facets(ge(weight, 0))", u, a.weight)
+				}
 				a.facet = w
 			}
 			arcs = append(arcs, a)
@@ -273,14 +309,13 @@ func (s *weightSearch) addArcs(r *execution, n *plan.Node, src []graph.UID, x *r
 	return nil
 }
 
-// toWeight converts a facet to a weight. ok is false for values that are not numbers, and for negative numbers, for which
-// shortest paths are undefined.
+// toWeight converts a facet to a weight. ok is false for values that are not numbers.
 func toWeight(v types.Value) (float64, bool) {
 	switch v.Type() {
 	case types.Int:
-		return float64(v.Int()), v.Int() >= 0
+		return float64(v.Int()), true
 	case types.Float:
-		return v.Float(), v.Float() >= 0
+		return v.Float(), true
 	}
 	return 0, false
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"strings"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -86,7 +85,7 @@ func (a *Alterer) Alter(ctx context.Context, target Target, op *api.Operation) e
 		return a.dropPredicate(ctx, graph.Predicate{Namespace: target.Namespace, Name: name})
 	case op.DropOp == api.Operation_TYPE:
 		return a.dropType(ctx, graph.Predicate{Namespace: target.Namespace, Name: op.DropValue})
-	case strings.TrimSpace(op.Schema) == "":
+	case op.Schema == "":
 		return errors.New("Operation must have at least one field set")
 	}
 	return a.alterSchema(ctx, target.Namespace, op.Schema, op.RunInBackground)

@@ -76,10 +76,16 @@ func (b *builder) compileEq() (condition, error) {
 	}
 	c.search = func(ctx context.Context, _ int) (candidates, bool, error) {
 		f, err := b.byTag(ctx, k, func(lang string) (candidates, error) { return b.searchValues(ctx, k, lang, want, tokens) })
+		if errors.Is(err, errNoTokens) {
+			return candidates{}, false, nil
+		}
 		return f, true, err
 	}
 	return c, nil
 }
+
+// errNoTokens reports that a value is not in the index of a language, because it has only stop words of that language.
+var errNoTokens = errors.New("the value has no tokens")
 
 // searchSingleValue is a fast path for the most frequent function: eq of one value at the root, with a lossless index. It returns false
 // for other functions and for invalid arguments.
@@ -129,6 +135,9 @@ func (b *builder) searchValues(
 			var err error
 			if toks, err = k.AppendTokens(nil, values[i], lang); err != nil {
 				return candidates{}, err
+			}
+			if len(toks) == 0 {
+				return candidates{}, errNoTokens
 			}
 		}
 		set, err := b.r.intersectTokens(b.p, k, lang, toks)

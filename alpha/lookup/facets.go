@@ -211,7 +211,7 @@ func newFacetLeaf(f *task.FacetFilter) (facetTest, error) {
 				return false, nil
 			}
 			has, err := term.AppendTokens(nil, v, "")
-			return len(want) > 0 && containsTokens(has, want, f.Func == task.AllOfTerms), err
+			return len(want) > 0 && containsWords(term, has, want, f.Func == task.AllOfTerms), err
 		}
 	default:
 		return nil, fmt.Errorf("fn %s not supported in facets filtering", f.Func)

@@ -80,8 +80,11 @@ func (r *runner) root(ctx context.Context, p Tablet, tags tagSet, c condition, p
 		if err != nil {
 			return uidset.Set{}, err
 		}
-		if ok || !c.isRange {
+		if ok {
 			return r.verify(ctx, f, p, tags, c, pg)
+		}
+		if !c.isRange {
+			budget = math.MaxInt // the index cannot find the matches, so the scan must
 		}
 		if isComplete, err := scan.advance(ctx, r, p, budget); isComplete || err != nil {
 			return scan.matches.Set(), err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"unicode/utf8"
 
 	"dragg/graph/types"
 	"dragg/posting/record"
@@ -53,7 +54,7 @@ func (b *builder) compileTerms() (condition, error) {
 					}
 				}
 				slices.Sort(has)
-				return containsTokens(has, want, all), nil
+				return containsWords(k, has, want, all), nil
 			})
 		},
 		search: func(ctx context.Context, _ int) (candidates, bool, error) {
@@ -62,17 +63,55 @@ func (b *builder) compileTerms() (condition, error) {
 				if err != nil {
 					return candidates{}, err
 				}
-				var set uidset.Set
-				if all {
-					set, err = b.r.intersectTokens(b.p, index, lang, want)
-				} else {
-					set, err = b.r.uniteTokens(b.p, index, lang, want)
-				}
+				set, err := b.findWords(index, lang, want, all)
 				return candidates{matches: set}, err
 			})
 			return f, true, err
 		},
 	}, nil
+}
+
+// findWords returns the graph nodes with all or any of the tokens, in any of their spellings.
+func (b *builder) findWords(k tok.Tokenizer, lang string, tokens []string, all bool) (uidset.Set, error) {
+	hasOthers := func(token string) bool { return len(spellings(k, token)) > 1 }
+	switch {
+	case all && !slices.ContainsFunc(tokens, hasOthers):
+		return b.r.intersectTokens(b.p, k, lang, tokens)
+	case !slices.ContainsFunc(tokens, hasOthers):
+		return b.r.uniteTokens(b.p, k, lang, tokens)
+	}
+	var found uidset.Set
+	for i, token := range tokens {
+		set, err := b.r.uniteTokens(b.p, k, lang, spellings(k, token))
+		switch {
+		case err != nil:
+			return set, err
+		case all && i > 0:
+			found = uidset.And(found, set)
+		default:
+			found = uidset.Or(found, set)
+		}
+	}
+	return found, nil
+}
+
+// containsWords is like containsTokens, but accepts each spelling of a token.
+func containsWords(k tok.Tokenizer, has, want []string, all bool) bool {
+	for _, token := range want {
+		if containsTokens(has, spellings(k, token), false) != all {
+			return !all
+		}
+	}
+	return all
+}
+
+// spellings returns the tokens that an index can have for a word. A Greek word ends with ς, but the lower case of its capitals ends with σ.
+// Stored term indexes have both forms.
+func spellings(k tok.Tokenizer, token string) []string {
+	if last, size := utf8.DecodeLastRuneInString(token); (last == 'ς' || last == 'σ') && k.Name() == tok.Term {
+		return []string{token[:len(token)-size] + "ς", token[:len(token)-size] + "σ"}
+	}
+	return []string{token}
 }
 
 // searchText is the text of a function, tokenized once for each language.

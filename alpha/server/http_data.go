@@ -22,7 +22,8 @@ type httpExtensions struct {
 	Explain json.RawMessage `json:"explain,omitempty"`
 	Profile json.RawMessage `json:"profile,omitempty"`
 	// Unknown are the predicates in the query that do not exist.
-	Unknown []string `json:"unknown_predicates,omitempty"`
+	Unknown  []string `json:"unknown_predicates,omitempty"`
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // httpLatency is server_latency in the extensions (docs/dql-facts.md, fact 29).
@@ -50,7 +51,7 @@ type httpMetrics struct {
 func extensionsOf(r *api.Response) httpExtensions {
 	e := httpExtensions{
 		Explain: txn.PlanHeader(r, txn.ExplainWord), Profile: txn.PlanHeader(r, txn.ProfileWord),
-		Unknown: r.Hdrs[txn.UnknownPredicatesKey].GetValue(),
+		Unknown: r.Hdrs[txn.UnknownPredicatesKey].GetValue(), Warnings: r.Hdrs[txn.WarningsKey].GetValue(),
 	}
 	if l := r.Latency; l != nil {
 		e.Latency = &httpLatency{l.ParsingNs, l.ProcessingNs, l.EncodingNs, l.AssignTimestampNs, l.TotalNs}
@@ -154,7 +155,7 @@ func (s *Server) httpMutate(w http.ResponseWriter, r *http.Request) {
 	p := &urlParams{r: r}
 	commitNow, startTs, timeout := p.flag("commitNow"), p.number("startTs"), p.duration("timeout")
 	given := p.options(s)
-	opts := txn.Options{Limits: given.Limits, Isolation: given.Isolation, ReturnPredicates: true}
+	opts := txn.Options{Limits: given.Limits, Isolation: given.Isolation, Strict: given.Strict, ReturnPredicates: true}
 	body, memory, err := s.readRequest(r)
 	defer memory.Release()
 	if err := errors.Join(p.err, err); err != nil {

@@ -35,7 +35,7 @@ func (p *urlParams) options(s *Server) txn.Options {
 	}
 	return txn.Options{
 		AsOf: asOf, Debug: p.flag("debug"), Explain: p.flag(txn.ExplainWord), Profile: p.flag(txn.ProfileWord), Limits: limits,
-		Isolation: isolation,
+		Isolation: isolation, Strict: p.flag(txn.StrictWord),
 	}
 }
 

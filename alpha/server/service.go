@@ -85,6 +85,7 @@ func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 	}
 	opts.Debug, opts.FloatFacets = first("debug") == "true", first(txn.FloatFacetsWord) == "true"
 	opts.PasswordHashes = first(txn.PasswordHashesWord) == "true" && s.checkAdminMetadata(ctx) == nil // as for a backup
+	opts.Strict = first(txn.StrictWord) == "true"
 	opts.Explain, opts.Profile = first(txn.ExplainWord) == "true", first(txn.ProfileWord) == "true"
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {
 		return opts, fault.Wrap(fault.Invalid, err)
@@ -123,11 +124,14 @@ func (s *service) CommitOrAbort(ctx context.Context, t *api.TxnContext) (*api.Tx
 // ClusterKey is the key of the id of the cluster in the header of a CheckVersion response.
 const ClusterKey = "cluster"
 
-// CheckVersion implements api.DgraphServer.
+// apiVersion is the version of Dgraph whose API the server has. Clients compare it to decide which calls they may use.
+const apiVersion = "v25.0.0"
+
+// CheckVersion implements api.DgraphServer. The version of Dragg follows that of the API as build metadata, which comparisons ignore.
 func (s *service) CheckVersion(ctx context.Context, _ *api.Check) (*api.Version, error) {
 	header := metadata.Pairs(ClusterKey, s.server.cfg.ID.Cluster, live.RequestBytesKey, strconv.Itoa(s.server.cfg.RequestBytes))
 	_ = grpc.SetHeader(ctx, header) // fails only if the request has ended
-	return &api.Version{Tag: s.server.cfg.Version}, nil
+	return &api.Version{Tag: apiVersion + "+dragg." + strings.TrimPrefix(s.server.cfg.Version, "v")}, nil
 }
 
 // RunDQL implements api.DgraphServer. The text is a query, or a document with mutations, which are committed. The document may

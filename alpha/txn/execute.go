@@ -56,6 +56,7 @@ func transactionOptions(req *api.Request, opts *Options) transaction.Options {
 	o := transaction.Options{
 		StartTs: graph.Timestamp(req.StartTs), Token: req.Hash, AsOf: opts.AsOf, Isolation: opts.Isolation, Writes: len(req.Mutations) > 0,
 		Commits: req.CommitNow, ReadOnly: req.ReadOnly, BestEffort: req.BestEffort, Limits: opts.Limits, Memory: opts.Memory,
+		Strict: opts.Strict,
 	}
 	if p := opts.Program; p != nil {
 		o.Snapshot, o.Writes = &p.Start, len(p.Steps) > 0

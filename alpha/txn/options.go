@@ -23,6 +23,8 @@ type Options struct {
 	AsOf graph.Timestamp
 	// Isolation is the isolation level of the transaction that the request begins.
 	Isolation Isolation
+	// Strict turns warnings into errors; see WarningsKey.
+	Strict bool
 	// Limits are the limits that the client has set. They cannot exceed the server's limits.
 	Limits QueryLimits
 	// ReturnPredicates adds the written predicates to the response of a commit.
@@ -40,6 +42,13 @@ const FloatFacetsWord = "float-facets"
 
 // PasswordHashesWord is the name of the gRPC metadata for Options.PasswordHashes.
 const PasswordHashesWord = "password-hashes"
+
+// StrictWord is the name of the request parameter for Options.Strict.
+const StrictWord = "strict"
+
+// WarningsKey is the key of the list of warnings, in Response.Hdrs and in the HTTP extensions. A warning names a list or a value that
+// was cut.
+const WarningsKey = "warnings"
 
 // AsOfWord is the name of the request parameter for Options.AsOf.
 const AsOfWord = "as-of"

@@ -75,6 +75,14 @@ func (r *request) Prepare(t *transaction.Txn) error {
 
 // Run implements transaction.Request. It runs the query, and then the mutations.
 func (r *request) Run(ctx context.Context, t *transaction.Txn) error {
+	err := r.run(ctx, t)
+	if warnings := t.Warnings(); len(warnings) > 0 && !t.IsForwarded() {
+		r.addHeader(WarningsKey, warnings...)
+	}
+	return err
+}
+
+func (r *request) run(ctx context.Context, t *transaction.Txn) error {
 	defer r.query.Release()
 	if r.query.Document != nil {
 		if err := r.query.Run(ctx, t, forwardable{r}); err != nil || t.IsForwarded() {

@@ -84,7 +84,8 @@ const queryDescription = `Runs a read-only query in DQL and returns JSON. Exampl
   All but has, type and uid need an index, which the schema tool shows.
   Only as root functions, best result first: search(p, 10, "some words"), and nearest(p, 10, "0x1") for vectors similar to that of a node.
 - Graph algorithms are root functions too, best first, with the field score(): pagerank(p), components(p), strong_components(p), louvain(p),
-  label_propagation(p), triangles(p), clustering(p), betweenness(p, samples: 100), distances(p, from: 0x1). All take nodes: type(T).
+  label_propagation(p), triangles(p), clustering(p), betweenness(p, samples: 100), distances(p, from: 0x1),
+  jaccard(p, from: 0x1). All take nodes: type(T).
 - Edges nest in braces. ~p follows p backwards if p has @reverse. count(p) counts edges.
 - p@en is the value in a language, p@. that in any.
 - The rest: @filter(eq(p, "x") and not has(q)), and beside the root function: orderasc: p, first: 10, offset: 10.`

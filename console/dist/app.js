@@ -3,35 +3,36 @@ components(p)","The nodes of the edges p, each with the smallest uid that is con
  nodes that reach each other in the direction of p."),label_propagation:v("label_propagation(p, iterations: 10)","Communities, by the most frequent label of the\
  neighbors."),louvain:v("louvain(p, resolution: 1)","Communities with many edges p inside, and few between them."),triangles:v("triangles(p)","The nodes of the \
 edges p, each with its number of triangles."),clustering:v("clustering(p)","The nodes of the edges p, each with the fraction of its pairs of neighbors that have\
- an edge."),distances:v("distances(p, from: 0x1)","The nodes that the edges p reach from a start, the nearest first."),betweenness:v("betweenness(p, samples: 10\
-0)","The nodes of the edges p, each with the number of shortest paths through it.")},Ua=[["nodes",v("nodes: type(T)","Only these nodes belong to the graph, also\
- without edges."),Object.keys(Ke)],["weight",v("weight: f","The facet with the weights of the edges."),["pagerank","label_propagation","louvain","distances"]],[
-"directed",v("directed: false","Whether the direction of edges matters."),["pagerank","clustering","distances","betweenness"]],["iterations",v("iterations: 20",
-"The maximum number of iterations."),["pagerank","label_propagation","louvain"]],["damping",v("damping: 0.85","The part of its rank that a node passes on."),["p\
-agerank"]],["resolution",v("resolution: 1","A higher value finds smaller communities."),["louvain"]],["from",v("from: uid(v)","The start."),["distances"]],["dep\
-th",v("depth: 3","The maximum number of edges from the start."),["distances"]],["samples",v("samples: 100","Estimates the result from the paths of so many nodes\
-."),["betweenness"]]],Gr=e=>Object.fromEntries(Ua.filter(t=>t[2].includes(e)).map(t=>[t[0],t[1]])),Ct={eq:v("eq(p, a, b)","Nodes whose p equals one of the value\
-s."),has:v("has(p)","Nodes with a value or an edge of p."),uid:v("uid(0x1, v)","Nodes with these uids, or those of a variable."),type:v("type(T)","Nodes of a ty\
-pe."),allofterms:v('allofterms(p, "a b")',"Nodes whose text contains all words."),anyofterms:v('anyofterms(p, "a b")',"Nodes whose text contains one of the word\
-s."),alloftext:v('alloftext(p, "a b")',"Nodes whose text contains all words, by their stems."),anyoftext:v('anyoftext(p, "a b")',"Nodes whose text contains one \
-of the words, by their stems."),search:v('search(p, 10, "a b")',"The 10 texts that fit the words best. Only at the root."),nearest:v("nearest(p, 10, $v)","The 1\
-0 nodes with the most similar vectors. Only at the root."),fuse:v("fuse(10, a, b)","The 10 nodes with the best places in the variables a and b. Only at the root\
-."),regexp:v("regexp(p, /a.*b/i)","Nodes whose text matches. i ignores upper and lower case."),match:v('match(p, "text", 2)',"Nodes whose text differs by at mos\
-t that many letters."),ngram:v('ngram(p, "a b")',"Nodes whose text contains the words next to each other."),ge:v("ge(p, a)","Nodes whose p is at least a."),gt:v(
-"gt(p, a)","Nodes whose p is greater than a."),le:v("le(p, a)","Nodes whose p is at most a."),lt:v("lt(p, a)","Nodes whose p is less than a."),between:v("betwee\
-n(p, a, b)","Nodes whose p is from a to b, both included."),uid_in:v("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:v(
-"near(p, [lon, lat], metres)","Nodes whose place is near a point."),within:v("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:v("contains(\
-p, [lon, lat])","Nodes whose polygon contains a point."),intersects:v("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},qn={first:v("fir\
-st: 10","Only the first nodes."),offset:v("offset: 10","Skips nodes."),after:v("after: 0x2a","Only nodes with a greater uid."),orderasc:v("orderasc: p","Sorts b\
-y a predicate, the smallest first."),orderdesc:v("orderdesc: p","Sorts by a predicate, the largest first.")},In={"@filter":v("@filter(\u2026)","Keeps the nodes \
-that fulfil a condition."),"@cascade":v("@cascade","Omits nodes that lack one of the fields."),"@normalize":v("@normalize","Returns one flat object for each pat\
-h, with the fields that have another key."),"@recurse":v("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":v("@groupby(p)","Gr\
-oups nodes by a value."),"@facets":v("@facets","Returns the facets of an edge.")},Gn={uid:v("uid","The uid of the node."),count:v("count(p)","The number of valu\
-es or edges."),expand:v("expand(_all_)","Every field of the node's types."),val:v("val(x)","The value of a variable for the node."),score:v("score()","The score\
- that the search or algorithm of the block has computed."),math:v("math(a + b)","A value that is computed from variables.")},ut=["int","float","bigfloat","exact",
-"year","month","day","hour","bool"],Qa={lt:ut,le:ut,ge:ut,gt:ut,between:ut,eq:[...ut,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:[
-"term"],anyoftext:["fulltext","search"],alloftext:["fulltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:[
-"geo"],contains:["geo"],intersects:["geo"]};function Kt(e,t){let n=Qa[e];return!n||n.some(r=>t.includes(r))?void 0:n}var Ja=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
+ an edge."),distances:v("distances(p, from: 0x1)","The nodes that the edges p reach from a start, the nearest first."),jaccard:v("jaccard(p, from: 0x1)","The no\
+des that share targets of the edges p with a start, the most similar first."),betweenness:v("betweenness(p, samples: 100)","The nodes of the edges p, each with \
+the number of shortest paths through it.")},Ua=[["nodes",v("nodes: type(T)","Only these nodes belong to the graph, also without edges."),Object.keys(Ke)],["weig\
+ht",v("weight: f","The facet with the weights of the edges."),["pagerank","label_propagation","louvain","distances"]],["directed",v("directed: false","Whether t\
+he direction of edges matters."),["pagerank","clustering","distances","betweenness","jaccard"]],["iterations",v("iterations: 20","The maximum number of iteratio\
+ns."),["pagerank","label_propagation","louvain"]],["damping",v("damping: 0.85","The part of its rank that a node passes on."),["pagerank"]],["resolution",v("res\
+olution: 1","A higher value finds smaller communities."),["louvain"]],["from",v("from: uid(v)","The start."),["distances","pagerank","jaccard"]],["depth",v("dep\
+th: 3","The maximum number of edges from the start."),["distances"]],["samples",v("samples: 100","Estimates the result from the paths of so many nodes."),["betw\
+eenness"]]],Gr=e=>Object.fromEntries(Ua.filter(t=>t[2].includes(e)).map(t=>[t[0],t[1]])),Ct={eq:v("eq(p, a, b)","Nodes whose p equals one of the values."),has:v(
+"has(p)","Nodes with a value or an edge of p."),uid:v("uid(0x1, v)","Nodes with these uids, or those of a variable."),type:v("type(T)","Nodes of a type."),allofterms:v(
+'allofterms(p, "a b")',"Nodes whose text contains all words."),anyofterms:v('anyofterms(p, "a b")',"Nodes whose text contains one of the words."),alloftext:v('a\
+lloftext(p, "a b")',"Nodes whose text contains all words, by their stems."),anyoftext:v('anyoftext(p, "a b")',"Nodes whose text contains one of the words, by th\
+eir stems."),search:v('search(p, 10, "a b")',"The 10 texts that fit the words best. Only at the root."),nearest:v("nearest(p, 10, $v)","The 10 nodes with the mo\
+st similar vectors. Only at the root."),fuse:v("fuse(10, a, b)","The 10 nodes with the best places in the variables a and b. Only at the root."),regexp:v("regex\
+p(p, /a.*b/i)","Nodes whose text matches. i ignores upper and lower case."),match:v('match(p, "text", 2)',"Nodes whose text differs by at most that many letters\
+."),ngram:v('ngram(p, "a b")',"Nodes whose text contains the words next to each other."),ge:v("ge(p, a)","Nodes whose p is at least a."),gt:v("gt(p, a)","Nodes \
+whose p is greater than a."),le:v("le(p, a)","Nodes whose p is at most a."),lt:v("lt(p, a)","Nodes whose p is less than a."),between:v("between(p, a, b)","Nodes\
+ whose p is from a to b, both included."),uid_in:v("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:v("near(p, [lon\
+, lat], metres)","Nodes whose place is near a point."),within:v("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:v("contains(p, [lon, lat]\
+)","Nodes whose polygon contains a point."),intersects:v("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},qn={first:v("first: 10","Only\
+ the first nodes."),offset:v("offset: 10","Skips nodes."),after:v("after: 0x2a","Only nodes with a greater uid."),orderasc:v("orderasc: p","Sorts by a predicate\
+, the smallest first."),orderdesc:v("orderdesc: p","Sorts by a predicate, the largest first.")},In={"@filter":v("@filter(\u2026)","Keeps the nodes that fulfil a\
+ condition."),"@cascade":v("@cascade","Omits nodes that lack one of the fields."),"@normalize":v("@normalize","Returns one flat object for each path, with the f\
+ields that have another key."),"@recurse":v("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":v("@groupby(p)","Groups nodes by\
+ a value."),"@facets":v("@facets","Returns the facets of an edge.")},Gn={uid:v("uid","The uid of the node."),count:v("count(p)","The number of values or edges."),
+expand:v("expand(_all_)","Every field of the node's types."),val:v("val(x)","The value of a variable for the node."),score:v("score()","The score that the searc\
+h or algorithm of the block has computed."),math:v("math(a + b)","A value that is computed from variables.")},ut=["int","float","bigfloat","exact","year","month",
+"day","hour","bool"],Qa={lt:ut,le:ut,ge:ut,gt:ut,between:ut,eq:[...ut,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:["term"],
+anyoftext:["fulltext","search"],alloftext:["fulltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:["geo"],
+contains:["geo"],intersects:["geo"]};function Kt(e,t){let n=Qa[e];return!n||n.some(r=>t.includes(r))?void 0:n}var Ja=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
 ["language",/@[\w:.*-]*/y],["number",/-?\d+(?:\.\d+)?(?![\w.])/y],["word",/<~?[^>\n]*>?|~?<[^>\n]*>?|~?[\p{L}_][\p{L}\p{N}_.-]*|~|0x[0-9a-fA-F]+|\d[\w-]*/uy]],Ot=new Set(
 ["has","eq","lt","le","gt","ge","between","anyofterms","allofterms","anyoftext","alloftext","ngram","regexp","match","near","within","contains","intersects","ui\
 d_in","checkpwd","count","similar_to","nearest","search","highlight"]),zr=new Set(["uid","type","val","math","min","max","sum","avg","expand","len","distance","\
@@ -88,7 +89,7 @@ D.value={user:e,namespace:n,...r},Ze.value=void 0,Xe.value=!1}function Yr(){D.va
 value={...e,...await Bn({refresh_token:e.refresh})},!0}catch{return D.value=void 0,!1}}async function Bn(e,t=""){let r=await(await fetch(`/login${t}`,{method:"P\
 OST",headers:{"Content-Type":"application/json"},body:JSON.stringify(e)})).json();if(r.errors)throw new Error(r.errors[0].message);return{access:r.data.accessJWT,
 refresh:r.data.refreshJWT}}var Oe=si(!0),J=class extends Error{class;line;column;constructor(t,n={}){super(t),this.class=n.class??"",this.line=n.line??0,this.column=n.column??0}},Un=class extends Error{constructor(){
-super(`no response from ${location.host}`)}};async function x(e,t={}){let n=await Xr(e,t),r=await es(n);ts(n,r)&&!e.startsWith("/v1/")&&await Zr()&&(n=await Xr(
+super(`no response from ${location.host}`)}};async function k(e,t={}){let n=await Xr(e,t),r=await es(n);ts(n,r)&&!e.startsWith("/v1/")&&await Zr()&&(n=await Xr(
 e,t),r=await es(n)),ts(n,r)&&!D.value&&(Xe.value=!0);let o=ns(r)??rs(n,r);if(o&&!(t.keepData&&r.data))throw o;return r}async function Xr(e,t){let n=e.startsWith(
 "/v1/")?await Hr():Xt();t.type&&(n["Content-Type"]=t.type);let r=t.method??(t.body===void 0?"GET":"POST");try{let o=await fetch(e,{method:r,headers:n,body:t.body,
 signal:t.signal});return Oe.value=!0,o}catch(o){throw t.signal?.aborted?o:(Oe.value=!1,new Un)}}Object.defineProperty(BigInt.prototype,"toJSON",{value(){return JSON.
@@ -96,14 +97,15 @@ rawJSON(String(this))}});function oi(e,t,{source:n=""}={}){return typeof t=="num
 let t=await e.text();try{let n=/^\/(query|mutate|graphql)/.test(new URL(e.url).pathname)&&/\d{16}/.test(t);return t===""?{}:JSON.parse(t,n?oi:void 0)}catch{return{
 errors:[{message:t.slice(0,1e3)}]}}}function ns(e){let{errors:t}=e??{};return t?.[0]&&new J(t.map(n=>n.message).join(`
 `),{...t[0].locations?.[0],...t[0].extensions})}function rs(e,t){if(e.ok)return;let{code:n,message:r}=t??{};return new J(r??`the server returned status ${e.status}`,
-{class:n})}function ts(e,t){return(ns(t)??rs(e,t))?.class==="unauthenticated"}var ai=16<<20;async function Z(e,t={}){let n=t.explain?"explain=true":"debug=true&profile=true",r=await x(`/query?${n}&response-size=${ai}${t.timeout?`&query-ti\
+{class:n})}function ts(e,t){return(ns(t)??rs(e,t))?.class==="unauthenticated"}var ai=16<<20;async function Z(e,t={}){let n=t.explain?"explain=true":"debug=true&profile=true",r=await k(`/query?${n}&response-size=${ai}${t.timeout?`&query-ti\
 meout=${t.timeout}`:""}`,{type:"application/json",body:JSON.stringify({query:e,variables:t.values??{}}),signal:t.signal}),o=r.extensions??{};return{data:r.data??
-{},milliseconds:(o.server_latency?.total_ns??0)/1e6,plan:o.profile??o.explain??[],unknownPredicates:o.unknown_predicates??[]}}async function Mt(e,t={}){let{data:n}=await Z(
-e,{values:t});return Object.values(n)[0]??[]}async function ss(e,t){let{data:n,extensions:r}=await x("/mutate",{type:e.trimStart().startsWith("[")?"application/\
-json":"application/rdf",body:e,signal:t}),o=r?.txn??{},s=o.preds??[];return{startTs:o.start_ts??0,hash:o.hash??"",keys:o.keys??[],preds:s,predicates:[...new Set(
-s.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:n.uids??{}}}async function Qn(e,t){let n=e.hash?`&hash=${encodeURIComponent(
-e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await x(`/commit?startTs=${e.startTs}${n}${t?"":"&abort=true"}`,{type:"application/json",body:r})}import{computed as os,signal as as}from"../lib/preact.js";var P=as({predicates:[],types:[]}),De=as(!1),B=os(()=>new Map(P.value.predicates.map(e=>[e.predicate,e]))),jt=e=>e.startsWith("dgraph.");async function ke(){let{
-data:e}=await x("/query",{type:"application/dql",body:"schema {}"});P.value={predicates:(e.schema??[]).filter(t=>!jt(t.predicate)),types:(e.types??[]).filter(t=>!jt(
+{},milliseconds:(o.server_latency?.total_ns??0)/1e6,plan:o.profile??o.explain??[],unknownPredicates:o.unknown_predicates??[],warnings:o.warnings??[]}}async function Mt(e,t={}){
+let{data:n}=await Z(e,{values:t});return Object.values(n)[0]??[]}async function ss(e,t){let{data:n,extensions:r}=await k("/mutate",{type:e.trimStart().startsWith(
+"[")?"application/json":"application/rdf",body:e,signal:t}),o=r?.txn??{},s=o.preds??[];return{startTs:o.start_ts??0,hash:o.hash??"",keys:o.keys??[],preds:s,predicates:[
+...new Set(s.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:n.uids??{},warnings:r?.warnings??[]}}async function Qn(e,t){
+let n=e.hash?`&hash=${encodeURIComponent(e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await k(`/commit?startTs=${e.startTs}${n}${t?"":"&abort=true"}`,
+{type:"application/json",body:r})}import{computed as os,signal as as}from"../lib/preact.js";var P=as({predicates:[],types:[]}),De=as(!1),B=os(()=>new Map(P.value.predicates.map(e=>[e.predicate,e]))),jt=e=>e.startsWith("dgraph.");async function ke(){let{
+data:e}=await k("/query",{type:"application/dql",body:"schema {}"});P.value={predicates:(e.schema??[]).filter(t=>!jt(t.predicate)),types:(e.types??[]).filter(t=>!jt(
 t.name))},De.value=!0}function L(e){let[,t,n]=/^(~?)(.*)$/s.exec(e);return/^[\w.-]+$/.test(n)?e:`${t}<${n}>`}var Fe=os(()=>{let e=n=>{let r=n.predicate.split(/[./]/).
 at(-1),o=["name","title","label"].indexOf(r);return o>=0?o+(r===n.predicate?0:3):n.unique?6:7};return P.value.predicates.filter(n=>(n.type==="string"||n.type===
 "default")&&e(n)<7).sort((n,r)=>e(n)-e(r)).map(n=>n.predicate)});function ye(e){for(let t of Fe.value){let n=Object.keys(e).filter(a=>a===t||a.startsWith(`${t}@`)),
@@ -169,7 +171,7 @@ let r=e||t&&!(Date.now()-Date.parse(n)<gi)&&"stopped";return r?mt("span",{class:
 map(n=>[n.name,vi(n),H(n.time),H(n.written),mt("code",null,n.position)]);return mt(oe,{title:"Adapters",live:e},mt(ue,{title:"Adapters",columns:["Name","State",
 "Last change received","Last write","Position"],rows:t,empty:"No adapter that you may see connects another database. Start one with dragg adapter run."}),t?.[0]&&
 mt(ue,{title:"Rows that are set aside",columns:["Adapter","Table","Key","Refused by","Since"],rows:e.value.refusals,empty:"None."},mt("p",{class:"notice small d\
-im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as g,useState as Ri}from"../lib/preact.js";import{h as Ee,useState as yi}from"../lib/preact.js";var hi=["silent","no_leader","move_failed"],gs=5;function bs({now:e}){let t=K(async()=>(await x("/v1/events")).events,5),[n,r]=yi(!1),o=t.value??[];return Ee("s\
+im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as g,useState as Ri}from"../lib/preact.js";import{h as Ee,useState as yi}from"../lib/preact.js";var hi=["silent","no_leader","move_failed"],gs=5;function bs({now:e}){let t=K(async()=>(await k("/v1/events")).events,5),[n,r]=yi(!1),o=t.value??[];return Ee("s\
 ection",{class:"panel","aria-label":"Events"},Ee("div",{class:"head"},Ee("h2",null,"Recent events"),Ee("span",{class:"fill"}),o.length>gs&&Ee("button",{onClick:()=>r(
 !n)},n?"Show fewer":`Show all ${o.length}`)),t.error&&Ee("p",{class:"notice bad"},t.error.message),Ee("ul",{class:"groups events"},o.slice(0,n?void 0:gs).map(s=>Ee(
 "li",null,Ee("span",{class:"dim"},H(s.time,e)),Ee("span",{class:hi.includes(s.kind)?"bad":""},s.text)))))}import{h as Xn,useMemo as wi}from"../lib/preact.js";import{h as gt,useEffect as xs,useRef as Zn}from"../lib/preact.js";import{signal as vs}from"../lib/preact.js";var ys="dragg.theme",hs=matchMedia("(prefers-color-scheme: dark)"),tt=vs(localStorage.getItem(ys)??"system"),ft=vs(!1);
@@ -189,18 +191,18 @@ jority`}var er=e=>e.replace(/^./,t=>t.toUpperCase());function ki({group:e,voters
 s ${$s(n)} do not respond: start ${s} again with ${o===1?"its directory":"their directories"}.`}function Ss({all:e}){return At("div",{class:"strip outage",role:"\
 alert"},At("p",null,At("b",null,er(Dt(e)),".")," ",e[0].group===0?"No transaction can begin or commit; only best-effort reads may work.":`Writes and strong read\
 s of ${e.length===1?"its":"their"} predicates fail.`),At("p",null,e.slice(0,3).map(ki).join(" ")," If the nodes run, check the network between them and ",location.
-hostname,". Do not remove them or delete their directories. If the directories are lost, use ",At("code",null,"dragg recover")," or restore a backup."))}import{h as G,useMemo as Oi,useState as Fs}from"../lib/preact.js";import{signal as $i}from"../lib/preact.js";var Se=$i([]),we=e=>Se.value.find(t=>t.group===e);function Ts(){let e=0,t=!1,n=async()=>{t=!0;let r=await x("/outages",{signal:AbortSignal.timeout(3e4)}).catch(
+hostname,". Do not remove them or delete their directories. If the directories are lost, use ",At("code",null,"dragg recover")," or restore a backup."))}import{h as G,useMemo as Oi,useState as Fs}from"../lib/preact.js";import{signal as $i}from"../lib/preact.js";var Se=$i([]),we=e=>Se.value.find(t=>t.group===e);function Ts(){let e=0,t=!1,n=async()=>{t=!0;let r=await k("/outages",{signal:AbortSignal.timeout(3e4)}).catch(
 o=>{o.name==="TimeoutError"&&(Oe.value=!1)});t=!1,r?.outages&&JSON.stringify(r.outages)!==JSON.stringify(Se.value)&&(Se.value=r.outages)};n(),setInterval(()=>{e++,
 !document.hidden&&!t&&(!Oe.value||e%3===0)&&n()},1e3)}var sn=e=>[e.leader&&"leads",e.joining?"receiving the data":e.learner&&"learner",e.draining&&"draining"].filter(Boolean).join(", "),on=e=>e.map(t=>{let n=we(t.group);
-return n?{...t,leader:!1,unresponsive:t.learner?t.unresponsive:n.unresponsive.includes(t.id)}:t}),Ie=e=>e.leader===0||we(e.id)!==void 0,tr=()=>x("/v1/nodes"),nr=async()=>(await x(
-"/v1/tablets")).tablets;async function Ns(){let e=x("/v1/queries").catch(()=>({queries:[]})),[t,n,r,o,s,a,i]=await Promise.all([tr(),x("/v1/groups"),nr(),x("/v1\
-/moves"),x("/v1/operations"),x("/v1/rebalance/plan"),x("/v1/topology")]);return{queries:(await e).queries,nodes:t.nodes,groups:n.groups,tablets:r,moves:o.moves,
-operations:s.operations,plan:a,sites:i}}var ne=(e,t,n={})=>x(`/v1/${t}`,{method:e,type:"application/json",body:JSON.stringify(n)}),Ps=(e,t)=>ne("POST",`nodes/${e}\
+return n?{...t,leader:!1,unresponsive:t.learner?t.unresponsive:n.unresponsive.includes(t.id)}:t}),Ie=e=>e.leader===0||we(e.id)!==void 0,tr=()=>k("/v1/nodes"),nr=async()=>(await k(
+"/v1/tablets")).tablets;async function Ns(){let e=k("/v1/queries").catch(()=>({queries:[]})),[t,n,r,o,s,a,i]=await Promise.all([tr(),k("/v1/groups"),nr(),k("/v1\
+/moves"),k("/v1/operations"),k("/v1/rebalance/plan"),k("/v1/topology")]);return{queries:(await e).queries,nodes:t.nodes,groups:n.groups,tablets:r,moves:o.moves,
+operations:s.operations,plan:a,sites:i}}var ne=(e,t,n={})=>k(`/v1/${t}`,{method:e,type:"application/json",body:JSON.stringify(n)}),Ps=(e,t)=>ne("POST",`nodes/${e}\
 /${t?"drain":"undrain"}`),Cs=(e,t)=>ne("POST",`groups/${e}/leader`,{node:t}),Os=(e,t)=>ne("POST",`tablets/${encodeURIComponent(e.predicate)}/move`,{group:t,namespace:e.
 namespace});function Es(e,t){let n=`tablets/${encodeURIComponent(e.predicate)}/pin`;return t?ne("PUT",n,{group:e.group,namespace:e.namespace}):ne("DELETE",`${n}\
 ?namespace=${e.namespace}`)}var Ls=e=>ne("POST",`tablets/${encodeURIComponent(e.predicate)}/join`,{namespace:e.namespace}),Rs=e=>ne("DELETE",`nodes/${e.id}?kind\
 =${e.kind}`),Ms=e=>ne("DELETE",`moves/${e}`),js=e=>ne("DELETE",`queries/${e}`),_s=()=>ne("POST","rebalance/run"),an=async(e={})=>await ne("POST","nodes",e);import{computed as Si,signal as As}from"../lib/preact.js";var Ft=2,rr=1,bt=As(void 0),Ge=As(!1);async function Ds(){if(Ge.value=!1,!D.value){bt.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predic\
-ate permission } } } }",{data:t}=await x("/admin",{type:"application/json",body:JSON.stringify({query:e})}),n=t?.getCurrentUser?.groups??[],r=new Map;for(let o of n.
+ate permission } } } }",{data:t}=await k("/admin",{type:"application/json",body:JSON.stringify({query:e})}),n=t?.getCurrentUser?.groups??[],r=new Map;for(let o of n.
 flatMap(s=>s.rules??[]))r.set(o.predicate,(r.get(o.predicate)??0)|o.permission);Ge.value=n.some(o=>o.name==="guardians"),bt.value=Ge.peek()?void 0:r}function ze(e,t){
 return bt.value?(t===void 0?[...bt.value.values()]:[bt.value.get(t)??0,bt.value.get("dgraph.all")??0]).some(r=>(r&e)!==0):!0}var Ti=/^(localhost|.*\.localhost|127\..*|\[::1\])$/.
 test(location.hostname),q=Si(()=>we(0)?"The cluster cannot be changed until the Zeros have a majority.":D.value?Ze.value===""?"Only guardians of namespace 0 can\
@@ -221,7 +223,7 @@ cell"},t.length>1&&!e.moving_to?G("select",{"aria-label":`Group of ${e.predicate
 e,Number(o.currentTarget.value)))},t.map(o=>G("option",{disabled:Ie(o)},o.id))):e.moving_to&&e.moving_to!==e.group?`${e.group} \u2192 ${e.moving_to}`:e.group,(t.
 length>1||e.pinned_to>0)&&G("button",{"aria-label":`${e.pinned_to?"Unpin":"Pin"} ${e.predicate}`,title:e.pinned_to?`Pinned to group ${e.pinned_to}`:"Keep it in \
 this group",disabled:q.value!=="",onClick:()=>n(()=>Es(e,!e.pinned_to))},e.pinned_to?"Unpin":"Pin")),G("div",{role:"cell",class:"number"},e.bytes===null?"unknow\
-n":V(e.bytes)),G("div",{role:"cell",class:"number"},e.load?.toFixed(1)))}var ln=(e="",t="")=>x(`/v1/measurements?${new URLSearchParams({kind:e,node:t})}`),cn=(e,t)=>e?.nodes.find(n=>n.kind===t.kind&&n.id===t.id);function Is(){let e=K(Ns),t=K(ln,5),{act:n}=e,r=e.error||we(0)?void 0:e.value;return g(oe,{title:"Cluster",live:e},q.value&&g("p",{class:"panel notice dim"},q.value),
+n":V(e.bytes)),G("div",{role:"cell",class:"number"},e.load?.toFixed(1)))}var ln=(e="",t="")=>k(`/v1/measurements?${new URLSearchParams({kind:e,node:t})}`),cn=(e,t)=>e?.nodes.find(n=>n.kind===t.kind&&n.id===t.id);function Is(){let e=K(Ns),t=K(ln,5),{act:n}=e,r=e.error||we(0)?void 0:e.value;return g(oe,{title:"Cluster",live:e},q.value&&g("p",{class:"panel notice dim"},q.value),
 r&&g(Mi,{state:r,measured:t.value,act:n}),!r&&(e.error||we(0))&&t.value&&g(ji,{measured:t.value}),g(bs,{now:t.value?.time}),g(rn,{live:t,note:"Up to the last ho\
 ur of the whole cluster. Lag, processor and memory are those of the node with the highest value."}),r&&r.queries.length>0&&g(qi,{queries:r.queries,act:n}),r&&r.
 sites.topology.sites?.length?g(Ii,{sites:r.sites}):null,r&&g(qs,{state:r,act:n}))}function Mi({state:e,measured:t,act:n}){let{groups:r,moves:o,operations:s,plan:a}=e,
@@ -273,12 +275,12 @@ e.name),"."),p&&C("label",{class:"row"},C("input",{type:"checkbox",checked:l!=="
 0&&c?.file.includes(": table ")&&C("label",{class:"row"},"Type of the new nodes ",C("input",{value:o,onInput:N=>s(N.currentTarget.value)})),c&&C("button",{class:"\
 run",onClick:()=>t({type:u.length===0?o:"",edgeColumn:l})},"Import"))}function zi({file:e,choices:t,again:n}){let[r,o]=We(),[s,a]=We(!1),i=Ws(Date.now()).current,
 l=s||r?.isDone===!0;zs(()=>l?void ke():Bs(e,t,!1,o),[l]);let{facts:c=0,skipped:d=[],notes:u=[],error:m="",counts:p,plan:N}=r??{},b=(Date.now()-i)/1e3,E=p&&N?.records?
-(p.loaded+p.skipped)/N.records:0,f=w=>w.toLocaleString("en");return C("div",{class:"import"},C("h2",null,e.name),C("progress",{"aria-label":`Import of ${e.name}`,
+(p.loaded+p.skipped)/N.records:0,f=x=>x.toLocaleString("en");return C("div",{class:"import"},C("h2",null,e.name),C("progress",{"aria-label":`Import of ${e.name}`,
 value:E}),C("p",{role:"status"},f(c)," ",l?`facts imported in ${b.toFixed(1)} s`:`facts, ${f(Math.round(c/b))} a second`,!l&&E>.05&&`, ${_t(b*(1-E)/E)} left`,".",
 s&&" Stopped; the server may have stored some more.",r?.isDone&&!m&&p&&` ${f(p.records)} records read = ${f(p.loaded)} loaded + ${f(p.skipped)} skipped.`),m&&C(
-"p",{class:"bad"},m),u.map(w=>C("p",{class:"warn"},w)),d.length>0&&C("p",{class:"warn"},d.length," skipped. The first: ",d[0].reason," ",C("button",{onClick:()=>yt(
-"skipped.txt",d.map(w=>`# ${w.reason}
-${w.text}
+"p",{class:"bad"},m),u.map(x=>C("p",{class:"warn"},x)),d.length>0&&C("p",{class:"warn"},d.length," skipped. The first: ",d[0].reason," ",C("button",{onClick:()=>yt(
+"skipped.txt",d.map(x=>`# ${x.reason}
+${x.text}
 `).join(""))},"Save them")),C("div",{class:"row"},!l&&C("button",{onClick:()=>a(!0)},"Stop"),l&&C("button",{class:"framed",onClick:n},"Import another file")))}import{h as T,useEffect as Hi,useState as zt}from"../lib/preact.js";var Wi=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),dn=e=>typeof e=="number"||typeof e=="bigint";function Be(e){let t=Array.isArray(e)?e:[e];return t.every(
 n=>Wi(n)&&!("coordinates"in n))?t:[]}function or(e){let t=new Map,n=(r,o)=>{for(let[s,a]of Object.entries(r)){let i=a===null?[]:Be(a);if(i.length===0)continue;let l=[
 ...o,s];if(t.set(JSON.stringify(l),l),l.length<20)for(let c of i)n(c,l)}};return n(e,[]),[...t.values()].sort((r,o)=>r.length-o.length)}function Qs(e){let t=or(
@@ -328,7 +330,7 @@ slice(0,20),n=t.map((a,i)=>`c${i} as count(${L(a)})`).join(`
   ${t.length>0?`var(func: type(${L(e)})) { ${n} n as math(${r}) }`:""}
   nodes(func: ${t.length>0?"uid(n)":`type(${L(e)})`}, ${o}first: 12) { ${It()} }
 }`)).map(a=>({uid:String(a.uid),label:nt(a).label,type:e}))}var oo=e=>({uid:"_:new",startTs:0,types:e?[e]:[],values:{},edges:{}}),ht=e=>e.replace(/@[\w-]*$/,""),Qi=200;async function Gt(e){let t=P.value.predicates.filter(
-a=>a.type!=="password"),n=t.map((a,i)=>a.type==="uid"?`e${i}: ${L(a.predicate)} (first: ${Qi}) { ${It()} }`:L(a.predicate)+(a.lang?"@*":"")),{data:r,extensions:o}=await x(
+a=>a.type!=="password"),n=t.map((a,i)=>a.type==="uid"?`e${i}: ${L(a.predicate)} (first: ${Qi}) { ${It()} }`:L(a.predicate)+(a.lang?"@*":"")),{data:r,extensions:o}=await k(
 "/query",{type:"application/dql",body:`{ node(func: uid(${e})) { dgraph.type ${n.join(`
 `)} } }`}),s={uid:e,startTs:o.txn.start_ts,types:[],values:{},edges:{}};for(let[a,i]of Object.entries(r.node[0]??{})){let l=/^e(\d+)$/.exec(a);a==="dgraph.type"?
 s.types=i:l?s.edges[t[Number(l[1])].predicate]=[i].flat().map(c=>({uid:String(c.uid),label:nt(c).label,type:nt(c).type})):s.values[a]=[i].flat().map(c=>typeof c==
@@ -344,14 +346,14 @@ let r={...n,values:{},edges:{},types:ur(!0,String,e.types,t.types,n.types)};for(
 !0;r.values[o]=ur(s,String,e.values[o],t.values[o],n.values[o])}for(let o of Object.keys({...n.edges,...t.edges})){let s=B.value.get(o)?.list===!0;r.edges[o]=ur(
 s,a=>a.uid,e.edges[o],t.edges[o],n.edges[o])}return r}function ur(e,t,n=[],r=[],o=[]){let[s,a]=[new Set(n.map(t)),new Set(r.map(t))],i=r.filter(d=>!s.has(t(d)));
 if(!e&&i.length>0)return i;let l=new Set(i.map(t));return[...o.filter(d=>!l.has(t(d))&&(a.has(t(d))||!s.has(t(d)))),...i]}async function lo(e,t){let{remove:n,set:r}=pr(
-e,t),o=e.startTs>0?`&startTs=${e.startTs}`:"",{data:s}=await x(`/mutate?commitNow=true${o}`,{type:"application/rdf",body:`{ delete {
+e,t),o=e.startTs>0?`&startTs=${e.startTs}`:"",{data:s}=await k(`/mutate?commitNow=true${o}`,{type:"application/rdf",body:`{ delete {
 ${n.join(`
 `)}
 } set {
 ${r.join(`
 `)}
 } }`});return s.uids.new??t.uid}async function co(e){let t=[...Object.keys(e.values).map(ht),...Object.keys(e.edges),"dgraph.type"].map(n=>`<${e.uid}> <${n}> * \
-.`);await x("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
+.`);await k("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
 ${[...new Set(t)].join(`
 `)}
 } }`})}import{h as rt,useEffect as Ji,useId as Vi,useState as mr}from"../lib/preact.js";function wt({label:e,choose:t}){let n=Vi(),[r,o]=mr(""),[s,a]=mr(),[i,l]=mr(0);Ji(()=>{if(r.trim()===""){a(void 0);return}let u=new AbortController,m=setTimeout(
@@ -363,11 +365,11 @@ role:"listbox","aria-label":"Nodes",hidden:s===void 0},s?.map((u,m)=>rt("li",{id
 cut"},u.label)," ",rt("span",{class:"dim"},u.type||u.uid))),s?.length===0&&rt("li",{role:"option","aria-selected":"false",class:"dim"},"No name contains \u201C",
 r,"\u201D")))}function uo({initial:e,saved:t,deleted:n}){let[r,o]=zt(e),[s,a]=zt(e),[i,l]=zt({}),[c,d]=zt(""),[u,m]=zt([]);Hi(()=>{o(e),a(e),l({})},[e]);let{remove:p,set:N}=pr(
 r,s),b=new Set([...p,...N].map(h=>h.split(" ")[1])).size,E=[...new Set([...ao(s),...P.value.predicates.filter(h=>u.includes(h.predicate))])],f=P.value.predicates.
-filter(h=>!E.includes(h)&&h.type!=="password"),w=async()=>{d("");try{let h=await lo(r,s);l({}),t(h)}catch(h){if(!(h instanceof J&&["aborted","conflict"].includes(
+filter(h=>!E.includes(h)&&h.type!=="password"),x=async()=>{d("");try{let h=await lo(r,s);l({}),t(h)}catch(h){if(!(h instanceof J&&["aborted","conflict"].includes(
 h.class))||s.uid==="_:new"){d(h.message);return}let He=await Gt(s.uid),Ba=Object.keys({...r.values,...He.values}).filter(Pt=>String(r.values[Pt])!==String(He.values[Pt]));
 l(Object.fromEntries(Ba.map(Pt=>[Pt,He.values[Pt]??[]]))),o(He),a(io(r,s,He)),d("Someone else has changed this node. Check the marked values, and save again.")}},
 S=(h,te)=>a({...s,values:{...s.values,[h]:te}}),Ae=(h,te)=>a({...s,edges:{...s.edges,[h]:te}}),Fn=()=>{co(r).then(n,h=>d(h.message))};return T("form",{class:"no\
-de-form",onSubmit:h=>(h.preventDefault(),void w())},T("div",{class:"scroll fields"},T("label",null,T("span",null,"type"),T("input",{value:s.types.join(" "),list:"\
+de-form",onSubmit:h=>(h.preventDefault(),void x())},T("div",{class:"scroll fields"},T("label",null,T("span",null,"type"),T("input",{value:s.types.join(" "),list:"\
 types",onChange:h=>a({...s,types:h.currentTarget.value.split(/\s+/).filter(Boolean)})})),T("datalist",{id:"types"},P.value.types.map(h=>T("option",null,h.name))),
 E.map(h=>h.type==="uid"?T(Xi,{key:h.predicate,name:h.predicate,nodes:s.edges[h.predicate]??[],isList:h.list===!0,change:te=>Ae(h.predicate,te)}):Ki(h,s).map(te=>T(
 Yi,{key:te,field:te,predicate:h,values:s.values[te]??[],theirs:i[te],change:He=>S(te,He)}))),f.length>0&&T("select",{"aria-label":"Add a field",value:"",onChange:h=>m(
@@ -427,24 +429,24 @@ s.pointerId),n.set(s.pointerId,r(s)),t({kind:"move",...r(s)}),t(n.size===1?{kind
 hypot(a[0].x-a[1].x,a[0].y-a[1].y);t({kind:"wheel",x:(i.x+l.x)/2,y:(i.y+l.y)/2,factor:c/Math.max(d,1)})});let o=s=>{n.delete(s.pointerId)&&n.size===0&&t({kind:"\
 up",...r(s)})};e.addEventListener("pointerup",o),e.addEventListener("pointercancel",o),e.addEventListener("wheel",s=>{s.preventDefault(),t({kind:"wheel",...r(s),
 factor:Math.exp(-s.deltaY/(s.ctrlKey?100:400))})})}var il={ArrowLeft:[-1,0],ArrowRight:[1,0],ArrowUp:[0,-1],ArrowDown:[0,1]};function kt({graph:e,selected:t,select:n,expand:r,hide:o,panel:s}){let a=bn(null),i=bn(
-void 0),l=bn({select:n});l.current={select:n};let[c,d]=al(new Set),u=yo(()=>mn(e),[e]),m=bn(new Map);m.current=yo(()=>{let f=new Set([...e.nodes.values()].map(w=>w.
-type));return bo(u.map(([w])=>w),f,m.current)},[e]),ol(()=>{ie.value==="graph"&&(ie.value=void 0,a.current.querySelector(".twin").focus())},[ie.value]);let p=(f,w=[])=>i.
-current?.postMessage(f,w);gn(()=>{let f=document.createElement("canvas");f.setAttribute("aria-hidden","true"),a.current.prepend(f);let w=new Worker("/ui/dist/wo\
-rker.js",{type:"module"});i.current=w;let S=f.transferControlToOffscreen();p({kind:"canvas",canvas:S,font:new URL("/ui/lib/inter.woff2",location.href).href},[S]),
-w.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?f.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
+void 0),l=bn({select:n});l.current={select:n};let[c,d]=al(new Set),u=yo(()=>mn(e),[e]),m=bn(new Map);m.current=yo(()=>{let f=new Set([...e.nodes.values()].map(x=>x.
+type));return bo(u.map(([x])=>x),f,m.current)},[e]),ol(()=>{ie.value==="graph"&&(ie.value=void 0,a.current.querySelector(".twin").focus())},[ie.value]);let p=(f,x=[])=>i.
+current?.postMessage(f,x);gn(()=>{let f=document.createElement("canvas");f.setAttribute("aria-hidden","true"),a.current.prepend(f);let x=new Worker("/ui/dist/wo\
+rker.js",{type:"module"});i.current=x;let S=f.transferControlToOffscreen();p({kind:"canvas",canvas:S,font:new URL("/ui/lib/inter.woff2",location.href).href},[S]),
+x.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?f.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
 "report",{detail:h}))},vo(f,p);let Ae=new ResizeObserver(()=>{if(!a.current)return;let{clientWidth:h,clientHeight:te}=a.current;h===0||te===0||(p({kind:"panels",
 ...ho(a.current,h)}),p({kind:"size",width:h,height:te,ratio:devicePixelRatio}))});Ae.observe(a.current);let Fn=()=>p({kind:"report"});return a.current.addEventListener(
-"askreport",Fn),()=>{Ae.disconnect(),w.terminate(),f.remove()}},[]),gn(()=>{let f=Array.from({length:8},(w,S)=>$e(`n${S+1}`));p({kind:"colours",colours:{panel:$e(
-"panel"),ink:$e("ink"),dim:$e("dim"),edge:$e("edge"),go:$e("go"),groups:f}})},[ft.value]),gn(()=>{let f=[...e.nodes.values()].filter(S=>!c.has(Te(S))),w=new Set(
-f.map(S=>S.uid));p({kind:"graph",nodes:f.map(S=>({id:S.uid,label:S.label,group:m.current.get(Te(S))})),edges:[...e.edges.values()].filter(S=>w.has(S.from)&&w.has(
+"askreport",Fn),()=>{Ae.disconnect(),x.terminate(),f.remove()}},[]),gn(()=>{let f=Array.from({length:8},(x,S)=>$e(`n${S+1}`));p({kind:"colours",colours:{panel:$e(
+"panel"),ink:$e("ink"),dim:$e("dim"),edge:$e("edge"),go:$e("go"),groups:f}})},[ft.value]),gn(()=>{let f=[...e.nodes.values()].filter(S=>!c.has(Te(S))),x=new Set(
+f.map(S=>S.uid));p({kind:"graph",nodes:f.map(S=>({id:S.uid,label:S.label,group:m.current.get(Te(S))})),edges:[...e.edges.values()].filter(S=>x.has(S.from)&&x.has(
 S.to))})},[e,c]),gn(()=>{p({kind:"select",ids:t}),p({kind:"panels",...ho(a.current,a.current.clientWidth)})},[t.join()]);let N=t.at(-1),b=f=>{if(f.target!==f.currentTarget||
-f.ctrlKey||f.metaKey||f.altKey)return;let w=il[f.key],S=f.key.toLowerCase();if(w)p({kind:"walk",x:w[0],y:w[1]});else if((S==="enter"||S==="e")&&N)r(N);else if(S===
+f.ctrlKey||f.metaKey||f.altKey)return;let x=il[f.key],S=f.key.toLowerCase();if(x)p({kind:"walk",x:x[0],y:x[1]});else if((S==="enter"||S==="e")&&N)r(N);else if(S===
 "h"&&N)o?.(N);else if(S==="escape")n(void 0,!1);else if(S==="+"||S==="-")p({kind:"zoom",factor:S==="+"?1.3:1/1.3});else if(S==="f")p({kind:"fit"});else return;f.
-preventDefault()},E=f=>{let w=new Set(c);w.delete(f)||w.add(f),d(w)};return Ne("div",{class:"graph",ref:a},Ne("div",{class:"twin",role:"listbox",tabIndex:0,"ari\
+preventDefault()},E=f=>{let x=new Set(c);x.delete(f)||x.add(f),d(x)};return Ne("div",{class:"graph",ref:a},Ne("div",{class:"twin",role:"listbox",tabIndex:0,"ari\
 a-label":`Graph of ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${o?"E expands, H hides":"E edits"}.`,"aria-activedescendant":N&&`node-${N}`,
-onKeyDown:b},[...e.nodes.values()].filter((f,w)=>w<100||f.uid===N).map(f=>Ne("span",{role:"option",id:`node-${f.uid}`,key:f.uid,"aria-selected":f.uid===N},f.label,
-", ",Te(f)))),Ne("div",{class:"legend"},u.slice(0,10).map(([f,w])=>Ne("button",{"aria-pressed":!c.has(f),onClick:()=>E(f)},Ne("i",{class:"dot",style:{background:`\
-var(--n${m.current.get(f)+1})`}}),f," ",Ne("span",null,w.toLocaleString("en"))))),Ne("div",{class:"zoom"},Ne("button",{"aria-label":"Zoom out",onClick:()=>p({kind:"\
+onKeyDown:b},[...e.nodes.values()].filter((f,x)=>x<100||f.uid===N).map(f=>Ne("span",{role:"option",id:`node-${f.uid}`,key:f.uid,"aria-selected":f.uid===N},f.label,
+", ",Te(f)))),Ne("div",{class:"legend"},u.slice(0,10).map(([f,x])=>Ne("button",{"aria-pressed":!c.has(f),onClick:()=>E(f)},Ne("i",{class:"dot",style:{background:`\
+var(--n${m.current.get(f)+1})`}}),f," ",Ne("span",null,x.toLocaleString("en"))))),Ne("div",{class:"zoom"},Ne("button",{"aria-label":"Zoom out",onClick:()=>p({kind:"\
 zoom",factor:1/1.3})},"\u2212"),Ne("button",{onClick:()=>p({kind:"fit"})},"Fit"),Ne("button",{"aria-label":"Zoom in",onClick:()=>p({kind:"zoom",factor:1.3})},"+")),
 s)}function ho(e,t){let{left:n,top:r}=e.getBoundingClientRect(),o=[...e.querySelectorAll(".legend, .zoom, .node")].map(s=>{let a=s.getBoundingClientRect();return{
 left:a.left-n-8,right:a.right-n+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:o,reserved:t<600?o:[...o,{left:t-286,right:t,top:0,bottom:290}]}}import{h as I}from"../lib/preact.js";function vn({exploration:e}){let t=e.selected.value.at(-1),n=t?e.graph.value.nodes.get(t):void 0;if(!n)return null;let r=e.details.value?.node.uid===t?e.details.
@@ -481,12 +483,12 @@ n with a node"),M("p",{class:"dim"},s>0?"Search for a name, or choose one of the
 ype. Search for a name or a uid."),P.value.predicates.length===0&&M("a",{class:"button",href:"#tour"},"Take the tour, with an example"),M("div",{class:"row wrap"},
 e.map(([a,i])=>M("button",{class:"framed","aria-pressed":n?.type===a,onClick:()=>o(a)},a," ",M("span",{class:"dim"},i.toLocaleString("en"))))),n&&M("ul",{class:"\
 choices","aria-label":n.type},n.nodes.map(a=>M("li",null,M("button",{onClick:()=>No(a.uid)},a.label)))))}import{h as fe}from"../lib/preact.js";var Co=e=>e.error?fe("span",{class:"bad"},e.error):"no error";async function Oo(e,t,n){if(t?.some(r=>r.name===n.name)&&!confirm(`Replace ${n.name}?`))throw new Error(
-"Nothing was changed.");await ne("PUT",e,n)}function Eo(){let e=K(async()=>(await x("/v1/backups")).backups),t=e.value?.map(n=>[n.name,fe("code",null,n.to),n.every,
+"Nothing was changed.");await ne("PUT",e,n)}function Eo(){let e=K(async()=>(await k("/v1/backups")).backups),t=e.value?.map(n=>[n.name,fe("code",null,n.to),n.every,
 n.keep??"forever",n.encryption_key??"none",n.error==="the first backup is not complete"?"":H(n.time),Co(n),q.value?"":fe(et,{name:n.name,effect:"Its backups are\
  not deleted.",remove:()=>e.act(()=>ne("DELETE",`backups/${encodeURIComponent(n.name)}`))})]);return fe(oe,{title:"Backups",live:e},fe(ue,{title:"Backup schedul\
 es",columns:["Name","Destination","Every","Kept","Key","Backed up until","State","Action"],rows:t,empty:"The cluster makes no scheduled backups."},q.value?fe("p",
 {class:"notice dim"},q.value):fe(je,{action:"Add schedule",act:e.act,fields:[["Name","hourly"],["Destination","/backups or s3://\u2026"],["Every","1h"],["Keep?",
-"720h"],["Key file?",""]],change:(n,r,o,s,a)=>Oo("backups",e.value,{name:n,to:r,every:o,keep:s,encryption_key:a})})))}function Lo(){let e=K(async()=>(await x("/\
+"720h"],["Key file?",""]],change:(n,r,o,s,a)=>Oo("backups",e.value,{name:n,to:r,every:o,keep:s,encryption_key:a})})))}function Lo(){let e=K(async()=>(await k("/\
 v1/feeds")).feeds),t=r=>r.match(/[^\s,]+/g)??[],n=e.value?.map(r=>[r.name+(r.namespace?` (namespace ${r.namespace})`:""),fe("code",null,r.to),r.format??"transac\
 tions",[...r.predicates??[],...r.types??[]].join(", ")||"everything",H(r.time),Co(r),q.value?"":fe(et,{name:r.name,effect:"Its position is lost.",remove:()=>e.act(
 ()=>ne("DELETE",`feeds/${encodeURIComponent(r.name)}?namespace=${r.namespace}`))})]);return fe(oe,{title:"Feeds",live:e},fe(ue,{title:"Feeds",columns:["Name","D\
@@ -533,9 +535,9 @@ let{data:e}=await kr(gl),{__schema:t}=e;Ce.value={types:new Map(t.types.map(n=>[
 subscriptionType?.name}}}function bl(e){let t=n=>({name:n.name,description:n.description,type:wr(n.type)});return{name:e.name,kind:e.kind,description:e.description,
 fields:[...e.fields??[],...e.inputFields??[]].map(n=>({...t(n),args:(n.args??[]).map(t)})),values:(e.enumValues??[]).map(n=>n.name),possible:(e.possibleTypes??[]).
 map(n=>n.name)}}function wr(e){return e.kind==="NON_NULL"?`${wr(e.ofType)}!`:e.kind==="LIST"?`[${wr(e.ofType)}]`:e.name}async function kr(e,t={}){let n=performance.
-now(),r=JSON.stringify({query:e,variables:t}),o=await x("/graphql",{body:r,type:"application/json",keepData:!0});return{data:o.data,errors:o.errors??[],milliseconds:performance.
-now()-n}}async function $r(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:t}=await x("/admin",{body:e,type:"application/json"});return t.getGQLSchema?.
-schema??""}var qo=async()=>(await x("/admin/schema/proposal")).data.schema;async function Io(e){if(e.trim()==="")throw new J("The schema is empty.");await x("/a\
+now(),r=JSON.stringify({query:e,variables:t}),o=await k("/graphql",{body:r,type:"application/json",keepData:!0});return{data:o.data,errors:o.errors??[],milliseconds:performance.
+now()-n}}async function $r(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:t}=await k("/admin",{body:e,type:"application/json"});return t.getGQLSchema?.
+schema??""}var qo=async()=>(await k("/admin/schema/proposal")).data.schema;async function Io(e){if(e.trim()==="")throw new J("The schema is empty.");await k("/a\
 dmin/schema",{body:e}),await xr()}var Uo="dragg.graphql",Qo=JSON.parse(localStorage.getItem(Uo)??"{}"),ot=Bt(Qo.text??""),Sn=Bt(Qo.variables??""),vl=["Result","Types","Schema"],Tn=Bt("Result"),Sr=Bt(
 "Query"),at=Bt({}),zo=()=>localStorage.setItem(Uo,JSON.stringify({text:ot.value,variables:Sn.value}));async function Wo(){Tn.value="Result";try{at.value={answer:await kr(
 ot.value,JSON.parse(Sn.value.trim()||"{}"))}}catch(e){at.value={error:e,text:ot.value}}}function yl(){let{error:e,text:t=""}=at.value;if(!(e instanceof J)||e.line===
@@ -586,7 +588,7 @@ The node is removed. Start its successor:",`
 `,A("code",{class:"command"},o.command),`
 `,o.note):n?A("button",{class:"framed",onClick:()=>r(d)},"Show the command for its successor"):A("p",null,"If its directory is intact, just start it again, also\
  on another machine. Otherwise remove it, and you get the command for a new node. ",q.value),!o&&!n&&!q.value&&A(et,{name:`${e.kind} ${e.id}`,effect:"It can nev\
-er join again with its directory.",remove:()=>r(()=>Rs(e).then(d))})))}import{h as St,useState as Ol}from"../lib/preact.js";var Nr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Ko(){let e=K(()=>x("/v1/queries/shap\
+er join again with its directory.",remove:()=>r(()=>Rs(e).then(d))})))}import{h as St,useState as Ol}from"../lib/preact.js";var Nr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Ko(){let e=K(()=>k("/v1/queries/shap\
 es"),5),[t,n]=Ol("Most time"),o=e.value?.shapes.toSorted((a,i)=>Nr[t](i)-Nr[t](a)).slice(0,50)?.map(a=>[St("code",{class:"shape"},a.shape),(a.estimated?"\u2248":
 "")+a.count.toLocaleString("en"),...[a.failures,a.total_ms,a.total_ms/a.count,a.max_ms,a.edges].map(i=>i.toLocaleString("en",{maximumFractionDigits:i<100?2:0})),
 H(a.last_at)]),s=St("div",{class:"views wrap",role:"tablist","aria-label":"Order"},Object.keys(Nr).map(a=>St("button",{role:"tab","aria-selected":t===a,onClick:()=>n(
@@ -612,7 +614,7 @@ l.values,!1)}},"\u2605"))),i.length===0&&ge("li",{class:"dim"},n?"Save keeps the
 text.trimStart().startsWith("#")?n.text:`# ${Me(n.text)}
 ${n.text}`).join(`
 
-`);yt(e.length===1?`${Me(e[0].text).replace(/\W+/g,"-")}.dql`:"queries.dql",t)}import{computed as ca,h as k,signal as ql,useMemo as Il}from"../lib/preact.js";import{h as j}from"../lib/preact.js";function ra({plan:e,goToLine:t}){let n=Pn(e),r=Math.max(0,...n.map(({step:s})=>s.cost?.time_ns??0)),o=r>0;return j("div",{class:"plan",tabIndex:0,role:"region",
+`);yt(e.length===1?`${Me(e[0].text).replace(/\W+/g,"-")}.dql`:"queries.dql",t)}import{computed as ca,h as w,signal as ql,useMemo as Il}from"../lib/preact.js";import{h as j}from"../lib/preact.js";function ra({plan:e,goToLine:t}){let n=Pn(e),r=Math.max(0,...n.map(({step:s})=>s.cost?.time_ns??0)),o=r>0;return j("div",{class:"plan",tabIndex:0,role:"region",
 "aria-label":"Plan"},j("table",null,j("thead",null,j("tr",null,j("th",null,"Step"),j("th",null,"Operation"),o&&j("th",null,"Time"),o&&j("th",{class:"number"},"R\
 ows"),o&&j("th",{class:"number"},"Lists read"),o&&j("th",{class:"number"},"Rounds"))),j("tbody",null,n.map(({step:s,depth:a})=>{let{cost:i}=s,l=i?.time_ns===r&&
 o;return j("tr",{class:l?"slowest":""},j("td",{style:{paddingLeft:`${12+a*16}px`}},s.line?j("button",{class:"mono",onClick:()=>t(s.line)},s.name):j("code",null,
@@ -644,30 +646,31 @@ iv",{role:"row",key:b,"aria-rowindex":b+1,style:m},u.rows[b].map((E,f)=>re("div"
 void 0},W(E))))}))}function Al(e,t,n){let r=t.slice(0,200).reduce((o,s)=>Math.max(o,W(s[n]).length),e.length+2);return`${Math.min(360,Math.max(64,24+r*7.2))}px`}import{h as Or,useEffect as Dl,useState as Fl}from"../lib/preact.js";function la({started:e,cancel:t}){let[n,r]=Fl(Date.now());Dl(()=>{let s=setInterval(()=>r(Date.
 now()),200);return()=>clearInterval(s)},[]);let o=(n-e)/1e3;return o<.2?null:Or("div",{class:"notice",role:"status"},Or("p",{class:"dim"},"Running",o>=2?` for ${Math.
 floor(o)} s`:"","\u2026"),t&&o>=2&&Or("button",{class:"framed",onClick:t},"Cancel"))}var Gl=["Graph","Table","JSON","Plan"],En=ql(void 0),da=ca(()=>pn(pe.value.result?.data??{},ye)),Ut=ca(()=>En.value??(da.value.edges.size>0||!pe.value.result?"G\
-raph":"Table"));function ua(){let e=pe.value,{result:t,error:n,started:r,pending:o,message:s,plan:a}=e,i=Ut.value==="Plan"?a!==void 0:t!==void 0;return k("secti\
-on",{class:"panel","aria-label":"Result"},k("div",{class:"head wrap"},k("div",{class:"views",role:"tablist","aria-label":"View"},Gl.map(l=>k("button",{role:"tab",
-"aria-selected":Ut.value===l,onClick:()=>En.value=l},l))),k("span",{class:"fill"}),t&&k(zl,{result:t})),r&&k(la,{started:r,cancel:$o}),n&&k(Wl,{error:n,text:e.text}),
-o&&k(Bl,{change:o}),s&&k("p",{class:"notice",role:"status"},s),k("div",{class:`result ${n?"stale":""}`},i?k(Ul,{run:e}):!r&&!n&&!o&&!s&&k(Jl,null)))}function zl({
-result:e}){let t=da.value;return k("p",{class:"summary",role:"status"},t.nodes.size>0&&k("span",null,k("b",null,t.nodes.size.toLocaleString("en"))," nodes, ",k(
-"b",null,t.edges.size.toLocaleString("en"))," edges"," "),"in ",k("b",null,e.milliseconds.toFixed(1)," ms"))}function Wl({error:e,text:t}){let n=e instanceof J?
-e.line:0,r=e instanceof J&&e.class==="exhausted",o=()=>{navigator.clipboard.writeText(`${e.message}
+raph":"Table"));function ua(){let e=pe.value,{result:t,error:n,started:r,pending:o,message:s,plan:a}=e,i=Ut.value==="Plan"?a!==void 0:t!==void 0;return w("secti\
+on",{class:"panel","aria-label":"Result"},w("div",{class:"head wrap"},w("div",{class:"views",role:"tablist","aria-label":"View"},Gl.map(l=>w("button",{role:"tab",
+"aria-selected":Ut.value===l,onClick:()=>En.value=l},l))),w("span",{class:"fill"}),t&&w(zl,{result:t})),r&&w(la,{started:r,cancel:$o}),n&&w(Wl,{error:n,text:e.text}),
+!n&&(o??t)?.warnings.map(l=>w("p",{class:"notice",role:"status",key:l},"Warning: ",l,".")),o&&w(Bl,{change:o}),s&&w("p",{class:"notice",role:"status"},s),w("div",
+{class:`result ${n?"stale":""}`},i?w(Ul,{run:e}):!r&&!n&&!o&&!s&&w(Jl,null)))}function zl({result:e}){let t=da.value;return w("p",{class:"summary",role:"status"},
+t.nodes.size>0&&w("span",null,w("b",null,t.nodes.size.toLocaleString("en"))," nodes, ",w("b",null,t.edges.size.toLocaleString("en"))," edges"," "),"in ",w("b",null,
+e.milliseconds.toFixed(1)," ms"))}function Wl({error:e,text:t}){let n=e instanceof J?e.line:0,r=e instanceof J&&e.class==="exhausted",o=()=>{navigator.clipboard.
+writeText(`${e.message}
 
 ${t}
 
-${navigator.userAgent}`)};return k("div",{class:"notice error",role:"alert"},k("p",null,e.message,r&&`
-Request less: add (first: 100) to the edge with the most results.`),n>0&&k("button",{onClick:()=>Ln(n)},"Go to line ",n),k("button",{onClick:o},"Copy report"))}
-function Bl({change:e}){let t=Object.keys(e.uids).length;return k("div",{class:"notice",role:"status"},k("p",null,"This changes ",k("b",null,e.edges.toLocaleString(
+${navigator.userAgent}`)};return w("div",{class:"notice error",role:"alert"},w("p",null,e.message,r&&`
+Request less: add (first: 100) to the edge with the most results.`),n>0&&w("button",{onClick:()=>Ln(n)},"Go to line ",n),w("button",{onClick:o},"Copy report"))}
+function Bl({change:e}){let t=Object.keys(e.uids).length;return w("div",{class:"notice",role:"status"},w("p",null,"This changes ",w("b",null,e.edges.toLocaleString(
 "en"))," ",e.edges===1?"value or edge":"values and edges",e.predicates.length>0&&` of ${e.predicates.join(", ")}`,t>0&&`, and adds ${t} ${t===1?"node":"nodes"}`,
-". Nothing is saved yet."),k("button",{class:"run",onClick:()=>{br(!0)}},"Change data"),k("button",{onClick:()=>{br(!1)}},"Discard"))}function Ul({run:e}){let t=Il(
-()=>xe(e.text).tokens.some(o=>o.text==="uid"&&o.place==="body"&&o.role==="keyword"),[e.text]);if(Ut.value==="Plan")return k(ra,{plan:e.plan,goToLine:Ln});let{data:n,
-plan:r}=e.result;return Ut.value==="JSON"?k($n,{data:n,withUids:t}):Object.values(n).every(o=>o.length===0)?k(Ql,{result:e.result,text:e.text}):Ut.value==="Grap\
-h"?k(aa,{result:e.result,key:r}):k(ia,{data:n,withUids:t})}function Ql({result:e,text:t}){let n=Zo(e.plan),{unknownPredicates:r}=e;return k("div",{class:"empty"},
-k("h2",null,"Nothing found"),r.length>0&&k("p",null,"No predicate has the name ",r.join(", "),"."),ea(t,P.value).map(o=>k("p",null,k("code",null,o)," searches o\
-nly values without a language. Write ",k("code",null,o,"@en")," for English, or ",k("code",null,o,"@.")," ","for any language.")),n&&k("p",{class:"dim"},k("code",
-null,n.name)," is the first step without a result: ",n.operation,n.filter&&`, filter ${n.filter}`,"."),n?.line&&k("button",{class:"framed",onClick:()=>Ln(n.line)},
-"Go to line ",n.line))}function Jl(){let e=is(P.value);if(!De.value)return null;let t=n=>{me(n),_e()};return k("div",{class:"empty"},k("h2",null,e.length>0?"Ask\
- the database":"The database is empty"),k("p",{class:"dim"},e.length>0?"Write a query, or begin with one of these.":"Import a file in Data, write a mutation, or\
- take the tour with an example."),e.map(({title:n,text:r})=>k("button",{class:"framed",onClick:()=>t(r)},n)),(e.length===0||B.value.has("director.film"))&&k("a",
+". Nothing is saved yet."),w("button",{class:"run",onClick:()=>{br(!0)}},"Change data"),w("button",{onClick:()=>{br(!1)}},"Discard"))}function Ul({run:e}){let t=Il(
+()=>xe(e.text).tokens.some(o=>o.text==="uid"&&o.place==="body"&&o.role==="keyword"),[e.text]);if(Ut.value==="Plan")return w(ra,{plan:e.plan,goToLine:Ln});let{data:n,
+plan:r}=e.result;return Ut.value==="JSON"?w($n,{data:n,withUids:t}):Object.values(n).every(o=>o.length===0)?w(Ql,{result:e.result,text:e.text}):Ut.value==="Grap\
+h"?w(aa,{result:e.result,key:r}):w(ia,{data:n,withUids:t})}function Ql({result:e,text:t}){let n=Zo(e.plan),{unknownPredicates:r}=e;return w("div",{class:"empty"},
+w("h2",null,"Nothing found"),r.length>0&&w("p",null,"No predicate has the name ",r.join(", "),"."),ea(t,P.value).map(o=>w("p",null,w("code",null,o)," searches o\
+nly values without a language. Write ",w("code",null,o,"@en")," for English, or ",w("code",null,o,"@.")," ","for any language.")),n&&w("p",{class:"dim"},w("code",
+null,n.name)," is the first step without a result: ",n.operation,n.filter&&`, filter ${n.filter}`,"."),n?.line&&w("button",{class:"framed",onClick:()=>Ln(n.line)},
+"Go to line ",n.line))}function Jl(){let e=is(P.value);if(!De.value)return null;let t=n=>{me(n),_e()};return w("div",{class:"empty"},w("h2",null,e.length>0?"Ask\
+ the database":"The database is empty"),w("p",{class:"dim"},e.length>0?"Write a query, or begin with one of these.":"Import a file in Data, write a mutation, or\
+ take the tour with an example."),e.map(({title:n,text:r})=>w("button",{class:"framed",onClick:()=>t(r)},n)),(e.length===0||B.value.has("director.film"))&&w("a",
 {class:"button",href:"#tour"},"Take the tour, five minutes"))}var Kl=Vl(()=>X.value.text),pa;function Ln(e){let t=X.value.text.split(`
 `),n=t.slice(0,e-1).reduce((o,s)=>o+s.length+1,0),r=/^\s*/.exec(t[e-1]??"")[0].length;pa?.select(n+r,n+(t[e-1]?.length??0))}function ma(){let e=X.value,{error:t,
 text:n,result:r}=pe.value,o=Lt(e.text),s=n===e.text,a=Er(()=>{let c=De.value&&!o?Xo(e.text,P.value):[];return t instanceof J&&s?[...c,...ec(t,n)]:c},[t,e.text,P.
@@ -688,21 +691,21 @@ e)?[e]:[])}var Mn=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function Lr(e){let t=[e.toke
 e.predicate)}: ${e.list?`[${e.type}]`:e.type} ${t.map(n=>`${n} `).join("")}.`}function va(e){let t=(e.unique??[]).map(n=>`@unique(${n.map(Mn).join(", ")}) `).join(
 "");return`type ${Mn(e.name)} ${t}{
 ${e.fields.map(n=>`  ${Mn(n.name)}
-`).join("")}}`}import{h as O,useEffect as ka,useRef as nc,useState as Qt}from"../lib/preact.js";import{signal as tc}from"../lib/preact.js";async function ya(e,t){return(await x("/alter?dryRun=true",{type:"application/dql",body:e,signal:t})).data}async function ha(e){await x("/alter?runInBackground=\
-true",{type:"application/dql",body:e}),await ke(),Mr()}async function wa(e,t){await x("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:t}:
-{dropOp:"TYPE",dropValue:t})}),await ke()}var Rr=tc(new Map);async function Mr(){for(;;){let[e]=await x("/health").catch(()=>[]),t=new Map((e?.indexing??[]).map(
+`).join("")}}`}import{h as O,useEffect as ka,useRef as nc,useState as Qt}from"../lib/preact.js";import{signal as tc}from"../lib/preact.js";async function ya(e,t){return(await k("/alter?dryRun=true",{type:"application/dql",body:e,signal:t})).data}async function ha(e){await k("/alter?runInBackground=\
+true",{type:"application/dql",body:e}),await ke(),Mr()}async function wa(e,t){await k("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:t}:
+{dropOp:"TYPE",dropValue:t})}),await ke()}var Rr=tc(new Map);async function Mr(){for(;;){let[e]=await k("/health").catch(()=>[]),t=new Map((e?.indexing??[]).map(
 n=>[n,0]));for(let n of e?.builds??[])t.set(n.predicate,n.done);if(Rr.value=t,t.size===0)return;await new Promise(n=>setTimeout(n,500))}}async function xa(e){let t=new Map;
 for(let n=0;n<e.length;n+=50){let r=e.slice(n,n+50),o=r.map((a,i)=>`p${i}(func: has(${L(a.predicate)}${a.lang?"@.":""})) { count(uid) }`),s=await Z(`{ ${o.join(
 `
 `)} }`,{timeout:"2s"}).catch(()=>{});s&&r.forEach((a,i)=>t.set(a.predicate,Number(s.data[`p${i}`]?.[0]?.count??0)))}return t}function $a({edited:e,close:t}){let[n,r]=Qt("predicate"in e?e.predicate:void 0),o="text"in e?e.text:Lr(e.predicate),[s,a]=Qt(o),[i,l]=Qt(),[c,d]=Qt(""),u="predi\
 cate"in e&&e.isNew,m="title"in e?e.title:u?"New predicate":`Change ${e.predicate.predicate}`,p="predicate"in e&&!u?ze(rr,e.predicate.predicate):ze(rr);ka(()=>{if(l(
-void 0),d(""),!p||s===o||n?.predicate==="")return;let w=new AbortController,S=setTimeout(()=>{ya(s,w.signal).then(Ae=>{l(Ae),ae.value={kind:"previewed",subject:s}},
-Ae=>!w.signal.aborted&&d(Ae.message))},150);return()=>{clearTimeout(S),w.abort()}},[s]);let N=w=>{let S={...n,...w};w.type&&Object.assign(S,{tokenizer:[],lang:S.
+void 0),d(""),!p||s===o||n?.predicate==="")return;let x=new AbortController,S=setTimeout(()=>{ya(s,x.signal).then(Ae=>{l(Ae),ae.value={kind:"previewed",subject:s}},
+Ae=>!x.signal.aborted&&d(Ae.message))},150);return()=>{clearTimeout(S),x.abort()}},[s]);let N=x=>{let S={...n,...x};x.type&&Object.assign(S,{tokenizer:[],lang:S.
 lang&&S.type==="string",reverse:S.reverse&&S.type==="uid",owns:S.owns&&S.type==="uid",list:S.list&&S.type!=="bool"&&S.type!=="password"}),r(S),a(Lr(S))},b=()=>{
-ha(s).then(()=>t(e),w=>d(w.message))},E=nc(null);ka(()=>{E.current?.scrollIntoView({block:"nearest"}),E.current?.contains(document.activeElement)||E.current?.focus()},
-[]);let f=i?.predicates.find(w=>w.refusal);return O("section",{class:"panel change",ref:E,tabIndex:-1,"aria-label":m},O("div",{class:"head"},O("h2",null,m),O("s\
+ha(s).then(()=>t(e),x=>d(x.message))},E=nc(null);ka(()=>{E.current?.scrollIntoView({block:"nearest"}),E.current?.contains(document.activeElement)||E.current?.focus()},
+[]);let f=i?.predicates.find(x=>x.refusal);return O("section",{class:"panel change",ref:E,tabIndex:-1,"aria-label":m},O("div",{class:"head"},O("h2",null,m),O("s\
 pan",{class:"fill"}),!u&&p&&O(oc,{edited:e,close:()=>t(e),fail:d}),O("button",{"aria-label":"Close",onClick:()=>t(e)},"\xD7")),O("div",{class:"form"},n&&O(sc,{predicate:n,
-isNew:u,change:N}),O("textarea",{class:"mono","aria-label":"Schema text",rows:n?1:8,value:s,spellcheck:!1,onInput:w=>{a(w.currentTarget.value),r(void 0)}}),O("d\
+isNew:u,change:N}),O("textarea",{class:"mono","aria-label":"Schema text",rows:n?1:8,value:s,spellcheck:!1,onInput:x=>{a(x.currentTarget.value),r(void 0)}}),O("d\
 iv",{class:"row wrap",role:"status"},c&&O("p",{class:"bad"},c),f&&O("p",{class:"bad"},f.refusal," ",f.node&&O("a",{href:`#explore?node=${f.node}`},"Show the nod\
 e")),!p&&O("p",{class:"dim"},"You may read this definition, but not change it."),i&&!f&&O("p",{class:"dim"},rc(i))),O("div",{class:"row"},O("button",{class:"run",
 disabled:!i||f!==void 0||!p,onClick:b},"Apply"),O("button",{onClick:()=>{navigator.clipboard.writeText(s)}},"Copy text"))))}function rc({predicates:e,types:t,seconds:n}){
@@ -745,7 +748,7 @@ stringify(be.value),edited:be.value,close:pc}))}function mc({predicate:e,count:t
 value.predicate===e,s=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict",e.owns&&"owns"].filter(Boolean);return $(
 "tr",{class:o?"on":""},$("td",null,$("button",{class:"mono",onClick:()=>be.value={predicate:e,isNew:!1}},e.predicate)),$("td",null,e.list?`[${e.type}]`:e.type,e.
 lang&&"@"),$("td",null,e.tokenizer?.join(" "),r!==void 0&&$("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),$("td",{class:"dim"},s.join(" ")),$("t\
-d",{class:"number"},t?.toLocaleString("en")),$("td",{class:"number"},n?V(n):""))}import{h as ve,useState as vc}from"../lib/preact.js";async function Ca(){await x("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await ke()}import{computed as fc,effect as gc,signal as bc}from"../lib/preact.js";var _n=e=>()=>{me(e),ie.value="editor",F("query")},_r=e=>pe.value.result?.data[e]??[],An=(e,t)=>ae.value?.kind===e&&ae.value.subject.includes(t),Re=[{title:"Ask",
+d",{class:"number"},t?.toLocaleString("en")),$("td",{class:"number"},n?V(n):""))}import{h as ve,useState as vc}from"../lib/preact.js";async function Ca(){await k("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await ke()}import{computed as fc,effect as gc,signal as bc}from"../lib/preact.js";var _n=e=>()=>{me(e),ie.value="editor",F("query")},_r=e=>pe.value.result?.data[e]??[],An=(e,t)=>ae.value?.kind===e&&ae.value.subject.includes(t),Re=[{title:"Ask",
 text:"A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:_n(`# Who directed the most films?
 {
   var(func: has(director.film)) { n as count(director.film) }
@@ -804,7 +807,7 @@ s=>t(s.message))};return ve("main",null,ve("section",{class:"panel","aria-label"
 ive minutes"),n?ve("p",null,"Each step happens on the real pages. You can leave at any time."):ve("p",null,"The tour uses an example with about 1,150 films, the\
 ir directors and some actors."," ",P.value.predicates.length>0&&"It adds them to your database, with the predicates that the page Schema then shows."),ve("ol",{
 class:"chapters"},Re.map((s,a)=>ve("li",null,ve("button",{disabled:!n,onClick:()=>r(a)},a+1,". ",s.title),ve("span",{class:"dim"},s.text)))),n?ve("button",{class:"\
-run",onClick:()=>r(0)},"Start"):ve("button",{class:"run",onClick:o},"Load the example and start"),e&&ve("p",{role:"status"},e))))}import{h as ce}from"../lib/preact.js";var Dn=async(e,t={})=>(await x("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:t})})).data,La=async()=>D.value?Dn("{ users: queryUser {\
+run",onClick:()=>r(0)},"Start"):ve("button",{class:"run",onClick:o},"Load the example and start"),e&&ve("p",{role:"status"},e))))}import{h as ce}from"../lib/preact.js";var Dn=async(e,t={})=>(await k("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:t})})).data,La=async()=>D.value?Dn("{ users: queryUser {\
  name groups { name } } groups: queryGroup { name rules { predicate permission } } }"):null,Dr=(e,t)=>Dn(`mutation ($input: [Add${e}Input!]!) { add${e}(input: $\
 input) { __typename } }`,{input:[t]}),Tt=(e,t,n)=>Dn(`mutation ($input: Update${e}Input!) { update${e}(input: $input) { __typename } }`,{input:{filter:{name:{eq:t}},
 ...n}}),Ra=(e,t)=>Dn(`mutation ($name: String!) { delete${e}(filter: { name: { eq: $name } }) { msg } }`,{name:t});var Fr=["none","alter","write","write, alter","read","read, alter","read, write","read, write, alter"];function Ma(){let e=K(La,10),{value:t,act:n}=e,[r,o]=[t?.

@@ -2,7 +2,9 @@ package geo
 
 import (
 	"math"
+	"slices"
 
+	"github.com/golang/geo/s1"
 	"github.com/golang/geo/s2"
 )
 
@@ -75,15 +77,14 @@ func (s *Shape) Contains(other *Shape) bool {
 	return false
 }
 
-// Intersects reports whether the shape and area have a common point. area must not be a point. Polygons that only touch do not
-// intersect.
+// Intersects reports whether the shape and area have a common point. area must not be a point. Borders belong to their polygons.
 func (s *Shape) Intersects(area *Shape) bool {
 	if s.IsPoint() {
-		return area.parts.contain(s.point)
+		return area.parts.contain(s.point) || slices.ContainsFunc(area.parts, func(a part) bool { return a.hasOnBorder(s.point) })
 	}
 	for i := range s.parts {
 		for j := range area.parts {
-			if s.parts[i].meets(&area.parts[j]) {
+			if a, b := &s.parts[i], &area.parts[j]; a.meets(b) || a.hasCornerOf(b) || b.hasCornerOf(a) {
 				return true
 			}
 		}
@@ -150,10 +151,40 @@ func (a *part) covers(b *part) bool {
 	return true
 }
 
-// meets reports whether a and b have a common point: their shells intersect, and neither is inside a hole of the other.
+// meets reports whether a and b have a common inner point: their shells intersect, and neither is inside a hole of the other.
 func (a *part) meets(b *part) bool {
 	return a.bound.Intersects(b.bound) && a.shell.Intersects(b.shell) &&
 		!within(b.shell, a.holes) && !within(a.shell, b.holes)
+}
+
+// borderRadians is the distance up to which a point is on a border: a few micrometres, which covers the rounding of coordinates.
+const borderRadians = 1e-12
+
+// hasOnBorder reports whether one of the points is on a ring of a.
+func (a *part) hasOnBorder(points ...s2.Point) bool {
+	var edges *s2.EdgeQuery
+	for _, p := range points {
+		if a.bound.DistanceToLatLng(s2.LatLngFromPoint(p)) > borderRadians {
+			continue
+		}
+		if edges == nil {
+			index := s2.NewShapeIndex()
+			index.Add(a.shell)
+			for _, h := range a.holes {
+				index.Add(h)
+			}
+			edges = s2.NewClosestEdgeQuery(index, s2.NewClosestEdgeQueryOptions().IncludeInteriors(false).UseBruteForce(len(points) < 16))
+		}
+		if edges.IsDistanceLess(s2.NewMinDistanceToPointTarget(p), s1.ChordAngleFromAngle(borderRadians)) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasCornerOf reports whether a corner of b is on the border of a. Polygons without a common inner point can touch only there.
+func (a *part) hasCornerOf(b *part) bool {
+	return a.hasOnBorder(b.shell.Vertices()...) || slices.ContainsFunc(b.holes, func(h *s2.Loop) bool { return a.hasOnBorder(h.Vertices()...) })
 }
 
 // within reports whether one of the rings contains l.

@@ -31,3 +31,15 @@ func Fingerprint(v Value) uint64 {
 		return farm.Fingerprint64(AppendBinary(buf[:0], v))
 	}
 }
+
+// AppendCanonical appends a form of v that is the same for all values of its type that are Equal: for one instant in any time zone, and
+// for 0 and -0. It cannot be decoded.
+func AppendCanonical(dst []byte, v Value) []byte {
+	switch {
+	case v.typ == DateTime:
+		v = OfTime(v.Time().UTC())
+	case v.typ == Float && v.Float() == 0, v.typ == BigFloat && v.BigFloat().Sign() == 0:
+		return dst
+	}
+	return AppendBinary(dst, v)
+}

@@ -267,7 +267,7 @@ func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
 		if v == nil && r.deletes {
 			return fmt.Errorf("null is no element of the list %s: remove it, or write null instead of the array to delete all values", key)
 		}
-		q.Facets, q.FacetVars = facets[i].values, facets[i].vars
+		q.Facets, q.FacetVars, q.ContinuesArray = facets[i].values, facets[i].vars, i > 0
 		if err := r.value(q, key, v); err != nil {
 			return err
 		}
@@ -346,7 +346,8 @@ func isEmpty(v any) bool {
 // maxShortNumber is the length up to which a float keeps all digits of a number.
 const maxShortNumber = 15
 
-func isFloat(number string) bool { return strings.ContainsAny(number, ".eE") }
+// isFloat reports whether a number of JSON needs a float. No int is -0.
+func isFloat(number string) bool { return strings.ContainsAny(number, ".eE") || number == "-0" }
 
 // scalar sets the value of a statement (docs/dql-facts.md, fact 103). Strings remain strings; the schema determines their
 // conversion.
@@ -366,6 +367,10 @@ func scalar(q *Quad, v any) error {
 		q.Value = types.OfBool(v)
 	case json.Number:
 		n, ok := number(v.String())
+		if !ok && !isFloat(v.String()) { // JavaScript writes floats below 1e21 without a point or an exponent
+			n, ok = number(v.String() + ".0")
+			ok = ok && types.IsLossless(types.OfString(v.String()), n)
+		}
 		if !ok {
 			return fmt.Errorf("%s is out of the range of 64-bit numbers; larger ones can be given as text", v)
 		}

@@ -53,7 +53,7 @@ func TestReadJSON(t *testing.T) {
 		`5`:                                                          `error: only array of map allowed at root`,
 		`[[{}]]`:                                                     `error: only array of map allowed at root`,
 		`{"uid":"0x1","f":[[1]]}`:                                    `error: got unsupported type for list: f`,
-		`{"uid":"0x1","n":9223372036854775808}`:                      `error: unexpected type for val for attr: n while converting to nquad: 9223372036854775808 is out of the range`,
+		`{"uid":"0x1","n":9223372036854775809}`:                      `error: unexpected type for val for attr: n while converting to nquad: 9223372036854775809 is out of the range`,
 		`{"uid":"0x1","name":"x","name|w":[1]}`:                      `error: facet: name|w: facet value can only be string/number/bool`,
 		`{"uid":"0x1","l":["a"],"l|w":1}`:                            `error: found: 1 for facet: l|w`,
 		`{"uid":"0x1","name@en@de":"x"}`:                             `error: key error`,
@@ -84,7 +84,7 @@ func TestReadJSONDelete(t *testing.T) {
 // An error contains its position, which § marks in the test texts.
 func TestJSONErrorPositions(t *testing.T) {
 	for _, text := range []string{
-		"{\"uid\": \"0x1\",\n \"é\": 1,\t§\"f\" : [[1]]}", "[{},\n§{\"uid\": true}]", "{\"k\": [{\"uid\": 1}, {\n §\"n\": 9223372036854775808}]}",
+		"{\"uid\": \"0x1\",\n \"é\": 1,\t§\"f\" : [[1]]}", "[{},\n§{\"uid\": true}]", "{\"k\": [{\"uid\": 1}, {\n §\"n\": 9223372036854775809}]}",
 		"{\"a\": [1,\n2], §\"a@en@de\": 1}", "{\"uid\": \"0x1\",\n§", "{\"uid\": \"0x1\" }§}", "{\"a\": §tru}", "{}  §{}", "{§5: 1}",
 		"{\"uid\": 1, §\"g\": {\"type\": \"Point\", \"coordinates\": [\"x\"]}}", "§" + strings.Repeat("[", 2*maxDepth),
 	} {

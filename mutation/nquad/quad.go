@@ -53,6 +53,8 @@ type Quad struct {
 	// FacetVars contains the facets with the value val(v). Facets lacks their keys.
 	FacetVars []FacetVar
 	Origin    Origin
+	// ContinuesArray reports that the statement is a later element of the JSON array of the previous statement.
+	ContinuesArray bool
 }
 
 // FacetVar is a facet whose value is that of a variable.

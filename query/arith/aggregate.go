@@ -2,6 +2,8 @@ package arith
 
 import (
 	"errors"
+	"math"
+	"math/big"
 
 	"dragg/graph/types"
 )
@@ -12,10 +14,12 @@ type Aggregate struct {
 	Op    string
 	value types.Value
 	n     int64
+	// carry is the multiple of 2^64 that a sum of ints has in addition to value. So the sum does not depend on the order of the values.
+	carry int64
 }
 
 // Reset removes all values.
-func (a *Aggregate) Reset() { a.value, a.n = types.Value{}, 0 }
+func (a *Aggregate) Reset() { a.value, a.n, a.carry = types.Value{}, 0, 0 }
 
 // Add adds a value. It ignores a value that cannot be combined with the earlier values, or that is not a number in a sum or
 // average.
@@ -51,7 +55,7 @@ func (a *Aggregate) addInts(values []types.Value) (n int) {
 	for ; n < len(values) && values[n].Type() == types.Int; n++ {
 		y := values[n].Int()
 		if (sum+y > sum) != (y > 0) {
-			break
+			a.carry += y>>63 | 1 // the sign of y
 		}
 		sum += y
 	}
@@ -59,11 +63,38 @@ func (a *Aggregate) addInts(values []types.Value) (n int) {
 	return n
 }
 
-// Partial returns the sum or extreme of the values so far, and their number.
-func (a *Aggregate) Partial() (v types.Value, n int64) { return a.value, a.n }
+// Partial returns the sum or extreme of the values so far, and their number. A sum of ints that is too large for an int is a text with
+// its decimal digits.
+func (a *Aggregate) Partial() (v types.Value, n int64) {
+	if a.carry != 0 {
+		return types.OfString(a.wideSum().String()), a.n
+	}
+	return a.value, a.n
+}
+
+func (a *Aggregate) wideSum() *big.Int {
+	sum := big.NewInt(a.carry)
+	return sum.Add(sum.Lsh(sum, 64), big.NewInt(a.value.Int()))
+}
+
+// total returns the sum or extreme. A sum of ints that is too large for an int is a float (docs/dql-facts.md, fact 62).
+func (a *Aggregate) total() types.Value {
+	if a.carry == 0 {
+		return a.value
+	}
+	f, _ := a.wideSum().Float64()
+	return types.OfFloat(f)
+}
 
 // AddPartial adds the values of another aggregate with the same Op, given the results of its method Partial.
 func (a *Aggregate) AddPartial(v types.Value, n int64) {
+	if a.Op != "min" && a.Op != "max" && v.Type() == types.String {
+		if sum, ok := new(big.Int).SetString(v.Str(), 10); ok {
+			low := int64(new(big.Int).And(sum, new(big.Int).SetUint64(math.MaxUint64)).Uint64())
+			a.carry += sum.Rsh(sum.Sub(sum, big.NewInt(low)), 64).Int64()
+			v = types.OfInt(low)
+		}
+	}
 	if before := a.n; n > 0 {
 		if a.Add(v); a.n > before {
 			a.n = before + n
@@ -90,7 +121,6 @@ func (a *Aggregate) addExtreme(v types.Value) {
 	}
 }
 
-// addSum adds ints as ints until the sum overflows, and as floats from then on (docs/dql-facts.md, fact 62).
 func (a *Aggregate) addSum(v types.Value) {
 	if !number(v.Type()) && v.Type() != types.Vector {
 		return
@@ -99,22 +129,17 @@ func (a *Aggregate) addSum(v types.Value) {
 		a.value, a.n = v, 1
 		return
 	}
-	if a.value.Type() == types.Int && v.Type() == types.Int {
-		// Fast path without Binary, because most sums are sums of ints.
-		if x, y := a.value.Int(), v.Int(); (x+y > x) == (y > 0) {
-			a.value = types.OfInt(x + y)
-			a.n++
-			return
-		}
+	if a.addInts([]types.Value{v}) == 1 {
+		return
 	}
-	sum, err := Binary("+", a.value, v)
+	sum, err := Binary("+", a.total(), v)
 	if errors.Is(err, ErrOverflow) {
-		sum, err = floats("+", toFloat(a.value), toFloat(v))
+		sum, err = floats("+", toFloat(a.total()), toFloat(v))
 	}
 	if err != nil {
 		return
 	}
-	a.value = sum
+	a.value, a.carry = sum, 0
 	a.n++
 }
 
@@ -124,12 +149,12 @@ func (a *Aggregate) Value() (v types.Value, ok bool) {
 		return types.Value{}, false
 	}
 	if a.Op != "avg" {
-		return Finite(a.value), true
+		return Finite(a.total()), true
 	}
 	switch a.value.Type() {
 	case types.BigFloat, types.Vector:
 		avg, err := Binary("/", a.value, types.OfInt(a.n))
 		return avg, err == nil
 	}
-	return Finite(types.OfFloat(toFloat(a.value) / float64(a.n))), true
+	return Finite(types.OfFloat(toFloat(a.total()) / float64(a.n))), true
 }

@@ -76,6 +76,9 @@ type Field struct {
 	// FacetKeys selects the facets in the response.
 	FacetKeys *FacetKeys
 
+	// Page is the page of an Edge in a block with @ignorereflex. It applies after the ancestors of an object are removed.
+	Page graph.Page
+
 	Children []Field
 	// Groups contains the groups of each row. If the query requests both the edges and their groups, the response contains both
 	// in the same array.
@@ -104,6 +107,8 @@ type Group struct{ Members []Member }
 type Member struct {
 	Key   string
 	Value types.Value
+	// Aliased reports whether the query specifies the Key.
+	Aliased bool
 }
 
 // Path is one path of a shortest block.

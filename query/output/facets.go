@@ -71,12 +71,22 @@ func isDateTime(text string) bool {
 
 // storedValue appends the value of a predicate. It returns false for values that responses omit.
 func (e *encoder) storedValue(v types.Value) (shown bool) {
-	if e.opts.FloatFacets && v.Type() == types.Float && math.IsInf(v.Float(), 0) {
-		v = types.OfString(v.Text())
+	if e.opts.FloatFacets {
+		v = finiteOrText(v)
 	}
 	e.buf, shown = types.AppendJSON(e.buf, v)
 	return shown
 }
+
+// finiteOrText replaces an infinite float, for which JSON has no number, by its text.
+func finiteOrText(v types.Value) types.Value {
+	if isInfinite(v) {
+		return types.OfString(v.Text())
+	}
+	return v
+}
+
+func isInfinite(v types.Value) bool { return v.Type() == types.Float && math.IsInf(v.Float(), 0) }
 
 // facetColumn is one facet of a list of values, with its alias.
 type facetColumn struct{ key, alias string }
@@ -116,13 +126,18 @@ func (e *encoder) listFacets(n *Field, from, to int) {
 // listFacet appends the object of one facet of a list of values.
 func (e *encoder) listFacet(n *Field, c facetColumn, from, to int) {
 	e.byte('{')
+	omitted := 0
 	for i := from; i < to; i++ {
+		if isInfinite(n.Values[i]) && !e.opts.FloatFacets { // the array lacks it
+			omitted++
+			continue
+		}
 		for _, f := range n.Facets[i] {
 			if f.Key != c.key {
 				continue
 			}
 			at := len(e.buf)
-			e.key(strconv.Itoa(i - from))
+			e.key(strconv.Itoa(i - from - omitted))
 			if !e.facetValue(f.Value) {
 				e.buf = e.buf[:at]
 			}

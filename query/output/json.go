@@ -137,8 +137,7 @@ func (e *encoder) countObjects(n *Field, row int, normalize bool) {
 		if c.Kind != CountUID || normalize && !c.Aliased {
 			continue
 		}
-		from, to := n.row(row)
-		count := int64(to - from)
+		count := int64(e.countShown(n, row))
 		if c.Counts != nil {
 			count = c.Counts[row]
 		}
@@ -155,8 +154,7 @@ func (e *encoder) objects(n *Field, row int) {
 	if !n.hasFields() {
 		return
 	}
-	from, to := n.row(row)
-	for i := from; i < to && e.err == nil; i++ {
+	for i := range e.shown(n, row) {
 		at := len(e.buf)
 		e.sep()
 		if !e.object(n, i) {
@@ -181,9 +179,6 @@ func (n *Field) hasFields() bool {
 func (e *encoder) object(n *Field, i int) bool {
 	if !e.reflex {
 		return e.wholeObject(n, i)
-	}
-	if slices.Contains(e.ancestors, n.Targets[i]) {
-		return false
 	}
 	e.ancestors = append(e.ancestors, n.Targets[i])
 	shown := e.wholeObject(n, i)
@@ -260,8 +255,8 @@ func (e *encoder) fields(children []Field, row int, u graph.UID) (withUID bool) 
 // edge appends the field of a uid predicate: an array of objects, or one object for a predicate with a single edge
 // (docs/dql-facts.md, facts 8 and 9).
 func (e *encoder) edge(n *Field, row int) {
-	from, to := n.row(row)
-	if from == to && n.Groups == nil {
+	isEmpty := e.countShown(n, row) == 0
+	if isEmpty && n.Groups == nil {
 		return
 	}
 	at := len(e.buf)
@@ -279,7 +274,7 @@ func (e *encoder) edge(n *Field, row int) {
 	case n.Normalize:
 		e.normalized(n, row)
 	case single:
-		for i := from; i < to; i++ {
+		for i := range e.shown(n, row) {
 			if e.object(n, i) {
 				break
 			}
@@ -288,7 +283,7 @@ func (e *encoder) edge(n *Field, row int) {
 	default:
 		e.objects(n, row)
 	}
-	if from < to {
+	if !isEmpty {
 		e.countObjects(n, row, n.Normalize)
 	}
 	if !n.GroupsFirst {
@@ -403,7 +398,7 @@ func (e *encoder) groupObject(n *Field, row int) bool {
 		for _, m := range g.Members {
 			at, shown := len(e.buf), false
 			e.key(m.Key)
-			if e.buf, shown = types.AppendJSON(e.buf, m.Value); !shown {
+			if e.buf, shown = types.AppendJSON(e.buf, finiteOrText(m.Value)); !shown {
 				e.buf = e.buf[:at]
 			}
 		}

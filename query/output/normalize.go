@@ -71,14 +71,10 @@ func (e *encoder) sepIf(due bool) {
 // flatRow returns the flat objects of all targets of a row.
 func (e *encoder) flatRow(n *Field, row int, budget *int) []flat {
 	var list []flat
-	from, to := n.row(row)
-	for i := from; i < to && e.err == nil; i++ {
+	for i := range e.shown(n, row) {
 		e.checkLimits()
 		u := n.Targets[i]
 		if e.reflex {
-			if slices.Contains(e.ancestors, u) {
-				continue
-			}
 			e.ancestors = append(e.ancestors, u)
 		}
 		subs := e.flatten(n.Children, int(n.Index[i]), u, budget)
@@ -115,17 +111,33 @@ func (n *Field) flatFacets(object flat, key string, facets []graph.Facet) flat {
 
 // flatCounts returns the objects of count(uid) below an edge. Like other fields, they need an alias. These objects come last, as
 // without @normalize (docs/dql-facts.md, facts 18 and 44).
-func (n *Field) flatCounts(row int) []flat {
-	from, to := n.row(row)
-	if from == to {
+func (n *Field) flatCounts(count int) []flat {
+	if count == 0 {
 		return nil
 	}
 	var list []flat
 	for i := range n.Children {
 		c := &n.Children[i]
 		if c.Kind == CountUID && c.Aliased {
-			list = append(list, flat{{key: c.Key, value: strconv.AppendInt(nil, int64(to-from), 10)}})
+			list = append(list, flat{{key: c.Key, value: strconv.AppendInt(nil, int64(count), 10)}})
 		}
+	}
+	return list
+}
+
+// flatGroups returns an object for each group of a row, with its keys and aggregates that have an alias.
+func (n *Field) flatGroups(row int) (list []flat) {
+	if row >= len(n.Groups) {
+		return nil
+	}
+	for _, g := range n.Groups[row] {
+		var object flat
+		for _, m := range g.Members {
+			if v, shown := types.AppendJSON(nil, finiteOrText(m.Value)); shown && m.Aliased {
+				object = append(object, member{key: m.Key, value: v})
+			}
+		}
+		list = append(list, object)
 	}
 	return list
 }
@@ -139,9 +151,9 @@ func (e *encoder) flatten(children []Field, row int, u graph.UID, budget *int) [
 		switch {
 		case c.Kind == UID:
 			own = append(own, member{key: c.Key, value: append(u.AppendText([]byte{'"'}), '"')})
-		case c.Kind == Edge:
+		case c.Kind == Edge || c.Kind == Groups:
 			var subs []flat
-			for _, s := range append(e.flatRow(c, row, budget), c.flatCounts(row)...) {
+			for _, s := range slices.Concat(e.flatRow(c, row, budget), c.flatCounts(e.countShown(c, row)), c.flatGroups(row)) {
 				if len(s) > 0 {
 					subs = append(subs, s)
 				}

@@ -40,7 +40,7 @@ func (b *Builder) planAlgorithm(fn *Function, f *dql.Func) (err error) {
 	a := f.Algorithm
 	b.algorithms++
 	g := &Graph{IsUndirected: f.Name == dql.Louvain, ScoreVar: fmt.Sprintf("%s of algorithm %d", dql.ScoreVar, b.algorithms)}
-	if f.Name == dql.PageRank || f.Name == dql.Distances || f.Name == dql.Betweenness {
+	if f.Name == dql.PageRank || f.Name == dql.Distances || f.Name == dql.Betweenness || f.Name == dql.Jaccard {
 		g.IsUndirected = !a.IsDirected
 	}
 	fn.Kind, fn.Graph = RunsAlgorithm, g

@@ -239,7 +239,8 @@ func (b *Builder) Expanded(expand *Node, name string) (n *Node, ok bool, err err
 	if n.Children, err = b.fields(src.Fields, n.Cascade, len(n.GroupBy) > 0); err != nil {
 		return nil, false, err
 	}
-	return n, n.Shown || len(n.FacetVars) > 0, n.checkGroupVars()
+	n.protectVariables(fillsVariable(src), false)
+	return n, n.Shown || len(n.FacetVars) > 0 || n.Cascade != nil, n.checkGroupVars()
 }
 
 // TypeFields returns the distinct fields of the named types, in the order of the names.

@@ -124,6 +124,8 @@ type OrderKey struct {
 	// VarName is set for val(x).
 	VarName string
 	Desc    bool
+	// KeepsAll is set in the first key if the list fills a variable. Such a list is never cut without a page.
+	KeepsAll bool
 }
 
 // groupKey is one key of @groupby.
@@ -133,10 +135,15 @@ type groupKey struct {
 	Attr  dql.Attr
 	Def   *schema.Predicate // nil for an unknown predicate
 	Edges bool
+	// Aliased reports whether the query specifies the Key.
+	Aliased bool
 	// VarName is set for val(x), and IsScore for score(). isCommunity reports that this score is the uid of a graph node.
 	VarName              string
 	IsScore, isCommunity bool
 }
+
+// IsList reports whether the key is a list of values.
+func (k groupKey) IsList() bool { return k.Def != nil && k.Def.List && !k.Edges }
 
 // Build binds a document to a schema. It does not read data. It returns an error if the schema does not permit the query: for
 // example, for a reverse edge without @reverse, a language without @lang, or an order by a type that cannot be sorted. It also
@@ -247,7 +254,13 @@ func (b *Builder) block(src *dql.Block) (*Block, error) {
 	if err := blk.checkRankValues(); err != nil {
 		return nil, err
 	}
-	blk.ReachOnly = src.Kind == dql.VarBlock && root.needsOnlyUIDs()
+	root.protectVariables(src.Var != "" || slices.ContainsFunc(src.Fields, fillsVariable), src.Recurse != nil)
+	if src.IgnoreReflex && !b.Recurse {
+		for _, c := range root.Children {
+			c.WidenPages(1)
+		}
+	}
+	blk.ReachOnly = src.Kind == dql.VarBlock && !src.IgnoreReflex && root.needsOnlyUIDs()
 	return blk, root.checkGroupVars()
 }
 
@@ -280,14 +293,14 @@ func (b *Builder) planLevel(
 	n.Page = p
 	for _, k := range keys {
 		if k.Var != "" || k.IsScore {
-			n.GroupBy = append(n.GroupBy, groupKey{Key: k.Key(), VarName: k.Var, IsScore: k.IsScore})
+			n.GroupBy = append(n.GroupBy, groupKey{Key: k.Key(), VarName: k.Var, IsScore: k.IsScore, Aliased: k.Alias != ""})
 			continue
 		}
 		def, err := b.lookUpPredicate(k.Attr)
 		if err != nil {
 			return err
 		}
-		g := groupKey{Key: k.Key(), Pred: b.Schema.Resolve(k.Attr.Name), Attr: k.Attr, Def: def}
+		g := groupKey{Key: k.Key(), Pred: b.Schema.Resolve(k.Attr.Name), Attr: k.Attr, Def: def, Aliased: k.Alias != ""}
 		g.Edges = def != nil && def.IsUID()
 		n.GroupBy = append(n.GroupBy, g)
 	}

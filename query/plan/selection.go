@@ -10,17 +10,16 @@ import (
 )
 
 // CanPruneEarly reports whether the graph nodes that @cascade removes at n, and those after its page, can be removed before the fields
-// below n are fetched. They must not affect anything else. Value variables and expand(_all_) depend on them, and so does a uid variable
-// within its own block.
+// below n are fetched. They must not affect anything else. The fields of expand(_all_) depend on them, and so does a
+// variable within its own block.
 func (b *Block) CanPruneEarly(n *Node) bool {
 	ok := b.Document.Recurse == nil
 	var defined []string
 	b.Defines(func(name string) { defined = append(defined, name) })
 	b.visitVars(func(name string, _ bool) { ok = ok && !slices.Contains(defined, name) })
 	n.Walk(func(c *Node) {
-		definesValues := len(c.FacetVars) > 0 || c.VarName != "" && c.Kind != dql.UIDField && (c.Kind != dql.PredicateField || !c.Edges)
 		dropsByOrder := c != n && len(c.Order) > 0 && c.Order[0].VarName != ""
-		ok = ok && !definesValues && !dropsByOrder && c.Kind != dql.ExpandField
+		ok = ok && !dropsByOrder && c.Kind != dql.ExpandField
 	})
 	return ok
 }
@@ -66,8 +65,42 @@ func (k OrderKey) BoundIn(f *Filter) (bound *Function) {
 				bound = fn
 			}
 		}
+	case f.Op == dql.FilterOr:
+		return k.startOf(f)
 	}
 	return bound
+}
+
+// startOf returns an inequality at which the order begins and that the filter implies, or nil. It finds a >= x for the usual condition of
+// the page after a row: a > x or a = x and b > y.
+func (k OrderKey) startOf(f *Filter) (start *Function) {
+	switch fn := f.Fn; f.Op {
+	case dql.FilterFunc:
+		if fn.Kind != EvaluatedByTablet || fn.Pred != k.Pred || fn.Count || len(fn.Args) != 1 || fn.Name != "eq" && !k.beginsAt(fn) ||
+			fn.Args[0].Kind != dql.TextArg {
+			return nil
+		}
+		inclusive := *fn
+		if inclusive.Name = "ge"; k.Desc {
+			inclusive.Name = "le"
+		}
+		return &inclusive
+	case dql.FilterAnd:
+		for _, c := range f.Children {
+			if start = k.startOf(c); start != nil {
+				break
+			}
+		}
+	case dql.FilterOr:
+		for _, c := range f.Children {
+			own := k.startOf(c)
+			if own == nil || start != nil && own.Args[0].Text != start.Args[0].Text {
+				return nil
+			}
+			start = own
+		}
+	}
+	return start
 }
 
 func (k OrderKey) beginsAt(fn *Function) bool {

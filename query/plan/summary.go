@@ -49,7 +49,7 @@ func (p *Plan) markTotals() {
 
 // needsValuesOnlyForVars reports whether the block fetches each field once, and only to define variables.
 func (b *Block) needsValuesOnlyForVars() bool {
-	ok := b.Document.Kind == dql.VarBlock && b.Document.Recurse == nil && b.Document.Path == nil
+	ok := b.Document.Kind == dql.VarBlock && b.Document.Recurse == nil && b.Document.Path == nil && !b.Document.IgnoreReflex
 	b.Root.Walk(func(n *Node) { ok = ok && n.Cascade == nil })
 	return ok
 }
@@ -68,7 +68,7 @@ func (b *Block) CountsOnly() bool {
 
 // CountsGroups reports whether n has a @groupby with one predicate, and needs only the sizes of the groups.
 func (n *Node) CountsGroups() bool {
-	return len(n.GroupBy) == 1 && !n.GroupBy[0].IsComputed() && n.hasOnlyCounts()
+	return len(n.GroupBy) == 1 && !n.GroupBy[0].IsComputed() && !n.GroupBy[0].IsList() && n.hasOnlyCounts()
 }
 
 func (n *Node) hasOnlyCounts() bool {

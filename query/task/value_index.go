@@ -3,12 +3,12 @@ package task
 import "dragg/graph/types"
 
 // ValueIndex numbers distinct values from 0, in the order in which they first occur. Values are the same if they have the same type and
-// stored form. The zero ValueIndex is ready to use. It refers to the texts of the values.
+// are equal. The zero ValueIndex is ready to use. It refers to the texts of the values.
 type ValueIndex struct {
 	byText   map[string]int // values of type String
 	byInt    map[int64]int
 	byUID    map[uint64]int
-	byBinary map[string]int // other values, by their type and stored form
+	byBinary map[string]int // other values, by their type and canonical form
 	key      []byte         // buffer for a key of byBinary
 	n        int
 }
@@ -23,7 +23,7 @@ func (x *ValueIndex) Number(v types.Value) (number int, isNew bool) {
 	case types.UID:
 		return numberIn(x, &x.byUID, v.UID())
 	}
-	x.key = types.AppendBinary(append(x.key[:0], byte(v.Type())), v)
+	x.key = types.AppendCanonical(append(x.key[:0], byte(v.Type())), v)
 	if i, ok := x.byBinary[string(x.key)]; ok { // without a copy of the key
 		return i, false
 	}

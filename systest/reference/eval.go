@@ -258,7 +258,7 @@ func (e *evaluator) survives(n *node, u uid) bool {
 		if list[0] != "" && !slices.Contains(list, k.pred) {
 			continue
 		}
-		if k.kind == scalar && len(e.shownValues(k, u)) == 0 || k.kind == edge && len(e.rows(k, u)) == 0 {
+		if k.kind == scalar && len(e.shownValues(k, u)) == 0 || k.kind == edge && k.groups == nil && len(e.rows(k, u)) == 0 {
 			return false
 		}
 	}
@@ -282,14 +282,62 @@ func (e *evaluator) level(n *node) []uid {
 	return e.levels[n]
 }
 
-// remaining returns all graph nodes that a block or edge reaches after @cascade, in ascending order.
+// remaining returns all graph nodes that the response shows for a block or edge, in ascending order.
 func (e *evaluator) remaining(n *node) []uid {
 	if n.kind == block {
 		return distinct(e.rows(n, 0))
 	}
 	var list []uid
 	for _, u := range e.remaining(e.parent[n]) {
-		list = append(list, e.rows(n, u)...)
+		list = append(list, e.shownRows(n, u)...)
 	}
 	return distinct(list)
+}
+
+// rowsAt returns the targets that an edge shows for the last graph node of a path from the root. @ignorereflex removes the graph nodes of
+// the path before the page is cut (docs/dql-facts.md, fact 55).
+func (e *evaluator) rowsAt(n *node, path []uid) []uid {
+	u := path[len(path)-1]
+	if !e.reflexive(n) || n.groups != nil {
+		return e.rows(n, u)
+	}
+	return paged(slices.DeleteFunc(e.unpagedRows(n, u), func(to uid) bool { return slices.Contains(path, to) }), n.page)
+}
+
+// unpagedRows is like rows, but ignores first and offset.
+func (e *evaluator) unpagedRows(n *node, u uid) []uid {
+	p := n.page
+	defer func() { n.page = p }()
+	n.page.first, n.page.offset = 0, 0
+	return e.rows(n, u)
+}
+
+// shownRows returns the targets that an edge shows for u on any path from the root.
+func (e *evaluator) shownRows(n *node, u uid) []uid {
+	if !e.reflexive(n) {
+		return e.rows(n, u)
+	}
+	var shown []uid
+	for _, path := range e.paths(e.parent[n]) {
+		if path[len(path)-1] == u {
+			shown = append(shown, e.rowsAt(n, path)...)
+		}
+	}
+	return slices.DeleteFunc(e.unpagedRows(n, u), func(to uid) bool { return !slices.Contains(shown, to) })
+}
+
+// paths returns the paths from the root to the objects of a block or edge.
+func (e *evaluator) paths(n *node) (all [][]uid) {
+	if n.kind == block {
+		for _, u := range e.rows(n, 0) {
+			all = append(all, []uid{u})
+		}
+		return all
+	}
+	for _, path := range e.paths(e.parent[n]) {
+		for _, to := range e.rowsAt(n, path) {
+			all = append(all, append(slices.Clone(path), to))
+		}
+	}
+	return all
 }

@@ -22,7 +22,7 @@ func (e *evaluator) fieldsOf(n *node) []*node {
 		}
 		for _, pred := range e.expand(e.level(n), k) {
 			f := expandedField(k, pred)
-			if f == nil || f.kind == edge && k.kids == nil {
+			if f == nil || f.kind == edge && k.kids == nil && e.cascade(n) == nil { // @cascade also requires edges that are not shown
 				continue
 			}
 			e.parent[f] = n

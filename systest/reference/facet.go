@@ -204,8 +204,8 @@ func (f *facets) showList(name string, each [][]facet) (o object) {
 // (docs/dql-facts.md, fact 64).
 func (e *evaluator) facetVariable(n *node, m map[uid]value) {
 	at := e.parent[n]
-	for _, u := range e.level(e.parent[at]) {
-		for _, to := range e.candidates(at, u) {
+	for _, u := range e.remaining(e.parent[at]) {
+		for _, to := range e.shownRows(at, u) {
 			v, ok := facetOf(e.g.onEdge(at.pred, u, to), n.pred)
 			if old, summed := m[to]; ok && summed {
 				m[to], _ = fold("sum", []value{old, v})

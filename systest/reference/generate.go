@@ -27,7 +27,7 @@ type variable struct {
 // scope restricts the fields of a body. Variables of finished blocks are always available.
 type scope struct {
 	available    []variable // defined at this level or above
-	simpleFields bool       // permits only fields that @cascade and @normalize support
+	simpleFields bool       // permits only fields that @normalize supports
 }
 
 func randomQuery(rnd *rand.Rand, g *triples) *query {
@@ -98,7 +98,7 @@ func (m *generator) plainBlock(b *node) {
 	switch m.rnd.IntN(6) {
 	case 0:
 		b.cascade = m.cascade()
-		s.simpleFields = true
+		s.simpleFields = m.chance(50)
 	case 1:
 		if b.alias != "var" {
 			b.normalize, s.simpleFields = true, true

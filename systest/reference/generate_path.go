@@ -34,6 +34,13 @@ func (m *generator) route() *route {
 		if m.chance(15) {
 			w.only = &facets{filter: m.facetCondition(1)}
 		}
+		if zero, ok := map[string]value{"w": int64(0), "part": 0.0}[w.weight]; ok { // a negative weight is an error
+			only := &cond{op: "ge", pred: w.weight, args: []value{zero}}
+			if w.only != nil {
+				only = &cond{op: "and", kids: []*cond{only, w.only.filter}}
+			}
+			w.only = &facets{filter: only}
+		}
 		r.vias = append(r.vias, w)
 	}
 	return r
@@ -57,7 +64,7 @@ func (r *route) cuts() (list []*route) {
 	for i, w := range r.vias {
 		cut(len(r.vias) > 1, func(r *route) { r.vias = slices.Delete(r.vias, i, i+1) })
 		cut(w.filter != nil, func(r *route) { r.vias[i].filter = nil })
-		cut(w.only != nil, func(r *route) { r.vias[i].only = nil })
+		cut(w.only != nil && w.weight == "", func(r *route) { r.vias[i].only = nil })
 		cut(w.weight != "", func(r *route) { r.vias[i].weight = "" })
 	}
 	return list

@@ -39,9 +39,7 @@ func (e *evaluator) combinations(keys []groupKey, u uid) [][]value {
 		for _, to := range e.g.edges[k.pred][u] {
 			options = append(options, to)
 		}
-		if v, ok := first(e.g.valuesOf(k.pred, u)); ok {
-			options = append(options, v) // only the first value of a list counts
-		}
+		options = append(options, e.g.valuesOf(k.pred, u)...)
 		var next [][]value
 		for _, head := range out {
 			for _, o := range options {

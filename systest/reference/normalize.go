@@ -24,9 +24,6 @@ func tooMany(g *triples, q *query) bool {
 // combinations of the rows of all edge fields up to this one.
 func (e *evaluator) countRows(n *node, nodes, path []uid) (rows, made int) {
 	for _, u := range nodes {
-		if e.reflexive(n) && slices.Contains(path, u) {
-			continue // @ignorereflex omits ancestors (docs/dql-facts.md, fact 55)
-		}
 		below := append(path[:len(path):len(path)], u)
 		list, branches, own := 1, false, false
 		for _, k := range e.fieldsOf(n) {
@@ -34,7 +31,10 @@ func (e *evaluator) countRows(n *node, nodes, path []uid) (rows, made int) {
 				own = own || aliased(e.field(k, u, below))
 				continue
 			}
-			r, m := e.countRows(k, e.rows(k, u), below)
+			if len(k.kids) == 0 {
+				continue
+			}
+			r, m := e.countRows(k, e.rowsAt(k, below), below)
 			made += m
 			if r > 0 {
 				list *= r

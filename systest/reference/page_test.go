@@ -68,6 +68,7 @@ func pageQueries() []string {
 		`{ x(func: type(Person), orderasc: rank, PAGE) @filter(eq(kind, 1) and gt(rank, 50000)) { login } }`,
 		`{ x(func: has(rank), orderasc: rank, orderdesc: kind, PAGE) @cascade { ` + paid + ` } }`,
 		`{ x(func: type(Person), orderasc: rank, PAGE) @filter(eq(login, ["u2000", "u2100", "u2200"])) { login } }`,
+		`{ x(func: has(rank), orderasc: rank, orderasc: login, PAGE) @filter(gt(rank, 50000) or eq(rank, 50000) and gt(login, "u")) { login } }`,
 		`{ q(func: uid(3)) { x: member(PAGE) @filter(eq(kind, 1)) @facets(w) { login } } }`,
 		`{ q(func: uid(3, 4)) { x: member(PAGE) @filter(eq(city, 5)) { login } } }`,
 		`{ q(func: uid(3)) { x: member(PAGE) @cascade { ` + paid + ` } } }`,

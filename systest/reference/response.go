@@ -104,9 +104,6 @@ func (e *evaluator) block(b *node) (list []object) {
 // objects converts graph nodes to objects. It omits graph nodes without any field (docs/dql-facts.md, fact 6).
 func (e *evaluator) objects(n *node, nodes, path []uid) (list []object) {
 	for _, u := range nodes {
-		if e.reflexive(n) && slices.Contains(path, u) {
-			continue // @ignorereflex omits ancestors (docs/dql-facts.md, fact 55)
-		}
 		var o object
 		for _, k := range e.fieldsOf(n) {
 			o = append(o, e.field(k, u, append(slices.Clone(path), u))...)
@@ -157,7 +154,7 @@ func (e *evaluator) field(k *node, u uid, path []uid) object {
 	case countUID:
 		return nil
 	case edge:
-		rows := e.rows(k, u)
+		rows := e.rowsAt(k, path)
 		if k.groups != nil {
 			return edgeField(k, e.groupObjects(k, rows))
 		}

@@ -32,7 +32,7 @@ func (e *evaluator) set(name string) []uid {
 // constant is the key of a value that applies to all graph nodes (docs/dql-facts.md, fact 58).
 const constant uid = 1<<64 - 1
 
-// variable returns the values of a variable by graph node. @cascade does not affect them.
+// variable returns the values of a variable by graph node. It has only the graph nodes that the response shows.
 func (e *evaluator) variable(name string) map[uid]value {
 	if m, ok := e.vars[name]; ok {
 		return m
@@ -62,7 +62,7 @@ func (e *evaluator) variable(name string) map[uid]value {
 		m[constant] = int64(len(e.remaining(at)))
 		return m
 	}
-	nodes := e.level(at)
+	nodes := e.remaining(at)
 	if at.recurse != nil {
 		nodes = e.recursion(at).printed
 	}
@@ -102,8 +102,13 @@ func (e *evaluator) valueAt(n *node, u uid) (value, bool) {
 	case aggregate:
 		var list []value
 		values := e.variable(n.arg)
-		for _, to := range e.rows(e.parent[e.defs[n.arg]], u) {
-			if v, ok := values[to]; ok {
+		def := e.defs[n.arg]
+		for _, to := range e.shownRows(e.parent[def], u) {
+			v, ok := values[to]
+			if def.kind == facetVar { // only the edge from u counts
+				v, ok = facetOf(e.g.onEdge(e.parent[def].pred, u, to), def.pred)
+			}
+			if ok {
 				list = append(list, v)
 			}
 		}
@@ -168,12 +173,12 @@ func (e *evaluator) variableAt(name string, level *node) map[uid]value {
 	m := e.variable(name)
 	for _, n := range slices.Backward(path) {
 		below := map[uid]value{}
-		for _, u := range e.level(e.parent[n]) {
+		for _, u := range e.remaining(e.parent[n]) {
 			v, ok := m[u]
 			if !ok || !numeric(v) {
 				continue // only numbers propagate
 			}
-			for _, to := range e.candidates(n, u) {
+			for _, to := range e.shownRows(n, u) {
 				if old, ok := below[to]; ok {
 					below[to], _ = fold("sum", []value{old, v})
 				} else {

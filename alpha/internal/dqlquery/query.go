@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"math"
+	"slices"
 	"time"
 
 	"dragg/alpha/internal/transaction"
@@ -77,6 +78,9 @@ func (q *Query) Execute(ctx context.Context, t *transaction.Txn) error {
 		opts.MaxSortedRows = unlimitedRows
 	}
 	if q.Result, err = query.Execute(ctx, p, reader.Runner, t.StartTs(), opts); err != nil {
+		return err
+	}
+	if err := t.Warn(slices.Concat(q.Document.Warnings, q.Result.Warnings)...); err != nil {
 		return err
 	}
 	p.Release()

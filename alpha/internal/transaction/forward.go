@@ -66,6 +66,8 @@ func (t *Txn) isForwardable() bool {
 	switch {
 	case t.reads.all != nil, t.predicates != nil: // the read set, and the predicates for the audit log
 		return false
+	case t.opts.Strict, t.limits.Strict: // the other Alpha would only warn
+		return false
 	case t.session.IsSystem(), t.turn.IsInherited(), t.writes.mustAbort:
 		return false
 	}

@@ -28,6 +28,8 @@ type Limits struct {
 	SlowQuery time.Duration
 	// Isolation is the isolation level of the transactions that choose none. Default SnapshotIsolation.
 	Isolation Isolation
+	// Strict turns the warnings of all requests into errors.
+	Strict bool
 }
 
 // SetDefaults sets the limits that are 0, for a process with memoryBytes of memory.

@@ -12,6 +12,7 @@ import (
 // counts are the counters of a Runner.
 type counts struct {
 	edges               atomic.Int64 // edges that queries have traversed
+	warnings            atomic.Int64
 	forwarded, declined atomic.Int64 // requests that another group has executed or declined
 }
 
@@ -25,6 +26,8 @@ func (r *Runner) AddMetrics(s *metrics.Set) {
 			emit(float64(r.counts.forwarded.Load()), "executed")
 			emit(float64(r.counts.declined.Load()), "declined")
 		})
+	s.Counter("dragg_request_warnings_total", "Warnings of client requests, which strict would turn into errors.",
+		func() float64 { return float64(r.counts.warnings.Load()) })
 	s.Gauge("dragg_query_memory_bytes", "Memory of running queries.", func() float64 { return float64(r.QueryMemory()) })
 }
 

@@ -79,6 +79,7 @@ type Options struct {
 	Commits    bool // the transaction ends with the request, and commits if Writes is set
 	ReadOnly   bool // the transaction never writes
 	BestEffort bool // the request accepts stale data; it must be ReadOnly
+	Strict     bool // warnings are errors; see Txn.Warn
 	// Digest is a hash of the content of a request that continues a transaction and commits it, or 0. It shows whether the client repeats
 	// the request.
 	Digest uint64

@@ -39,7 +39,8 @@ type Txn struct {
 	// forwarded is set if another Alpha has executed the request for this one.
 	forwarded *pb.ForwardedReply
 
-	outcome Outcome
+	warnings []string
+	outcome  Outcome
 	// isRetryable reports that the request failed because of a concurrent change, such as the move of a tablet, and that the whole request
 	// can be repeated. This is possible if the request began its transaction, because the client does not know the transaction yet.
 	isRetryable bool

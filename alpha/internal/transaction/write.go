@@ -108,6 +108,9 @@ func (w *write) check(ctx context.Context) error {
 	if err := w.authorize(ctx); err != nil {
 		return err
 	}
+	if err := w.t.Warn(w.built.Warnings...); err != nil {
+		return err
+	}
 	return w.checkConstraints(ctx)
 }
 

@@ -238,6 +238,7 @@ func Mutate() *cobra.Command {
 	dst.AddAlpha(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
 	dst.AddIsolation(cmd.Flags())
+	dst.AddStrict(cmd.Flags())
 	in.addFlags(cmd, "the document")
 	return cli.Configurable(cmd)
 }
@@ -250,6 +251,9 @@ func (c *Client) mutate(ctx context.Context, path, text string, to io.Writer, wa
 	resp, err := c.Dgraph.RunDQL(ctx, &api.RunDQLRequest{DqlQuery: text})
 	if err != nil {
 		return withAdvice(withExcerpt(fault.FromGRPC(err), text), func() string { return mutationAdvice(path, text) })
+	}
+	for _, w := range resp.Hdrs[txn.WarningsKey].GetValue() {
+		warn(w)
 	}
 	if ignored := ignoredFields(text); len(ignored) > 0 {
 		warn("these fields are ignored, because they are outside of set and delete: " + strings.Join(ignored, ", "))

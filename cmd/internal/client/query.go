@@ -15,6 +15,7 @@ import (
 	"golang.org/x/term"
 	"google.golang.org/grpc/metadata"
 
+	"dragg/alpha/txn"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/prompt"
 	"dragg/graph"
@@ -68,6 +69,7 @@ func Query() *cobra.Command {
 	}
 	dst.AddAlpha(cmd.Flags())
 	dst.AddIsolation(cmd.Flags())
+	dst.AddStrict(cmd.Flags())
 	dst.AddOffset(cmd.Flags())
 	in.addFlags(cmd, "the query")
 	cmd.Flags().StringArrayVar(&vars, "var", nil, "query variable as '$name=value'; may be repeated")
@@ -120,8 +122,8 @@ func (a *executor) Execute(ctx context.Context, q prompt.Request) (string, error
 	return b.String(), err
 }
 
-// write executes a query and writes the result to out. In profile mode, it writes the cost of each step to costs.
-func (a *executor) write(ctx context.Context, q prompt.Request, out, costs io.Writer) error {
+// write executes a query and writes the result to out. It writes warnings to notes, and in profile mode the cost of each step.
+func (a *executor) write(ctx context.Context, q prompt.Request, out, notes io.Writer) error {
 	req := &api.Request{Query: q.Text, ReadOnly: true, Vars: q.Vars}
 	rdf := a.rdf && q.Mode != prompt.ModeSchema
 	if rdf {
@@ -137,6 +139,9 @@ func (a *executor) write(ctx context.Context, q prompt.Request, out, costs io.Wr
 	if err != nil {
 		return withExcerpt(err, q.Text)
 	}
+	for _, w := range resp.Hdrs[txn.WarningsKey].GetValue() {
+		defer fmt.Fprintln(notes, "warning:", w) // below a long result, where the user sees it
+	}
 	switch q.Mode {
 	case prompt.ModeExplain:
 		return printPlan(out, resp, "explain")
@@ -148,7 +153,7 @@ func (a *executor) write(ctx context.Context, q prompt.Request, out, costs io.Wr
 		_, err = io.WriteString(out, all.Text())
 		return err
 	case prompt.ModeProfile:
-		if err := printPlan(costs, resp, "profile"); err != nil {
+		if err := printPlan(notes, resp, "profile"); err != nil {
 			return err
 		}
 	}

@@ -30,6 +30,7 @@ type Target struct {
 	token  string // the secret of the Alpha's flag --security
 
 	isolation *txn.Isolation // nil if the command has no flag for it
+	strict    bool
 }
 
 // AddOffset adds the flags that all connections share: the port offset and the certificates.
@@ -50,6 +51,11 @@ func (t *Target) AddAlpha(f *pflag.FlagSet) {
 func (t *Target) AddIsolation(f *pflag.FlagSet) {
 	t.isolation = new(txn.Isolation)
 	f.Var(t.isolation, "isolation", "isolation level of mutations: snapshot or serializable (default: that of the Alpha)")
+}
+
+// AddStrict adds the flag that turns the warnings of requests into errors.
+func (t *Target) AddStrict(f *pflag.FlagSet) {
+	f.BoolVar(&t.strict, "strict", false, "fail instead of warning, for example if a list or a number is cut")
 }
 
 // AddZero adds --zero with a default value. use is the end of its help text.
@@ -135,6 +141,9 @@ func (t *Target) metadata() callMetadata {
 		level = *t.isolation
 	}
 	m := callMetadata{"auth-token": t.token, txn.IsolationWord: level.String()}
+	if t.strict {
+		m[txn.StrictWord] = "true"
+	}
 	maps.DeleteFunc(m, func(_, value string) bool { return value == "" })
 	return m
 }

@@ -17,17 +17,22 @@ export const algorithms: Record<string, Help> = {
   triangles: help("triangles(p)", "The nodes of the edges p, each with its number of triangles."),
   clustering: help("clustering(p)", "The nodes of the edges p, each with the fraction of its pairs of neighbors that have an edge."),
   distances: help("distances(p, from: 0x1)", "The nodes that the edges p reach from a start, the nearest first."),
+  jaccard: help("jaccard(p, from: 0x1)", "The nodes that share targets of the edges p with a start, the most similar first."),
   betweenness: help("betweenness(p, samples: 100)", "The nodes of the edges p, each with the number of shortest paths through it."),
 };
 
 const algorithmOptions: [name: string, help: Help, algorithms: string[]][] = [
   ["nodes", help("nodes: type(T)", "Only these nodes belong to the graph, also without edges."), Object.keys(algorithms)],
   ["weight", help("weight: f", "The facet with the weights of the edges."), ["pagerank", "label_propagation", "louvain", "distances"]],
-  ["directed", help("directed: false", "Whether the direction of edges matters."), ["pagerank", "clustering", "distances", "betweenness"]],
+  [
+    "directed",
+    help("directed: false", "Whether the direction of edges matters."),
+    ["pagerank", "clustering", "distances", "betweenness", "jaccard"],
+  ],
   ["iterations", help("iterations: 20", "The maximum number of iterations."), ["pagerank", "label_propagation", "louvain"]],
   ["damping", help("damping: 0.85", "The part of its rank that a node passes on."), ["pagerank"]],
   ["resolution", help("resolution: 1", "A higher value finds smaller communities."), ["louvain"]],
-  ["from", help("from: uid(v)", "The start."), ["distances"]],
+  ["from", help("from: uid(v)", "The start."), ["distances", "pagerank", "jaccard"]],
   ["depth", help("depth: 3", "The maximum number of edges from the start."), ["distances"]],
   ["samples", help("samples: 100", "Estimates the result from the paths of so many nodes."), ["betweenness"]],
 ];

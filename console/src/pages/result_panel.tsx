@@ -43,6 +43,12 @@ export function ResultPanel() {
       </div>
       {started && <Waiting started={started} cancel={cancel} />}
       {error && <ErrorNotice error={error} text={latest.text} />}
+      {!error &&
+        (pending ?? result)?.warnings.map((warning) => (
+          <p class="notice" role="status" key={warning}>
+            Warning: {warning}.
+          </p>
+        ))}
       {pending && <PendingNotice change={pending} />}
       {message && (
         <p class="notice" role="status">

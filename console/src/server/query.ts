@@ -24,6 +24,7 @@ export interface Result {
   milliseconds: number; // on the server
   plan: Step[];
   unknownPredicates: string[];
+  warnings: string[];
 }
 
 interface Response {
@@ -33,6 +34,7 @@ interface Response {
     profile?: Step[];
     explain?: Step[];
     unknown_predicates?: string[];
+    warnings?: string[];
     txn?: { start_ts?: number; hash?: string; keys?: string[]; preds?: string[] };
   };
 }
@@ -64,6 +66,7 @@ export async function runQuery(text: string, options: QueryOptions = {}): Promis
     milliseconds: (more.server_latency?.total_ns ?? 0) / 1e6,
     plan: more.profile ?? more.explain ?? [],
     unknownPredicates: more.unknown_predicates ?? [],
+    warnings: more.warnings ?? [],
   };
 }
 
@@ -82,6 +85,7 @@ export interface PendingChange {
   predicates: string[]; // that it changes
   edges: number; // values and edges that it changes
   uids: Record<string, string>; // of new nodes, by name
+  warnings: string[];
 }
 
 /** prepareChange executes a mutation or upsert, without committing it. */
@@ -101,6 +105,7 @@ export async function prepareChange(text: string, signal?: AbortSignal): Promise
     predicates: [...new Set(preds.map((p) => p.replace(/^\d+-\d+-/, "")))].sort(), // without group and namespace
     edges: extensions?.metrics?.num_uids?.mutation_cost ?? 0,
     uids: data.uids ?? {},
+    warnings: extensions?.warnings ?? [],
   };
 }
 
