@@ -71,7 +71,7 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 	if !isOlder(t.Applied, b.state.echoed) { // a restored dump contains an old mark
 		b.state.echoed = t.Applied
 	}
-	b.doubts.reach(t.Applied)
+	b.toCompare.reach(t.Applied)
 	answered := map[*outRow]bool{}
 	rows := joinMoves(sent, t.Rows)
 	for i, s := range match(sent, rows) {
@@ -84,7 +84,7 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 			r = b.mapping.Tables[r.Table].news(s, r, isContested || s.isContested)
 		}
 		if r != nil && r.Op != Delete && r.OldKey == nil && len(b.aside.held[r.id()]) > 0 { // the graph keeps the refused values
-			b.doubts.add(r.id())
+			b.toCompare.add(r.id())
 			continue
 		}
 		if r != nil && b.inDatabase.touches(r) { // a later write of the adapter has replaced parts of it
@@ -100,11 +100,11 @@ func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
 	}
 	for _, s := range sent {
 		if !answered[s] { // a trigger or a rule has discarded it, the row is missing, or nothing has changed
-			b.doubts.add(s.id(), s.oldID(), rowID{s.Table, keyText(s.graphKey)})
+			b.toCompare.add(s.id(), s.oldID(), rowID{s.Table, keyText(s.graphKey)})
 		}
-		b.doubtActions(b.mapping.Tables[s.Table], s.Op == Delete, s.OldKey != nil)
+		b.compareActions(b.mapping.Tables[s.Table], s.Op == Delete, s.OldKey != nil)
 		if (s.Op == Delete || s.OldKey != nil) && s.change != nil && s.change.To == 0 {
-			b.doubts.bury(b.mapping.Tables[s.Table], s.oldID(), s.change.Node)
+			b.toCompare.recordDeletion(b.mapping.Tables[s.Table], s.oldID(), s.change.Node)
 		}
 	}
 	maps.DeleteFunc(b.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })

@@ -173,7 +173,7 @@ func (b *Bridge) setAside(r *outRow) {
 		r.whole.problem = r.problem
 	}
 	if r.change == nil {
-		b.doubts.add(r.id())
+		b.toCompare.add(r.id())
 		return
 	}
 	a := b.aside
@@ -369,7 +369,7 @@ func (b *Bridge) saveAside(ctx context.Context) error {
 			saved = append(saved, r)
 		}
 		if len(m.set)+len(m.del) > 0 {
-			b.addDoubts(m) // they include the rows of the refusals that have ended or were replaced
+			b.addRowsToCompare(m) // they include the rows of the refusals that have ended or were replaced
 			if err := b.commit(ctx, m, 0); err != nil {
 				return err
 			}

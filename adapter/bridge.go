@@ -64,7 +64,7 @@ type Bridge struct {
 	answers    answers
 	images     images
 	aside      *asideRows
-	doubts     *doubts
+	toCompare  *rowsToCompare
 	copied     map[rowID]graph.UID // uids of the rows during the first copy
 
 	readErrors sync.Map // error by source, if reading from it has failed and has returned nothing since
@@ -74,10 +74,10 @@ type Bridge struct {
 const (
 	// idleInterval is the interval at which positions are stored if there are no transactions.
 	idleInterval = 10 * time.Second
-	// choreInterval is the interval at which the adapter looks for rows to compare or to try again.
-	choreInterval = 50 * time.Millisecond
-	retryDelay    = time.Second
-	maxTogether   = 100 // transactions that are written together if the adapter is behind
+	// workInterval is the interval at which the adapter looks for rows to compare or to try again.
+	workInterval = 50 * time.Millisecond
+	retryDelay   = time.Second
+	maxTogether  = 100 // transactions that are written together if the adapter is behind
 	// maxUnseen is the maximum number of changed values that the adapter writes to a side whose changes it cannot read. It remembers them
 	// until it has read them.
 	maxUnseen = 10_000
@@ -128,7 +128,7 @@ func Run(ctx context.Context, c Config) error {
 func newBridge(c Config, m *meter) *Bridge {
 	return &Bridge{
 		cfg: c, meter: m, inDatabase: newOwnWrites(), inGraph: newOwnWrites(), state: state{isFailing: true},
-		images: newImages(), aside: newAsideRows(), doubts: newDoubts(),
+		images: newImages(), aside: newAsideRows(), toCompare: newRowsToCompare(),
 		answers: answers{contested: map[rowID]string{}, early: map[rowID]earlyWrite{}},
 	}
 }
@@ -151,9 +151,9 @@ func (b *Bridge) exchange(ctx context.Context) error {
 	if !b.readOnly {
 		readers.Go(func() { b.readGraph(ctx, last, fromGraph) })
 	}
-	idle, chores := time.NewTicker(idleInterval), time.NewTicker(choreInterval)
+	idle, periodic := time.NewTicker(idleInterval), time.NewTicker(workInterval)
 	defer idle.Stop()
-	defer chores.Stop()
+	defer periodic.Stop()
 	reloads, desk := &reloader{found: make(chan []rowID)}, &desk{}
 	for {
 		received, sent, reloaded := fromDatabase, fromGraph, reloads.found // nil while the adapter must not take more
@@ -163,7 +163,7 @@ func (b *Bridge) exchange(ctx context.Context) error {
 		if b.readError("database") != nil && len(b.inDatabase.cells) > maxUnseen {
 			sent = nil
 		}
-		if len(b.doubts.rows) > 2*maxScanKeys {
+		if len(b.toCompare.rows) > 2*maxScanKeys {
 			reloaded = nil
 		}
 		var err error
@@ -175,12 +175,12 @@ func (b *Bridge) exchange(ctx context.Context) error {
 		case t := <-sent:
 			err = b.send(ctx, together(t, fromGraph, func(t *pb.Transaction) int { return quadBytes * len(t.Changes) }))
 		case ids := <-reloaded:
-			reloads.receive(b.doubts, ids)
-		case <-chores.C:
+			reloads.receive(b.toCompare, ids)
+		case <-periodic.C:
 			if reload := reloads.next(ctx, b); reload != nil {
 				readers.Go(reload)
 			}
-			err = b.doChores(ctx, desk)
+			err = b.doPeriodicWork(ctx, desk)
 		case <-idle.C:
 			if err = b.storePositions(ctx); err == nil {
 				err = b.checkVersions(ctx)
@@ -192,8 +192,8 @@ func (b *Bridge) exchange(ctx context.Context) error {
 	}
 }
 
-// doChores serves requests, repeats rows that are set aside, and compares doubtful rows.
-func (b *Bridge) doChores(ctx context.Context, d *desk) error {
+// doPeriodicWork serves requests, repeats rows that are set aside, and compares rows that may differ.
+func (b *Bridge) doPeriodicWork(ctx context.Context, d *desk) error {
 	if err := d.serve(ctx, b); err != nil {
 		return err
 	}

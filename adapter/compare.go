@@ -73,7 +73,7 @@ func (c *comparison) findTargets(ctx context.Context) error {
 		return err
 	}
 	targets = slices.DeleteFunc(slices.Compact(targets), func(id rowID) bool {
-		delete(c.doubts.aliases, id)
+		delete(c.toCompare.aliases, id)
 		return uids[id] != ""
 	})
 	found, err := c.scan(ctx, targets)
@@ -91,7 +91,7 @@ func (c *comparison) findTargets(ctx context.Context) error {
 			return err
 		}
 		for other := range one {
-			c.doubts.aliases[id], c.absent[id] = other.key, false
+			c.toCompare.aliases[id], c.absent[id] = other.key, false
 		}
 	}
 	return nil
@@ -103,7 +103,7 @@ func (c *comparison) respell() {
 		t := c.mapping.Tables[id.table]
 		ends := t.endpoints(id.key)
 		for i, end := range ends {
-			if key, ok := c.doubts.aliases[end]; ok {
+			if key, ok := c.toCompare.aliases[end]; ok {
 				ends[i].key = key
 			}
 		}
@@ -131,9 +131,9 @@ func (c *comparison) respell() {
 // maxLateTargets is the number of comparisons of a row after which it is set aside, if the graph still lacks a row to which it refers.
 const maxLateTargets = 8
 
-// judge compares a row, and adds its correction to a batch. It returns false if the row must be compared again.
-func (c *comparison) judge(w *batch, id rowID) bool {
-	d := c.doubts
+// compareRow compares a row, and adds its correction to a batch. It returns false if the row must be compared again.
+func (c *comparison) compareRow(w *batch, id rowID) bool {
+	d := c.toCompare
 	tries, isRepair := d.rows[id], c.request != nil && c.request.Repair
 	if c.touched[id] || c.truncated[id.table] || !reflect.DeepEqual(c.now[id], c.sent[id]) || c.inGraph.rows[id].mark != "" {
 		if c.request == nil {
@@ -162,7 +162,7 @@ func (c *comparison) judge(w *batch, id rowID) bool {
 		delete(d.rows, id)
 		n, isHeld := len(missing), len(c.aside.held[id]) > 0
 		if missing = slices.DeleteFunc(missing, func(m cell) bool { return c.waitsFor(m.rowID) }); isHeld || len(missing) < n {
-			d.parked[id] = true
+			d.blocked[id] = true
 		}
 		if isHeld {
 			return true
@@ -188,7 +188,7 @@ func (c *comparison) missingTargets(id rowID) (missing []cell, late []rowID) {
 		return nil, nil
 	}
 	c.mapping.Tables[id.table].references(c.rows[id].Values, func(to rowID, columns []string) {
-		if c.late[to] && c.doubts.rows[id] < maxLateTargets && c.aside.byGraph[to] == nil && !c.waitsFor(to) {
+		if c.late[to] && c.toCompare.rows[id] < maxLateTargets && c.aside.byGraph[to] == nil && !c.waitsFor(to) {
 			late = append(late, to)
 		} else if c.late[to] || c.absent[to] {
 			missing = append(missing, cell{to, columns[len(columns)-1]})
@@ -212,7 +212,7 @@ func (c *comparison) correction(id rowID, missing []cell) *Row {
 	}
 	fix = fix.only(t.differences(s, fix.Values, func(want rowID, is nodeRef) bool {
 		isMissing := slices.ContainsFunc(missing, func(m cell) bool { return m.rowID == want })
-		return c.doubts.isAlias(want, is) || isMissing && (is.uid == 0 || c.waitsFor(want))
+		return c.toCompare.isAlias(want, is) || isMissing && (is.uid == 0 || c.waitsFor(want))
 	}))
 	if fix.Op = Update; len(fix.Changed) == 0 {
 		return nil

@@ -114,7 +114,7 @@ func (c *copier) finish(ctx context.Context) error {
 		if flags&isReferenced != 0 && t.checkKey(id.key) == nil {
 			m.value(uid.String(), t.Key, id.key)
 		} else { // a foreign key may spell the key differently
-			c.doubts.bury(t, id, uid)
+			c.toCompare.recordDeletion(t, id, uid)
 		}
 		if len(m.set)+len(m.del) > smallWriteBytes {
 			if err := c.writeCopied(ctx, m); err != nil {
@@ -139,7 +139,7 @@ func (b *Bridge) copyAll(ctx context.Context) (position string, err error) {
 	}
 	for name, t := range b.mapping.Tables {
 		if t.Edge != "" && len(b.copied) > 0 && b.state.ownRows { // an interrupted copy may have left edges of deleted rows
-			b.doubts.reload(name, true)
+			b.toCompare.reload(name, true)
 		}
 	}
 	reading, stop := context.WithCancel(ctx)

@@ -14,7 +14,7 @@ import (
 type inspection struct {
 	ids       []rowID
 	rows      map[rowID]*Row // as the database has them
-	request   *request       // nil if the rows are doubts
+	request   *request       // nil if no request has named the rows
 	mark      string
 	isReached bool
 	touched   map[rowID]bool
@@ -22,7 +22,7 @@ type inspection struct {
 }
 
 // touch records that one side has changed a row.
-func (d *doubts) touch(r *Row) {
+func (d *rowsToCompare) touch(r *Row) {
 	switch {
 	case d.open == nil:
 	case r.Op == Truncate:
@@ -33,7 +33,7 @@ func (d *doubts) touch(r *Row) {
 }
 
 // reach records that Read has returned a transaction of the adapter.
-func (d *doubts) reach(mark string) {
+func (d *rowsToCompare) reach(mark string) {
 	if d.open != nil && d.open.mark == mark {
 		d.open.isReached = true
 	}
@@ -84,13 +84,13 @@ func (t *TableMapping) complete(r Row) Row {
 
 // inspect begins the next inspection, if one is due.
 func (b *Bridge) inspect(ctx context.Context) error {
-	d := b.doubts
-	b.doubtReleased()
+	d := b.toCompare
+	b.compareReleased()
 	d.requests = slices.DeleteFunc(d.requests, func(r *request) bool { return len(r.Rows) == 0 })
 	if d.open != nil || time.Now().Before(d.due) && len(d.requests) == 0 {
 		return nil
 	}
-	if len(d.graves) > 0 {
+	if len(d.deletedRows) > 0 {
 		if err := b.retry(ctx, func() error { return b.sweep(ctx) }); err != nil {
 			return err
 		}
@@ -124,7 +124,7 @@ func (b *Bridge) inspect(ctx context.Context) error {
 }
 
 func (b *Bridge) scanFailed(ctx context.Context, in *inspection, err error) {
-	d := b.doubts
+	d := b.toCompare
 	if errors.Is(err, errTooLarge) {
 		d.size = max(len(in.ids)/4, 1)
 		return
@@ -140,7 +140,7 @@ func (b *Bridge) scanFailed(ctx context.Context, in *inspection, err error) {
 
 // concludeInspection compares the rows of the open inspection with the graph, if the graph has all transactions before it.
 func (b *Bridge) concludeInspection(ctx context.Context) error {
-	d, in := b.doubts, b.doubts.open
+	d, in := b.toCompare, b.toCompare.open
 	if in == nil || !in.isReached {
 		return nil
 	}
@@ -152,22 +152,23 @@ func (b *Bridge) concludeInspection(ctx context.Context) error {
 	}
 	w, settled := &batch{}, 0
 	for _, id := range c.ids {
-		if c.judge(w, id) {
+		if c.compareRow(w, id) {
 			settled++
 		}
 	}
 	if in.request != nil {
 		in.request.Rows = in.request.Rows[c.asked:]
-	} else if d.backoff = min(2*d.backoff+choreInterval, 2*time.Second); settled > 0 {
+	} else if d.backoff = min(2*d.backoff+workInterval, 2*time.Second); settled > 0 {
 		d.backoff = 0
 	}
 	if c.asked == d.size {
 		d.size = min(d.size+d.size/4+1, maxScanKeys)
 	}
 	d.due = time.Now().Add(d.backoff)
-	d.judged = c.ids
+	d.corrected = c.ids
 	err := b.flush(ctx, w, true)
-	if d.judged, d.isUnsaved = nil, true; err != nil || len(d.rows) < d.size {
+	d.corrected, d.isUnsaved = nil, true
+	if err != nil || len(d.rows) < d.size {
 		return err
 	}
 	return b.inspect(ctx)

@@ -140,14 +140,14 @@ func (b *Bridge) accept(rows []Row) []Row {
 		switch {
 		case t == nil:
 		case r.Op == Reload && len(r.Key) == 0:
-			b.doubts.reload(r.Table, true)
+			b.toCompare.reload(r.Table, true)
 		case r.Op == Reload:
-			b.doubts.add(r.id())
+			b.toCompare.add(r.id())
 		default:
 			if t.hasUnlogged && (r.Op == Insert || r.Op == Update) {
-				b.doubts.add(r.id())
+				b.toCompare.add(r.id())
 			}
-			b.doubts.touch(r)
+			b.toCompare.touch(r)
 			out = append(out, *r)
 		}
 	}
@@ -168,7 +168,7 @@ func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (aga
 			}
 		} else if b.inDatabase.touches(r) {
 			if b.contest(r.id(), r.oldID()); r.Op == Delete || r.OldKey != nil {
-				b.doubtAllActions(b.mapping.Tables[r.Table])
+				b.compareAllActions(b.mapping.Tables[r.Table])
 			}
 			var rest, repeat *Row
 			if err := b.retry(ctx, func() (err error) {
@@ -199,7 +199,7 @@ func (b *Bridge) contest(ids ...rowID) {
 			b.answers.contested[id] = own.mark
 		}
 	}
-	b.doubts.add(ids...)
+	b.toCompare.add(ids...)
 }
 
 // databaseWins reports whether the write of the database replaces the conflicting write of the graph, and not the other way round.

@@ -74,16 +74,16 @@ type reloader struct {
 
 // next returns the function that reloads the next table, or nil.
 func (l *reloader) next(ctx context.Context, b *Bridge) func() {
-	if l.isRunning || len(b.doubts.tables) == 0 {
+	if l.isRunning || len(b.toCompare.tables) == 0 {
 		return nil
 	}
 	names := b.mapping.names()
 	name := names[slices.IndexFunc(names, func(name string) bool {
-		_, ok := b.doubts.tables[name]
+		_, ok := b.toCompare.tables[name]
 		return ok
 	})]
-	l.isRunning, b.doubts.reloading = true, name
-	t, mayDelete, ownRows := b.mapping.Tables[name], b.doubts.tables[name], b.state.ownRows
+	l.isRunning, b.toCompare.reloading = true, name
+	t, mayDelete, ownRows := b.mapping.Tables[name], b.toCompare.tables[name], b.state.ownRows
 	b.cfg.Logger.Info("reloading a table", "table", name)
 	return func() {
 		for ctx.Err() == nil {
@@ -110,7 +110,7 @@ func (l *reloader) next(ctx context.Context, b *Bridge) func() {
 }
 
 // receive handles a value of the channel.
-func (l *reloader) receive(d *doubts, ids []rowID) {
+func (l *reloader) receive(d *rowsToCompare, ids []rowID) {
 	if d.add(ids...); ids == nil {
 		delete(d.tables, d.reloading)
 		l.isRunning, d.reloading, d.isUnsaved = false, "", true

@@ -55,7 +55,7 @@ func Remove(ctx context.Context, c Config) (changes []string, err error) {
 		}
 	}
 	if err := deleteValues(ctx, c.Client, []string{s.UID}, namePredicate, positionPredicate, timePredicate, writtenPredicate, errorPredicate,
-		ownPredicate, echoedPredicate, partialPredicate, doubtsPredicate, tablesPredicate); err != nil {
+		ownPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate); err != nil {
 		return changes, err
 	}
 	return append(changes, "delete the state of adapter "+name+" in the graph"), nil

@@ -22,7 +22,7 @@ type request struct {
 
 	uid      graph.UID
 	began    time.Time
-	waits    int // number of inspections that it has left to the doubts
+	waits    int // number of inspections that it has left to the other rows
 	response response
 }
 
@@ -33,7 +33,7 @@ type response struct {
 	Error       string       `json:"error,omitempty"`
 }
 
-// yields reports whether the next inspection is one of doubts. They alternate with those of a request.
+// yields reports whether the next inspection is one of the other rows. These alternate with those of a request.
 func (r *request) yields() bool {
 	r.waits++
 	return r.waits%2 == 1
@@ -51,8 +51,8 @@ const maxRetryWait = 5 * time.Second
 // serve responds to the finished requests, and looks for new ones.
 func (d *desk) serve(ctx context.Context, b *Bridge) error {
 	isFinished := func(r *request) bool {
-		isInspected := b.doubts.open == nil || b.doubts.open.request != r
-		return len(r.Rows) == 0 && isInspected && (!r.Retry || b.doubts.isEmpty() || time.Since(r.began) > maxRetryWait)
+		isInspected := b.toCompare.open == nil || b.toCompare.open.request != r
+		return len(r.Rows) == 0 && isInspected && (!r.Retry || b.toCompare.isEmpty() || time.Since(r.began) > maxRetryWait)
 	}
 	for _, r := range d.open {
 		if !isFinished(r) {
@@ -100,7 +100,7 @@ func (b *Bridge) queue(r *request, text string) error {
 			return fmt.Errorf("the running adapter cannot compare table %s: restart it with the same mapping file", id.table)
 		}
 	}
-	b.doubts.requests = append(b.doubts.requests, r)
+	b.toCompare.requests = append(b.toCompare.requests, r)
 	return nil
 }
 
@@ -161,7 +161,7 @@ func call(ctx context.Context, client Client, name string, r *request, timeout t
 		if len(found.S) > 0 && found.S[0].Error == "" && !found.S[0].Written.Equal(last) {
 			last, active = found.S[0].Written, time.Now()
 		}
-		if err := sleep.For(ctx, choreInterval); err != nil {
+		if err := sleep.For(ctx, workInterval); err != nil {
 			return out, err
 		}
 	}

@@ -112,7 +112,7 @@ func (m *Mapping) schemaText(present *graphSchema) string {
 	predicate(refusalOfPredicate, "string", "@index(exact)")
 	predicate(requestOfPredicate, "string", "@index(exact)")
 	for _, name := range []string{
-		errorPredicate, echoedPredicate, partialPredicate, doubtsPredicate, tablesPredicate,
+		errorPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate,
 		refusalPredicate, requestPredicate, responsePredicate,
 	} {
 		predicate(name, "string", "")

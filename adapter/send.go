@@ -136,12 +136,12 @@ func (b *Bridge) sendChanges(ctx context.Context, changes []*graphChange, upto g
 // resolve returns the parts of rows that win against the writes of the adapter to the graph, and those that it must write there again.
 func (b *Bridge) resolve(ctx context.Context, rows []*outRow) (out []*outRow, again batch, err error) {
 	for _, r := range rows {
-		b.doubtSent(r)
+		b.compareSent(r)
 		if r.problem == nil && b.inGraph.touches(&r.Row) {
 			r.isContested = true
-			b.doubts.add(r.id(), r.oldID())
+			b.toCompare.add(r.id(), r.oldID())
 			if r.Op == Delete && r.change.To == 0 { // the row may remain, with a new node
-				b.doubts.bury(b.mapping.Tables[r.Table], r.id(), r.change.Node)
+				b.toCompare.recordDeletion(b.mapping.Tables[r.Table], r.id(), r.change.Node)
 			}
 			rest, repeat, err := b.inGraph.unknown(b.mapping, &r.Row, func(column string, own Write) (bool, error) {
 				c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: own, Graph: Write{r.Values[column], r.time}}
@@ -232,8 +232,8 @@ func (b *Bridge) deliver(ctx context.Context, rows []*outRow, upto graph.Timesta
 	}
 }
 
-// patience is the time for which the adapter repeats a transaction while another client of the database has locked one of its rows.
-const patience = time.Second
+// maxLockWait is the time for which the adapter repeats a transaction while another client of the database has locked one of its rows.
+const maxLockWait = time.Second
 
 // apply writes rows to the database in one transaction, together with the position upto. It repeats this until it succeeds, or until the
 // database refuses the rows.
@@ -256,8 +256,8 @@ func (b *Bridge) apply(ctx context.Context, rows []*outRow, upto graph.Timestamp
 				return err
 			}
 			if isBusy := fault.ClassOf(failure) == fault.Aborted || refusal != nil && refusal.Busy; isBusy &&
-				time.Since(began) < patience && !slices.ContainsFunc(rows, b.aside.contains) {
-				_ = sleep.For(ctx, patience/50) // retry checks ctx
+				time.Since(began) < maxLockWait && !slices.ContainsFunc(rows, b.aside.contains) {
+				_ = sleep.For(ctx, maxLockWait/50) // retry checks ctx
 				return fault.New(fault.Aborted, "%w", failure)
 			}
 			switch {

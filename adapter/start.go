@@ -63,7 +63,7 @@ func (b *Bridge) examine(ctx context.Context) (stored storedState, changes []str
 			return stored, nil, err
 		}
 	}
-	b.doubts.isEnabled, b.aside.keepValues = b.scanner != nil, b.scanner == nil
+	b.toCompare.isEnabled, b.aside.keepValues = b.scanner != nil, b.scanner == nil
 	return stored, changes, nil
 }
 
@@ -202,11 +202,11 @@ func (b *Bridge) begin(ctx context.Context) error {
 
 // recover finds the writes of an earlier run that the change streams will still return, so that the adapter recognizes them.
 func (b *Bridge) recover(ctx context.Context, stored storedState) error {
-	var doubts storedDoubts
-	if err := decode(doubtsPredicate, stored.Doubts, &doubts); err != nil {
+	var rowsToCompare storedComparisons
+	if err := decode(toComparePredicate, stored.Doubts, &rowsToCompare); err != nil {
 		return err
 	}
-	b.doubts.restore(b.mapping, doubts)
+	b.toCompare.restore(b.mapping, rowsToCompare)
 	mark, err := b.readMark(ctx)
 	if b.readOnly = errors.Is(err, ErrReadOnly); b.readOnly {
 		return nil
@@ -267,7 +267,7 @@ func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks 
 			if err != nil {
 				return err
 			}
-			b.answers.add(b.mapping, openTransaction{marks[0], b.doubtRestored(rows)}, time.Time{})
+			b.answers.add(b.mapping, openTransaction{marks[0], b.compareRestored(rows)}, time.Time{})
 			waiting = nil
 		}
 		return nil
@@ -297,16 +297,16 @@ func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks 
 	}
 	// The database has received these transactions, but Read does not report what it has made of them. Cassandra has no log of them.
 	rows, err := b.rowsOf(ctx, b.changesOf(waiting), b.state.sent, false)
-	b.doubtRestored(rows)
+	b.compareRestored(rows)
 	return err
 }
 
-// doubtRestored adds doubts for rows that an earlier run has sent, and returns the rows without a problem.
-func (b *Bridge) doubtRestored(rows []*outRow) []*outRow {
+// compareRestored asks for a comparison of the rows that an earlier run has sent, and returns the rows without a problem.
+func (b *Bridge) compareRestored(rows []*outRow) []*outRow {
 	rows = slices.DeleteFunc(rows, func(r *outRow) bool { return r.problem != nil })
 	for _, r := range rows {
-		b.doubts.add(r.id(), r.oldID())
-		b.doubtSent(r)
+		b.toCompare.add(r.id(), r.oldID())
+		b.compareSent(r)
 	}
 	return rows
 }

@@ -19,11 +19,11 @@ const (
 	writtenPredicate  = "adapter.written"  // written by each transaction of the adapter, which recognizes its transactions by this
 	errorPredicate    = "adapter.error"
 	// ownPredicate is "true" if the graph had no rows before the first copy. The adapter may then delete rows that are not in the database.
-	ownPredicate     = "adapter.own_rows"
-	echoedPredicate  = "adapter.echoed"  // mark of the adapter's last transaction in the database, up to the position
-	partialPredicate = "adapter.partial" // a partial, as JSON
-	doubtsPredicate  = "adapter.doubts"  // storedDoubts, as JSON
-	tablesPredicate  = "adapter.tables"  // a copiedTable for each table, as JSON
+	ownPredicate       = "adapter.own_rows"
+	echoedPredicate    = "adapter.echoed"  // mark of the adapter's last transaction in the database, up to the position
+	partialPredicate   = "adapter.partial" // a partial, as JSON
+	toComparePredicate = "adapter.doubts"  // storedComparisons, as JSON
+	tablesPredicate    = "adapter.tables"  // a copiedTable for each table, as JSON
 )
 
 // Predicates of the nodes for rows that are set aside, and for requests to an adapter.
@@ -92,7 +92,7 @@ func readStates(ctx context.Context, client Client) ([]storedState, error) {
 	var found struct{ Q []storedState }
 	err := (&reader{client: client}).query(ctx, fmt.Sprintf(`{ q(func: has(%s)) { uid name: %[1]s position: %s error: %s time: %s
 		written: %s own: %s echoed: %s partial: %s doubts: %s tables: %s } }`, namePredicate, positionPredicate, errorPredicate, timePredicate,
-		writtenPredicate, ownPredicate, echoedPredicate, partialPredicate, doubtsPredicate, tablesPredicate), &found)
+		writtenPredicate, ownPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate), &found)
 	return found.Q, err
 }
 
@@ -118,8 +118,8 @@ func decode(predicate, text string, result any) error {
 	return nil
 }
 
-// commitState is like commit, but also stores the position in the database and the doubts. at is the time of the database's last change, or
-// zero.
+// commitState is like commit, but also stores the position in the database and the rows to compare. at is the time of the database's last
+// change, or zero.
 func (b *Bridge) commitState(ctx context.Context, m *mutation, startTs uint64, at time.Time) error {
 	s := &b.state
 	m.value(s.uid, positionPredicate, s.received)
@@ -132,21 +132,22 @@ func (b *Bridge) commitState(ctx context.Context, m *mutation, startTs uint64, a
 	if s.partial != s.storedPartial {
 		m.value(s.uid, partialPredicate, jsonText(s.partial))
 	}
-	b.addDoubts(m)
+	b.addRowsToCompare(m)
 	if err := b.commit(ctx, m, startTs); err != nil {
 		return err
 	}
-	s.stored, s.storedEcho, s.storedPartial, s.storedAt, b.doubts.isUnsaved = s.received, s.echoed, s.partial, time.Now(), false
+	s.stored, s.storedEcho, s.storedPartial, s.storedAt, b.toCompare.isUnsaved = s.received, s.echoed, s.partial, time.Now(), false
 	if !at.IsZero() {
 		b.meter.lastChange.Store(at.Unix())
 	}
 	return nil
 }
 
-// addDoubts adds the N-Quad that stores the doubts, if they have changed.
-func (b *Bridge) addDoubts(m *mutation) {
-	if b.doubtReleased(); b.doubts.isUnsaved {
-		m.value(b.state.uid, doubtsPredicate, jsonText(b.doubts.stored(b.mapping, b.state.ownRows)))
+// addRowsToCompare adds the N-Quad that stores the rows to compare, if they have changed.
+func (b *Bridge) addRowsToCompare(m *mutation) {
+	b.compareReleased()
+	if b.toCompare.isUnsaved {
+		m.value(b.state.uid, toComparePredicate, jsonText(b.toCompare.stored(b.mapping, b.state.ownRows)))
 	}
 }
 

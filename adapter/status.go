@@ -47,12 +47,12 @@ func Statuses(ctx context.Context, client Client) ([]Status, error) {
 	out := []Status{}
 	for _, s := range states {
 		is := Status{Name: s.Name, Position: s.Position, Time: s.Time, Written: s.Written, Error: s.Error}
-		var doubts storedDoubts
+		var rowsToCompare storedComparisons
 		var tables map[string]*copiedTable
-		if err := errors.Join(decode(doubtsPredicate, s.Doubts, &doubts), decode(tablesPredicate, s.Tables, &tables)); err != nil {
+		if err := errors.Join(decode(toComparePredicate, s.Doubts, &rowsToCompare), decode(tablesPredicate, s.Tables, &tables)); err != nil {
 			return nil, err
 		}
-		is.Reloading = slices.Sorted(maps.Keys(doubts.Tables))
+		is.Reloading = slices.Sorted(maps.Keys(rowsToCompare.Tables))
 		for _, name := range slices.Sorted(maps.Keys(tables)) {
 			for _, column := range tables[name].Dropped {
 				if column == "" {

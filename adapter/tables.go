@@ -97,7 +97,7 @@ const keptAsText = " kept"
 func (b *Bridge) versions(ctx context.Context) (map[string]string, error) {
 	v, ok := b.cfg.Database.(Versioner)
 	if !ok {
-		return nil, nil //nolint:nilnil // an empty map
+		return nil, nil // an empty map
 	}
 	versions, err := v.Versions(ctx, slices.Sorted(maps.Keys(b.cfg.Mapping.Tables)))
 	if errors.Is(err, errors.ErrUnsupported) {
@@ -142,12 +142,13 @@ func (b *Bridge) storeTables(ctx context.Context, versions map[string]string, is
 		if isCopied || !isNew && strings.HasPrefix(is.Version, was.Version) {
 			continue
 		}
-		if b.doubts.reload(name, b.state.ownRows); b.scanner == nil && b.state.tables != nil {
+		b.toCompare.reload(name, b.state.ownRows)
+		if b.scanner == nil && b.state.tables != nil {
 			b.cfg.Logger.Warn("the graph gets only the future changes of a new table or column", "table", name)
 		}
 	}
 	m := &mutation{}
 	m.value(b.state.uid, tablesPredicate, jsonText(tables))
-	b.state.tables, b.doubts.isUnsaved = tables, true
+	b.state.tables, b.toCompare.isUnsaved = tables, true
 	return b.commitState(ctx, m, 0, time.Time{})
 }

@@ -101,7 +101,7 @@ const maxAttempts = 8
 // compare makes the adapter compare some rows. It returns the differences, and the rows that were always busy.
 func (v *verifier) compare(ctx context.Context, ids []rowID, repair bool) (found []Difference, busy []rowID, err error) {
 	for attempt := 0; attempt < maxAttempts && len(ids) > 0; attempt++ {
-		if err := sleep.For(ctx, time.Duration(attempt)*choreInterval); err != nil {
+		if err := sleep.For(ctx, time.Duration(attempt)*workInterval); err != nil {
 			return nil, nil, err
 		}
 		r, err := call(ctx, v.cfg.Client, v.mapping.Name, &request{Rows: ids, Repair: repair}, callTimeout)

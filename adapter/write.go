@@ -142,10 +142,10 @@ func (b *Bridge) write(ctx context.Context, rows []Row, end *checkpoint) error {
 		case c.node != "":
 			m.addNode(c, strings.HasPrefix(c.node, "_:"))
 		}
-		b.doubtEffects(c)
+		b.compareEffects(c)
 	}
-	b.doubtSteps(rows, former)
-	b.doubts.add(m.incomplete...)
+	b.compareSteps(rows, former)
+	b.toCompare.add(m.incomplete...)
 	if end == nil {
 		err = b.commit(ctx, m, r.startTs)
 	} else {
@@ -164,7 +164,7 @@ func (b *Bridge) lookUp(ctx context.Context, r *reader, changes []*rowChange) (m
 	for _, c := range changes {
 		c.wanted(func(id rowID) {
 			ids = append(ids, id)
-			if key, ok := b.doubts.aliases[id]; ok && id != c.rowID && id != c.newID() {
+			if key, ok := b.toCompare.aliases[id]; ok && id != c.rowID && id != c.newID() {
 				aliases[id] = rowID{id.table, key}
 				ids = append(ids, aliases[id])
 			}
@@ -207,7 +207,7 @@ func (b *Bridge) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
 		}
 		for _, l := range b.mapping.Tables[table].links {
 			if _, ok := truncated[l.from.table.Name]; !ok {
-				b.doubts.reload(l.from.table.Name, b.state.ownRows)
+				b.toCompare.reload(l.from.table.Name, b.state.ownRows)
 			}
 		}
 	}

@@ -1,7 +1,7 @@
 package debezium
 
 import (
-	"crypto/md5" //nolint:gosec // see placeholders
+	"crypto/md5" // see placeholders
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
@@ -56,7 +56,7 @@ const unavailable = "__debezium_unavailable_value"
 func isUnavailable(raw json.RawMessage) bool { return placeholders()[string(raw)] }
 
 var placeholders = sync.OnceValue(func() map[string]bool {
-	id := uuid.UUID(md5.Sum([]byte(unavailable))) //nolint:gosec // as UUID.nameUUIDFromBytes of Java
+	id := uuid.UUID(md5.Sum([]byte(unavailable))) // as UUID.nameUUIDFromBytes of Java
 	id[6], id[8] = id[6]&0x0f|0x30, id[8]&0x3f|0x80
 	var numbers []string
 	for _, b := range []byte(unavailable) {

@@ -121,17 +121,17 @@ func (d *Database) prepare(ctx context.Context, tables []string, after string) e
 
 // run makes the change. It repeats it while a table or the slot is in use.
 func (s step) run(ctx context.Context, conn *pgx.Conn) error {
-	patience := 30 * time.Second
+	maxWait := 30 * time.Second
 	if s.isOptional {
-		patience = 200 * time.Millisecond
+		maxWait = 200 * time.Millisecond
 	}
 	for began := time.Now(); s.statements != ""; {
 		err := conn.PgConn().Exec(ctx, s.statements).Close()
 		if codeOf(err) == objectInUse {
-			patience = 2 * time.Second
+			maxWait = 2 * time.Second
 		}
 		isBusy := codeOf(err) == lockNotAvailable || codeOf(err) == objectInUse
-		switch isLate := time.Since(began) > patience; {
+		switch isLate := time.Since(began) > maxWait; {
 		case err == nil, isBusy && isLate && s.isOptional:
 			return nil
 		case !isBusy || isLate:

@@ -60,7 +60,7 @@ func (b *Bridge) tryAgain(ctx context.Context, list []*refusal) error {
 		case r.Change != nil:
 			changes = append(changes, r.Change)
 		case b.scanner != nil:
-			b.doubts.add(rowID{r.Table, r.Key})
+			b.toCompare.add(rowID{r.Table, r.Key})
 		case len(r.Values) > 0:
 			row := Row{Table: r.Table, Key: keyValues(r.Key, len(b.mapping.Tables[r.Table].table.Key)), Op: Update, Values: r.Values}
 			if _, lacksRow := r.Columns[""]; lacksRow {

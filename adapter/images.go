@@ -137,9 +137,9 @@ func (b *Bridge) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []stri
 	}
 	refused := b.aside.refusedColumns(b.targets, r.Table, s.uid)
 	if at < b.images.forgotten || len(refused) > 0 {
-		b.doubts.add(r.id())
+		b.toCompare.add(r.id())
 	}
-	for _, name := range t.differences(s, r.Values, b.doubts.isAlias) {
+	for _, name := range t.differences(s, r.Values, b.toCompare.isAlias) {
 		if !refused[name] {
 			changed = append(changed, name)
 		}

@@ -11,18 +11,18 @@ import (
 	"dragg/schema"
 )
 
-// doubts contains the rows that may differ between both sides, although the adapter has copied all changes: because both sides have changed
-// them concurrently, or because the database has not reported what happened to them. The adapter compares them with the result of Scan, and
-// corrects the graph. The graph stores the doubts together with the position.
-type doubts struct {
-	isEnabled bool           // the database is a Scanner
-	rows      map[rowID]int  // number of comparisons that have lacked a row to which it refers
-	parked    map[rowID]bool // rows that cannot be compared while they, or rows to which they refer, are set aside
-	judged    []rowID        // rows whose corrections the graph does not have yet
-	graves    map[grave]bool
-	tables    map[string]bool // tables to reload; true if the graph also loses the rows that the database lacks
-	reloading string          // table of the running reload, unless it must be repeated
-	isUnsaved bool
+// rowsToCompare contains the rows that may differ between both sides, although the adapter has copied all changes: because both sides have
+// changed them concurrently, or because the database has not reported what happened to them. The adapter compares them with the result of
+// Scan, and corrects the graph. The graph stores these rows together with the position.
+type rowsToCompare struct {
+	isEnabled   bool           // the database is a Scanner
+	rows        map[rowID]int  // number of comparisons that have lacked a row to which it refers
+	blocked     map[rowID]bool // rows that cannot be compared while they, or rows to which they refer, are set aside
+	corrected   []rowID        // rows whose corrections the graph does not have yet
+	deletedRows map[deletedRow]bool
+	tables      map[string]bool // tables to reload; true if the graph also loses the rows that the database lacks
+	reloading   string          // table of the running reload, unless it must be repeated
+	isUnsaved   bool
 
 	// aliases has the stored key of a row for another text that the database regards as equal, as with a collation that ignores case.
 	aliases  map[rowID]string
@@ -33,32 +33,32 @@ type doubts struct {
 	backoff  time.Duration
 }
 
-// grave is the node of a row that was deleted or has got another key. Its edges may be wrong.
-type grave struct {
+// deletedRow is the node of a row that was deleted or has got another key. Its edges may be wrong.
+type deletedRow struct {
 	Row  rowID     `json:"row"`
 	Node graph.UID `json:"node"` // 0 if only the node that now has the key is affected
 }
 
-// storedDoubts is the form in which the graph stores doubts.
-type storedDoubts struct {
-	Rows   []rowID         `json:"rows,omitempty"`
-	Graves []grave         `json:"graves,omitempty"`
-	Tables map[string]bool `json:"tables,omitempty"`
+// storedComparisons is the form in which the graph stores the rows to compare.
+type storedComparisons struct {
+	Rows        []rowID         `json:"rows,omitempty"`
+	DeletedRows []deletedRow    `json:"graves,omitempty"`
+	Tables      map[string]bool `json:"tables,omitempty"`
 }
 
 const (
-	maxScanKeys     = 1000
-	maxStoredDoubts = 5000 // of more rows, the graph stores only the tables
+	maxScanKeys   = 1000
+	maxStoredRows = 5000 // of more rows, the graph stores only the tables
 )
 
-func newDoubts() *doubts {
-	return &doubts{
-		rows: map[rowID]int{}, parked: map[rowID]bool{}, graves: map[grave]bool{}, tables: map[string]bool{}, aliases: map[rowID]string{},
-		size: maxScanKeys,
+func newRowsToCompare() *rowsToCompare {
+	return &rowsToCompare{
+		rows: map[rowID]int{}, blocked: map[rowID]bool{}, deletedRows: map[deletedRow]bool{},
+		tables: map[string]bool{}, aliases: map[rowID]string{}, size: maxScanKeys,
 	}
 }
 
-func (d *doubts) add(ids ...rowID) {
+func (d *rowsToCompare) add(ids ...rowID) {
 	for _, id := range ids {
 		if _, ok := d.rows[id]; !ok && d.isEnabled {
 			d.rows[id], d.isUnsaved = 0, true
@@ -70,7 +70,7 @@ func (d *doubts) add(ids ...rowID) {
 }
 
 // reload asks for a comparison of a whole table.
-func (d *doubts) reload(table string, mayDelete bool) {
+func (d *rowsToCompare) reload(table string, mayDelete bool) {
 	if !d.isEnabled {
 		return
 	}
@@ -80,43 +80,43 @@ func (d *doubts) reload(table string, mayDelete bool) {
 	}
 }
 
-// bury records that the node of a row was deleted, or has got another key.
-func (d *doubts) bury(t *TableMapping, id rowID, node graph.UID) {
+// recordDeletion records that the node of a row was deleted, or has got another key.
+func (d *rowsToCompare) recordDeletion(t *TableMapping, id rowID, node graph.UID) {
 	if node != 0 {
-		d.addGrave(t, grave{id, node})
+		d.addDeletedRow(t, deletedRow{id, node})
 	}
 }
 
-func (d *doubts) addGrave(t *TableMapping, g grave) {
+func (d *rowsToCompare) addDeletedRow(t *TableMapping, g deletedRow) {
 	if d.isEnabled && len(t.links) > 0 {
-		d.graves[g], d.isUnsaved = true, true
+		d.deletedRows[g], d.isUnsaved = true, true
 	}
 }
 
 // isAlias reports whether a node has the key of a row in another spelling.
-func (d *doubts) isAlias(id rowID, node nodeRef) bool {
+func (d *rowsToCompare) isAlias(id rowID, node nodeRef) bool {
 	key, ok := d.aliases[id]
 	return ok && node.hasKey && node.key == key
 }
 
 // isEmpty reports whether there is nothing to compare at the moment.
-func (d *doubts) isEmpty() bool { return len(d.rows)+len(d.graves)+len(d.tables) == 0 }
+func (d *rowsToCompare) isEmpty() bool { return len(d.rows)+len(d.deletedRows)+len(d.tables) == 0 }
 
-func (d *doubts) stored(m *Mapping, ownRows bool) storedDoubts {
-	out := storedDoubts{Tables: maps.Clone(d.tables)}
-	if len(d.rows)+len(d.parked)+len(d.graves) <= maxStoredDoubts {
-		out.Rows = slices.AppendSeq(slices.AppendSeq(slices.Clone(d.judged), maps.Keys(d.rows)), maps.Keys(d.parked))
-		out.Graves = slices.Collect(maps.Keys(d.graves))
+func (d *rowsToCompare) stored(m *Mapping, ownRows bool) storedComparisons {
+	out := storedComparisons{Tables: maps.Clone(d.tables)}
+	if len(d.rows)+len(d.blocked)+len(d.deletedRows) <= maxStoredRows {
+		out.Rows = slices.AppendSeq(slices.AppendSeq(slices.Clone(d.corrected), maps.Keys(d.rows)), maps.Keys(d.blocked))
+		out.DeletedRows = slices.Collect(maps.Keys(d.deletedRows))
 		return out
 	}
 	reload := func(table string) { out.Tables[table] = out.Tables[table] || ownRows }
 	for id := range d.rows {
 		reload(id.table)
 	}
-	for _, id := range slices.AppendSeq(slices.Clone(d.judged), maps.Keys(d.parked)) {
+	for _, id := range slices.AppendSeq(slices.Clone(d.corrected), maps.Keys(d.blocked)) {
 		reload(id.table)
 	}
-	for g := range d.graves {
+	for g := range d.deletedRows {
 		for _, l := range m.Tables[g.Row.table].links {
 			reload(l.from.table.Name)
 		}
@@ -124,15 +124,15 @@ func (d *doubts) stored(m *Mapping, ownRows bool) storedDoubts {
 	return out
 }
 
-func (d *doubts) restore(m *Mapping, from storedDoubts) {
+func (d *rowsToCompare) restore(m *Mapping, from storedComparisons) {
 	for _, id := range from.Rows {
 		if m.Tables[id.table] != nil {
 			d.add(id)
 		}
 	}
-	for _, g := range from.Graves {
+	for _, g := range from.DeletedRows {
 		if t := m.Tables[g.Row.table]; t != nil {
-			d.addGrave(t, g)
+			d.addDeletedRow(t, g)
 		}
 	}
 	for table, mayDelete := range from.Tables {
@@ -142,16 +142,16 @@ func (d *doubts) restore(m *Mapping, from storedDoubts) {
 	}
 }
 
-// doubtReleased adds the rows that were set aside, and those that have waited for them.
-func (b *Bridge) doubtReleased() {
-	d := b.doubts
+// compareReleased adds the rows that were set aside, and those that have waited for them.
+func (b *Bridge) compareReleased() {
+	d := b.toCompare
 	for _, r := range b.aside.released {
 		if t := b.mapping.Tables[r.Table]; t != nil && len(r.Rows) > 0 {
 			if d.add(r.Rows...); r.Change.To == 0 {
-				d.bury(t, r.Rows[0], r.Change.Node)
+				d.recordDeletion(t, r.Rows[0], r.Change.Node)
 			}
 			if r.IsDeletion || r.OldKey != "" {
-				b.doubtAllActions(t)
+				b.compareAllActions(t)
 			}
 			for _, l := range t.links {
 				if r.OldKey != "" { // the node may have lost its own edges, and have got those of the row whose key it has taken
@@ -161,33 +161,33 @@ func (b *Bridge) doubtReleased() {
 		}
 	}
 	if len(b.aside.released) > 0 {
-		d.add(slices.Collect(maps.Keys(d.parked))...)
-		clear(d.parked)
+		d.add(slices.Collect(maps.Keys(d.blocked))...)
+		clear(d.blocked)
 	}
 	b.aside.released = nil
 }
 
-// doubtEffects adds the rows that may differ after a change that the graph receives.
-func (b *Bridge) doubtEffects(c *rowChange) {
+// compareEffects adds the rows that may differ after a change that the graph receives.
+func (b *Bridge) compareEffects(c *rowChange) {
 	if c.isRenamed() {
-		b.doubts.add(c.rowID, c.newID())
+		b.toCompare.add(c.rowID, c.newID())
 	}
 	if c.deleted || c.reset || c.isRenamed() {
-		b.doubts.bury(c.table, c.rowID, parseUID(c.node))
+		b.toCompare.recordDeletion(c.table, c.rowID, parseUID(c.node))
 	}
-	b.doubtActions(c.table, c.deleted || c.reset, c.isRenamed())
+	b.compareActions(c.table, c.deleted || c.reset, c.isRenamed())
 }
 
-// doubtSteps adds the rows that may differ because of single changes, which the combined change of their row does not show. former has the
-// nodes of the rows before the changes.
-func (b *Bridge) doubtSteps(rows []Row, former map[rowID]string) {
+// compareSteps adds the rows that may differ because of single changes, which the combined change of their row does not show. former has
+// the nodes of the rows before the changes.
+func (b *Bridge) compareSteps(rows []Row, former map[rowID]string) {
 	var hadRow map[rowID]bool
 	for i := range rows {
 		r := &rows[i]
 		t := b.mapping.Tables[r.Table]
 		if t != nil && r.OldKey != nil {
-			b.doubts.add(r.oldID(), r.id())
-			b.doubtActions(t, false, true)
+			b.toCompare.add(r.oldID(), r.id())
+			b.compareActions(t, false, true)
 		}
 		if t == nil || len(t.hidden) == 0 {
 			continue
@@ -195,8 +195,8 @@ func (b *Bridge) doubtSteps(rows []Row, former map[rowID]string) {
 		id := r.id()
 		// Another row had this key. A foreign key may have deleted it without a report, and with it the rows that refer to it.
 		if (r.Op == Insert || r.OldKey != nil) && (hadRow[id] || former[id] != "") {
-			b.doubts.addGrave(t, grave{Row: id})
-			b.doubtActions(t, true, false)
+			b.toCompare.addDeletedRow(t, deletedRow{Row: id})
+			b.compareActions(t, true, false)
 		}
 		if hadRow == nil {
 			hadRow = map[rowID]bool{}
@@ -205,17 +205,17 @@ func (b *Bridge) doubtSteps(rows []Row, former map[rowID]string) {
 	}
 }
 
-// doubtSent adds the rows that may differ after a change that the database receives.
-func (b *Bridge) doubtSent(r *outRow) {
-	d, t, c := b.doubts, b.mapping.Tables[r.Table], r.change
+// compareSent adds the rows that may differ after a change that the database receives.
+func (b *Bridge) compareSent(r *outRow) {
+	d, t, c := b.toCompare, b.mapping.Tables[r.Table], r.change
 	d.touch(&r.Row)
-	d.bury(t, r.id(), r.replaces)
+	d.recordDeletion(t, r.id(), r.replaces)
 	if r.isTorn || b.aside.changeOf(c.nodeID) != nil { // the graph may have changed while the row was set aside
 		d.add(r.id())
 	}
 	if c.To == 0 && c.OldKey != nil && r.Op != Delete { // the rows that refer to it may have changed concurrently, under the old key
 		d.add(r.id(), rowID{r.Table, *c.OldKey})
-		d.bury(t, rowID{r.Table, *c.OldKey}, c.Node)
+		d.recordDeletion(t, rowID{r.Table, *c.OldKey}, c.Node)
 	}
 	isMoved := func(id rowID) bool { return b.inGraph.rows[id].existence != "" } // its key may now belong to another node
 	if c.To == 0 {
@@ -229,39 +229,40 @@ func (b *Bridge) doubtSent(r *outRow) {
 	for i, end := range t.endpoints(r.id().key) {
 		if isMoved(end) {
 			d.add(r.id())
-			d.bury(b.mapping.Tables[end.table], end, [2]graph.UID{c.Node, c.To}[i])
+			d.recordDeletion(b.mapping.Tables[end.table], end, [2]graph.UID{c.Node, c.To}[i])
 		}
 	}
 }
 
-// doubtActions reloads the tables that a foreign key has changed without a report, unless the edges of a deleted node lead to the rows.
-func (b *Bridge) doubtActions(t *TableMapping, isDeleted, isRenamed bool) {
+// compareActions reloads the tables that a foreign key has changed without a report, unless the edges of a deleted node lead to the rows.
+func (b *Bridge) compareActions(t *TableMapping, isDeleted, isRenamed bool) {
 	for _, h := range t.hidden {
 		if isDeleted && h.onDelete || isRenamed && h.onUpdate {
-			b.doubts.reload(h.table, true)
+			b.toCompare.reload(h.table, true)
 		}
 	}
 }
 
-// doubtAllActions reloads all tables that foreign keys change without a report. This is needed if a deletion or a new key has not reached
+// compareAllActions reloads all tables that foreign keys change without a report. This is needed if a deletion or a new key has not reached
 // the other side in its order, because the edges of the node then do not lead to the affected rows.
-func (b *Bridge) doubtAllActions(t *TableMapping) {
+func (b *Bridge) compareAllActions(t *TableMapping) {
 	for _, h := range t.hidden {
-		b.doubts.reload(h.table, true)
+		b.toCompare.reload(h.table, true)
 	}
 }
 
-// sweep doubts the rows that still have edges to or from the nodes of deleted rows. It removes such edges of join tables.
+// sweep adds the rows that still have edges to or from the nodes of deleted rows. It removes such edges of join tables.
 func (b *Bridge) sweep(ctx context.Context) error {
-	d := b.doubts
-	next, err := b.nextGraves(ctx)
+	d := b.toCompare
+	next, err := b.nextDeletedRows(ctx)
 	if err != nil {
 		return err
 	}
-	graves, uids := map[nodeID][]grave{}, map[string][]graph.UID{}
+	deletedRows, uids := map[nodeID][]deletedRow{}, map[string][]graph.UID{}
 	for _, g := range next {
 		id := nodeID{g.Row.table, g.Node, 0}
-		if graves[id] = append(graves[id], g); g.Node != 0 {
+		deletedRows[id] = append(deletedRows[id], g)
+		if g.Node != 0 {
 			uids[id.Table] = append(uids[id.Table], g.Node)
 		}
 	}
@@ -282,12 +283,12 @@ func (b *Bridge) sweep(ctx context.Context) error {
 		return err
 	}
 	m, dead := &mutation{}, map[nodeID]string{}
-	for g := range d.graves {
+	for g := range d.deletedRows {
 		dead[nodeID{g.Row.table, g.Node, 0}] = g.Row.key
 	}
 	for i, nodes := range found {
 		for _, f := range nodes {
-			for _, g := range graves[nodeID{tables[i], f.ref().uid, 0}] {
+			for _, g := range deletedRows[nodeID{tables[i], f.ref().uid, 0}] {
 				b.sweepNode(m, g, f, dead)
 			}
 		}
@@ -297,20 +298,20 @@ func (b *Bridge) sweep(ctx context.Context) error {
 			return err
 		}
 	}
-	for _, list := range graves {
+	for _, list := range deletedRows {
 		for _, g := range list {
-			delete(d.graves, g)
+			delete(d.deletedRows, g)
 		}
 	}
 	d.isUnsaved = true
 	return nil
 }
 
-// nextGraves returns the graves for one sweep, and the nodes that now have their keys. A row that a foreign key has changed without a
-// report may have an edge to such a node, if the graph has created it before the row arrived.
-func (b *Bridge) nextGraves(ctx context.Context) (out []grave, err error) {
+// nextDeletedRows returns the deleted rows for one sweep, and the nodes that now have their keys. A row that a foreign key has changed
+// without a report may have an edge to such a node, if the graph has created it before the row arrived.
+func (b *Bridge) nextDeletedRows(ctx context.Context) (out []deletedRow, err error) {
 	var ids []rowID
-	for g := range b.doubts.graves {
+	for g := range b.toCompare.deletedRows {
 		if len(b.mapping.Tables[g.Row.table].hidden) > 0 {
 			ids = append(ids, g.Row)
 		}
@@ -320,19 +321,19 @@ func (b *Bridge) nextGraves(ctx context.Context) (out []grave, err error) {
 	}
 	successors, err := b.reader(0).uids(ctx, ids)
 	for id, node := range successors {
-		out = append(out, grave{id, parseUID(node)})
+		out = append(out, deletedRow{id, parseUID(node)})
 	}
 	return out, err
 }
 
 // sweepNode handles the edges of one node. dead has the former keys of all nodes that wait for this.
-func (b *Bridge) sweepNode(m *mutation, g grave, f fields, dead map[nodeID]string) {
+func (b *Bridge) sweepNode(m *mutation, g deletedRow, f fields, dead map[nodeID]string) {
 	for i, l := range b.mapping.Tables[g.Row.table].links {
 		for _, found := range f.nested(fmt.Sprint("l", i)) {
 			other := found.ref()
 			if l.from.Edge == "" {
 				if other.hasKey {
-					b.doubts.add(rowID{l.from.table.Name, other.key})
+					b.toCompare.add(rowID{l.from.table.Name, other.key})
 				}
 				continue
 			}
@@ -349,7 +350,7 @@ func (b *Bridge) sweepNode(m *mutation, g grave, f fields, dead map[nodeID]strin
 				}
 				if from.hasKey && to.hasKey {
 					row := l.from.joinRow(from.key, to.key)
-					b.doubts.add(row.id())
+					b.toCompare.add(row.id())
 				}
 				if !own.hasKey && b.aside.changeOf(nodeID{g.Row.table, g.Node, 0}) == nil {
 					m.deleteEdge(from.uid.String(), l.from.Edge, to.uid.String())
