@@ -71,7 +71,7 @@ type Node struct {
 	status chan struct{} // capacity 1: receives a value when the group's status may have changed
 	term   atomic.Uint64 // the group's term, for log lines
 
-	runCtx context.Context //nolint:containedctx // ends when the node stops
+	runCtx context.Context // ends when the node stops
 	stop   context.CancelFunc
 }
 

@@ -121,7 +121,7 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 // mutate is one attempt of a mutation.
 type mutate struct {
 	*execution
-	ctx      context.Context //nolint:containedctx // an attempt lives no longer than the call
+	ctx      context.Context // an attempt lives no longer than the call
 	selected request.Selected
 	action   string // add, update or delete
 	t        *model.Type

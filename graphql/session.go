@@ -25,7 +25,7 @@ type Session struct {
 	Lambda *remote.Lambda
 	Sender remote.Sender
 	// Context is the context of the request.
-	Context context.Context //nolint:containedctx // a session lives no longer than its request or subscription
+	Context context.Context // a session lives no longer than its request or subscription
 	// Key identifies the sender. Senders with the same key see the same data.
 	Key string
 	// HideSchema refuses introspection. HideExtensions omits the cost of an operation from its response.

@@ -28,7 +28,7 @@ const (
 // Streams executes the subscriptions of a node. Equal subscriptions of equal senders share their executions.
 type Streams struct {
 	// Context ends when the node stops.
-	Context context.Context //nolint:containedctx // the streams belong to the node
+	Context context.Context // the streams belong to the node
 
 	mu   sync.Mutex
 	live map[streamKey]*stream // guarded by mu

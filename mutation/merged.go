@@ -36,7 +36,8 @@ func (m Merged) Violations(ctx context.Context) (all []Violation, err error) {
 				continue // the rule is not violated while it lacks a field, and the writes of clients report an unsuitable one
 			}
 			found, err := m.duplicates(ctx, c.boundRule, distinct(c.nodes))
-			if all = append(all, found...); err != nil {
+			all = append(all, found...)
+			if err != nil {
 				return all, err
 			}
 		}
@@ -135,7 +136,8 @@ func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []
 	for u, edges := range d {
 		for _, e := range edges {
 			if p, ok := m.Schema.Predicate(e.Predicate); ok && p.Owns {
-				if subjects = append(subjects, u); !slices.Contains(owning, p) {
+				subjects = append(subjects, u)
+				if !slices.Contains(owning, p) {
 					owning = append(owning, p)
 				}
 			}
@@ -161,7 +163,8 @@ func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []
 		if !ok || !slices.ContainsFunc(d[x.Object], isOwnData) {
 			continue
 		}
-		if targets[x.Subject] = append(targets[x.Subject], x.Object); isRoot[x.Subject] || isRoot[x.Object] {
+		targets[x.Subject] = append(targets[x.Subject], x.Object)
+		if isRoot[x.Subject] || isRoot[x.Object] {
 			level = append(level, x.Object)
 		}
 	}

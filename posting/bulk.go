@@ -201,7 +201,7 @@ func (l *BulkLoader) WriteCopies(ctx context.Context, to BulkWrite) error {
 
 // bulkWriter writes the lists of one tablet.
 type bulkWriter struct {
-	ctx        context.Context //nolint:containedctx // the context of run
+	ctx        context.Context // the context of run
 	t          *bulkTablet
 	ts         graph.Timestamp
 	inc        graph.Incarnation // of the written keys; the sorted ones have t.inc

@@ -32,7 +32,8 @@
 // a level may have a single row.
 //
 // When a block has no pending tasks, @cascade removes incomplete graph nodes. Then its variables, formulas and aggregates are computed
-// from the graph nodes that remain, and become visible to other blocks. After all blocks are done, their levels are converted to [output.Data].
+// from the graph nodes that remain, and become visible to other blocks. After all blocks are done, their levels are converted to
+// [output.Data].
 //
 // Counts of a root, totals of a variable and the sizes of groups are computed by the tablets; see summary.go.
 //

@@ -8,7 +8,7 @@ import (
 
 // limiter ends an execution that exceeds its limits or is canceled. It records the usage in the result.
 type limiter struct {
-	ctx      context.Context //nolint:containedctx // an execution does not outlive the call of Execute
+	ctx      context.Context // an execution does not outlive the call of Execute
 	opts     Options
 	result   *Result
 	edges    int // number of followed edges

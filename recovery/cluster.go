@@ -171,7 +171,7 @@ func openNodes(ctx context.Context, cfg Config) (map[uint32][]*node, error) {
 // openZero returns the state of the newest of the Zeros, or nil if there are none.
 func openZero(ctx context.Context, zeros []*node, cfg Config) (*state.Machine, error) {
 	if len(zeros) == 0 {
-		return nil, nil //nolint:nilnil // a recovery needs no Zero
+		return nil, nil // a recovery needs no Zero
 	}
 	newest := slices.MaxFunc(zeros, compareLogs)
 	if err := newest.copyFiles(ctx, "zero.snapshot"); err != nil {

@@ -87,7 +87,7 @@ func TestSmallDeviceRefusesLargeImport(t *testing.T) {
 	z := gzip.NewWriter(&file)
 	_, _ = z.Write([]byte(`{"a":[` + strings.Repeat("1,", 10<<20) + "1]}")) // a buffer does not fail
 	_ = z.Close()
-	resp, err := http.Post(d.HTTP()+"/import?name=a.json.gz", "", &file) //nolint:noctx // it ends with the server
+	resp, err := http.Post(d.HTTP()+"/import?name=a.json.gz", "", &file) // it ends with the server
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -118,7 +118,7 @@ func (s Session) IsSystem() bool { return s.identity.kind == system }
 // permissions that was acknowledged before.
 func (c *Control) User(ctx context.Context, s Session, start cluster.StartTimestamp) (*User, error) {
 	if c.cfg.State() == nil {
-		return nil, nil //nolint:nilnil // a nil user may do everything
+		return nil, nil // a nil user may do everything
 	}
 	if s.identity.kind == system {
 		return systemUser(s.identity.namespace), nil

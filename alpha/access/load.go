@@ -21,7 +21,7 @@ type account struct {
 
 // loader reads a user with its groups and permissions from a snapshot.
 type loader struct {
-	ctx    context.Context //nolint:containedctx // a loader lives no longer than the call that made it
+	ctx    context.Context // a loader lives no longer than the call that made it
 	runner task.Runner
 	readTs graph.Timestamp
 	ns     graph.Namespace

@@ -45,7 +45,7 @@ type Config struct {
 	HasAccessControl func() bool
 	Options          Options
 	Audit            Audit
-	Context          context.Context //nolint:containedctx // ends when the node stops
+	Context          context.Context // ends when the node stops
 	Logger           *slog.Logger
 
 	// Only the deprecated methods ParseAdmin and ExecuteAdmin use these fields.

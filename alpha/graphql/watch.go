@@ -15,7 +15,7 @@ import (
 // its changes.
 type watchers struct {
 	source *changes.Source
-	ctx    context.Context //nolint:containedctx // ends when the node stops
+	ctx    context.Context // ends when the node stops
 	lg     *slog.Logger
 
 	mu   sync.Mutex

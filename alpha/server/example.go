@@ -56,7 +56,7 @@ func (l Loader) ReserveUIDs(ctx context.Context, used graph.UIDBounds) error {
 // exampleLoader loads the film example at the request of an operator.
 type exampleLoader struct {
 	loader Loader
-	runCtx context.Context //nolint:containedctx // ends when the node stops
+	runCtx context.Context // ends when the node stops
 	mu     sync.Mutex      // held during a load
 }
 

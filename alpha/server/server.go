@@ -41,7 +41,7 @@ type Config struct {
 	Access    *access.Control
 	Changes   *changes.Source
 	Readiness func() admin.Readiness
-	Context   context.Context  //nolint:containedctx // ends when the node stops
+	Context   context.Context  // ends when the node stops
 	Guard     storage.Guard    // keeps the store open during each request
 	LogDir    string           // directory of the Raft log
 	Keys      *keyring.Keyring // encrypts the Raft log; nil if the log is not encrypted

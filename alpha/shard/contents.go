@@ -91,7 +91,7 @@ func copiesAt(st *State, ts graph.Timestamp) (out []*tablet) {
 
 // contentsReader converts posting lists to batches of limited size.
 type contentsReader struct {
-	ctx   context.Context //nolint:containedctx // a reader lives no longer than the call that made it
+	ctx   context.Context // a reader lives no longer than the call that made it
 	ts    graph.Timestamp
 	send  ContentsSender
 	batch []*pb.Change

@@ -42,7 +42,7 @@ type Config struct {
 	TxnAbortAfter time.Duration
 	TxnSecret     []byte          // signs transaction tokens; all Alphas have the same secret
 	Guard         storage.Guard   // keeps the store open during each request
-	Context       context.Context //nolint:containedctx // ends when the node stops
+	Context       context.Context // ends when the node stops
 	Audit         *audit.Log      // nil if there is no audit log
 	AuditRequests bool            // Audit contains all requests, not only refused ones
 	HomeLease     HomeLease       // nil if homes need no lease

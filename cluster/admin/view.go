@@ -164,7 +164,8 @@ func groupsOf(s *pb.ZeroState) Groups {
 		g := group(t.Group)
 		g.Tablets++
 		size, isKnown := bytes[t.Incarnation]
-		if g.Bytes += size; !isKnown {
+		g.Bytes += size
+		if !isKnown {
 			g.UnknownSizes++
 		}
 	}

@@ -185,7 +185,7 @@ func indexNames(p *schema.Predicate) (names []string) {
 
 // listPrinter prints posting lists.
 type listPrinter struct {
-	ctx      context.Context //nolint:containedctx // of the one call that uses the printer
+	ctx      context.Context // of the one call that uses the printer
 	r        storage.Reader
 	out      bytes.Buffer
 	elements int // number of elements that may still be printed

@@ -45,7 +45,7 @@ func TestLoadFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeServers()
-	resp, err := http.Post(url+"/import?name=u.csv", "", strings.NewReader("name,price\nBob,4.5\nCid,much")) //nolint:noctx // ends with the server
+	resp, err := http.Post(url+"/import?name=u.csv", "", strings.NewReader("name,price\nBob,4.5\nCid,much")) // ends with the server
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -184,7 +184,8 @@ func (a *part) hasOnBorder(points ...s2.Point) bool {
 
 // hasCornerOf reports whether a corner of b is on the border of a. Polygons without a common inner point can touch only there.
 func (a *part) hasCornerOf(b *part) bool {
-	return a.hasOnBorder(b.shell.Vertices()...) || slices.ContainsFunc(b.holes, func(h *s2.Loop) bool { return a.hasOnBorder(h.Vertices()...) })
+	hasCorner := func(ring *s2.Loop) bool { return a.hasOnBorder(ring.Vertices()...) }
+	return hasCorner(b.shell) || slices.ContainsFunc(b.holes, hasCorner)
 }
 
 // within reports whether one of the rings contains l.

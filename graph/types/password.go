@@ -26,7 +26,7 @@ type argonParams struct {
 }
 
 // newArgon are the parameters of new hashes, as the OWASP recommends them.
-var newArgon = argonParams{memoryKiB: 19 << 10, passes: 2, lanes: 1} //nolint:gochecknoglobals // a constant
+var newArgon = argonParams{memoryKiB: 19 << 10, passes: 2, lanes: 1} // a constant
 
 // Limits of the parameters of stored hashes, so that a hash in a mutation cannot block the node.
 const (
@@ -39,7 +39,7 @@ const (
 
 // hashSlots limits the hashes that the process computes at the same time, because each needs 19 MiB, and an
 // imported one up to 64 MiB.
-var hashSlots = make(chan struct{}, 8) //nolint:gochecknoglobals // the memory that it limits belongs to the process
+var hashSlots = make(chan struct{}, 8) // the memory that it limits belongs to the process
 
 // CheckNewPassword returns an error if HashPassword would reject v.
 func CheckNewPassword(v Value) error {

@@ -22,7 +22,7 @@ type Lambda struct {
 	URL    string
 	Client *Client
 	// Context ends when the node stops.
-	Context context.Context //nolint:containedctx // the events belong to the node
+	Context context.Context // the events belong to the node
 	Logger  *slog.Logger
 
 	mu          sync.Mutex

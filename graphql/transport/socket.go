@@ -50,7 +50,7 @@ type socket struct {
 	// initTimer closes the connection unless connection_init arrives in time.
 	initTimer *time.Timer
 	// ctx is never canceled. Messages are read and written with it, because a canceled call closes the connection without a code.
-	ctx context.Context //nolint:containedctx // belongs to the connection
+	ctx context.Context // belongs to the connection
 
 	// mu is locked while a message of an operation is written, so that no other message follows the last one.
 	mu      sync.Mutex

@@ -187,7 +187,7 @@ func (s *Store) server(choose func(*loaded) *tls.Config) *tls.Config {
 func (s *Store) DialNodes() *tls.Config {
 	c := s.dial()
 	c.MinVersion = tls.VersionTLS13
-	c.InsecureSkipVerify = true //nolint:gosec // VerifyConnection checks the chain and the role
+	c.InsecureSkipVerify = true // VerifyConnection checks the chain and the role
 	c.VerifyConnection = func(st tls.ConnectionState) error {
 		if err := s.verify(st, ""); err != nil {
 			return err
@@ -200,7 +200,7 @@ func (s *Store) DialNodes() *tls.Config {
 // DialServer returns the TLS configuration with which a client connects to servers.
 func (s *Store) DialServer() *tls.Config {
 	c := s.dial()
-	c.InsecureSkipVerify = true //nolint:gosec // VerifyConnection checks the chain and the host, with the newest authority
+	c.InsecureSkipVerify = true // VerifyConnection checks the chain and the host, with the newest authority
 	c.VerifyConnection = func(st tls.ConnectionState) error { return s.verify(st, st.ServerName) }
 	return c
 }

@@ -69,7 +69,7 @@ type Pool struct {
 	maxMessageBytes int
 	goroutines      sync.WaitGroup
 	workers         *workers
-	ctx             context.Context //nolint:containedctx // ends when the pool is closed
+	ctx             context.Context // ends when the pool is closed
 	cancel          context.CancelFunc
 
 	mu    sync.Mutex

@@ -56,7 +56,7 @@ func openKeys(ctx context.Context, s Store, keyFile string, create bool) (*keyri
 	case !errors.Is(err, fs.ErrNotExist):
 		return nil, err
 	case keyFile == "":
-		return nil, nil //nolint:nilnil // a nil keyring leaves data plain
+		return nil, nil // a nil keyring leaves data plain
 	}
 	names, err := s.List(ctx)
 	if err != nil {

@@ -176,7 +176,8 @@ func (r *restorer) run(ctx context.Context) error {
 	policy.If = func(err error) bool { return hasBegun && isInterruption(err) }
 	err := policy.Do(ctx, func(a *retry.Attempt) error {
 		err := r.attempt(ctx)
-		if hasBegun = hasBegun || r.out.isRecorded; r.out.step.Stage > reached {
+		hasBegun = hasBegun || r.out.isRecorded
+		if r.out.step.Stage > reached {
 			a.Failures, reached = 0, r.out.step.Stage
 		}
 		if policy.If(err) && ctx.Err() == nil {

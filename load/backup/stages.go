@@ -123,7 +123,8 @@ func (w *stageWriter) write(ctx context.Context, piece *pb.BackupPart, isConcurr
 		w.held, err = w.held.with(piece)
 		return err
 	case !isConcurrent:
-		if w.wait(); ctx.Err() != nil {
+		w.wait()
+		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		return w.send(ctx, piece)
@@ -146,7 +147,8 @@ func (w *stageWriter) beginStage(ctx context.Context, stage uint64) error {
 	if err := w.finishStage(ctx); err != nil {
 		return err
 	}
-	if w.step.Stage, w.bytes = stage, 0; !w.isRecorded {
+	w.step.Stage, w.bytes = stage, 0
+	if !w.isRecorded {
 		return nil
 	}
 	return w.send(ctx, &pb.BackupPart{Step: w.stepOf(pb.RestoreStepKind_RESTORE_STAGE)})

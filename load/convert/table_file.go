@@ -120,7 +120,8 @@ func (f *tableFile) write(cells [][]string) error {
 	}
 	texts := make([]string, len(cells))
 	for i, c := range f.table.columns {
-		if texts[i] = c.text(cells[i]); c.typ == types.String {
+		texts[i] = c.text(cells[i])
+		if c.typ == types.String {
 			texts[i] = textfile.ProtectText(texts[i])
 		}
 	}

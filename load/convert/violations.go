@@ -98,7 +98,8 @@ func eachDuplicate(ctx context.Context, query QueryFunc, s schema.Snapshot, rule
 	}
 	var fields strings.Builder
 	for i, p := range defs {
-		if fmt.Fprintf(&fields, " f%d: <%s>", i, p.Name.Name); p.IsUID() {
+		fmt.Fprintf(&fields, " f%d: <%s>", i, p.Name.Name)
+		if p.IsUID() {
 			fields.WriteString(" { uid }")
 		}
 	}
@@ -165,7 +166,8 @@ func keyOf(node map[string]json.RawMessage, defs []*schema.Predicate) (key mutat
 				return key, err
 			}
 		}
-		if values[i] = types.OfString(text); !p.IsUID() {
+		values[i] = types.OfString(text)
+		if !p.IsUID() {
 			if values[i], err = types.Parse(text, p.Type); err != nil {
 				return key, err
 			}

@@ -84,7 +84,8 @@ func (l *loader) plan(ctx context.Context) (err error) {
 	if len(l.files.Data) > 0 && out.Records == 0 {
 		l.files.Notes.Add("the files have no records")
 	}
-	if out.Notes, l.counters.total = l.files.Notes.Lines(), out.Records; l.cfg.OnPlan != nil {
+	out.Notes, l.counters.total = l.files.Notes.Lines(), out.Records
+	if l.cfg.OnPlan != nil {
 		return l.cfg.OnPlan(out)
 	}
 	for _, note := range out.Notes {

@@ -117,7 +117,7 @@ func (r *treeReader) value(depth int) (any, error) {
 	}
 	switch c := r.text[start]; c {
 	case 'n':
-		return nil, nil //nolint:nilnil // the value null
+		return nil, nil // the value null
 	case 't', 'f':
 		return c == 't', nil
 	}

@@ -363,7 +363,8 @@ func (s *scanner) typed(q *Quad, text string) {
 	if s.failed != nil {
 		return
 	}
-	if s.written, s.datatype = text, name; s.isFile && !strings.HasPrefix(name, "xs:") && name != "geo:geojson" {
+	s.written, s.datatype = text, name
+	if s.isFile && !strings.HasPrefix(name, "xs:") && name != "geo:geojson" {
 		q.Value = FileLiteral(text, name)
 		return
 	}

@@ -220,7 +220,7 @@ func TestSameBitsWithAnyWorkers(t *testing.T) {
 
 // endingContext ends after some checks.
 type endingContext struct {
-	context.Context //nolint:containedctx // it is a context
+	context.Context // it is a context
 	cancel          context.CancelFunc
 	checks          atomic.Int64
 }

@@ -81,7 +81,8 @@ func (k OrderKey) startOf(f *Filter) (start *Function) {
 			return nil
 		}
 		inclusive := *fn
-		if inclusive.Name = "ge"; k.Desc {
+		inclusive.Name = "ge"
+		if k.Desc {
 			inclusive.Name = "le"
 		}
 		return &inclusive

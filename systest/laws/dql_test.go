@@ -200,7 +200,8 @@ func (w *world) deletionOfOwners() {
 	isGone := make([]bool, n)
 	for i := range n {
 		quads += fmt.Sprintf("<%d> <dgraph.type> \"Thing\" .\n<%[1]d> <n> \"999\" .\n", first+i)
-		if isGone[i] = i == deleted; i > 0 {
+		isGone[i] = i == deleted
+		if i > 0 {
 			owner := w.IntN(i)
 			quads += fmt.Sprintf("<%d> <part> <%d> .\n", first+owner, first+i)
 			isGone[i] = isGone[i] || isGone[owner] && i != moved

@@ -137,7 +137,7 @@ func (s *site) convert() error {
 		if err := md.Renderer().Render(&out, p.source, p.tree); err != nil {
 			return fmt.Errorf("%s: %w", p.File, err)
 		}
-		p.Content = template.HTML(out.String()) //nolint:gosec // the text is the project's own
+		p.Content = template.HTML(out.String()) // the text is the project's own
 	}
 	return errors.Join(s.broken...)
 }

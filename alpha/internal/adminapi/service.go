@@ -160,7 +160,7 @@ type arguments map[string]any
 // call is one execution of a request.
 type call struct {
 	*Service
-	ctx       context.Context //nolint:containedctx // a call lives no longer than the request
+	ctx       context.Context // a call lives no longer than the request
 	identity  access.Identity
 	host      string
 	operate   Operate

@@ -31,7 +31,7 @@ type Service struct {
 	Changes *changes.Source
 	Txns    Executor
 	Auditor admin.Auditor
-	Context context.Context //nolint:containedctx // ends when the node stops
+	Context context.Context // ends when the node stops
 	Logger  *slog.Logger
 
 	LogDir      string // a directory on the disk of the node

@@ -24,7 +24,7 @@ type Committer struct {
 	replica       *replica.Replica
 	sites         siteRules
 	conflicts     conflicts
-	runCtx        context.Context //nolint:containedctx // ends when the node stops
+	runCtx        context.Context // ends when the node stops
 	abortWarnings rate.Sometimes  // limits the number of warnings about failed aborts
 }
 

@@ -72,7 +72,8 @@ func TestMCPChecksTokenAndOrigin(t *testing.T) {
 			"Content-Type": {"application/json"}, "Accept": {"application/json, text/event-stream"},
 		}
 		w := httptest.NewRecorder()
-		if h.ServeHTTP(w, r); w.Code != c.want {
+		h.ServeHTTP(w, r)
+		if w.Code != c.want {
 			t.Errorf("%+v: status %d: %s", c, w.Code, w.Body)
 		}
 	}

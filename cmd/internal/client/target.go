@@ -66,7 +66,7 @@ func (t *Target) AddZero(f *pflag.FlagSet, value []string, use string) {
 // TLS returns the TLS configuration for connections to servers, or nil if there are no certificates.
 func (t *Target) TLS() (*tls.Config, error) {
 	if t.Certs == "" {
-		return nil, nil //nolint:nilnil // plain connections need no configuration
+		return nil, nil // plain connections need no configuration
 	}
 	store, err := certs.OpenClient(t.Certs, t.user)
 	if err != nil {

@@ -38,7 +38,7 @@ func (f *AlphaFlags) Add(flags *pflag.FlagSet) {
 		"time for which named followers keep the history, if longer than --history; 0 for not at all")
 	flags.IntVar(&c.MaxHistoryDisk, "max-history-disk", c.MaxHistoryDisk,
 		"disk usage in percent above which named followers no longer keep the history")
-	flags.BoolVar(&c.Limits.Strict, "strict", false, "refuse requests that would get a warning, such as one about a list or number that is cut")
+	flags.BoolVar(&c.Limits.Strict, "strict", false, "refuse requests that would get a warning, as for a list or number that is cut")
 	flags.Var(&c.Limits.Isolation, "isolation", "isolation level of the transactions that choose none: snapshot or serializable")
 	flags.DurationVar(&c.MaxStaleness, "max-staleness", c.MaxStaleness,
 		"maximum staleness of best-effort reads, at least 1s; a staler replica rejects them; 0 for no limit")

@@ -62,7 +62,7 @@ const ListenCertsHelp = "directory with ca.crt, node.crt and node.key, to serve 
 // ListenTLS returns the TLS configuration for the flags --listen and --listen-certs of a client command, or nil without certificates.
 func ListenTLS(listen, dir string, lg *slog.Logger) (*tls.Config, error) {
 	if dir == "" {
-		return nil, nil //nolint:nilnil // plain connections need no configuration
+		return nil, nil // plain connections need no configuration
 	}
 	if listen == "" {
 		return nil, errors.New("--listen-certs needs --listen")

@@ -128,7 +128,8 @@ func (s *Set) addArchive(f *File) error {
 		entry.Modified = f.Modified // some programs give each entry the same time, and a load resumes only in an unchanged file
 		s.entries[name], names = entry, append(names, name)
 	}
-	if slices.Sort(names); len(names) == 1 {
+	slices.Sort(names)
+	if len(names) == 1 {
 		return s.addPath(names[0])
 	}
 	return s.addDirectory(f.Path, names)
@@ -182,7 +183,8 @@ func (s *Set) addWorkbook(f *File, archive *zip.Reader) error {
 	var names []string
 	before := len(s.Data)
 	for _, sheet := range book.Sheets {
-		if names = append(names, sheet.Name); len(s.cfg.Sheets) > 0 && !slices.Contains(s.cfg.Sheets, sheet.Name) {
+		names = append(names, sheet.Name)
+		if len(s.cfg.Sheets) > 0 && !slices.Contains(s.cfg.Sheets, sheet.Name) {
 			continue
 		}
 		part := &File{Path: f.Path, Format: Table, Size: f.Size, Modified: f.Modified, set: s}

@@ -94,7 +94,8 @@ func (s *Set) chooseData(names []string) func(name string) bool {
 	textTables, has := map[string]bool{}, map[Format]bool{}
 	for _, name := range names {
 		format := formatOfName(name)
-		if has[format] = true; format == Table && !isGrid(name) {
+		has[format] = true
+		if format == Table && !isGrid(name) {
 			textTables[withoutExtension(name)] = true
 		}
 	}

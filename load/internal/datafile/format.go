@@ -91,7 +91,8 @@ func (f *File) detect() (_ Format, err error) {
 	format, other := formatOf(f.Path, head)
 	if slices.Contains([]Format{JSON, Neo4j, NodeLink, JSONLD}, cmp.Or(f.set.cfg.Format, format)) || format == JSON {
 		var hasMore bool
-		if f.outline, hasMore = s.readOutline(); format == JSON {
+		f.outline, hasMore = s.readOutline()
+		if format == JSON {
 			format = f.outline.format(hasMore || isJSONLines(f.Path))
 		}
 	}

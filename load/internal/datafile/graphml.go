@@ -142,7 +142,8 @@ func (r *graphMLReader) addKey(k *graphMLKey) {
 			r.keys[at] = k
 		}
 	}
-	if r.hasID = r.hasID || k.name() == "id" && k.appliesTo("node"); k.Default != nil {
+	r.hasID = r.hasID || k.name() == "id" && k.appliesTo("node")
+	if k.Default != nil {
 		r.defaults = append(r.defaults, k)
 	}
 }

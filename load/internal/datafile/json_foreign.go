@@ -80,7 +80,8 @@ func (a *jsonAdapter) object(at int) {
 				name = base + "_" + strconv.Itoa(seen[base])
 			}
 		}
-		if seen[name] = 1; name != key {
+		seen[name] = 1
+		if name != key {
 			a.replace(a.values[i].keyStart, a.values[i].keyEnd, quote(name))
 			if hasAt { // the survey chooses and reports a name that no other record has
 				if a.predicates == nil {

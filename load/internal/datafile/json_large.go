@@ -32,7 +32,8 @@ func (p *jsonSplitter) divide(link func(value []byte) error) error {
 	line := p.line
 	flush := func() error {
 		members := rest
-		if rest = rest[:0]; len(members) == 0 {
+		rest = rest[:0]
+		if len(members) == 0 {
 			return nil
 		}
 		return p.emit(line, fmt.Appendf(nil, "%s%s}", start, members))

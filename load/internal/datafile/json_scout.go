@@ -46,7 +46,8 @@ func (s *jsonScout) object(depth int) error {
 		case strings.Contains(key, "|"), key == "coordinates" && len(head) > 0 && head[0] == '[' && !hasObjects:
 			isDivisible = false
 		}
-		if isDivisible = isDivisible && !keys[key]; len(keys) < maxComparedKeys {
+		isDivisible = isDivisible && !keys[key]
+		if len(keys) < maxComparedKeys {
 			keys[key] = true
 		}
 		if isSmall || !hasObjects {

@@ -301,7 +301,8 @@ func (p *jsonSplitter) scanValue(isInArray bool, fn func(part []byte) error) err
 		}
 		part, _ := p.text.Peek(p.text.Buffered()) // the bytes are in the buffer
 		n := 0
-		if n, isComplete = scan.advance(part); err == nil {
+		n, isComplete = scan.advance(part)
+		if err == nil {
 			err = fn(part[:n])
 		}
 		if err != nil {

@@ -80,7 +80,8 @@ func (t *jsonTree) parse(keyStart, keyEnd, depth int) error {
 
 func (t *jsonTree) parseChildren(open byte, depth int) error {
 	closing := open + 2 // ] or }
-	if t.at++; t.peek() == closing {
+	t.at++
+	if t.peek() == closing {
 		t.at++
 		return nil
 	}
@@ -92,7 +93,8 @@ func (t *jsonTree) parseChildren(open byte, depth int) error {
 			}
 			keyStart = t.at
 			t.skipString()
-			if keyEnd = t.at; t.peek() != ':' {
+			keyEnd = t.at
+			if t.peek() != ':' {
 				return errInvalidJSON
 			}
 			t.at++
@@ -101,7 +103,8 @@ func (t *jsonTree) parseChildren(open byte, depth int) error {
 			return err
 		}
 		c := t.peek()
-		if t.at++; c == closing {
+		t.at++
+		if c == closing {
 			return nil
 		} else if c != ',' {
 			return errInvalidJSON

@@ -155,7 +155,8 @@ func withDecoded(text []byte, fn func(any) error) (err error) {
 	}
 	var v any
 	d := json.NewDecoder(bytes.NewReader(text))
-	if d.UseNumber(); d.Decode(&v) != nil || d.More() {
+	d.UseNumber()
+	if d.Decode(&v) != nil || d.More() {
 		return fmt.Errorf("invalid JSON: %w", json.Unmarshal(text, &v))
 	}
 	if bytes.Contains(text, []byte(`"@version"`)) {

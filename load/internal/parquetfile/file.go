@@ -142,7 +142,8 @@ func (f *File) measure(in io.ReaderAt) error {
 			}
 			open += largest
 		}
-		if f.PageBytes = max(f.PageBytes, open); open > maxOpenBytes {
+		f.PageBytes = max(f.PageBytes, open)
+		if open > maxOpenBytes {
 			return fmt.Errorf("the pages of a row group need more memory than the limit of %d MiB", maxOpenBytes>>20)
 		}
 	}
@@ -181,7 +182,8 @@ func (f *File) readRow(r *rowReader, cells []string) error {
 	r.text, r.ends = r.text[:0], r.ends[:0]
 	for i, c := range f.columns {
 		start := len(r.text)
-		if r.hasNull, r.hasBinary, r.hasEmpty = false, false, false; c.kind == asScalar {
+		r.hasNull, r.hasBinary, r.hasEmpty = false, false, false
+		if c.kind == asScalar {
 			r.scalar(c.node, false)
 		} else if r.field(c.node); string(r.text[start:]) == "null" || c.kind == asList && string(r.text[start:]) == "[]" {
 			r.text, r.hasNull = r.text[:start], false

@@ -48,7 +48,8 @@ func newNode(c *parquet.Column) *node {
 	}
 	// Old programs have no group around the element of a list, and call a struct with one field array or name_tuple.
 	_, isList := logical.Value.(*format.ListType)
-	if n.shape = asWrapper; isList && len(only.children) == 1 && only.name != "array" && only.name != n.name+"_tuple" {
+	n.shape = asWrapper
+	if isList && len(only.children) == 1 && only.name != "array" && only.name != n.name+"_tuple" {
 		only.shape = asWrapper
 	}
 	return n
@@ -93,12 +94,14 @@ func (r *rowReader) peek(index int) (v parquet.Value, ok bool) {
 			} else if r.err = err; err != nil {
 				break
 			}
-			if l.page, l.reader = page, page.Values(); l.buffer == nil {
+			l.page, l.reader = page, page.Values()
+			if l.buffer == nil {
 				l.buffer = make([]parquet.Value, 64)
 			}
 		}
 		n, err := l.reader.ReadValues(l.buffer)
-		if l.rest = l.buffer[:n]; err != nil && !errors.Is(err, io.EOF) {
+		l.rest = l.buffer[:n]
+		if err != nil && !errors.Is(err, io.EOF) {
 			r.err = err
 		} else if n == 0 {
 			parquet.Release(l.page)

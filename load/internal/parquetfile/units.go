@@ -39,7 +39,8 @@ func (f *File) explainDurations() {
 			if at := field.Offset(fieldName); at != 0 {
 				name = strings.TrimPrefix(column+"."+field.String(field.Pos+flatbuffers.UOffsetT(at)), ".")
 			}
-			if budget -= 1 + len(name)/maxDepth; field.GetByteSlot(fieldTypeKind, 0) == durationKind {
+			budget -= 1 + len(name)/maxDepth
+			if field.GetByteSlot(fieldTypeKind, 0) == durationKind {
 				unit := []string{"seconds", "milliseconds", "microseconds", "nanoseconds"}[child(field, fieldType).GetInt16Slot(durationUnit, 1)]
 				f.notes.Lost("%s: column %s has durations, which are stored as numbers of %s without the unit", f.name, name, unit)
 			}

@@ -84,7 +84,8 @@ func (s *Survey) rename(u *usage) error {
 		return fmt.Errorf("the names %q and %q would become one predicate: rename one of them", u.alias, u.name)
 	}
 	delete(s.usages, u.name)
-	if u.name, u.def, s.usages[name] = name, known, u; known == nil {
+	u.name, u.def, s.usages[name] = name, known, u
+	if known == nil {
 		u.def = &schema.Predicate{Name: graph.Pred(name)}
 	}
 	return nil

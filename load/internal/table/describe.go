@@ -97,7 +97,8 @@ func (g *Group) Mapping(typeOf func(predicate string) (types.ID, bool)) Mapping 
 	for _, f := range g.Files {
 		t := f.table
 		t.Separator, t.Header, t.Columns = f.separator, f.header, map[string]Column{}
-		if t.Text = nil; f.header == 0 && (f.grid == nil || f.grid.Fields == nil) {
+		t.Text = nil
+		if f.header == 0 && (f.grid == nil || f.grid.Fields == nil) {
 			t.Names = f.names
 		}
 		if t.From != nil {

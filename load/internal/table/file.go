@@ -102,7 +102,8 @@ func (f *File) describe(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if c.apply(t.Columns[name]); t.IsExport {
+		c.apply(t.Columns[name])
+		if t.IsExport {
 			c.declared, c.isVerbatim = c.typ, true
 		}
 	}
@@ -260,7 +261,8 @@ func (f *File) describeKeys() (err error) {
 	if t.Of == "" {
 		f.space = f.group.space(f.group.spaceName(f))
 		f.space.types, f.space.isGuessed = f.types, t.Key == ""
-		if f.space.areUIDs = t.IsExport; t.IsExport {
+		f.space.areUIDs = t.IsExport
+		if t.IsExport {
 			f.types, f.space.types = nil, nil
 		}
 		if len(f.key) == 1 && f.key[0].role == asValue && f.space.key == nil {

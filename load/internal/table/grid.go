@@ -41,7 +41,8 @@ var errSampled = errors.New("the sample is complete")
 
 // detectGrid finds the names of the columns of a grid.
 func (f *File) detectGrid() (err error) {
-	if f.layout = (layout{hasRows: true}); f.grid.Fields != nil {
+	f.layout = (layout{hasRows: true})
+	if f.grid.Fields != nil {
 		for _, field := range f.grid.Fields {
 			f.names = append(f.names, field.Name)
 		}

@@ -287,7 +287,8 @@ func (g *Group) finish() error {
 				"rename the file if it is another table", name)
 		}
 		s.keepKeysApart(g.cfg.Notes)
-		if s.finish(g.cfg.Notes); isTarget {
+		s.finish(g.cfg.Notes)
+		if isTarget {
 			s.keepKeysAsWritten(g.cfg.Notes)
 		} else {
 			s.keys = nil

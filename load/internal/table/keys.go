@@ -46,7 +46,8 @@ func (s *keySpace) node(key string) nquad.Node {
 
 // add adds the key of a row.
 func (s *keySpace) add(key, partition string) {
-	if s.keys[key] = true; partition == "" || !s.isGuessed {
+	s.keys[key] = true
+	if partition == "" || !s.isGuessed {
 		return
 	}
 	if s.partitions == nil {

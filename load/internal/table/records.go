@@ -236,7 +236,8 @@ func (f *File) addValues(c *column, text string, subject nquad.Node, of []string
 	switch {
 	case c.list != "" && (c.isNeo4j || c.isArray) && !f.table.IsExport:
 		hasGaps := c.isArray && (len(out.Statements)-from < len(elements) || strings.Contains(text, "null"))
-		if out.MakeSequence(from); hasGaps {
+		out.MakeSequence(from)
+		if hasGaps {
 			c.restorePositions(text, out.Statements[from:])
 		}
 	case c.list != "":

@@ -232,7 +232,8 @@ func (k *rowForms) add(r *row) {
 	if r.isJoined && k.joined == 0 {
 		k.joined, k.joinedEnd = r.line, r.last
 	}
-	if k.total = 0; len(r.cells[0]) < 16 && totalWord.MatchString(r.cells[0]) { // only the last row counts
+	k.total = 0
+	if len(r.cells[0]) < 16 && totalWord.MatchString(r.cells[0]) { // only the last row counts
 		k.total = r.line
 	}
 	first(&k.split, r.isSplit)

@@ -37,10 +37,12 @@ func (s *Sheet) Grid(path string, notes *record.Notes) (*table.Grid, error) {
 	first, extents := maxColumns, []table.Extent{}
 	err := s.scan(path, notes, func(number int, cells []cell) error {
 		for _, c := range cells {
-			if first = min(first, c.column); c.column >= len(extents) {
+			first = min(first, c.column)
+			if c.column >= len(extents) {
 				extents = append(extents, make([]table.Extent, c.column+1-len(extents))...)
 			}
-			if extents[c.column].LastValue = number; !c.isText {
+			extents[c.column].LastValue = number
+			if !c.isText {
 				extents[c.column].LastTyped = number
 			}
 		}
@@ -87,7 +89,8 @@ func (s *Sheet) scan(path string, notes *record.Notes, fn func(number int, cells
 			case xml.StartElement:
 				err = r.start(t)
 			case xml.EndElement:
-				if isComplete = t.Name.Local == "worksheet"; t.Name.Local == "row" && len(r.cells) > 0 {
+				isComplete = t.Name.Local == "worksheet"
+				if t.Name.Local == "row" && len(r.cells) > 0 {
 					if err := fn(r.row, r.cells); err != nil {
 						return err
 					}
