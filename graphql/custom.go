@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	"github.com/vektah/gqlparser/v2/ast"
 
@@ -13,7 +12,6 @@ import (
 	"dragg/graphql/compile"
 	"dragg/graphql/remote"
 	"dragg/graphql/reply"
-	"dragg/graphql/request"
 	"dragg/query"
 	"dragg/schema"
 )
@@ -55,7 +53,7 @@ func (x *execution) fetchRoot(ctx context.Context, r *compile.Root) *remote.Call
 		call.Result, call.Err = x.queryText(ctx, r)
 		return call
 	}
-	if call.Selection, call.Err = x.selection(r.Selected, r.Field.Definition.Type.Name(), new(int)); call.Err != nil {
+	if call.Selection, call.Err = selectionText(x.operation, r.Selected); call.Err != nil {
 		return call
 	}
 	x.session.Remote.Fetch(ctx, r.Custom, x.Model.Settings.Secrets, x.session.Header, []*remote.Call{call})
@@ -119,48 +117,6 @@ func (x *execution) complete(def *ast.Definition, v any) {
 	}
 }
 
-// selection returns the text of a selection set for a GraphQL endpoint, without aliases and named fragments. visited counts the selected
-// fields.
-func (x *execution) selection(s request.Selected, typeName string, visited *int) (string, error) {
-	def := x.Schema.Types[typeName]
-	if !def.IsCompositeType() {
-		return "", nil
-	}
-	var names []string
-	if def.IsAbstractType() {
-		names = append(names, "__typename")
-		for _, t := range x.Schema.PossibleTypes[typeName] {
-			own, err := x.selection(s, t.Name, visited)
-			if err != nil {
-				return "", err
-			}
-			names = append(names, "... on "+t.Name+" "+own)
-		}
-		return "{\n" + strings.Join(names, "\n") + "\n}", nil
-	}
-	fields, err := x.operation.Select(typeName, s.Sets(), visited)
-	if err != nil {
-		return "", err
-	}
-	for _, f := range fields {
-		text := reply.RemoteName(f.Field().Definition)
-		below, err := x.selection(f, f.Field().Definition.Type.Name(), visited)
-		if err != nil {
-			return "", err
-		}
-		if below != "" {
-			text += " " + below
-		}
-		if !slices.Contains(names, text) {
-			names = append(names, text)
-		}
-	}
-	if len(names) == 0 { // a fragment for another type
-		names = append(names, "__typename")
-	}
-	return "{\n" + strings.Join(names, "\n") + "\n}", nil
-}
-
 // fetchNodes determines the values of the custom fields of stored nodes. It reads the nodes first. It calls the endpoints only
 // after it has released the result, so that no memory is reserved while it waits for other servers.
 func (x *execution) fetchNodes(ctx context.Context, p *compile.Program) error {
@@ -184,7 +140,7 @@ func (x *execution) fetchNodes(ctx context.Context, p *compile.Program) error {
 			call.Selection = others[0].Selection
 		} else {
 			order = append(order, f)
-			if call.Selection, err = x.selection(f.Selected, f.Source.Definition.Type.Name(), new(int)); err != nil {
+			if call.Selection, err = selectionText(x.operation, f.Selected); err != nil {
 				return err
 			}
 		}

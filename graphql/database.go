@@ -23,7 +23,7 @@ type Database interface {
 // with the total memory of the response.
 type Encode func(r *query.Result, maxBytes int, reserve func(bytes int) error) error
 
-// Txn is a transaction. It is not safe for concurrent use.
+// Txn is a transaction. It is not safe for concurrent use. It may also implement change.Schema and compile.Permissions.
 type Txn interface {
 	// Query executes a document. It sees the writes of the transaction.
 	Query(ctx context.Context, doc *dql.Document, encode Encode) error
@@ -48,6 +48,14 @@ type Constrained interface {
 	CheckClaims(ctx context.Context, claims []change.Claim) (taken, err error)
 	// Violation returns the error of a constraint that the uncommitted writes violate, or nil.
 	Violation() error
+}
+
+// Warner is an optional interface of a Txn that counts warnings, and can turn them into errors.
+type Warner interface {
+	// Warn records warnings. It returns an error instead if the request is strict.
+	Warn(ctx context.Context, warnings []string) error
+	// Warnings returns the warnings of the transaction, also those of its queries and writes.
+	Warnings() []string
 }
 
 // Committed is an optional interface of a Txn.

@@ -55,8 +55,33 @@ func (a *API) Execute(ctx context.Context, s *Session, op *request.Operation) *R
 	if err := run(ctx); err != nil {
 		return Refused(ErrorsOf(err))
 	}
+	x.collectWarnings()
 	x.response.Data, x.response.Errors = x.writer.Bytes(), x.writer.Errors
 	return x.response
+}
+
+// warn reports warnings. It returns an error instead if the request is strict.
+func (x *execution) warn(ctx context.Context, warnings []string) error {
+	if w, ok := x.txn.(Warner); ok && len(warnings) > 0 {
+		return w.Warn(ctx, warnings)
+	}
+	x.addWarnings(warnings)
+	return nil
+}
+
+// collectWarnings adds the warnings of the transaction to the response.
+func (x *execution) collectWarnings() {
+	if w, ok := x.txn.(Warner); ok {
+		x.addWarnings(w.Warnings())
+	}
+}
+
+func (x *execution) addWarnings(warnings []string) {
+	for _, w := range warnings {
+		if !slices.Contains(x.response.Warnings, w) {
+			x.response.Warnings = append(x.response.Warnings, w)
+		}
+	}
 }
 
 // query executes a query. An error concerns the whole request.
@@ -97,6 +122,7 @@ func (x *execution) write(ctx context.Context, doc *dql.Document, encode func(*q
 
 func (x *execution) compiler() *compile.Compiler {
 	c := &compile.Compiler{Operation: x.operation, Model: x.Model}
+	c.Permissions, _ = x.txn.(compile.Permissions)
 	if x.rules != nil {
 		c.Guard = &authorize.Guard{Rules: x.rules, Claims: x.session.claims()}
 	}
@@ -125,10 +151,8 @@ func (x *execution) root(r *compile.Root, blocks []output.Block) bool {
 	case compile.Service:
 		return x.writer.Tree(r.Selected, reply.Map{"sdl": generate.ServiceSDL(x.Model, x.Schema)})
 	case compile.Remote:
-		if call := x.customs.roots[r.Key]; call.Err != nil {
-			return x.writer.Failed(r.Key, r.Field, call.Err)
-		}
-		return x.writer.Tree(r.Selected, x.customs.roots[r.Key].Result)
+		call := x.customs.roots[r.Key]
+		return x.writer.Fetched(r.Selected, call.Result, call.Err)
 	}
 	i := slices.IndexFunc(blocks, func(b output.Block) bool { return b.Key == r.Block && r.Block != "" })
 	if i < 0 {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"dragg/dql"
 	"dragg/graph"
 	"dragg/graphql/compile"
 	"dragg/graphql/model"
@@ -25,7 +26,7 @@ func (m *mutate) writeDeletion(step mutation.Step) error {
 			return a.Subject == b.Subject && a.Predicate == b.Predicate
 		})
 	}
-	if m.rules != nil {
+	if m.rules != nil || slices.ContainsFunc(m.Model.Types, func(t *model.Type) bool { return len(t.NotOwning) > 0 }) {
 		step.CheckImplied = func(i *mutation.Implied) error {
 			if found = *i; !isChecked() {
 				return errUnchecked
@@ -41,6 +42,9 @@ func (m *mutate) writeDeletion(step mutation.Step) error {
 		if err := m.checkImplied(&found); err != nil {
 			return err
 		}
+		if err := m.checkNotOwning(found.Owned); err != nil {
+			return err
+		}
 		checked = found
 	}
 }
@@ -48,6 +52,9 @@ func (m *mutate) writeDeletion(step mutation.Step) error {
 // checkImplied returns an error unless the rules permit the deletion of the owned nodes, and the update of the nodes that lose an edge.
 // Like each deletion, it ignores the edges that both of their nodes show.
 func (m *mutate) checkImplied(i *mutation.Implied) error {
+	if m.rules == nil {
+		return nil
+	}
 	isShared := map[string]bool{}
 	for _, t := range m.Model.Types {
 		for _, f := range t.Fields {
@@ -82,13 +89,35 @@ func (m *mutate) checkNoneForbidden(action compile.Action, t *model.Type, uids [
 	if err != nil || doc == nil {
 		return err
 	}
-	forbidden := 0
-	err = m.txn.Find(m.ctx, doc, func(r *query.Result, _ int, _ func(int) error) error {
-		forbidden = len(r.Output.Blocks[len(r.Output.Blocks)-1].Root.Targets)
-		return nil
-	})
+	forbidden, err := m.count(doc)
 	if err == nil && forbidden > 0 {
 		err = fault.New(fault.Denied, "the rules of %s do not permit this change: it %s that they protect", t.Name, effect)
 	}
 	return err
+}
+
+// checkNotOwning returns an error if an owned node has an edge of model.Type.NotOwning. The database would also delete its target.
+func (m *mutate) checkNotOwning(owned []graph.UID) error {
+	for _, t := range m.Model.Types {
+		for _, f := range t.NotOwning {
+			n, err := m.count(compile.WithEdges(t, f, owned))
+			if err != nil {
+				return err
+			}
+			if n > 0 {
+				return fault.New(fault.Invalid, "the deletion of an owned %[1]s would also delete the targets of %[1]s.%[2]s, because another "+
+					"field gives @owns to the predicate %[3]s: delete the %[1]s first", t.Name, f.Name, f.Predicate)
+			}
+		}
+	}
+	return nil
+}
+
+// count returns the number of nodes in the last block of a document.
+func (m *mutate) count(doc *dql.Document) (n int, err error) {
+	err = m.txn.Find(m.ctx, doc, func(r *query.Result, _ int, _ func(int) error) error {
+		n = len(r.Output.Blocks[len(r.Output.Blocks)-1].Root.Targets)
+		return nil
+	})
+	return n, err
 }

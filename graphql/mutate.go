@@ -27,7 +27,10 @@ import (
 // maxAttempts is the maximum number of attempts of a mutation whose transaction conflicts with others.
 const maxAttempts = 20
 
-var errSkipped = errors.New("not executed, because an earlier mutation of the request failed")
+var (
+	errSkipped  = errors.New("not executed, because an earlier mutation of the request failed")
+	errReported = errors.New("the response already contains the field with its error")
+)
 
 // mutate executes the mutations of an operation one after the other, each in a transaction of its own. After a failure, it does not
 // execute the others.
@@ -47,8 +50,8 @@ func (x *execution) mutate(ctx context.Context) error {
 			case failed:
 				ok = x.writer.Failed(f.Key, f.Field(), errSkipped)
 			default:
-				if err := x.mutateField(ctx, f); err != nil {
-					failed = true
+				err := x.mutateField(ctx, f)
+				if failed = err != nil; failed && !errors.Is(err, errReported) {
 					ok = x.writer.Failed(f.Key, f.Field(), withoutPath(err))
 				}
 			}
@@ -68,10 +71,13 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 			return custom.Refusal
 		}
 		call := x.fetchRoot(ctx, &compile.Root{Key: s.Key, Field: s.Field(), Selected: s, Custom: custom})
-		if call.Err == nil {
-			x.writer.Tree(s, call.Result)
+		if call.Err != nil && call.Result == nil {
+			return call.Err
 		}
-		return call.Err
+		if x.writer.Fetched(s, call.Result, call.Err); call.Err != nil {
+			return errReported
+		}
+		return nil
 	}
 	operation, t := x.compiler().MutationOf(s.Field())
 	if t == nil {
@@ -106,6 +112,8 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 		if err != nil {
 			x.txn.Discard(ctx)
 			x.writer.Reset(m.mark)
+		} else {
+			x.collectWarnings()
 		}
 		if fault.ClassOf(err) == fault.Denied {
 			x.response.TouchedUIDs = touched // the number reveals whether the lookups have found nodes
@@ -146,7 +154,9 @@ func (m *mutate) find(c *change.Change, more *dql.Document) error {
 }
 
 func (m *mutate) options() change.Options {
-	return change.Options{Upsert: m.args["upsert"] == true, UpdateNested: m.args["updateNested"] == true, Now: time.Now()}
+	o := change.Options{Upsert: m.args["upsert"] == true, UpdateNested: m.args["updateNested"] == true, Now: time.Now()}
+	o.Schema, _ = m.txn.(change.Schema)
+	return o
 }
 
 func (m *mutate) add() error {
@@ -207,7 +217,8 @@ func (m *mutate) finish(step mutation.Step, failure error, c *change.Change, giv
 			return err
 		}
 	}
-	single := failure == nil && !p.HasNodes() && !m.isLimited(c.New)
+	warnings := c.Warnings() // they can become errors
+	single := failure == nil && !p.HasNodes() && !m.isLimited(c.New) && len(warnings) == 0
 	var uids map[string]graph.UID
 	if len(step.Set)+len(step.Delete) > 0 {
 		if uids, err = m.txn.Write(m.ctx, step, single); err != nil {
@@ -217,7 +228,9 @@ func (m *mutate) finish(step mutation.Step, failure error, c *change.Change, giv
 	if err := cmp.Or(m.check(compile.Add, newNodes(c.New, uids)), failure); err != nil {
 		return err
 	}
-	m.warnOfIgnored(c)
+	if err := m.warn(m.ctx, warnings); err != nil {
+		return err
+	}
 	roots := c.Payload(uids)
 	if single {
 		m.notify(roots)
@@ -244,20 +257,11 @@ func (m *mutate) finish(step mutation.Step, failure error, c *change.Change, giv
 	return nil
 }
 
-// warnOfIgnored adds the warnings about existing nested nodes. They reveal that these nodes exist.
-func (m *mutate) warnOfIgnored(c *change.Change) {
-	for _, t := range c.Ignored() {
-		warning := fmt.Sprintf("the fields of an existing nested %s were ignored: set them with the argument updateNested: true", t.Name)
-		if !slices.Contains(m.response.Warnings, warning) {
-			m.response.Warnings = append(m.response.Warnings, warning)
-		}
-	}
-}
-
 // payloadAfterCommit writes a payload whose resolvers may send queries of their own, which must see the change.
 func (m *mutate) payloadAfterCommit(p *compile.Program, given map[string]any) error {
 	txn, err := m.session.Database.Begin(m.ctx)
 	if err == nil {
+		m.collectWarnings()
 		m.txn = txn
 		err = m.payload(p, given)
 	}
@@ -366,11 +370,7 @@ func (m *mutate) checkReached(c *change.Change) error {
 		if doc == nil {
 			continue
 		}
-		hidden := 0
-		err = m.txn.Find(m.ctx, doc, func(r *query.Result, _ int, _ func(int) error) error {
-			hidden = len(r.Output.Blocks[len(r.Output.Blocks)-1].Root.Targets)
-			return nil
-		})
+		hidden, err := m.count(doc)
 		if err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ type Response struct {
 	Errors gqlerror.List
 	// TouchedUIDs is the number of uids that the operation has read.
 	TouchedUIDs uint64
-	// Warnings describes the parts of the request that had no effect.
+	// Warnings describes what the request has done that its sender may not expect.
 	Warnings []string
 	// MaxAgeSeconds is the time for which caches may keep the response; 0 for none.
 	MaxAgeSeconds int64

@@ -17,7 +17,7 @@ func TestGraphQLCostFollowsResult(t *testing.T) {
 		}
 		interface Place { id: ID!  size: Int }
 		type Room implements Place { open: Boolean @search }
-		type Owner { name: String! @id }`)
+		type Owner { name: String! @id  hotels: [Hotel] @hasInverse(field: owner) }`)
 	var inputs []string
 	for i := range hotels {
 		owner := ""
@@ -39,6 +39,8 @@ func TestGraphQLCostFollowsResult(t *testing.T) {
 		{`queryHotel(filter: {has: owner}, order: {desc: stars}, first: 1) { stars }`, `[{"stars":1494}]`, 800},
 		{`queryHotel(first: 1) @cascade { __typename owner { __typename } }`, `[{"__typename":"Hotel","owner":{"__typename":"Owner"}}]`, 800},
 		{`queryPlace(first: 1) { __typename }`, `[{"__typename":"Room"}]`, 200},
+		{`queryHotel(filter: {owner: {name: {in: ["o3", "o6"]}}}) { stars }`, `[{"stars":6}]`, 40},
+		{`aggregateHotel(filter: {and: {owner: {hotels: {name: {eq: "h12"}}}}}) { count }`, `{"count":1}`, 40},
 		{`aggregateHotel { count }`, `{"count":750}`, 4 * hotels},
 	} {
 		resp, err := http.Post(c.URL+"/graphql", "application/graphql", strings.NewReader("{ x: "+step.query+" }"))

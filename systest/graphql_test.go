@@ -88,10 +88,14 @@ func TestGraphQLResponseLimit(t *testing.T) {
 	}
 }
 
-// Scripts wait for the counter of /probe/graphql after an upload, without sending a request to /graphql.
+// Scripts wait for the counter of /probe/graphql after an upload or a drop, without sending a request to /graphql.
 func TestGraphQLProbe(t *testing.T) {
 	c := graphQLClient(t, `type Boat { name: String }`)
 	if got := runGraphQL(t, c, "http GET /probe/graphql", ""); !strings.Contains(got, `"schemaUpdateCounter":1`) {
 		t.Error(got)
+	}
+	runGraphQL(t, c, "drop", "")
+	if got := runGraphQL(t, c, "http GET /probe/graphql", ""); !strings.Contains(got, `"schemaUpdateCounter":2`) {
+		t.Error("after the drop:", got)
 	}
 }

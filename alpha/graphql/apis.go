@@ -18,7 +18,7 @@ type apis struct {
 
 	mu      sync.Mutex
 	loaded  map[graph.Namespace]*loadedAPI // guarded by mu
-	changes int                            // number of schemas that were loaded; guarded by mu
+	changes int                            // number of schemas that were loaded or removed; guarded by mu
 }
 
 // loadedAPI is the API of an uploaded schema.
@@ -35,8 +35,9 @@ func (a *apis) of(s schema.Snapshot, ns graph.Namespace) *gql.API {
 	definition := s.GraphQL(ns)
 	a.mu.Lock()
 	current := a.loaded[ns]
-	if definition == nil {
+	if definition == nil && current != nil {
 		delete(a.loaded, ns)
+		a.changes++
 	}
 	a.mu.Unlock()
 	switch {
@@ -96,7 +97,7 @@ func (a *apis) namespaces() []graph.Namespace {
 	return slices.Collect(maps.Keys(a.loaded))
 }
 
-// count returns the number of schemas that were loaded.
+// count returns the number of schemas that were loaded or removed.
 func (a *apis) count() int {
 	a.mu.Lock()
 	defer a.mu.Unlock()

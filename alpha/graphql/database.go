@@ -23,7 +23,7 @@ type database struct {
 	watchers  *watchers
 	identity  access.Identity
 	namespace graph.Namespace
-	isolation txn.Isolation
+	options   SessionOptions
 }
 
 // Begin implements gql.Database.
@@ -37,7 +37,7 @@ func (d database) Begin(ctx context.Context) (gql.Txn, error) {
 
 // begin returns a transaction that reads a snapshot.
 func (d database) begin(s txn.Snapshot) *operationTxn {
-	d.txns.Isolate(&s, d.isolation)
+	d.txns.Isolate(&s, d.options.Isolation)
 	return &operationTxn{database: d, start: s}
 }
 
@@ -56,16 +56,39 @@ type operationTxn struct {
 	violation error
 	// hidesNodes reports that rules for graph nodes have limited a query.
 	hidesNodes bool
+	warnings   []string
 }
 
 // do executes one step of the transaction. Before the first write, queries only share the snapshot.
 func (t *operationTxn) do(ctx context.Context, o transaction.Options, step transaction.Func) (transaction.Outcome, error) {
-	o.StartTs, o.Token = t.open.StartTs, t.open.Token
+	o.StartTs, o.Token, o.Strict = t.open.StartTs, t.open.Token, t.options.Strict
 	if o.StartTs == 0 {
 		o.Snapshot, o.ReadOnly = &t.start, !o.Writes
 	}
-	return t.txns.Runner().Do(ctx, t.identity, o, step)
+	return t.txns.Runner().Do(ctx, t.identity, o, transaction.Func(func(ctx context.Context, tx *transaction.Txn) error {
+		err := step(ctx, tx)
+		t.warnings = append(t.warnings, tx.Warnings()...)
+		return err
+	}))
 }
+
+// Warn implements gql.Warner.
+func (t *operationTxn) Warn(ctx context.Context, warnings []string) error {
+	_, err := t.do(ctx, transaction.Options{}, func(_ context.Context, tx *transaction.Txn) error { return tx.Warn(warnings...) })
+	return err
+}
+
+// Warnings implements gql.Warner.
+func (t *operationTxn) Warnings() []string { return t.warnings }
+
+// HasLanguages implements change.Schema.
+func (t *operationTxn) HasLanguages(predicate string) bool {
+	def, ok := t.start.Schema.Predicate(graph.Predicate{Namespace: t.namespace, Name: predicate})
+	return ok && def.Lang
+}
+
+// MayRead implements compile.Permissions.
+func (t *operationTxn) MayRead(predicate string) bool { return t.start.User.MayRead(predicate) }
 
 // Query implements gql.Txn.
 func (t *operationTxn) Query(ctx context.Context, doc *dql.Document, encode gql.Encode) error {
@@ -89,10 +112,11 @@ func (t *operationTxn) query(ctx context.Context, q *dqlquery.Query) error {
 
 // QueryText implements gql.Txn.
 func (t *operationTxn) QueryText(ctx context.Context, text string, vars map[string]string) ([]byte, error) {
-	resp, err := t.txns.Execute(ctx, t.identity, &api.Request{Query: text, Vars: vars, ReadOnly: true}, txn.Options{})
+	resp, err := t.txns.Execute(ctx, t.identity, &api.Request{Query: text, Vars: vars, ReadOnly: true}, txn.Options{Strict: t.options.Strict})
 	if err != nil {
 		return nil, err
 	}
+	t.warnings = append(t.warnings, resp.Hdrs[txn.WarningsKey].GetValue()...)
 	return resp.Json, nil
 }
 

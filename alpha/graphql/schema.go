@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
@@ -36,7 +37,7 @@ func (s *Service) upload(ctx context.Context, identity access.Identity, text str
 		if len(errs) > 0 {
 			return schema.Update{}, fault.New(fault.Invalid, "the schema is invalid: %w", errs)
 		}
-		db = database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns, txn.SnapshotIsolation}
+		db = database{s.txns, &s.watchers, access.SystemFor(identity, ns), ns, SessionOptions{Isolation: txn.SnapshotIsolation}}
 		before := s.apis.of(current, ns)
 		old := idFields(before)
 		for _, f := range idFields(api) {
@@ -76,8 +77,8 @@ func (s *Service) Settings() *model.Settings {
 // API returns the API of the namespace of a snapshot; nil if it has no schema.
 func (s *Service) API(at txn.Snapshot) *gql.API { return s.apis.of(at.Schema, at.Namespace) }
 
-// SchemaChanges returns the number of GraphQL schemas that this node has loaded. It first loads new ones of namespace 0, and of the
-// namespaces that are in use on this node.
+// SchemaChanges returns the number of GraphQL schemas that this node has loaded or removed. It first loads new ones of namespace 0, and of
+// the namespaces that are in use on this node.
 func (s *Service) SchemaChanges() int {
 	for _, ns := range append(s.apis.namespaces(), 0) {
 		s.apis.of(s.definitions(), ns)
@@ -94,26 +95,41 @@ func (s *Service) Open(ctx context.Context, identity access.Identity, header fun
 func (s *Service) OpenIsolated(
 	ctx context.Context, identity access.Identity, header func(string) string, isolation txn.Isolation,
 ) (*gql.Session, error) {
+	return s.OpenWith(ctx, identity, header, SessionOptions{Isolation: isolation})
+}
+
+// SessionOptions contains the parameters of a request to /graphql.
+type SessionOptions struct {
+	// Isolation is the isolation level of the mutations.
+	Isolation txn.Isolation
+	// Strict turns warnings into errors.
+	Strict bool
+}
+
+// OpenWith is like Open, with options.
+func (s *Service) OpenWith(
+	ctx context.Context, identity access.Identity, header func(string) string, options SessionOptions,
+) (*gql.Session, error) {
 	start, err := s.txns.NewSnapshot(ctx, identity)
 	if err != nil {
 		return nil, err
 	}
-	db := database{s.txns, &s.watchers, identity, start.Namespace, isolation}
+	db := database{s.txns, &s.watchers, identity, start.Namespace, options}
 	api := s.API(start)
 	return &gql.Session{
 		API: api, Database: db, Txn: db.begin(start), Header: header, Remote: s.remote, Context: ctx,
 		Lambda: s.lambda, Sender: remote.Sender{AccessToken: identity.Token(), Namespace: start.Namespace},
-		Key: keyOf(start, identity), HideSchema: s.options.HideSchema, HideExtensions: s.options.HideExtensions,
+		Key: keyOf(start, identity, options), HideSchema: s.options.HideSchema, HideExtensions: s.options.HideExtensions,
 		IsCurrent: func() bool { return s.apis.of(s.definitions(), start.Namespace) == api }, Logger: s.apis.lg,
 	}, nil
 }
 
-// keyOf returns a text that differs for senders with different permissions or tokens.
-func keyOf(s txn.Snapshot, identity access.Identity) string {
+// keyOf returns a text that differs for senders with different permissions, tokens or strictness.
+func keyOf(s txn.Snapshot, identity access.Identity, options SessionOptions) string {
 	if s.User == nil {
-		return ""
+		return strconv.FormatBool(options.Strict)
 	}
-	return fmt.Sprintf("%d %s %s", s.Namespace, s.User.Name, identity.Token())
+	return fmt.Sprintf("%t %d %s %s", options.Strict, s.Namespace, s.User.Name, identity.Token())
 }
 
 // Subscribe begins a subscription.

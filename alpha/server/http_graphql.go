@@ -9,6 +9,7 @@ import (
 	"github.com/vektah/gqlparser/v2/ast"
 	"github.com/vektah/gqlparser/v2/gqlerror"
 
+	"dragg/alpha/graphql"
 	"dragg/alpha/internal/adminapi"
 	"dragg/alpha/internal/admission"
 	"dragg/alpha/txn"
@@ -31,10 +32,12 @@ func (s *Server) graphQLHandler() http.Handler {
 			}
 			identity := clientOf(header("X-Dgraph-AccessToken"), authorization).WithHost(rpc.HostOf(r.RemoteAddr)).On(r.TLS)
 			isolation, err := txn.ParseIsolation(r.URL.Query().Get(txn.IsolationWord))
-			if err != nil {
+			p := &urlParams{r: r}
+			options := graphql.SessionOptions{Isolation: isolation, Strict: p.flag(txn.StrictWord)}
+			if err := errors.Join(err, p.err); err != nil {
 				return nil, fault.Wrap(fault.Invalid, err)
 			}
-			return s.graphql.OpenIsolated(r.Context(), identity, header, isolation)
+			return s.graphql.OpenWith(r.Context(), identity, header, options)
 		},
 		Subscribe: s.graphql.Subscribe,
 		Settings:  s.graphql.Settings,

@@ -299,7 +299,7 @@ func (n *node) target() *stored {
 func (c *Change) link(subject nquad.Node, from *stored, f *model.Field, child *node) error {
 	object, to, inverse := c.nodeOf(child), child.target(), f.Inverse
 	facets, err := c.edgeFacets(edgeKey{subject, object, f.Predicate}, from, f, child)
-	if err := cmp.Or(err, c.addPartner(subject, f, object), c.addPartner(object, inverse, subject)); err != nil {
+	if err := cmp.Or(err, c.partners.add(subject, f, object), c.partners.add(object, inverse, subject)); err != nil {
 		return err
 	}
 	if from != nil && isPartner(f) {
@@ -329,30 +329,6 @@ func (c *Change) link(subject nquad.Node, from *stored, f *model.Field, child *n
 func (c *Change) replaceEdge(subject nquad.Node, f *model.Field, object nquad.Node) {
 	c.deleteEdge(subject, f, object)
 	if f.Required && isPartner(f) {
-		c.replaced = append(c.replaced, edgeStart{subject, f})
+		c.partners.replaced = append(c.partners.replaced, edgeStart{subject, f})
 	}
-}
-
-// checkReplaced checks that the nodes that lost a required partner have another one.
-func (c *Change) checkReplaced() error {
-	for _, start := range c.replaced {
-		if _, ok := c.partners[start]; !ok {
-			return errNoValue(start.field.Owner, start.field)
-		}
-	}
-	return nil
-}
-
-// addPartner records the target of a field for which isPartner is true. It returns an error if the change contains another target,
-// because the inverse edges would then disagree.
-func (c *Change) addPartner(subject nquad.Node, f *model.Field, object nquad.Node) error {
-	if f == nil || !isPartner(f) {
-		return nil
-	}
-	start := edgeStart{subject, f}
-	if other, ok := c.partners[start]; ok && other != object {
-		return fmt.Errorf("the input connects a %s with several nodes by %s, which has only one value: use one of them", f.Owner.Name, f.Name)
-	}
-	c.partners[start] = object
-	return nil
 }

@@ -36,18 +36,17 @@ type Change struct {
 	// references contains the objects that have only identifiers, and whose node did not exist.
 	references []*node
 
-	// partners contains the targets of the fields for which isPartner is true.
-	partners map[edgeStart]nquad.Node
+	partners partners
 	// given contains the names of the fields that the input sets on existing nodes.
 	given map[string]bool
-	// replaced contains the required fields whose targets now belong to other nodes.
-	replaced []edgeStart
 	// ends contains the existing nodes whose edges change.
 	ends []edgeEnd
 	// nested contains the objects below others that name an existing node, and contain other fields.
 	nested []*node
 	// facets contains the facets of the edges that the change sets.
 	facets map[edgeKey][]graph.Facet
+	// singles contains the single values and edges that the change sets on existing nodes.
+	singles singles
 
 	inputs []*node      // of an Add
 	roots  []nquad.Node // nodes that the payload shows
@@ -62,6 +61,14 @@ type Options struct {
 	UpdateNested bool
 	// Now is the value of the default $now.
 	Now time.Time
+	// Schema describes the stored predicates. If it is nil, each text may have translations.
+	Schema Schema
+}
+
+// Schema describes the stored predicates. The query language can add directives that the model does not know.
+type Schema interface {
+	// HasLanguages reports whether a predicate has @lang.
+	HasLanguages(predicate string) bool
 }
 
 // NewNode is a new node.
@@ -80,12 +87,6 @@ type xidSet struct {
 type xid struct {
 	xidSet
 	text string
-}
-
-// edgeStart is a field of a node.
-type edgeStart struct {
-	subject nquad.Node
-	field   *model.Field
 }
 
 // node is an object of an input.
@@ -114,7 +115,7 @@ type node struct {
 func newChange(t *model.Type, o Options) *Change {
 	return &Change{
 		t: t, options: o, byXID: map[xidSet]*lookup{}, found: map[graph.UID]*stored{}, xids: map[xid]*node{},
-		partners: map[edgeStart]nquad.Node{}, given: map[string]bool{}, facets: map[edgeKey][]graph.Facet{},
+		given: map[string]bool{}, facets: map[edgeKey][]graph.Facet{},
 	}
 }
 
@@ -302,7 +303,7 @@ func (c *Change) Step() (mutation.Step, error) {
 	for _, n := range c.inputs {
 		c.note(c.write(n))
 	}
-	c.note(c.checkReplaced())
+	c.note(c.partners.check())
 	return c.step, c.failure
 }
 
@@ -345,6 +346,9 @@ func (c *Change) Changed() map[*model.Type][]graph.UID {
 
 // set adds a statement that sets a value.
 func (c *Change) set(subject nquad.Node, f *model.Field, v types.Value, facets ...graph.Facet) {
+	if c.isSingle(subject, f) {
+		c.singles.add(subject, f, v.Text())
+	}
 	c.step.Set = append(c.step.Set, nquad.Quad{Subject: subject, Predicate: f.Predicate, Value: v, Lang: langOf(f), Facets: facets})
 }
 
@@ -388,6 +392,9 @@ func langOf(f *model.Field) string {
 
 func (c *Change) setEdge(subject nquad.Node, f *model.Field, object nquad.Node, facets []graph.Facet) {
 	c.noteEnds(subject, f, object)
+	if c.isSingle(subject, f) {
+		c.singles.add(subject, f, object.Name)
+	}
 	if len(facetsOf(f)) > 0 {
 		c.facets[edgeKey{subject, object, f.Predicate}] = facets
 	}

@@ -2,8 +2,6 @@ package change
 
 import (
 	"fmt"
-	"maps"
-	"reflect"
 	"slices"
 
 	"dragg/dql"
@@ -32,12 +30,12 @@ func (o Options) Update(t *model.Type, block *dql.Block, set, remove map[string]
 	}
 	read := fieldsWhere(t, func(f *model.Field) bool {
 		_, removed := remove[f.Name]
-		return isPartner(f) || p.needsOld(f) || removed && (f.Required || f.Target != nil)
+		return isPartner(f) || p.needsOld(f) || removed && (f.Required || f.Target != nil || p.hasTranslations(f))
 	})
 	p.target = newLookup(block, read)
 	p.lookups = append(p.lookups, p.target)
 	var err error
-	if p.set, err = p.collect(t, maps.Clone(set), nil); err != nil { // keepRemoved changes it
+	if p.set, err = p.collect(t, set, nil); err != nil {
 		return nil, err
 	}
 	p.remove, err = p.collect(t, remove, nil)
@@ -61,7 +59,7 @@ func (p *Patch) Step() (mutation.Step, error) {
 		c.note(p.removeFrom(s))
 		c.note(c.writeSet(s, p.set, p.remove.in))
 	}
-	c.note(c.checkReplaced())
+	c.note(c.partners.check())
 	return c.step, c.failure
 }
 
@@ -106,8 +104,7 @@ func (c *Change) writeSet(s *stored, n *node, removed map[string]any) error {
 			if err != nil {
 				return err
 			}
-			c.clearList(s, f)
-			c.set(subject, f, value)
+			c.setDefault(s, f, value)
 		case v == nil:
 		case f.Target != nil:
 			if err := c.linkAll(subject, s, s.fieldOf(n.t, f), n.edges[f]); err != nil {
@@ -127,7 +124,7 @@ func (c *Change) writeSet(s *stored, n *node, removed map[string]any) error {
 	return nil
 }
 
-// removeFrom removes values and edges from an existing node.
+// removeFrom removes values and edges from an existing node. Those that the change also sets remain, because deletions come first.
 func (p *Patch) removeFrom(s *stored) error {
 	subject := named(s.uid)
 	for _, f := range append(slices.Clip(p.t.Fields), p.t.Secret) {
@@ -148,7 +145,7 @@ func (p *Patch) removeFrom(s *stored) error {
 			if p.mustStay(f) {
 				return errNoValue(p.t, f)
 			}
-			p.deleteAll(subject, f)
+			p.removeAll(s, f)
 			continue
 		}
 		values, err := valuesOf(f, v)
@@ -161,7 +158,6 @@ func (p *Patch) removeFrom(s *stored) error {
 			}
 			p.Change.delete(subject, f, value)
 		}
-		p.keepRemoved(f, v)
 	}
 	return nil
 }
@@ -175,15 +171,20 @@ func errNoValue(t *model.Type, f *model.Field) error {
 	return fmt.Errorf("%s.%s must have a value", t.Name, f.Name)
 }
 
-// keepRemoved removes from p.set the values of a list that p.remove also contains, because they must not be added again.
-func (p *Patch) keepRemoved(f *model.Field, removed any) {
-	list, isList := p.set.in[f.Name].([]any)
-	gone, _ := removed.([]any)
-	if isList && len(gone) > 0 && f.Vector == nil {
-		p.set.in[f.Name] = slices.DeleteFunc(slices.Clone(list), func(x any) bool {
-			return slices.ContainsFunc(gone, func(y any) bool { return reflect.DeepEqual(x, y) })
-		})
+// removeAll removes all values of a field, but not their translations.
+func (p *Patch) removeAll(s *stored, f *model.Field) {
+	if !p.hasTranslations(f) {
+		p.deleteAll(named(s.uid), f)
+		return
 	}
+	for _, v := range s.values[f] {
+		p.Change.delete(named(s.uid), f, v)
+	}
+}
+
+// hasTranslations reports whether f has no language, but its predicate may have values with one. deleteAll would also delete these.
+func (p *Patch) hasTranslations(f *model.Field) bool {
+	return f.Stored == types.String && !f.List && f.Langs == nil && (p.options.Schema == nil || p.options.Schema.HasLanguages(f.Predicate))
 }
 
 // removeEdges removes the edges to the nodes of an input, or all edges if the input is null. Nodes that do not exist are ignored.
@@ -223,7 +224,10 @@ type Removal struct{ *Change }
 // Delete returns the change that deletes the nodes that block selects.
 func Delete(t *model.Type, block *dql.Block) *Removal {
 	r := &Removal{newChange(t, Options{})}
-	r.target = newLookup(block, fieldsWhere(t, func(f *model.Field) bool { return f.Inverse != nil || f.Reverse }))
+	r.target = newLookup(block, fieldsWhere(t, func(f *model.Field) bool {
+		isNotOwning := slices.ContainsFunc(t.Objects, func(o *model.Type) bool { return slices.Contains(o.NotOwning, f) })
+		return f.Inverse != nil || f.Reverse || isNotOwning
+	}))
 	r.lookups = append(r.lookups, r.target)
 	return r
 }
@@ -282,6 +286,12 @@ func (r *Removal) deleteNode(s *stored, subject nquad.Node, t *model.Type) {
 				r.deleteEdge(named(u), f.Inverse, subject)
 			}
 		}
-		r.deleteAll(subject, f)
+		if !slices.Contains(t.NotOwning, f) {
+			r.deleteAll(subject, f)
+			continue
+		}
+		for _, u := range s.edges[f] { // deleteAll would also delete the targets
+			r.deleteEdge(subject, f, named(u))
+		}
 	}
 }

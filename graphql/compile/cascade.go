@@ -1,6 +1,8 @@
 package compile
 
 import (
+	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/vektah/gqlparser/v2/ast"
@@ -28,13 +30,30 @@ func (c *Compiler) cascade(f *ast.Field, o *Object, columns []*dql.Field, filter
 	return require(o, columns, wanted, filter), nil
 }
 
+// payloadCascades checks @cascade of a mutation, and reports whether it applies to the nodes of the payload. If it names fields, these are
+// fields of the payload, which always have values.
+func (c *Compiler) payloadCascades(f *ast.Field) (bool, error) {
+	args, ok := c.Operation.Directive(f, "cascade")
+	payload := c.Operation.Schema.Types[f.Definition.Type.Name()]
+	for _, x := range list(args["fields"]) {
+		if name, _ := x.(string); payload.Fields.ForName(name) == nil && name != "__typename" {
+			return false, fmt.Errorf("@cascade: %s has no field %q; to require fields of its nodes, put the directive on their list",
+				payload.Name, name)
+		}
+	}
+	return ok && len(list(args["fields"])) == 0, nil
+}
+
 // require returns the cascade for the requested fields among wanted, so that a node need not have values in columns that the response does
-// not show. Without wanted, it applies to all requested fields, at all levels. A cascade is the same for all nodes, so fields that only
-// some types request become part of filter.
+// not show. Without wanted, it applies to all requested fields, at all levels. A cascade is the same for all nodes, and for all columns
+// of a predicate. So the fields of partialKeys become part of filter.
 func require(o *Object, columns []*dql.Field, wanted []string, filter **dql.Filter) *dql.Cascade {
 	required := make([][]int, len(o.Variants)) // the columns of each variant
 	for i, v := range o.Variants {
 		for _, f := range v.Fields {
+			if f.Kind == Aggregate { // its nodes would inherit the cascade
+				columns[f.Column].Cascade = &dql.Cascade{Names: []string{noPredicate}}
+			}
 			if f.Kind != Value && f.Kind != Shape && f.Kind != Edge {
 				continue
 			}
@@ -70,15 +89,33 @@ func require(o *Object, columns []*dql.Field, wanted []string, filter **dql.Filt
 	return cascade
 }
 
-// partialKeys returns the keys of the columns that some variants require, and others do not.
+// partialKeys returns the keys of the required columns that a cascade cannot name: some variants do not require the column, or another
+// column has the same key, and may be empty.
 func partialKeys(columns []*dql.Field, required [][]int) map[string]bool {
 	keys := map[string]bool{}
 	for _, column := range slices.Concat(required...) {
-		if slices.ContainsFunc(required, func(own []int) bool { return !slices.Contains(own, column) }) {
-			keys[columns[column].Attr.Key()] = true
+		d := columns[column]
+		for i, other := range columns {
+			if other.Kind != dql.PredicateField || other.Attr.Key() != d.Attr.Key() || i != column && covers(other, d) {
+				continue
+			}
+			if slices.ContainsFunc(required, func(own []int) bool { return !slices.Contains(own, i) }) {
+				keys[d.Attr.Key()] = true
+			}
 		}
 	}
 	return keys
+}
+
+// covers reports whether the column wide certainly contains all edges of the column narrow, which has the same key.
+func covers(wide, narrow *dql.Field) bool {
+	if !wide.Braces || wide.Page != (dql.Page{}) || wide.Cascade == nil || len(wide.Cascade.Names) > 1 ||
+		wide.FacetFilter != nil && !reflect.DeepEqual(wide.FacetFilter, narrow.FacetFilter) {
+		return false
+	}
+	return !slices.ContainsFunc(operands(wide.Filter), func(f *dql.Filter) bool {
+		return !slices.ContainsFunc(operands(narrow.Filter), func(other *dql.Filter) bool { return reflect.DeepEqual(f, other) })
+	})
 }
 
 // shows returns the condition that a column contains a value for a node, or an edge to a node that its filter and cascade keep.

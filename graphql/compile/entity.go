@@ -35,6 +35,7 @@ func (c *Compiler) entities(r *Root, s request.Selected, args map[string]any, bl
 			uids[t] = append(uids[t], graph.UID(uid))
 		}
 		r.Entities = append(r.Entities, Entity{Type: t, Key: key, Column: -1})
+		r.Representations = append(r.Representations, given)
 		keys[t] = append(keys[t], key)
 	}
 	b := &dql.Block{Kind: dql.ResultBlock, Alias: block, Func: &dql.Func{Name: "uid"}}

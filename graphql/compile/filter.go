@@ -90,13 +90,7 @@ func uidFilter(uids ...graph.UID) *dql.Filter {
 // splitRoot splits a filter into the function that probably finds the fewest nodes with an index, and the rest. root is nil if there
 // is no such function.
 func splitRoot(f *dql.Filter) (root *dql.Func, rest *dql.Filter) {
-	if f == nil {
-		return nil, nil
-	}
-	parts := []*dql.Filter{f}
-	if f.Op == dql.FilterAnd {
-		parts = f.Children
-	}
+	parts := operands(f)
 	best, at := 0, -1
 	for i, p := range parts {
 		if p.Op != dql.FilterFunc {
@@ -111,6 +105,17 @@ func splitRoot(f *dql.Filter) (root *dql.Func, rest *dql.Filter) {
 	}
 	rest = and(slices.Concat(parts[:at], parts[at+1:])...)
 	return parts[at].Func, rest
+}
+
+// operands returns the filters that f joins by "and".
+func operands(f *dql.Filter) []*dql.Filter {
+	switch {
+	case f == nil:
+		return nil
+	case f.Op == dql.FilterAnd:
+		return f.Children
+	}
+	return []*dql.Filter{f}
 }
 
 // selectivity returns a higher number for a function that probably finds fewer nodes, or 0 for one that must not be at the root.
@@ -267,6 +272,8 @@ func idFilter(v any) *dql.Filter {
 }
 
 // unionFilter compiles a filter of a union: a node matches if its type is listed and the filter of its type permits it.
+// Without a list, the argument of a field stands for all types, as in Dgraph. A filter on related nodes stands only for the types that it
+// names, because others would select nodes that have nothing to do with it.
 func (c *Compiler) unionFilter(t *model.Type, f map[string]any) (*dql.Filter, error) {
 	listed, limited := f["memberTypes"].([]any)
 	var members []*dql.Filter
@@ -275,7 +282,10 @@ func (c *Compiler) unionFilter(t *model.Type, f map[string]any) (*dql.Filter, er
 		if limited && !slices.Contains(listed, any(o.Name)) {
 			continue
 		}
-		own, _ := f[generate.LowerFirst(o.Name)+"Filter"].(map[string]any)
+		own, isNamed := f[generate.LowerFirst(o.Name)+"Filter"].(map[string]any)
+		if !limited && !isNamed && c.filterDepth > 0 {
+			continue
+		}
 		where, err := c.filter(o, own)
 		if err != nil {
 			return nil, err

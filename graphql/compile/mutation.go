@@ -42,13 +42,17 @@ func (c *Compiler) Payload(s request.Selected, t *model.Type, uids []graph.UID) 
 	if err != nil {
 		return nil, err
 	}
+	cascades, err := c.payloadCascades(s.Field())
+	if err != nil {
+		return nil, err
+	}
 	for i, f := range fields {
 		r := Root{Key: f.Key, Field: f.Field(), Selected: f, Kind: Given}
 		switch f.Field().Name {
 		case "__typename":
 			r.Kind = Typename
 		case generate.LowerFirst(t.Name):
-			if err := c.payloadNodes(&r, t, alias(i), uids); err != nil {
+			if err := c.payloadNodes(&r, t, alias(i), uids, cascades); err != nil {
 				return nil, err
 			}
 		}
@@ -58,8 +62,8 @@ func (c *Compiler) Payload(s request.Selected, t *model.Type, uids []graph.UID) 
 	return p, nil
 }
 
-// payloadNodes compiles the nodes of a payload.
-func (c *Compiler) payloadNodes(r *Root, t *model.Type, block string, uids []graph.UID) error {
+// payloadNodes compiles the nodes of a payload. With cascades, they have @cascade even if their field lacks it.
+func (c *Compiler) payloadNodes(r *Root, t *model.Type, block string, uids []graph.UID, cascades bool) error {
 	r.Kind, r.Block = Nodes, block
 	args := c.Operation.Arguments(r.Field)
 	filter, _ := args["filter"].(map[string]any)
@@ -89,8 +93,19 @@ func (c *Compiler) payloadNodes(r *Root, t *model.Type, block string, uids []gra
 	if b.Cascade, err = c.cascade(r.Field, r.Nodes, l.fields, &b.Filter); err != nil {
 		return err
 	}
+	if b.Cascade == nil && cascades {
+		b.Cascade = require(r.Nodes, l.fields, nil, &b.Filter)
+	}
 	c.document.Blocks = append(c.document.Blocks, b)
 	return nil
+}
+
+// WithEdges returns a query for the nodes of a type among uids that have an edge f.
+func WithEdges(t *model.Type, f *model.Field, uids []graph.UID) *dql.Document {
+	return &dql.Document{Blocks: []*dql.Block{{
+		Kind: dql.ResultBlock, Alias: alias(0), Func: uidFilter(uids...).Func, Filter: and(typeFilter(t), has(f)),
+		Fields: []*dql.Field{{Kind: dql.UIDField}},
+	}}}
 }
 
 // HasNodes reports whether a payload contains nodes.

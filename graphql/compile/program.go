@@ -52,6 +52,8 @@ type Root struct {
 	Custom   *model.Custom
 	// Entities contains the types and keys of the requested nodes if Kind is Entities.
 	Entities []Entity
+	// Representations contains all members that the gateway has sent for each element of Entities.
+	Representations []map[string]any
 	// Err is the reason why the field has no value; nil if it has one.
 	Err error
 }

@@ -21,6 +21,8 @@ type Compiler struct {
 	Model     *model.Model
 	// Guard limits the nodes that the sender may use; nil for no limit.
 	Guard Guard
+	// Permissions describes the sender. If it is nil, a query reads only the predicates that the request names.
+	Permissions Permissions
 
 	document *dql.Document
 	visited  int
@@ -229,6 +231,13 @@ func (c *Compiler) selectNodes(b *dql.Block, action Action, t *model.Type, filte
 	where, err := c.filter(t, filter)
 	if err != nil {
 		return err
+	}
+	if root, _ := splitRoot(where); root == nil || root.Name != "uid" && root.Name != "eq" {
+		related, err := c.fromRelated(t, filter)
+		if err != nil {
+			return err
+		}
+		where = and(related, where)
 	}
 	return c.selectWhere(b, action, t, where)
 }

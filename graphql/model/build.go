@@ -55,6 +55,7 @@ func (b *builder) build(defs ast.DefinitionList) {
 	b.markInputs()
 	b.checkReverse()
 	b.checkShared()
+	b.checkSharedOwns()
 	b.addEntities()
 }
 

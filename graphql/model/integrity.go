@@ -39,6 +39,35 @@ func (b *builder) checkOwns(def *ast.Definition) {
 	}
 }
 
+// checkSharedOwns sets Type.NotOwning. The database knows @owns only for a whole predicate, so all types must agree on it.
+func (b *builder) checkSharedOwns() {
+	owning := map[string]*Field{} // by predicate
+	for _, t := range b.Types {
+		for _, f := range t.Fields {
+			if f.Owns() {
+				owning[f.Predicate] = f
+			}
+		}
+	}
+	for _, t := range b.Types {
+		for _, f := range t.Fields {
+			other := owning[f.Predicate]
+			if other == nil || f.Reverse || t.IsAbstract() || t.owns(f.Predicate) {
+				continue
+			}
+			t.NotOwning = append(t.NotOwning, f)
+			b.refuse(f.Definition.Position, "%s.%s shares the predicate %s with %s.%s, which has @owns: use another predicate, "+
+				"or give the directive to both fields or to none", t.Name, f.Name, f.Predicate, other.Owner.Name, other.Name)
+		}
+	}
+}
+
+// owns reports whether t or one of its interfaces has a field with @owns in a predicate.
+func (t *Type) owns(predicate string) bool {
+	return slices.ContainsFunc(t.Fields, func(f *Field) bool { return f.Predicate == predicate && f.Owns() }) ||
+		!t.IsAbstract() && slices.ContainsFunc(t.Interfaces, func(parent *Type) bool { return parent.owns(predicate) })
+}
+
 // addUnique reads the directives @unique of a definition. It needs the stored fields.
 func (b *builder) addUnique(def *ast.Definition) {
 	t := b.byName[def.Name]

@@ -25,6 +25,7 @@ func TestUpdateKeepsAddedIntegrity(t *testing.T) {
 
 func TestIntegrityErrors(t *testing.T) {
 	for text, want := range map[string]string{
+		`type A { a: A @dgraph(pred: "p") @owns } type B { a: A @dgraph(pred: "p") }`: "B.a shares the predicate p with A.a",
 		`type A { n: Int @owns }`: "only for stored edges",
 		`type A { a: A @dgraph(pred: "p")  b: [A] @dgraph(pred: "~p") @owns }`: "only for stored edges",
 		`interface I { b: A } type A implements I { b: A @owns }`:              "put the directive there",

@@ -82,6 +82,9 @@ type Type struct {
 	Facets []*Facet
 	// Unique contains the fields of each directive @unique.
 	Unique [][]*Field
+	// NotOwning contains the edges of an object type that lack @owns, although their predicate has it from a field of another type. Only a
+	// stored schema can have such fields.
+	NotOwning []*Field
 	// Key is the field by which other services of a federation name a node; nil without @key.
 	Key *Field
 	// Generate specifies the operations of the type.

@@ -2,6 +2,7 @@ package remote
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -53,7 +54,7 @@ type Call struct {
 	// Selection is the text of the selection set for a GraphQL endpoint; "" for a scalar.
 	Selection string
 
-	// Result is the decoded JSON value, with numbers as json.Number.
+	// Result is the decoded JSON value, with numbers as json.Number. A GraphQL endpoint can return it together with an error.
 	Result any
 	Err    error
 }
@@ -94,15 +95,19 @@ func (c *Client) Fetch(ctx context.Context, custom *model.Custom, secrets map[st
 	_ = eg.Wait() // each call has its own error
 }
 
-// distribute gives each call its element of the result of a batch for the field called name, or the error of the batch.
+// distribute gives each call its element of the result of a batch for the field called name. The calls without a value get the error of the
+// batch, or the first one if all have a value.
 func distribute(name string, calls []*Call, result any, err error) {
 	results, isList := result.([]any)
-	if err == nil && (!isList || len(results) != len(calls)) {
-		err = fmt.Errorf("the endpoint of %s must return a list with %d elements", name, len(calls))
+	if !isList || len(results) != len(calls) {
+		results = make([]any, len(calls))
+		if err == nil {
+			err = fmt.Errorf("the endpoint of %s must return a list with %d elements", name, len(calls))
+		}
 	}
 	for i, call := range calls {
-		if call.Err = err; err == nil {
-			call.Result = results[i]
+		if call.Result = results[i]; call.Result == nil || i == 0 && !slices.Contains(results, nil) {
+			call.Err = err
 		}
 	}
 }
@@ -187,29 +192,28 @@ func (c *Client) Get(ctx context.Context, address string) ([]byte, error) {
 	return text, errors.Join(err, resp.Body.Close())
 }
 
-// result returns the value in a response.
+// result returns the value and the error in a response.
 func result(custom *model.Custom, status int, answer []byte) (any, error) {
 	var value any
 	d := json.NewDecoder(bytes.NewReader(answer))
 	d.UseNumber()
 	decodeErr := d.Decode(&value)
 	isGraphQL := custom.HTTP != nil && custom.HTTP.GraphQL != ""
-	if top, ok := value.(map[string]any); ok && (isGraphQL || status >= http.StatusBadRequest) {
-		if message := errorsIn(top["errors"]); message != "" {
-			return nil, errors.New(message)
-		}
+	top, _ := value.(map[string]any)
+	var reported error
+	if message := errorsIn(top["errors"]); message != "" && (isGraphQL || status >= http.StatusBadRequest) {
+		reported = errors.New(message)
 	}
 	switch {
 	case status < http.StatusOK || status >= http.StatusMultipleChoices:
-		return nil, fmt.Errorf("the endpoint of %s responded with status %d", custom.Name, status)
+		return nil, cmp.Or(reported, fmt.Errorf("the endpoint of %s responded with status %d", custom.Name, status))
 	case decodeErr != nil:
 		return nil, fmt.Errorf("the response for %s is not valid JSON", custom.Name)
 	case !isGraphQL:
 		return value, nil
 	}
-	top, _ := value.(map[string]any)
 	data, _ := top["data"].(map[string]any)
-	return data[fieldName(custom.HTTP.GraphQL)], nil
+	return data[fieldName(custom.HTTP.GraphQL)], reported
 }
 
 // errorsIn returns the messages in the member errors of a response.

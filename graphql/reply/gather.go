@@ -2,6 +2,7 @@ package reply
 
 import (
 	"encoding/json"
+	"maps"
 	"strconv"
 
 	"dragg/graph"
@@ -14,7 +15,7 @@ import (
 type Parent struct {
 	Field *compile.Field
 	UID   graph.UID
-	// Values contains the fields of the node that the custom field uses.
+	// Values contains the fields of the node that the custom field uses. With @requires, those that the gateway has sent take precedence.
 	Values map[string]any
 }
 
@@ -24,7 +25,7 @@ func Parents(roots []compile.Root, blocks []output.Block) (list []Parent) {
 		field any
 		uid   graph.UID
 	}
-	seen := map[place]bool{}
+	seen, external := map[place]bool{}, map[graph.UID]map[string]any{}
 	var visit func(c *columns, row int)
 	visit = func(c *columns, row int) {
 		from, to := rowOf(c.Field, row)
@@ -48,8 +49,17 @@ func Parents(roots []compile.Root, blocks []output.Block) (list []Parent) {
 	for i := range roots {
 		for j := range blocks {
 			if roots[i].Nodes != nil && roots[i].Kind != compile.Counted && blocks[j].Key == roots[i].Block {
-				visit(bind(roots[i].Nodes, &blocks[j].Root), 0)
+				c := bind(roots[i].Nodes, &blocks[j].Root)
+				if roots[i].Kind == compile.Entities {
+					c.addExternal(external, &roots[i])
+				}
+				visit(c, 0)
 			}
+		}
+	}
+	for _, p := range list {
+		if p.Field.Custom.Definition.Directives.ForName("requires") != nil {
+			maps.Copy(p.Values, external[p.UID])
 		}
 	}
 	return list

@@ -210,11 +210,7 @@ func (w *Writer) column(c *columns, f *column, variant, target, row int) bool {
 		return true
 	case compile.RemoteField:
 		value, err := w.Remote(f.Field, c.Targets[target])
-		if err != nil {
-			w.Fail(f.Source, err)
-			return false
-		}
-		return w.value(f.Selected, f.Source.Definition.Type, value)
+		return w.fetched(f.Selected, value, err)
 	case compile.Failed:
 		w.Fail(f.Source, f.Err)
 		return false

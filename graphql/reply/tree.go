@@ -42,6 +42,20 @@ func (w *Writer) Tree(s request.Selected, value any) bool {
 	return w.field(s.Key, s.Field(), func() bool { return w.value(s, s.Field().Definition.Type, value) })
 }
 
+// Fetched writes a custom root field with its value, its error, or both.
+func (w *Writer) Fetched(s request.Selected, value any, err error) bool {
+	return w.field(s.Key, s.Field(), func() bool { return w.fetched(s, value, err) })
+}
+
+func (w *Writer) fetched(s request.Selected, value any, err error) bool {
+	if err != nil {
+		w.Fail(s.Field(), err)
+	}
+	w.isFetching = true
+	defer func() { w.isFetching = false }()
+	return w.value(s, s.Field().Definition.Type, value)
+}
+
 // value appends a value of type t. It returns false for null.
 func (w *Writer) value(s request.Selected, t *ast.Type, v any) bool {
 	if v == nil || !w.checkSize() {
@@ -113,14 +127,34 @@ func (w *Writer) object(s request.Selected, def *ast.Definition, v any) bool {
 			w.buf = types.AppendQuoted(w.buf, name)
 			continue
 		}
-		if !w.field(f.Key, source, func() bool {
-			return w.value(f, source.Definition.Type, o.Value(RemoteName(source.Definition), w.Operation.Arguments(source)))
-		}) {
+		if !w.field(f.Key, source, func() bool { return w.value(f, source.Definition.Type, w.member(o, source)) }) {
 			return false
 		}
 	}
 	w.buf = append(w.buf, '}')
 	return true
+}
+
+// member returns the value of a field of an object. A list that the value of a custom field omits is empty, like that of a stored node.
+func (w *Writer) member(o Object, f *ast.Field) any {
+	name := RemoteName(f.Definition)
+	if m, ok := o.(Map); ok && w.isFetching {
+		if v, ok := m[RemoteAlias(f)]; ok {
+			return v
+		}
+		if _, ok := m[name]; !ok && f.Definition.Type.Elem != nil {
+			return []any{}
+		}
+	}
+	return o.Value(name, w.Operation.Arguments(f))
+}
+
+// RemoteAlias returns the key of a field in a request to a GraphQL endpoint that needs aliases.
+func RemoteAlias(f *ast.Field) string {
+	if f.Alias == f.Name {
+		return RemoteName(f.Definition)
+	}
+	return "dragg_" + f.Alias // the client's alias can be the name of a field that is sent without one
 }
 
 // typeOf returns the type of an object. An object without __typename has the declared type, if the selected fields are the same for all

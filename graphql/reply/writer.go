@@ -26,7 +26,7 @@ type Options struct {
 type Writer struct {
 	Operation *request.Operation
 	Options   Options
-	// Remote returns the value of a custom field of a node. It is nil if the operation has no such field.
+	// Remote returns the value of a custom field of a node, its error, or both. It is nil if the operation has no such field.
 	Remote func(f *compile.Field, uid graph.UID) (any, error)
 	// Errors contains the errors of fields.
 	Errors gqlerror.List
@@ -38,6 +38,8 @@ type Writer struct {
 	path     []pathElement
 	selected map[selection][]request.Selected
 	visited  int
+	// isFetching is set while the value of a custom field is written.
+	isFetching bool
 }
 
 // pathElement is a key or, if the key is empty, an index.
