@@ -137,7 +137,7 @@ func (n *Node) build() {
 		HomeLease: leases.HomeLease,
 	})
 	source := &changes.Source{
-		Peers: n.peers, Shard: n.shard, Guard: n.guard,
+		Peers: n.peers, Shard: n.shard, Guard: n.guard, Gaps: &changes.Gaps{Zero: n.zero},
 		MaxBytes: int(min(32<<20, n.cfg.MemoryBytes/32)), // a quarter of what the requests of one client may reserve
 	}
 	n.backups = &backups.Service{

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"dragg/internal/await"
+	"dragg/internal/fault"
+	"dragg/protos/pb"
 )
 
 // A removed node stops and cannot rejoin, even if it was the leader. A new node replaces it and receives all data. The test
@@ -138,4 +140,31 @@ func get(t *testing.T, url string) []byte {
 		t.Fatal(err)
 	}
 	return body
+}
+
+// Crashed nodes cannot be removed from a group that has lost its majority, not even while its last report is still valid. The group could
+// not apply the removal, and the nodes could not return.
+func TestRemoveFromGroupWithoutMajority(t *testing.T) {
+	t.Parallel()
+	c, _ := startCluster(t, 1, 3, 3)
+	ctx := guarded(t)
+	var members []*pb.Member
+	await.Until(t, "three voters", func() bool {
+		st, err := c.Zero().State(ctx)
+		members = st.GetMembers()
+		return err == nil && len(members) == 4 && len(st.Joining)+len(st.Unresponsive) == 0
+	})
+	for _, n := range c.Alphas[1:] {
+		if err := n.Kill(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, m := range members {
+		if m.Group != 1 {
+			continue
+		}
+		if _, err := c.Zero().RemoveMember(ctx, &pb.RemoveNodeRequest{Id: m.Id, Group: 1}); fault.ClassOf(err) != fault.Conflict {
+			t.Errorf("the removal of node %d: got %v, want a refusal", m.Id, err)
+		}
+	}
 }

@@ -12,12 +12,9 @@ import (
 	"time"
 
 	"dragg/cluster"
-	"dragg/cluster/admin"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
-	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/raftlog"
-	"dragg/zero/state"
 )
 
 // joiner determines the cluster and the id of a Zero when it starts.
@@ -344,86 +341,4 @@ func (s *Server) leader() cluster.Zero {
 		return s
 	}
 	return s.members.leaderClient
-}
-
-// checkRemovable returns an error if a removal would make a group unusable. A responsive voter can be removed only if the
-// remaining responsive voters are a quorum. An unresponsive voter of a group with tablets can be removed only if another voter
-// responds. Otherwise the removed node could have the only usable copy of the data, and the cluster would reject it when it
-// returns. The last voter stays while a follower needs the history of tablets that have moved away or were dropped, unless that is
-// older than oldestSnapshot and thus already discarded. A member that is still receiving the data counts as no voter.
-func checkRemovable(st *pb.ZeroState, r *pb.RemoveNodeRequest, oldestSnapshot uint64) error {
-	remaining, responsive, isVoter, targetResponds := 0, 0, false, false
-	var joining *pb.Member
-	for _, m := range st.Members {
-		if m.Group != r.Group || m.Learner {
-			continue
-		}
-		if admin.IsJoining(st, m) {
-			joining = m
-			continue
-		}
-		responds := !slices.ContainsFunc(st.Unresponsive, func(o *pb.Member) bool { return o.Id == m.Id && o.Group == m.Group })
-		switch {
-		case m.Id == r.Id:
-			isVoter, targetResponds = true, responds
-		case responds:
-			remaining, responsive = remaining+1, responsive+1
-		default:
-			remaining++
-		}
-	}
-	hasTablets := slices.ContainsFunc(st.Tablets, func(t *pb.Tablet) bool { return t.Group == r.Group })
-	switch {
-	case !isVoter:
-		return nil
-	case joining != nil && (remaining == 0 || targetResponds && 2*responsive <= remaining):
-		return fault.New(fault.Conflict, "cannot remove node %d yet: node %d is still receiving the data of group %d; wait until "+
-			"dragg cluster nodes shows it as a follower", r.Id, joining.Id, r.Group)
-	case remaining == 0:
-		return state.CheckFollowers(st, r.Group, oldestSnapshot)
-	case targetResponds && 2*responsive <= remaining:
-		return fault.New(fault.Conflict, "cannot remove the responsive node %d: of the %d remaining voters of group %d, only %d respond, "+
-			"which is no quorum; start the others or remove them first", r.Id, remaining, r.Group, responsive)
-	case hasTablets && !targetResponds && responsive == 0:
-		return fault.New(fault.Conflict,
-			"group %d has no leader, so no node can be removed from it; start a majority of its nodes", r.Group)
-	}
-	return nil
-}
-
-// countVoters returns the number of the voters of a group.
-func countVoters(members []*pb.Member, group uint32) (n int) {
-	for _, m := range members {
-		if m.Group == group && !m.Learner {
-			n++
-		}
-	}
-	return n
-}
-
-// RemoveMember implements cluster.Catalog.
-func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb.RemoveReply, error) {
-	if !s.IsLeader() {
-		return nil, errNoLeader
-	}
-	// Two removals that are each harmless may together remove every voter.
-	if err := s.removals.Acquire(ctx, 1); err != nil {
-		return nil, err
-	}
-	defer s.removals.Release(1)
-	oldestSnapshot := s.reports.oldestSnapshot()
-	st := s.overview.describe()
-	if err := checkRemovable(st, r, oldestSnapshot); err != nil {
-		return nil, err
-	}
-	entry := &pb.ZeroEntry{Remove: &pb.RemoveNodeRequest{Id: r.Id, Group: r.Group}}
-	if s.group.LogFormat() >= fsm.RecheckFormat {
-		entry.Format, entry.Remove.OldestSnapshot = fsm.RecheckFormat, oldestSnapshot
-	}
-	res, err := s.propose(ctx, entry)
-	if err != nil {
-		return nil, err
-	}
-	s.lg.Info("removed a node from the cluster", "removed", r.Id, "removed_from", r.Group)
-	return res.(*pb.RemoveReply), nil
 }

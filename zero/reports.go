@@ -106,6 +106,13 @@ func (p *reports) add(r *pb.GroupReport, now time.Time) {
 	}
 }
 
+// hasReportSince reports whether the leader of a group has reported after a time.
+func (p *reports) hasReportSince(group uint32, since time.Time) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.groups[group].time.After(since)
+}
+
 // oldestSnapshot returns the oldest timestamp at which the leaders of all groups can be read, at least 1.
 func (p *reports) oldestSnapshot() uint64 {
 	p.mu.Lock()

@@ -42,7 +42,7 @@ func TestResponsiveVoterStays(t *testing.T) {
 		{[]uint64{2}, 1, false},
 		{[]uint64{2}, 2, false},
 		{[]uint64{2, 3}, 1, true},
-		{[]uint64{2, 3}, 2, false},
+		{[]uint64{2, 3}, 2, true}, // two of four cannot apply the removal
 		{[]uint64{2, 3, 4}, 1, true},
 		{[]uint64{2, 3, 4}, 5, false},    // node 5 is a learner
 		{[]uint64{1, 2, 3, 4}, 1, true},  // no node responds, so the group has no leader

@@ -47,6 +47,8 @@ type Source struct {
 	Guard storage.Guard // keeps the store open while the history is read
 	// Deprecated: Use Guard.
 	StoreMu *sync.RWMutex
+	// Gaps refuses a history that lacks the dropped predicates of removed groups. It may be nil.
+	Gaps *Gaps
 	// MaxBytes limits the changes that one interval holds in memory. Default 32 MiB.
 	MaxBytes int
 	// Memory is the memory budget of a client, or nil for no budget. A stream that receives none continues with small intervals.
@@ -189,6 +191,9 @@ func (s *Source) read(
 	defer s.Leave()
 	groups := s.Peers.AllGroups()
 	if err := s.Shard.State().CheckHistory(sinceTs, groups); err != nil {
+		return nil, 0, err
+	}
+	if err := s.Gaps.check(ctx, sinceTs, s.Shard.State().Members()); err != nil {
 		return nil, 0, err
 	}
 	parts := make([]peers.GroupChanges, len(groups))

@@ -81,3 +81,33 @@ func TestPasswordsAreHidden(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+// fixedState is a Zero that counts its calls.
+type fixedState struct {
+	state *pb.ZeroState
+	calls int
+}
+
+func (z *fixedState) State(context.Context) (*pb.ZeroState, error) {
+	z.calls++
+	return z.state, nil
+}
+
+// A removed group takes the history of its dropped predicates with it, although no tablet names the group any more.
+func TestHistoryOfDroppedPredicatesIsLost(t *testing.T) {
+	members := []*pb.Member{{Group: 1, Id: 1}, {Group: 2, Id: 2}}
+	z := &fixedState{state: &pb.ZeroState{Members: members, LastDrops: map[uint32]uint64{1: 300, 2: 200}}}
+	g := &Gaps{Zero: z}
+	if err := g.check(t.Context(), 100, members); err != nil {
+		t.Errorf("with both groups: %v", err)
+	}
+	z.state.Members = []*pb.Member{members[0]}
+	for sinceTs, isLost := range map[graph.Timestamp]bool{100: true, 199: true, 200: false} {
+		if err := g.check(t.Context(), sinceTs, z.state.Members); (fault.ClassOf(err) == fault.Aborted) != isLost {
+			t.Errorf("after %d without group 2: got %v, want lost history: %t", sinceTs, err, isLost)
+		}
+	}
+	if z.calls != 2 {
+		t.Errorf("got %d calls of Zero, want one for each list of members", z.calls)
+	}
+}

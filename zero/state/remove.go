@@ -27,10 +27,14 @@ func (c *clusterState) applyCheckedRemove(r *pb.RemoveNodeRequest) any {
 	if err := c.checkGroupIsUnused(r); err != nil {
 		return err
 	}
+	lastDrop := c.tablets.lastDrops[r.Group]
 	result := c.applyRemove(r)
 	if _, isRefused := result.(error); !isRefused && c.members.isDissolved(r.Group) {
 		// The pending changes of the group are lost with it. Their transactions began before its last tablet left, and must not commit.
 		c.oracle.DiscardBelow(graph.Timestamp(c.decided) + 1)
+		if lastDrop != 0 {
+			c.tablets.lastDrops[r.Group] = lastDrop // tells readers of the history up to where it has gaps
+		}
 	}
 	return result
 }
