@@ -221,6 +221,8 @@ type Report struct {
 	Sources []string        // a line for each group
 	// Risks describes what may be missing, and Lost the predicates, or parts of them, that certainly are.
 	Risks, Lost []string
+	// Violations names the constraints that the old values of a lagging group may violate.
+	Violations []string
 }
 
 // Report returns what Backup sends, and what it may lack.
@@ -242,7 +244,11 @@ func (c *Cluster) Report() Report {
 			risk("the parts of transactions in group %d after %s, although the other groups have their parts", g.id.Group, textOf(g.watermark()))
 		}
 		for _, name := range c.redefined(g) {
-			risk("values of %s, whose definition has changed after %s; those that no longer fit are omitted", name, textOf(g.watermark()))
+			risk("values of %s, whose definition has changed after %s; those that do not fit its type are omitted", name, textOf(g.watermark()))
+		}
+		if g.mayLack(c.reference) {
+			now := c.reference.shard.State()
+			r.Violations = append(r.Violations, constraintsAtRisk(g.shard.State().Schema(), now.Schema(), now.AllTablets(), g.serves)...)
 		}
 		if g.watermark() > r.At {
 			risk("the commits of group %d in the last %v, which are omitted so that no transaction is incomplete", g.id.Group,
@@ -262,6 +268,8 @@ func (c *Cluster) Report() Report {
 		risk("the predicates that were created after %s: %s", textOf(r.At), strings.Join(later, ", "))
 	}
 	slices.Sort(r.Lost)
+	slices.Sort(r.Violations)
+	r.Violations = slices.Compact(r.Violations)
 	return r
 }
 
@@ -295,6 +303,7 @@ func (r Report) String() string {
 	list("", r.Sources)
 	list("These predicates are lost, because no directory has them:\n", r.Lost)
 	list("This may be missing:\n", r.Risks)
+	list("Old values may violate these definitions; list duplicates afterwards with dragg schema --violations:\n", r.Violations)
 	if len(r.Lost)+len(r.Risks) == 0 {
 		b.WriteString("No commit is missing, provided that these directories were in use until the end.\n")
 	}

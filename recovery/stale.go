@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"dragg/cluster/wire"
@@ -55,6 +56,9 @@ func fits(edge *pb.Edge, def *schema.Predicate) bool {
 	if def.IsUID() || edge.Value == nil {
 		return def.IsUID() == (edge.Value == nil)
 	}
+	if edge.Lang != "" && !def.Lang {
+		return false
+	}
 	e, err := wire.DecodeEdge(edge)
 	if err != nil || e.Value.Type() == def.Type {
 		return true // the restore reports the error
@@ -63,7 +67,7 @@ func fits(edge *pb.Edge, def *schema.Predicate) bool {
 	return err == nil
 }
 
-// redefined returns the tablets of a lagging replica whose type or constraints have changed before the recovered moment.
+// redefined returns the tablets of a lagging replica whose type has changed before the recovered moment.
 func (c *Cluster) redefined(g *group) (names []graph.Predicate) {
 	if g.watermark() >= c.reference.watermark() {
 		return nil
@@ -76,8 +80,43 @@ func (c *Cluster) redefined(g *group) (names []graph.Predicate) {
 		if !existed || !exists || !g.serves(t) || slices.Contains(names, name) {
 			continue
 		}
-		if old.Type != def.Type || old.List != def.List || old.Lang != def.Lang || old.Unique != def.Unique {
+		if old.Type != def.Type || old.List != def.List || old.Lang != def.Lang {
 			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// constraintsAtRisk returns the definitions in now that the data of a lagging replica may violate. then is the schema of the replica,
+// and serves reports whether it provides one of the tablets. A constraint is safe only if the replica has checked it on all of its data.
+func constraintsAtRisk(then, now schema.Snapshot, tablets []*pb.Tablet, serves func(*pb.Tablet) bool) (names []string) {
+	isOld, isNew := map[graph.Predicate]bool{}, map[graph.Predicate]bool{} // a split predicate can be both
+	for _, t := range tablets {
+		name := graph.Predicate{Namespace: graph.Namespace(t.Namespace), Name: schema.PredicateOf(t.Predicate)}
+		isOld[name], isNew[name] = isOld[name] || serves(t), isNew[name] || !serves(t)
+	}
+	for _, def := range now.Predicates() {
+		old, existed := then.Predicate(def.Name)
+		if !existed || !isOld[def.Name] {
+			continue
+		}
+		if def.Unique && (!old.Unique || old.Type != def.Type || isNew[def.Name]) {
+			names = append(names, fmt.Sprintf("@unique of %s", def.Name))
+		}
+		if def.Vector != nil && old.Vector == nil {
+			names = append(names, fmt.Sprintf("the vector index of %s", def.Name))
+		}
+	}
+	for _, t := range now.Types() {
+		for _, rule := range t.UniqueRules() {
+			wasChecked := slices.ContainsFunc(then.UniqueRulesOf(rule.Predicate(schema.TypePredicate)), func(o schema.UniqueRule) bool {
+				return o.Type.Name == t.Name && o.Type.HasUnique(rule.Fields)
+			})
+			hasOld := slices.ContainsFunc(rule.Predicates(), func(p graph.Predicate) bool { return isOld[p] })
+			hasNew := slices.ContainsFunc(rule.Predicates(), func(p graph.Predicate) bool { return isNew[p] })
+			if hasOld && (hasNew || !wasChecked) {
+				names = append(names, fmt.Sprintf("%s in namespace %d", rule, t.Namespace))
+			}
 		}
 	}
 	return names

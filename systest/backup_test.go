@@ -507,8 +507,10 @@ func TestPruneBackups(t *testing.T) {
 	if all = complete(200 * time.Millisecond); all[0].Upto == first || !all[0].IsFull() {
 		t.Errorf("the first backup, which is too old, was kept: %+v", all[0])
 	}
-	// After a restore of copied directories, Zero does not know the follower, or has its position from before the last backup.
-	for _, position := range []uint64{0, 1} {
+	// After a restore of copied directories, Zero does not know the follower, or has its position from before the last backup. A new
+	// schedule or an interrupted full backup then sets it to the present.
+	for _, position := range []uint64{0, 1, uint64(graph.MaxTimestamp)} {
+		commit(t, client, `_:x <name> "after the backup" .`)
 		old := &pb.Follower{Name: all[0].Follower, Position: position}
 		_, err := d.Zero().SetFollower(t.Context(), &pb.FollowerChange{Follower: old, Remove: true})
 		if err == nil && position > 0 {
@@ -521,6 +523,55 @@ func TestPruneBackups(t *testing.T) {
 		if m, err := backup.Run(t.Context(), cfg); err != nil || !m.IsFull() {
 			t.Errorf("the backup of another history is %+v, error %v", m, err)
 		}
+	}
+}
+
+// An interrupted full backup does not continue in a cluster that has no record of it, as after a restore of copied directories.
+func TestInterruptedBackupOfOtherHistory(t *testing.T) {
+	d := embedded.ForTest(t)
+	client, cluster := openBackups(t, d)
+	commit(t, client, `_:x <name> "abandoned" .`)
+	store, err := backup.OpenStore(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg := backup.Config{Store: &interruptedStore{store, 4}, Source: cluster, FileBytes: 1, Logger: slog.New(slog.DiscardHandler)}
+	if _, err := backup.Run(t.Context(), cfg); !errors.Is(err, errInterrupted) {
+		t.Fatal(err)
+	}
+	_, incomplete, err := backup.Manifests(t.Context(), store)
+	if err != nil || len(incomplete) != 1 || len(incomplete[0].Files) == 0 {
+		t.Fatalf("got the incomplete backups %+v, %v", incomplete, err)
+	}
+	if _, err := d.Zero().SetFollower(t.Context(), &pb.FollowerChange{Follower: &pb.Follower{Name: incomplete[0].Follower}, Remove: true}); err != nil {
+		t.Fatal(err)
+	}
+	cfg.Store = store
+	if m, err := backup.Run(t.Context(), cfg); err != nil || m.Upto == incomplete[0].Upto {
+		t.Errorf("got %+v, %v, want a new backup", m, err)
+	}
+}
+
+// Clients of the change stream cannot use the position of a schedule, and flags that would have no effect are refused.
+func TestRefusedUsesOfBackups(t *testing.T) {
+	d := embedded.ForTest(t)
+	_, cluster := openBackups(t, d)
+	schedule := &pb.Follower{Name: "nightly", Backup: &pb.BackupSchedule{To: "none://"}} // writes nothing
+	if _, err := d.Zero().SetFollower(t.Context(), &pb.FollowerChange{Follower: schedule}); err != nil {
+		t.Fatal(err)
+	}
+	in, err := cluster.Changes.Follow(t.Context(), &pb.FollowRequest{Follower: "nightly", Once: true})
+	if err == nil {
+		_, err = in.Recv()
+	}
+	if !strings.Contains(fmt.Sprint(err), "in use by a backup schedule") {
+		t.Errorf("following as a schedule: got %v", err)
+	}
+	if _, err := d.Zero().SetFollower(t.Context(), &pb.FollowerChange{Follower: schedule, Remove: true}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := runDragg(t, "restore", "--into-namespace", "7"); !strings.Contains(fmt.Sprint(err), "specify --namespace") {
+		t.Errorf("--into-namespace alone: got %v", err)
 	}
 }
 

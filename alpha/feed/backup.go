@@ -11,7 +11,7 @@ import (
 
 // makeBackups runs a schedule of backups. It returns the first error.
 func (r *Runner) makeBackups(ctx context.Context, f *task) error {
-	return backups.RunSchedule(ctx, f.follower, source{r, f}, r.cfg.CheckSpace, r.cfg.Logger)
+	return backups.RunSchedule(ctx, f.follower, source{r, f}, r.cfg.Zero.State, r.cfg.CheckSpace, r.cfg.Logger)
 }
 
 // source implements backup.Source for a scheduled backup. It reads the data of this cluster.

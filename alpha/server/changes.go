@@ -47,9 +47,7 @@ func (s *Server) follow(ctx context.Context, identity access.Identity, r *pb.Fol
 	f := changes.Filter{Namespace: namespaceOf(user), Predicates: r.Predicates, Types: r.Types}
 	in := changes.Interval{After: graph.Timestamp(r.After), Once: r.Once, Upto: graph.Timestamp(r.Upto)}
 	if r.Follower != "" {
-		known, err := s.cfg.Zero.SetFollower(ctx, &pb.FollowerChange{
-			Follower: &pb.Follower{Namespace: uint64(f.Namespace), Name: r.Follower, Position: r.After},
-		})
+		known, err := s.registerFollower(ctx, &pb.Follower{Namespace: uint64(f.Namespace), Name: r.Follower, Position: r.After})
 		if err != nil {
 			return err
 		}
@@ -99,6 +97,20 @@ func (c *changeService) Confirm(ctx context.Context, r *pb.ConfirmRequest) (*pb.
 		})
 	}
 	return &pb.ConfirmReply{}, fault.ToGRPC(err)
+}
+
+// registerFollower adds or moves the follower of a client. It refuses the name of a schedule of backups, which would lose its history.
+func (s *Server) registerFollower(ctx context.Context, f *pb.Follower) (*pb.Follower, error) {
+	st, err := s.cfg.Zero.State(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range st.Followers {
+		if o.Backup != nil && o.Namespace == f.Namespace && o.Name == f.Name {
+			return nil, fault.New(fault.Invalid, "the name %s is in use by a backup schedule: choose another one", f.Name)
+		}
+	}
+	return s.cfg.Zero.SetFollower(ctx, &pb.FollowerChange{Follower: f})
 }
 
 // httpChanges sends the change stream as server-sent events, or as lines of JSON if the client does not accept events. The id

@@ -33,6 +33,7 @@ func TestInvalidFlags(t *testing.T) {
 		"alpha --my a:0":                           "port must be a number from 1 to 65535",
 		"alpha --max-staleness 10ms":               "--max-staleness 10ms: must be at least 1s",
 		"alpha --max-staleness -1s":                "--max-staleness -1s: must be at least 1s",
+		"alpha --txn-abort-after -1s":              "--txn-abort-after -1s: must not be negative",
 		"alpha --memory-limit 1KiB":                "--memory-limit must be at least 48MiB",
 		"alpha --disk-reserve 1KiB":                "--disk-reserve must be at least 128MiB",
 		"zero --zeros a,,b":                        `--zeros: "a" is not host:port`,

@@ -50,6 +50,7 @@ type Config struct {
 	Follower string // name under which the source keeps the history; default: the name that the last backup used, or a random one
 	KeyFile  string // the operator's key for encryption; "" for plain files
 	Full     bool   // begin with a full backup
+	Cluster  string // id of the cluster whose backups Restore uses; only needed if the store has those of several
 	// Only selects what Restore writes; nil for everything.
 	Only           *Selection
 	BytesPerSecond int  // 0 for no limit
@@ -97,8 +98,10 @@ func run(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Ma
 		return nil, err
 	}
 	next := &Manifest{Version: fileVersion, Follower: "backup-" + rand.Text()}
+	w := &writer{cfg: cfg, codec: c, id: strings.ToLower(rand.Text()[:6])}
 	if n := len(complete); n > 0 {
 		last := complete[n-1]
+		w.lastFollower = last.Follower
 		next.Cluster, next.Follower, next.After = last.Cluster, last.Follower, last.Upto
 		if chainOf(complete, last) == nil {
 			cfg.Logger.Warn("the last backup cannot be restored, because an earlier one is missing; making a full one", "directory", last.dir)
@@ -111,9 +114,13 @@ func run(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Ma
 	}
 	if n := len(incomplete); n > 0 && incomplete[n-1].canReplace(next) {
 		next = incomplete[n-1]
+		next.Follower = cmp.Or(cfg.Follower, next.Follower)
 		cfg.Logger.Info("continuing an interrupted backup", "directory", next.dir)
 	}
-	w := &writer{cfg: cfg, codec: c, m: next, id: strings.ToLower(rand.Text()[:6])}
+	if err := checkSource(ctx, cfg.Source, next); err != nil {
+		return nil, err
+	}
+	w.m = next
 	if last := lastFull(complete); last != nil {
 		w.lastFull = uint64(last.Upto)
 	}
@@ -122,6 +129,9 @@ func run(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Ma
 	}
 	err = w.run(ctx)
 	if fault.ClassOf(err) == fault.Aborted && (!next.IsFull() || len(next.Files) > 0) {
+		if now, _, err := Manifests(ctx, cfg.Store); err == nil && endOf(now) > endOf(complete) {
+			return run(ctx, cfg, now, nil) // another process has completed a backup meanwhile
+		}
 		cfg.Logger.Warn("the cluster no longer has the history since the last backup; making a full one", "err", err)
 		w.m = &Manifest{Version: fileVersion, Cluster: next.Cluster, Follower: next.Follower}
 		err = w.run(ctx)
@@ -143,6 +153,8 @@ type writer struct {
 	limiter  *rate.Limiter // nil for no limit
 	lastFull uint64        // end of the last full backup
 	id       string        // random part of the names of its files, because another process may continue the same backup
+	// lastFollower is the follower of the previous backup. Its position proves that the cluster has the history of that backup.
+	lastFollower string
 
 	pending []File  // files since the last resume point, which the manifest does not contain yet
 	parts   content // parts of the next file
@@ -178,6 +190,12 @@ var errUnchanged = errors.New("there are no new transactions")
 func (w *writer) receive(ctx context.Context) error {
 	w.pending, w.parts = nil, w.parts[:0]
 	r := &pb.BackupRequest{Follower: w.m.Follower, After: uint64(w.m.After), Fast: w.cfg.Fast}
+	if !w.m.IsFull() {
+		r.Follower = w.lastFollower
+		if err := w.discardOtherHistory(ctx); err != nil {
+			return err
+		}
+	}
 	if len(w.m.Files) > 0 {
 		r.Upto, r.Resume = uint64(w.m.Upto), w.m.Resume
 	}
@@ -190,8 +208,8 @@ func (w *writer) receive(ctx context.Context) error {
 // write collects a part, and writes a file if there are enough.
 func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 	if b := part.Begin; b != nil {
-		if w.m.Cluster != "" && w.m.Cluster != b.Cluster {
-			return fmt.Errorf("the destination has backups of cluster %s, and this is cluster %s: choose another directory", w.m.Cluster, b.Cluster)
+		if err := w.m.checkCluster(b.Cluster); err != nil {
+			return err
 		}
 		if b.Upto <= b.After || w.m.IsFull() && b.Upto == w.lastFull {
 			return errUnchanged

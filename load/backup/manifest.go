@@ -10,9 +10,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 
 	"dragg/graph"
 	"dragg/storage/keyring"
@@ -52,10 +54,48 @@ func (m *Manifest) IsFull() bool { return m.After == 0 }
 
 // canReplace reports whether the incomplete backup m is continued instead of beginning the backup next.
 func (m *Manifest) canReplace(next *Manifest) bool {
+	if next.Cluster != "" && next.Cluster != m.Cluster {
+		return false
+	}
 	if m.IsFull() {
 		return m.Upto >= next.After // a new series begins at the end of the last backup
 	}
-	return m.Upto > next.After && !next.IsFull()
+	return m.After == next.After
+}
+
+// checkCluster returns an error if m belongs to another cluster.
+func (m *Manifest) checkCluster(id string) error {
+	if m.Cluster != "" && m.Cluster != id {
+		return fmt.Errorf("the destination has backups of cluster %s, and this is cluster %s: choose another directory", m.Cluster, id)
+	}
+	return nil
+}
+
+// endOf returns the end of the last backup, or 0 if there is none.
+func endOf(all []*Manifest) graph.Timestamp {
+	if len(all) == 0 {
+		return 0
+	}
+	return all[len(all)-1].Upto
+}
+
+// ofCluster returns the backups of a cluster. If id is empty, all backups must belong to the same one.
+func ofCluster(all []*Manifest, id string) ([]*Manifest, error) {
+	ends := map[string]graph.Timestamp{}
+	for _, m := range all {
+		ends[m.Cluster] = m.Upto
+	}
+	if len(all) == 0 || id == "" && len(ends) == 1 {
+		return all, nil
+	}
+	if _, ok := ends[id]; ok {
+		return slices.DeleteFunc(slices.Clone(all), func(m *Manifest) bool { return m.Cluster != id }), nil
+	}
+	var clusters []string
+	for _, cluster := range slices.Sorted(maps.Keys(ends)) {
+		clusters = append(clusters, fmt.Sprintf("cluster %s (up to %s)", cluster, timeOf(ends[cluster])))
+	}
+	return nil, fmt.Errorf("the destination has backups of %s: choose one with dragg restore --cluster-id", strings.Join(clusters, " and "))
 }
 
 func (m *Manifest) directory() string {

@@ -3,6 +3,7 @@ package backup
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
@@ -11,10 +12,21 @@ import (
 	"dragg/graph"
 )
 
+// checkRetention returns an error if retention is negative. Every backup would have expired then.
+func checkRetention(retention time.Duration) error {
+	if retention < 0 {
+		return fmt.Errorf("the time to keep backups is negative (%v): specify a duration such as 720h, or 0 to keep all", retention)
+	}
+	return nil
+}
+
 // RunAndPrune makes a backup, and deletes the backups that are not needed to restore any time within the retention. If the last
 // full backup is older than the retention, it makes a new full one, so that old ones can be deleted. If retention is 0, it
 // deletes nothing.
 func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Manifest, error) {
+	if err := checkRetention(retention); err != nil {
+		return nil, err
+	}
 	if retention == 0 {
 		return Run(ctx, cfg)
 	}
@@ -37,13 +49,17 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 // PreviewPrune returns the backups that RunAndPrune would delete at the time now, if the cluster has new commits. It changes nothing.
 // ifFull contains those that it also deletes if it cannot continue the last backup, because the cluster has discarded its history.
 func PreviewPrune(ctx context.Context, s Store, retention time.Duration, now time.Time) (expired, ifFull []*Manifest, err error) {
+	if err := checkRetention(retention); err != nil {
+		return nil, nil, err
+	}
 	all, _, err := Manifests(ctx, s)
 	if err != nil || len(all) == 0 {
 		return nil, nil, err
 	}
 	last := all[len(all)-1]
+	all = slices.DeleteFunc(all, func(m *Manifest) bool { return m.Cluster != last.Cluster })
 	end := max(graph.TimestampAt(now), last.Upto+1)
-	expired = expiredOf(append(slices.Clip(all), &Manifest{After: last.Upto, Upto: end}), retention)
+	expired = expiredOf(append(slices.Clip(all), &Manifest{Cluster: last.Cluster, After: last.Upto, Upto: end}), retention)
 	ifFull = expiredOf(append(slices.Clip(all), &Manifest{Upto: end}), retention)
 	return expired, slices.DeleteFunc(ifFull, func(m *Manifest) bool { return slices.Contains(expired, m) }), nil
 }

@@ -157,3 +157,12 @@ func TestOnlyOwnIncompleteBackupsAreDeleted(t *testing.T) {
 		}
 	}
 }
+
+func TestNegativeRetentionIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	fill(t, dir, "own")
+	before := filesOf(t, dir)
+	if _, err := backUp(t, dir, emptyCluster{"own", 0}, false, -time.Hour); err == nil || !slices.Equal(filesOf(t, dir), before) {
+		t.Errorf("got %v and the files %q, want a refusal", err, filesOf(t, dir))
+	}
+}

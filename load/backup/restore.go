@@ -87,7 +87,7 @@ func chainTo(all []*Manifest, ts graph.Timestamp) ([]*Manifest, error) {
 func chainOf(all []*Manifest, m *Manifest) []*Manifest {
 	chain := []*Manifest{m}
 	for !m.IsFull() {
-		i := slices.IndexFunc(all, func(o *Manifest) bool { return o.Upto == m.After })
+		i := slices.IndexFunc(all, func(o *Manifest) bool { return o.Upto == m.After && o.Cluster == m.Cluster })
 		if i < 0 {
 			return nil
 		}
@@ -126,11 +126,14 @@ func RestoreAndReport(ctx context.Context, cfg Config, ts graph.Timestamp) (Rest
 		return Restored{}, err
 	}
 	all, _, err := Manifests(ctx, cfg.Store)
+	if err == nil {
+		all, err = ofCluster(all, cfg.Cluster)
+	}
 	if err != nil {
 		return Restored{}, err
 	}
-	if ts == 0 && len(all) > 0 {
-		ts = all[len(all)-1].Upto
+	if ts == 0 {
+		ts = endOf(all)
 	}
 	r := &restorer{cfg: cfg, codec: c}
 	if r.chain, err = chainTo(all, ts); err == nil {

@@ -2,11 +2,9 @@ package backup
 
 import (
 	"context"
-	"errors"
 
 	"google.golang.org/protobuf/proto"
 
-	"dragg/internal/retry"
 	"dragg/protos/pb"
 )
 
@@ -33,22 +31,6 @@ func runNewSeries(ctx context.Context, cfg Config, complete, incomplete []*Manif
 	}
 	cfg.Source = fixedEnd{Source: cfg.Source, first: first, isFull: true}
 	return run(ctx, cfg, complete, nil)
-}
-
-var errHasFirstPart = errors.New("the first part has arrived")
-
-// firstPart returns the first part of a full backup as of now.
-func firstPart(ctx context.Context, s Source) (first *pb.BackupPart, err error) {
-	err = sourcePolicy().Do(ctx, func(*retry.Attempt) error {
-		return s.Backup(ctx, &pb.BackupRequest{Fast: true}, func(p *pb.BackupPart) error {
-			first = p
-			return errHasFirstPart
-		})
-	})
-	if first.GetBegin() == nil {
-		return nil, errors.Join(errors.New("the cluster has not begun the backup"), err)
-	}
-	return first, nil
 }
 
 // fixedEnd is a Source whose new backups of one kind end where the full backup with the part first does.

@@ -40,6 +40,18 @@ func OpenStoreAs(location string, c Credentials) (Store, error) {
 	return nil, fmt.Errorf("%s: specify a directory or s3://BUCKET/PATH", location)
 }
 
+// IsSameLocation reports whether two arguments of OpenStore name the same destination.
+func IsSameLocation(a, b string) bool {
+	if strings.Contains(a, "://") && strings.Contains(b, "://") {
+		x, errA := locateBucket(a)
+		y, errB := locateBucket(b)
+		return errA == nil && errB == nil && x.name == y.name && x.prefix == y.prefix // a service can have several addresses
+	}
+	x, errA := os.Stat(filepath.Clean(a))
+	y, errB := os.Stat(filepath.Clean(b))
+	return filepath.Clean(a) == filepath.Clean(b) || errA == nil && errB == nil && os.SameFile(x, y)
+}
+
 // directory is a Store on a file system.
 type directory string
 
@@ -87,14 +99,21 @@ func (d directory) Get(_ context.Context, name string) ([]byte, error) {
 
 // List implements Store.
 func (d directory) List(context.Context) (names []string, err error) {
-	err = filepath.WalkDir(string(d), func(path string, e fs.DirEntry, err error) error {
+	root, err := filepath.EvalSymlinks(d.path(".")) // WalkDir follows no link, not even its root
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	err = filepath.WalkDir(root, func(path string, e fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil
 		}
 		if err != nil || e.IsDir() || strings.HasSuffix(path, ".tmp") {
 			return err
 		}
-		name, err := filepath.Rel(string(d), path)
+		name, err := filepath.Rel(root, path)
 		names = append(names, filepath.ToSlash(name))
 		return err
 	})

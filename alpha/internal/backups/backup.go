@@ -77,29 +77,45 @@ func (s *Service) advanceWatermark(ctx context.Context) error {
 	return s.Txns.CatchUp(ctx)
 }
 
-// ReadScheduled sends a backup for a schedule of the cluster. It registers no follower, because the schedule already has one.
+// ReadScheduled sends a backup for a schedule of the cluster. It registers no follower, because the schedule may have been removed.
 func (s *Service) ReadScheduled(ctx context.Context, r *pb.BackupRequest, send func(*pb.BackupPart) error) error {
 	event := audit.Event{By: "schedule", On: r.Follower, What: "read a backup"}
 	if err := s.checkPrevious(ctx, r); err != nil {
 		return err
 	}
+	name := r.Follower
 	r.Follower = ""
-	return s.Read(ctx, r, event, send)
+	return s.Read(ctx, r, event, func(p *pb.BackupPart) error {
+		if p.Begin != nil && p.Begin.After == 0 && name != "" { // checkPrevious needs this position after an interruption
+			f := &pb.Follower{Name: name, Position: p.Begin.Upto, Error: "the full backup is not complete"}
+			if _, err := s.Zero.SetFollower(ctx, &pb.FollowerChange{Follower: f, MustExist: true, SetError: true}); err != nil {
+				return err
+			}
+		}
+		return send(p)
+	})
 }
 
-// checkPrevious returns an error of class fault.Aborted if the follower of the request has not reached the end of the previous backup.
-// This is the case after a restore of older copies of all data directories, so the cluster may lack commits of that backup.
+// checkPrevious returns an error of class fault.Aborted unless the cluster has the history of the backup that r continues: the previous
+// one, or an interrupted full one. It may lack it after a restore of older copies of all data directories.
+//
+// The proof is that the follower is exactly at the end of that backup. A later position proves nothing, because timestamps follow the
+// clock: a follower that is added or moved after such a restore is beyond all abandoned commits.
 func (s *Service) checkPrevious(ctx context.Context, r *pb.BackupRequest) error {
-	if r.After == 0 || r.Follower == "" {
+	end := r.After
+	if end == 0 && len(r.Resume) > 0 {
+		end = r.Upto
+	}
+	if end == 0 || r.Follower == "" {
 		return nil
 	}
 	// A change without a position returns the current one. Unlike State, it never returns that of a replica which lags.
 	known, err := s.Zero.SetFollower(ctx, &pb.FollowerChange{MustExist: true, Follower: &pb.Follower{Name: r.Follower}})
-	if err != nil && fault.ClassOf(err) != fault.NotFound || known.GetPosition() >= r.After {
+	if err != nil && fault.ClassOf(err) != fault.NotFound || known.GetPosition() == end {
 		return err
 	}
 	return fault.New(fault.Aborted, "the cluster has no record of the previous backup, which ended at %s: make a full backup",
-		graph.Timestamp(r.After).Time().UTC().Format(time.RFC3339))
+		graph.Timestamp(end).Time().UTC().Format(time.RFC3339))
 }
 
 // withPauses returns a function that calls send, and then waits three times as long as it took to read the part. This limits

@@ -42,6 +42,9 @@ func (s *Service) NewRestore(ctx context.Context, r RestoreRequest) (Job, error)
 	}
 	target := restoreTarget{backupSource{s, audit.Event{By: "restore"}}}
 	cfg := backup.Config{Store: store, Target: target, Only: r.Only, KeyFile: r.KeyFile, Logger: s.Logger}
+	if r.Series != "" { // a series belongs to one cluster
+		cfg.Cluster = b.Cluster
+	}
 	if b.IsEncrypted && cfg.KeyFile == "" {
 		cfg.KeyFile = s.KeyFile
 	}

@@ -10,9 +10,11 @@ import (
 	"dragg/protos/pb"
 )
 
-// RunSchedule makes backups at the interval of the schedule that a follower has. It returns the first error.
+// RunSchedule makes backups at the interval of the schedule that a follower has. It returns the first error. state returns the
+// state of Zero.
 func RunSchedule(
-	ctx context.Context, f *pb.Follower, source backup.Source, checkSpace func(dir string, bytes int64) error, lg *slog.Logger,
+	ctx context.Context, f *pb.Follower, source backup.Source, state func(context.Context) (*pb.ZeroState, error),
+	checkSpace func(dir string, bytes int64) error, lg *slog.Logger,
 ) error {
 	s := f.Backup
 	store, err := backup.OpenStore(s.To)
@@ -23,7 +25,7 @@ func RunSchedule(
 	if err != nil {
 		return err
 	}
-	every, keep := time.Duration(s.EveryMs)*time.Millisecond, time.Duration(s.KeepMs)*time.Millisecond
+	every := time.Duration(s.EveryMs) * time.Millisecond
 	next := time.Now()
 	if n := len(complete); n > 0 {
 		next = complete[n-1].Upto.Time().Add(every)
@@ -37,8 +39,27 @@ func RunSchedule(
 			return err
 		}
 		next = time.Now().Add(every)
-		if _, err := backup.RunAndPrune(ctx, cfg, keep); err != nil {
+		st, err := state(ctx)
+		if err != nil {
+			return err
+		}
+		if _, err := backup.RunAndPrune(ctx, cfg, retentionOf(s, st.Followers)); err != nil {
 			return err
 		}
 	}
+}
+
+// retentionOf returns the longest time for which s or another schedule keeps the backups in the destination of s; 0 means forever.
+func retentionOf(s *pb.BackupSchedule, followers []*pb.Follower) time.Duration {
+	keepMs := s.KeepMs
+	for _, f := range followers {
+		if f.Backup == nil || !backup.IsSameLocation(f.Backup.To, s.To) {
+			continue
+		}
+		if keepMs == 0 || f.Backup.KeepMs == 0 {
+			return 0
+		}
+		keepMs = max(keepMs, f.Backup.KeepMs)
+	}
+	return time.Duration(keepMs) * time.Millisecond
 }

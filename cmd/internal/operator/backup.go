@@ -92,7 +92,7 @@ func Backup() *cobra.Command {
 
 // printExpired prints the backups that a successful backup with the retention keep would delete now.
 func printExpired(cmd *cobra.Command, location string, keep time.Duration) error {
-	if location == "" || keep <= 0 {
+	if location == "" || keep == 0 {
 		return errors.New("--dry-run lists the backups that --keep would delete: specify --to and --keep")
 	}
 	s, err := backup.OpenStore(location)
@@ -211,7 +211,11 @@ func Restore() *cobra.Command {
 					return fmt.Errorf("--at: %w", err)
 				}
 			}
-			if len(only.Predicates) > 0 || cmd.Flags().Changed("namespace") {
+			isPartial := len(only.Predicates) > 0 || cmd.Flags().Changed("namespace")
+			if !isPartial && cmd.Flags().Changed("into-namespace") {
+				return errors.New("--into-namespace needs the data to write there: specify --namespace or --predicates")
+			}
+			if isPartial {
 				if only.Into = only.Namespace; cmd.Flags().Changed("into-namespace") {
 					only.Into = graph.Namespace(into)
 				}
@@ -232,6 +236,7 @@ func Restore() *cobra.Command {
 		},
 	}
 	b.add(cmd, "from", "directory of the backups")
+	cmd.Flags().StringVar(&b.cfg.Cluster, "cluster-id", "", "cluster whose backups are restored, if the directory has those of several")
 	cmd.Flags().StringSliceVar(&only.Predicates, "predicates", nil, "restore only these predicates, into a cluster that lacks them")
 	cmd.Flags().Uint64Var((*uint64)(&only.Namespace), "namespace", 0, "restore only this namespace, without its users and groups")
 	cmd.Flags().Uint64Var(&into, "into-namespace", 0, "existing namespace to which the data of --namespace is written; default: the same")

@@ -34,7 +34,7 @@ func addSchedule() *cobra.Command {
 		Use: "add NAME", Short: "Add a schedule, or change it", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in.Name, in.Every = args[0], every.String()
-			if keep > 0 {
+			if keep != 0 {
 				in.Keep = keep.String()
 			}
 			var out admin.BackupSchedule

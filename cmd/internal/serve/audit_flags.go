@@ -30,6 +30,9 @@ func (f *auditFlags) add(flags *pflag.FlagSet) {
 	flags.IntVar(&f.days, "audit-days", 0, "days after which old files of the audit log are deleted; 0 keeps them")
 }
 
+// maxAuditDays is a number of days that fits into a time.Duration. An overflow would delete recent files.
+const maxAuditDays = 100_000
+
 // open opens the audit log in the directory that the flag names, by default in the data directory. node is the server's address
 // for other nodes.
 func (f *auditFlags) open(data, node string, lg *slog.Logger) (err error) {
@@ -40,8 +43,9 @@ func (f *auditFlags) open(data, node string, lg *slog.Logger) (err error) {
 	if dir == "" {
 		dir = filepath.Join(data, "audit")
 	}
+	days := min(f.days, maxAuditDays)
 	f.log, err = audit.Open(dir, audit.Options{
-		Node: node, MaxAge: time.Duration(f.days) * 24 * time.Hour, Logger: lg, Failed: func() { f.failed.Add(1) },
+		Node: node, MaxAge: time.Duration(days) * 24 * time.Hour, Logger: lg, Failed: func() { f.failed.Add(1) },
 	})
 	return err
 }

@@ -48,6 +48,9 @@ func (f *AlphaFlags) Check(security *securityFlags) error {
 				"with dragg cert and pass them with --certs, or accept this with --insecure", f.siteAddress)
 		}
 	}
+	if f.cfg.TxnAbortAfter < 0 {
+		return fmt.Errorf("--txn-abort-after %s: must not be negative", f.cfg.TxnAbortAfter)
+	}
 	if f.cfg.MaxStaleness != 0 && f.cfg.MaxStaleness < time.Second {
 		return fmt.Errorf("--max-staleness %s: must be at least 1s, or 0 for no limit", f.cfg.MaxStaleness)
 	}
