@@ -9,7 +9,6 @@ import (
 	"net"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 
@@ -117,7 +116,7 @@ func (t *Target) adviceForTLS(ctx context.Context, address string) string {
 	if t.Certs != "" {
 		return ""
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	ctx, cancel := context.WithTimeout(ctx, ReachTimeout)
 	defer cancel()
 	first, _, _ := strings.Cut(address, ",")
 	conn, err := (&tls.Dialer{}).DialContext(ctx, "tcp", first)
