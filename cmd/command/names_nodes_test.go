@@ -115,6 +115,12 @@ func addOperatorNames(zero, alpha namedNode) {
 			zero.found.add("zero PUT /v1/rebalance/policy accepts .%s", field)
 		}
 	}
+	if *namesProgram == "" { // the version of a node arrives with its first measurements
+		await.Until(zero.t, "the version of a node", func() bool {
+			_, body := zero.send("GET /v1/nodes", "")
+			return strings.Contains(body, `"version"`)
+		})
+	}
 	for _, path := range strings.Fields("cluster nodes groups tablets moves operations rebalance/policy rebalance/plan") {
 		zero.addResponse("GET /v1/"+path, "")
 	}

@@ -169,7 +169,7 @@ func TestVerifyKnownLine(t *testing.T) {
 
 // Many refusals add only a few lines to the log, but the lines contain the number of all refusals.
 func TestRefusalsAreCounted(t *testing.T) {
-	dir := t.TempDir()
+	dir, began := t.TempDir(), time.Now()
 	l := open(t, dir, Options{})
 	refused := fault.New(fault.Unauthenticated, "wrong password")
 	for i := range 100_000 {
@@ -179,7 +179,8 @@ func TestRefusalsAreCounted(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := verify(t, dir)
-	if s.Lines > 2*(maxRepeats+1) || len(s.Problems) > 0 {
+	windows := 1 + int(time.Since(began)/repeatWindow)
+	if s.Lines > windows*2*(maxRepeats+1) || len(s.Problems) > 0 {
 		t.Errorf("%+v", s)
 	}
 	total := 0

@@ -60,6 +60,7 @@ func Open(dir string, opts Options) (*Log, error) {
 		opts.MaxBytes = 64 << 20
 	}
 	l := &Log{dir: dir, opts: opts, stop: make(chan struct{}), done: make(chan struct{}), repeats: map[Event]int{}}
+	l.repeatsSince = time.Now()
 	if err := l.open(); err != nil {
 		return nil, fmt.Errorf("cannot open the audit log: %w", err)
 	}
