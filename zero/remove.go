@@ -70,6 +70,12 @@ func countVoters(members []*pb.Member, group uint32) (n int) {
 	return n
 }
 
+// isLastVoter reports whether a removal dissolves a group of Alphas.
+func isLastVoter(st *pb.ZeroState, r *pb.RemoveNodeRequest) bool {
+	return r.Group != 0 && countVoters(st.Members, r.Group) == 1 &&
+		slices.ContainsFunc(st.Members, func(m *pb.Member) bool { return m.Group == r.Group && m.Id == r.Id && !m.Learner })
+}
+
 // RemoveMember implements cluster.Catalog.
 func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb.RemoveReply, error) {
 	if !s.IsLeader() {
@@ -91,8 +97,12 @@ func (s *Server) RemoveMember(ctx context.Context, r *pb.RemoveNodeRequest) (*pb
 		return nil, err
 	}
 	entry := &pb.ZeroEntry{Remove: &pb.RemoveNodeRequest{Id: r.Id, Group: r.Group}}
-	if s.group.LogFormat() >= fsm.RecheckFormat {
+	switch {
+	case s.group.LogFormat() >= fsm.RecheckFormat:
 		entry.Format, entry.Remove.OldestSnapshot = fsm.RecheckFormat, oldestSnapshot
+	case isLastVoter(st, r): // an entry of an older format would be applied even if the group has received a tablet meanwhile
+		return nil, fault.New(fault.Conflict, "cannot remove the last node of group %d while a Zero does not respond or has an older "+
+			"version; start, upgrade or remove that Zero first (see dragg cluster nodes)", r.Group)
 	}
 	res, err := s.propose(ctx, entry)
 	if err != nil {

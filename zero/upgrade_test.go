@@ -3,6 +3,7 @@ package zero
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"dragg/internal/await"
@@ -52,6 +53,10 @@ func TestSplitDuringUpgrade(t *testing.T) {
 		await.Until(t, "the last message", func() bool { return slices.Contains(z.members.unresponsiveZeros(), other) })
 		z.group.RecordLogFormat(other, 0)
 		refused("an old Zero")
+		_, err := z.RemoveMember(t.Context(), &pb.RemoveNodeRequest{Id: 2, Group: 2})
+		if fault.ClassOf(err) != fault.Conflict || !strings.Contains(err.Error(), "older version") {
+			t.Errorf("removal of a group with an old Zero: error %v", err)
+		}
 		w.start(other)
 		await.Until(t, "the split", func() bool { return split() == nil })
 	})
