@@ -69,27 +69,46 @@ func PreviewPrune(ctx context.Context, s Store, retention time.Duration, now tim
 func expiredOf(all []*Manifest, retention time.Duration) []*Manifest {
 	oldest := graph.TimestampAt(all[len(all)-1].Upto.Time().Add(-retention))
 	needed := map[*Manifest]bool{}
-	var newest []*Manifest
 	for _, m := range all {
-		chain := chainOf(all, m)
-		if chain != nil && (newest == nil || m.Upto > newest[len(newest)-1].Upto) {
-			newest = chain
-		}
 		if m.Upto >= oldest {
 			needed[m] = true // also without its chain, whose missing part may return
-			for _, o := range chain {
+			for _, o := range chainOf(all, m) {
 				needed[o] = true
 			}
 		}
 	}
+	newest := newestChain(all)
 	if newest == nil {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(m *Manifest) bool { return needed[m] || slices.Contains(newest, m) })
 }
 
+// newestChain returns the backups that restore the latest moment, or nil if no chain is complete.
+func newestChain(all []*Manifest) (newest []*Manifest) {
+	for _, m := range all {
+		if chain := chainOf(all, m); chain != nil && (newest == nil || m.Upto > newest[len(newest)-1].Upto) {
+			newest = chain
+		}
+	}
+	return newest
+}
+
+// hasAllFiles reports whether names contains the files of the backups.
+func hasAllFiles(backups []*Manifest, names []string) bool {
+	names = slices.Sorted(slices.Values(names))
+	for _, m := range backups {
+		for _, f := range m.Files {
+			if _, found := slices.BinarySearch(names, f.Name); !found {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // prune deletes the backups of a cluster that have expired as of its newest backup. It does not use the clock of this machine, of which
-// one wrong jump would delete all others.
+// one wrong jump would delete all others. It deletes nothing if the newest backup lacks a file: an expired one may be the last intact one.
 func prune(ctx context.Context, s Store, cluster string, retention time.Duration) error {
 	all, _, err := Manifests(ctx, s)
 	all = slices.DeleteFunc(all, func(m *Manifest) bool { return m.Cluster != cluster })
@@ -101,7 +120,7 @@ func prune(ctx context.Context, s Store, cluster string, retention time.Duration
 		return nil
 	}
 	names, err := s.List(ctx)
-	if err != nil {
+	if err != nil || !hasAllFiles(newestChain(all), names) {
 		return err
 	}
 	for _, m := range slices.Backward(expired) {

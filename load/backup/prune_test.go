@@ -93,6 +93,25 @@ func TestPruneKeepsNeighbors(t *testing.T) {
 	}
 }
 
+func TestDamagedBackupReplacesNoOther(t *testing.T) {
+	dir := t.TempDir()
+	fill(t, dir, "own")
+	all, _, err := Manifests(t.Context(), directory(dir))
+	if err == nil {
+		err = directory(dir).Remove(t.Context(), all[len(all)-1].Files[0].Name)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	before := filesOf(t, dir)
+	if err := prune(t.Context(), directory(dir), "own", time.Hour); err != nil {
+		t.Fatal(err)
+	}
+	if got := filesOf(t, dir); !slices.Equal(got, before) {
+		t.Errorf("got the files %q, want %q", got, before)
+	}
+}
+
 func TestWrongClusterDeletesNothing(t *testing.T) {
 	dir := t.TempDir()
 	fill(t, dir, "own")
