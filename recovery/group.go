@@ -84,19 +84,26 @@ func votersIn(members []*pb.Member, group uint32) (ids []uint64) {
 // hasWholeLog reports whether the replica has every committed entry. Each quorum contains one of half of the voters.
 func (g *group) hasWholeLog() bool { return !g.isOldCopy && g.left > 0 && 2*g.left >= g.voters }
 
-// applyDecisions applies the events that Zero has for the group.
+// applyDecisions applies the events that Zero has for the group. It stops before a commit whose changes the replica never received,
+// which happens with an old copy of a directory.
 func (g *group) applyDecisions(z *state.Machine) (complete bool, err error) {
 	for index := g.index + 1; ; index++ {
 		b, _, err := z.EventsAfter(graph.GroupID(g.id.Group), g.shard.State().Seq())
 		if err != nil {
 			return false, nil //nolint:nilerr // this Zero is older than the replica, or the replica is too old
 		}
+		unknown := slices.IndexFunc(b.Events, func(e *pb.Event) bool {
+			return e.GetDecision().GetCommitTs() != 0 && !g.shard.KnowsTxn(graph.Timestamp(e.Decision.StartTs))
+		})
+		if unknown >= 0 {
+			b.Events, b.Watermark = b.Events[:unknown], b.Events[unknown].Decision.CommitTs-1
+		}
 		entry, err := proto.Marshal(&pb.GroupEntry{Stream: b, Format: fsm.LogFormat})
 		if err != nil {
 			return false, err
 		}
-		if _, err := g.shard.Apply([]fsm.Command{{Index: index, Data: entry}}); err != nil || len(b.Events) == 0 {
-			return err == nil, err
+		if _, err := g.shard.Apply([]fsm.Command{{Index: index, Data: entry}}); err != nil || unknown >= 0 || len(b.Events) == 0 {
+			return err == nil && unknown < 0, err
 		}
 	}
 }
@@ -121,8 +128,13 @@ func (g *group) undecided() int {
 	return len(pending)
 }
 
-// mayLack reports whether the replica may lack a change that belongs to the state of a newer group.
+// mayLack reports whether the replica may lack a change that belongs to the state of a newer group. A group without tablets lacks none.
 func (g *group) mayLack(newer *group) bool {
-	return g.watermark() < newer.watermark() && (!g.hasWholeLog() || g.undecided() > 0 ||
-		slices.ContainsFunc(newer.shard.State().AllTablets(), func(t *pb.Tablet) bool { return t.Group == g.id.Group && !g.serves(t) }))
+	if g.watermark() >= newer.watermark() {
+		return false
+	}
+	isIncomplete := !g.hasWholeLog() || g.undecided() > 0
+	return slices.ContainsFunc(newer.shard.State().AllTablets(), func(t *pb.Tablet) bool {
+		return t.Group == g.id.Group && (isIncomplete || !g.serves(t))
+	})
 }

@@ -141,22 +141,46 @@ func TestRemovedGroup(t *testing.T) {
 
 // An old copy of the only voter's directory looks complete, but the Zero knows better.
 func TestOldCopyOfADirectory(t *testing.T) {
-	simtime.Test(t, func(t *testing.T) {
-		l := beginLife(t, seed.Rand(t), 5*time.Minute)
-		old := &testAlpha{name: "copy", group: 2}
-		l.step("place", func() { l.move("pa", 2, 0) })
-		l.step("copy", func() {
-			a := l.voters[2]
-			a.stop()
-			old.moment = len(l.moments) - 1
-			l.must((&node{dir: filepath.Join(l.dir, a.name), copy: filepath.Join(l.dir, old.name)}).copyFiles(t.Context(), "wal", "p"))
-			l.voters[2] = l.startAlpha(a.name, 2, false)
-		})
-		l.step("write", l.writeAll)
+	for name, isLongAgo := range map[string]bool{"long ago": true, "before the last commit": false} {
+		t.Run(name, func(t *testing.T) { simtime.Test(t, func(t *testing.T) { testOldCopy(t, isLongAgo) }) })
+	}
+}
+
+func testOldCopy(t *testing.T, isLongAgo bool) {
+	l := beginLife(t, seed.Rand(t), 5*time.Minute)
+	old := &testAlpha{name: "copy", group: 2}
+	l.step("place", func() { l.move("pa", 2, 0) })
+	l.step("copy", func() {
+		a := l.voters[2]
+		a.stop()
+		old.moment = len(l.moments) - 1
+		l.must((&node{dir: filepath.Join(l.dir, a.name), copy: filepath.Join(l.dir, old.name)}).copyFiles(t.Context(), "wal", "p"))
+		l.voters[2] = l.startAlpha(a.name, 2, false)
+	})
+	l.step("write", l.writeAll)
+	if isLongAgo {
 		l.step("wait", func() { time.Sleep(2 * maxRewind) })
 		l.step("write", l.writeAll)
+	}
+	l.end()
+	l.check([]*testAlpha{l.voters[1], old, l.voters[3]}, true)
+}
+
+// No commit is given up for a lagging group that has no predicates.
+func TestLaggingGroupWithoutTablets(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		l := beginLife(t, seed.Rand(t), 5*time.Minute)
+		l.step("place", func() {
+			for _, t := range l.state().Tablets {
+				l.move(t.Predicate, 1, 0)
+			}
+		})
+		l.step("stop", func() { l.makeStale(l.addAlpha(2, true)) })
+		l.step("write", l.writeAll)
 		l.end()
-		l.check([]*testAlpha{l.voters[1], old, l.voters[3]}, true)
+		if r := l.check([]*testAlpha{l.voters[1], l.stale[2]}, true); r.At < l.moments[len(l.moments)-1].ts {
+			t.Errorf("got the report %s", r)
+		}
 	})
 }
 

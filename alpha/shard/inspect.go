@@ -75,6 +75,13 @@ func (s *Shard) UndecidedTxns() (pending, ended []graph.Timestamp) {
 	return pending, ended
 }
 
+// KnowsTxn reports whether this replica has pending changes of a transaction, or records it as ended.
+func (s *Shard) KnowsTxn(startTs graph.Timestamp) bool {
+	s.log.mu.Lock()
+	defer s.log.mu.Unlock()
+	return s.pending.get(startTs) != nil || s.log.ended.has(startTs)
+}
+
 // TabletLoad is the size and the load of a tablet on this replica.
 type TabletLoad struct {
 	Predicate     graph.Predicate
