@@ -103,8 +103,13 @@ func run(ctx context.Context, cfg Config, complete, incomplete []*Manifest) (*Ma
 		last := complete[n-1]
 		w.lastFollower = last.Follower
 		next.Cluster, next.Follower, next.After = last.Cluster, last.Follower, last.Upto
-		if chainOf(complete, last) == nil {
-			cfg.Logger.Warn("the last backup cannot be restored, because an earlier one is missing; making a full one", "directory", last.dir)
+		names, err := cfg.Store.List(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if !isComplete(chainOf(complete, last), names) {
+			cfg.Logger.Warn("the last backup cannot be restored, because a file or an earlier one is missing; making a full one",
+				"directory", last.dir)
 			cfg.Full = true
 		}
 	}
@@ -216,7 +221,7 @@ func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 		}
 		w.m.Cluster, w.m.Upto = b.Cluster, graph.Timestamp(b.Upto)
 		if w.cfg.retention != nil {
-			if err := prune(ctx, w.cfg.Store, b.Cluster, *w.cfg.retention); err != nil {
+			if err := prune(ctx, w.cfg, b.Cluster, *w.cfg.retention); err != nil {
 				return err
 			}
 		}

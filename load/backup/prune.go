@@ -43,7 +43,7 @@ func RunAndPrune(ctx context.Context, cfg Config, retention time.Duration) (*Man
 	if err != nil {
 		return nil, err
 	}
-	return m, prune(ctx, cfg.Store, m.Cluster, retention)
+	return m, prune(ctx, cfg, m.Cluster, retention)
 }
 
 // PreviewPrune returns the backups that RunAndPrune would delete at the time now, if the cluster has new commits. It changes nothing.
@@ -94,22 +94,22 @@ func newestChain(all []*Manifest) (newest []*Manifest) {
 	return newest
 }
 
-// hasAllFiles reports whether names contains the files of the backups.
-func hasAllFiles(backups []*Manifest, names []string) bool {
-	names = slices.Sorted(slices.Values(names))
+// checkFiles reads the files of backups, and returns an error if one is missing or damaged.
+func checkFiles(ctx context.Context, s Store, backups []*Manifest) error {
 	for _, m := range backups {
-		for _, f := range m.Files {
-			if _, found := slices.BinarySearch(names, f.Name); !found {
-				return false
+		for i := range m.Files {
+			if _, err := readEncoded(ctx, s, &m.Files[i]); err != nil {
+				return err
 			}
 		}
 	}
-	return true
+	return nil
 }
 
 // prune deletes the backups of a cluster that have expired as of its newest backup. It does not use the clock of this machine, of which
-// one wrong jump would delete all others. It deletes nothing if the newest backup lacks a file: an expired one may be the last intact one.
-func prune(ctx context.Context, s Store, cluster string, retention time.Duration) error {
+// one wrong jump would delete all others. It deletes nothing if the newest backup is damaged: an expired one may be the last intact one.
+func prune(ctx context.Context, cfg Config, cluster string, retention time.Duration) error {
+	s := cfg.Store
 	all, _, err := Manifests(ctx, s)
 	all = slices.DeleteFunc(all, func(m *Manifest) bool { return m.Cluster != cluster })
 	if err != nil || len(all) == 0 {
@@ -119,8 +119,12 @@ func prune(ctx context.Context, s Store, cluster string, retention time.Duration
 	if len(expired) == 0 {
 		return nil
 	}
+	if err := checkFiles(ctx, s, newestChain(all)); err != nil {
+		cfg.Logger.Warn("keeping the expired backups, because the newest one cannot be read; make a new one with --full", "err", err)
+		return ctx.Err()
+	}
 	names, err := s.List(ctx)
-	if err != nil || !hasAllFiles(newestChain(all), names) {
+	if err != nil {
 		return err
 	}
 	for _, m := range slices.Backward(expired) {

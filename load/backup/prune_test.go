@@ -93,22 +93,41 @@ func TestPruneKeepsNeighbors(t *testing.T) {
 	}
 }
 
-func TestDamagedBackupReplacesNoOther(t *testing.T) {
-	dir := t.TempDir()
+// fillAndDamage is like fill, and then applies damage to a file of the newest backup.
+func fillAndDamage(t *testing.T, dir string, damage func(file string) error) {
+	t.Helper()
 	fill(t, dir, "own")
 	all, _, err := Manifests(t.Context(), directory(dir))
 	if err == nil {
-		err = directory(dir).Remove(t.Context(), all[len(all)-1].Files[0].Name)
+		err = damage(filepath.Join(dir, all[len(all)-1].Files[0].Name))
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	before := filesOf(t, dir)
-	if err := prune(t.Context(), directory(dir), "own", time.Hour); err != nil {
-		t.Fatal(err)
+}
+
+func TestDamagedBackupReplacesNoOther(t *testing.T) {
+	for name, damage := range map[string]func(string) error{
+		"missing":   os.Remove,
+		"truncated": func(file string) error { return os.Truncate(file, 0) },
+	} {
+		dir := t.TempDir()
+		fillAndDamage(t, dir, damage)
+		before := filesOf(t, dir)
+		if err := prune(t.Context(), Config{Store: directory(dir), Logger: slog.New(slog.DiscardHandler)}, "own", time.Hour); err != nil {
+			t.Fatal(err)
+		}
+		if got := filesOf(t, dir); !slices.Equal(got, before) {
+			t.Errorf("%s: got the files %q, want %q", name, got, before)
+		}
 	}
-	if got := filesOf(t, dir); !slices.Equal(got, before) {
-		t.Errorf("got the files %q, want %q", got, before)
+}
+
+func TestMissingFileGetsAFullBackup(t *testing.T) {
+	dir := t.TempDir()
+	fillAndDamage(t, dir, os.Remove)
+	if m, err := backUp(t, dir, emptyCluster{"own", 0}, false, 0); err != nil || !m.IsFull() {
+		t.Errorf("got %+v, %v, want a full backup", m, err)
 	}
 }
 

@@ -44,6 +44,19 @@ func Check(ctx context.Context, s Store, keyFile string) ([]*Manifest, error) {
 
 // read returns the content of a backup file. It returns an error if the size or the checksum differs from the manifest.
 func read(ctx context.Context, s Store, c *codec, f *File) (content, error) {
+	b, err := readEncoded(ctx, s, f)
+	if err != nil {
+		return nil, err
+	}
+	out, err := c.decode(f.Name, b)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", f.Name, err)
+	}
+	return out, nil
+}
+
+// readEncoded returns a file as it is stored, after it has compared the checksum.
+func readEncoded(ctx context.Context, s Store, f *File) ([]byte, error) {
 	b, err := s.Get(ctx, f.Name)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", f.Name, err)
@@ -51,11 +64,19 @@ func read(ctx context.Context, s Store, c *codec, f *File) (content, error) {
 	if len(b) != f.Bytes || checksum(b) != f.SHA256 {
 		return nil, fmt.Errorf("%s: the file is damaged: its checksum differs from the manifest", f.Name)
 	}
-	out, err := c.decode(f.Name, b)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", f.Name, err)
+	return b, nil
+}
+
+// isComplete reports whether a chain exists and has all its files. names are the files of the store, in ascending order.
+func isComplete(chain []*Manifest, names []string) bool {
+	for _, m := range chain {
+		for _, f := range m.Files {
+			if _, found := slices.BinarySearch(names, f.Name); !found {
+				return false
+			}
+		}
 	}
-	return out, nil
+	return chain != nil
 }
 
 // chainTo returns the backups that contain the data as of a timestamp: a full backup and the incremental backups after it.
