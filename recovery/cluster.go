@@ -76,6 +76,7 @@ func Open(ctx context.Context, cfg Config) (_ *Cluster, err error) {
 	if err := c.applyDecisions(z); err != nil {
 		return nil, err
 	}
+	c.comparePending()
 	c.chooseReference()
 	return c, nil
 }
@@ -106,6 +107,17 @@ func (c *Cluster) compareMembers() {
 // isZeroCurrent reports whether a Zero is left that has reached ts.
 func (c *Cluster) isZeroCurrent(ts graph.Timestamp) bool {
 	return c.zero != nil && graph.Timestamp(c.zero.Decided) >= ts
+}
+
+// comparePending finds the groups that may lack their part of a transaction. A pending transaction that no other group has ended is
+// absent as a whole, so no commit is given up for it.
+func (c *Cluster) comparePending() {
+	for _, g := range c.groups {
+		pending, _ := g.shard.UndecidedTxns()
+		g.lacksOutcome = slices.ContainsFunc(pending, func(startTs graph.Timestamp) bool {
+			return slices.ContainsFunc(slices.Concat(c.groups, c.removed), func(o *group) bool { return o.hasEnded(startTs) })
+		})
+	}
 }
 
 // chooseReference chooses the recovered moment: that of the oldest group to which all others can return, or else the newest one.

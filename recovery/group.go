@@ -30,6 +30,7 @@ type group struct {
 	left, voters int
 	hasDecisions bool // it has received all decisions that the Zeros have made
 	isOldCopy    bool // the group has confirmed events to Zero that the replica lacks
+	lacksOutcome bool // another group has ended a transaction whose changes are still pending here
 }
 
 // openGroup opens the newest of the replicas of a group.
@@ -128,12 +129,18 @@ func (g *group) undecided() int {
 	return len(pending)
 }
 
+// hasEnded reports whether the replica has received the outcome of a transaction, or can no longer tell.
+func (g *group) hasEnded(startTs graph.Timestamp) bool {
+	_, isPending := g.shard.PendingWrites(startTs)
+	return !isPending && g.shard.KnowsTxn(startTs)
+}
+
 // mayLack reports whether the replica may lack a change that belongs to the state of a newer group. A group without tablets lacks none.
 func (g *group) mayLack(newer *group) bool {
 	if g.watermark() >= newer.watermark() {
 		return false
 	}
-	isIncomplete := !g.hasWholeLog() || g.undecided() > 0
+	isIncomplete := !g.hasWholeLog() || g.lacksOutcome
 	return slices.ContainsFunc(newer.shard.State().AllTablets(), func(t *pb.Tablet) bool {
 		return t.Group == g.id.Group && (isIncomplete || !g.serves(t))
 	})
