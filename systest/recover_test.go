@@ -134,7 +134,10 @@ func TestStoppedDirectory(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for _, args := range [][]string{
-		{"export", d.Data, "--to", dir}, {"recover", d.Data, "--to", filepath.Join(dir, "backup")}, {"backup", "check", filepath.Join(dir, "backup")},
+		{"export", d.Data, "--to", dir, "--format", "json"},
+		{"export", d.Data, "--to", dir},
+		{"recover", d.Data, "--to", filepath.Join(dir, "backup")},
+		{"backup", "check", filepath.Join(dir, "backup")},
 	} {
 		if out, err := runDragg(t, append(args, "--encryption-key", key)...); err != nil {
 			t.Fatalf("%v: %v\n%s", args, err, out)
@@ -145,6 +148,9 @@ func TestStoppedDirectory(t *testing.T) {
 	}
 	if _, err := os.Stat(filepath.Join(d.Data, "wal")); err == nil {
 		t.Error("a refused node has left files")
+	}
+	if _, err := os.Stat(filepath.Join(dir, "export.json.gz")); err == nil {
+		t.Error("the data of the earlier export is left")
 	}
 	other := start(t)
 	load(t, other, "-s", filepath.Join(dir, "export.schema"), "-f", filepath.Join(dir, "export.rdf.gz"))

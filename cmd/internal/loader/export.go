@@ -49,7 +49,11 @@ func Export() *cobra.Command {
 				}
 				defer func() { err = errors.Join(err, os.RemoveAll(filepath.Dir(data))) }()
 			}
-			if err := checkOwnGraphQL(dir); err != nil {
+			otherData := "export.json.gz"
+			if format == "json" {
+				otherData = "export.rdf.gz"
+			}
+			if err := checkOwnFiles(dir, "export.graphql", otherData); err != nil {
 				return err
 			}
 			connect := func(fn func(*client.Client) error) error { return client.WithClient(cmd.Context(), dst, false, fn) }
@@ -64,6 +68,10 @@ func Export() *cobra.Command {
 					return convert.Dgraph(ctx, query, o)
 				})
 				if err != nil {
+					return err
+				}
+				// A load of the directory would mix the two exports.
+				if err := os.Remove(filepath.Join(dir, otherData)); err != nil && !errors.Is(err, os.ErrNotExist) {
 					return err
 				}
 				for _, name := range slices.Sorted(maps.Keys(o.Omitted)) {
@@ -92,10 +100,12 @@ func Export() *cobra.Command {
 	return cli.Configurable(cmd)
 }
 
-// checkOwnGraphQL returns an error if dir has a file export.graphql that is not from an earlier export. An export replaces or deletes it.
-func checkOwnGraphQL(dir string) error {
-	if serve.Contains(dir, "export.graphql") && !serve.Contains(dir, "export.schema") {
-		return fmt.Errorf("--to: %s has a file export.graphql, but no earlier export; give another directory", dir)
+// checkOwnFiles returns an error if dir has one of the named files, but no earlier export. An export replaces or deletes them.
+func checkOwnFiles(dir string, names ...string) error {
+	for _, name := range names {
+		if serve.Contains(dir, name) && !serve.Contains(dir, "export.schema") {
+			return fmt.Errorf("--to: %s has a file %s, but no earlier export; give another directory", dir, name)
+		}
 	}
 	return nil
 }

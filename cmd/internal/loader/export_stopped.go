@@ -3,16 +3,20 @@ package loader
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/test/bufconn"
+	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha"
 	"dragg/cmd/internal/client"
@@ -24,7 +28,7 @@ import (
 	"dragg/zero"
 )
 
-// withStoppedClient calls fn with a client of a temporary database that has the data of the stopped nodes, without access control.
+// withStoppedClient calls fn with a client of a temporary database that has namespace 0 of the stopped nodes, without access control.
 func withStoppedClient(ctx context.Context, s *operator.StoppedFlags, out io.Writer, fn func(*client.Client) error) error {
 	lg := slog.New(slog.DiscardHandler)
 	return s.Open(ctx, out, lg, func(stopped *recovery.Cluster, temp string) error {
@@ -33,21 +37,44 @@ func withStoppedClient(ctx context.Context, s *operator.StoppedFlags, out io.Wri
 			return err
 		}
 		return withPrivateDatabase(ctx, temp, s.KeyFile, lg, func(c *client.Client) error {
-			cfg.Target = withoutAccessControl{backup.Client{Backups: pb.NewBackupClient(c.Conn)}}
+			omitted := map[uint64]bool{}
+			cfg.Target = defaultNamespace{backup.Client{Backups: pb.NewBackupClient(c.Conn)}, omitted}
 			if _, err := backup.Restore(ctx, cfg, 0); err != nil {
 				return err
+			}
+			if len(omitted) > 0 {
+				_, _ = fmt.Fprintf(out, "This export has only namespace 0. It leaves out the namespaces %v: to export them, "+
+					"run dragg recover, and export each from the new cluster.\n", slices.Sorted(maps.Keys(omitted)))
 			}
 			return fn(c)
 		})
 	})
 }
 
-// withoutAccessControl restores everything but the state of access control.
-type withoutAccessControl struct{ backup.Client }
+// defaultNamespace restores namespace 0, without the state of access control.
+type defaultNamespace struct {
+	backup.Client
+	omitted map[uint64]bool // the other namespaces that have data
+}
 
-func (t withoutAccessControl) Write(ctx context.Context, part *pb.BackupPart) error {
+func (t defaultNamespace) Write(ctx context.Context, part *pb.BackupPart) error {
+	return t.Client.Write(ctx, t.filter(part))
+}
+
+// filter returns what is restored of a part, and records the namespaces that it omits.
+func (t defaultNamespace) filter(part *pb.BackupPart) *pb.BackupPart {
+	part = proto.CloneOf(part) // the restore may use the part again
 	part.Access = nil
-	return t.Client.Write(ctx, part)
+	for _, txn := range part.Transactions {
+		txn.Schema = slices.DeleteFunc(txn.Schema, func(c *pb.SchemaChange) bool { return c.Namespace != 0 })
+		txn.Changes = slices.DeleteFunc(txn.Changes, func(c *pb.Change) bool {
+			if c.Namespace != 0 {
+				t.omitted[c.Namespace] = true
+			}
+			return c.Namespace != 0
+		})
+	}
+	return part
 }
 
 // withPrivateDatabase runs a Zero and an Alpha in dir while it calls fn. They listen on no port.
