@@ -184,6 +184,30 @@ func TestLaggingGroupWithoutTablets(t *testing.T) {
 	})
 }
 
+// No commit is given up for a transaction that was left open in a group that stopped earlier.
+func TestOpenTransaction(t *testing.T) {
+	simtime.Test(t, func(t *testing.T) {
+		l := beginLife(t, seed.Rand(t), 5*time.Minute)
+		l.step("place", func() {
+			for _, t := range l.state().Tablets {
+				l.move(t.Predicate, 1, 0)
+			}
+			l.move("pa", 2, 0)
+		})
+		l.step("stop", func() {
+			r := &api.Request{Mutations: []*api.Mutation{{SetNquads: []byte(`<0x1> <pa> "open" .`)}}}
+			_, err := l.voters[2].Executor().Execute(l.Context(), access.System(0), r, txn.Options{})
+			l.must(err)
+			l.makeStale(l.voters[2])
+		})
+		l.step("write", func() { l.write(func(c cell) bool { return c.predicate != "pa" }, false, false) })
+		l.end()
+		if r := l.check([]*testAlpha{l.voters[1], l.voters[2]}, false); r.At < l.moments[len(l.moments)-1].ts {
+			t.Errorf("got the report %s", r)
+		}
+	})
+}
+
 // A node counts as a voter that is left only if its group's log and all lists of members agree.
 func TestVotersThatAreLeft(t *testing.T) {
 	members := func(ids ...uint64) (all []*pb.Member) {
