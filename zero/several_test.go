@@ -25,6 +25,7 @@ import (
 	"dragg/internal/rpc"
 	"dragg/internal/simtime"
 	"dragg/protos/pb"
+	"dragg/raftgroup/fsm"
 	"dragg/raftgroup/raftlog"
 )
 
@@ -140,6 +141,11 @@ func (w *testZeros) startAll() map[uint64]*running {
 		})
 	}
 	starting.Wait()
+	await.Until(w.t, "a leader that knows the versions of all Zeros", func() bool {
+		return slices.ContainsFunc(slices.Collect(maps.Values(all)), func(r *running) bool {
+			return r.IsLeader() && r.group.LogFormat() == fsm.LogFormat
+		})
+	})
 	return all
 }
 
