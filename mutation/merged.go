@@ -125,8 +125,8 @@ const maxSurvivors = 1 << 20
 // deletedNodes returns the graph nodes that the merge deletes, in ascending order: those that no deleted node owns, and the others.
 //
 // A merge has only values and edges, and no statements. A graph node counts as deleted if one transaction has deleted its last type
-// and something else of it. It counts as owned if one transaction has deleted an owning edge to it and something of it, and one of the two
-// graph nodes counts as deleted.
+// and something else of it. It counts as owned if one transaction has deleted an owning edge to it and something of it, and that
+// transaction has deleted one of the two graph nodes.
 func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []graph.UID, err error) {
 	if owners, err = m.withoutTypes(ctx, d); err != nil {
 		return nil, nil, err
@@ -164,7 +164,7 @@ func (m Merged) deletedNodes(ctx context.Context, d deletions) (owners, owned []
 			continue
 		}
 		targets[x.Subject] = append(targets[x.Subject], x.Object)
-		if isRoot[x.Subject] || isRoot[x.Object] {
+		if isRoot[x.Subject] && d.removesType(x.Subject, stamp) || isRoot[x.Object] && d.removesType(x.Object, stamp) {
 			level = append(level, x.Object)
 		}
 	}
@@ -264,6 +264,11 @@ func (d deletions) removesNode(u graph.UID) bool {
 	isType := func(e *graph.Edge) bool { return e.Predicate.Name == schema.TypePredicate }
 	i := slices.IndexFunc(d[u], isType)
 	return i >= 0 && slices.ContainsFunc(d[u], func(e *graph.Edge) bool { return !isType(e) && e.Stamp == d[u][i].Stamp })
+}
+
+// removesType reports whether the transaction with the stamp has deleted a type of a graph node.
+func (d deletions) removesType(u graph.UID, stamp graph.Stamp) bool {
+	return slices.ContainsFunc(d[u], func(e *graph.Edge) bool { return e.Predicate.Name == schema.TypePredicate && e.Stamp == stamp })
 }
 
 // edgeID identifies an edge. The object 0 stands for all edges of the field.

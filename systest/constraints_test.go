@@ -437,8 +437,10 @@ func withSites(t *testing.T) func(constraintTest) {
 		"<0x33> <note.text> \"old\" .", "")
 	const kept = `{ q(func: uid(0x32, 0x33)) { tag note.text } }`
 	w.same(kept, a, b)
+	w.cutOff(b) // so that both transactions arrive in one merge
 	w.write(a, "", "<0x31> <bill.notes> <0x33> .\n<0x33> <note.text> * .")
 	w.write(a, "", "<0x31> * * .")
+	w.net.Heal()
 	w.want(kept, `{"q":[{"tag":"kept"}]}`, b)
 	w.cutOff(b)
 	for _, c := range all {
