@@ -15,14 +15,14 @@ import (
 // num_uids, and the number of allocations.
 type cost struct{ nodes, allocations float64 }
 
-// The queries of each shape must not process more uids or allocate more often than the limits permit. The limits are up to a third
-// above the values measured under the race detector, which increases allocations. Background work of the server also allocates,
-// so the test uses the minimum of several attempts.
+// The queries of each shape must not process more uids or allocate more often than the limits permit. The limits are a third above
+// the values measured under the race detector, which increases allocations. Background work of the server also allocates, so the
+// test uses the minimum of several attempts.
 func TestQueriesCostNoMore(t *testing.T) {
 	limits := map[string]cost{
-		"one node by uid, three values":                          {6, 40},
-		"eq on exact index, four values":                         {7, 42},
-		"1 hop (8 edges), two values each":                       {26, 48},
+		"one node by uid, three values":                          {6, 34},
+		"eq on exact index, four values":                         {7, 34},
+		"1 hop (8 edges), two values each":                       {26, 42},
 		"2 hops (70 nodes), two values each":                     {214, 90},
 		"3 hops, count of distinct nodes":                        {634, 122},
 		"recurse depth 3":                                        {115, 121},
