@@ -102,7 +102,7 @@ func (s *Settings) readDestination(signal, collector string, env environment) (d
 	if err != nil {
 		return destination{}, fmt.Errorf("%s: %w", source, err)
 	}
-	// Earlier versions knew only gRPC, so it remains the default unless the address is clearly one for HTTP.
+	// gRPC is the default unless the address is clearly one for HTTP, because existing settings name no protocol.
 	isHTTP := u.Port() == portHTTP || !isBase && strings.HasSuffix(u.Path, "/v1/"+signal)
 	if len(protocols) > 0 {
 		isHTTP = protocols[0] != protocolGRPC
