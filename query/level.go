@@ -362,24 +362,32 @@ func (r *execution) fetchValues(c *level, src []graph.UID) error {
 			return r.fetchTotals(c, t)
 		}
 	}
-	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
-		c.fetched = true
-		c.values = values{
-			offsets: res[0].Offsets, values: res[0].Values, langs: res[0].Langs, facets: res[0].Facets,
-		}
-		if c.ShowsHash() { // as texts, because responses omit passwords
-			c.values.values = make([]types.Value, len(res[0].Values))
-			for i, v := range res[0].Values {
-				c.values.values[i] = types.OfString(v.Text())
-			}
-		}
-		if c.Kind == dql.HighlightField {
+	if c.Kind == dql.HighlightField {
+		return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
+			c.takeValues(res[0])
 			if err := r.highlight(c); err != nil {
 				return err
 			}
-		}
+			return c.valueVariable()
+		})
+	}
+	// This function captures no variable, so that an ordinary field needs no allocation.
+	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
+		c.takeValues(res[0])
 		return c.valueVariable()
 	})
+}
+
+// takeValues stores the result of the task for the values of a field.
+func (l *level) takeValues(res task.Result) {
+	l.fetched = true
+	l.values = values{offsets: res.Offsets, values: res.Values, langs: res.Langs, facets: res.Facets}
+	if l.ShowsHash() { // as texts, because responses omit passwords
+		l.values.values = make([]types.Value, len(res.Values))
+		for i, v := range res.Values {
+			l.values.values[i] = types.OfString(v.Text())
+		}
+	}
 }
 
 // fetchCounts requests the number of edges or values. With a filter or the argument after, it must read the edges

@@ -68,7 +68,7 @@ func Wrap(c Class, err error) error {
 
 // ClassOf returns the outermost class of err, or Internal if it has none.
 func ClassOf(err error) Class {
-	if e := (*classError)(nil); errors.As(err, &e) {
+	if e, ok := errors.AsType[*classError](err); ok {
 		return e.class
 	}
 	return Internal
