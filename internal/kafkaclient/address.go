@@ -71,7 +71,9 @@ func Parse(s string) (*Address, error) {
 // Options returns the options of every Kafka client. The files for authentication are read again each time, so that they can be
 // replaced while the node runs.
 func (k *Address) Options() ([]kgo.Opt, error) {
-	opts := []kgo.Opt{kgo.SeedBrokers(k.brokers...), kgo.ClientID("dragg")}
+	// Fetch sessions only shorten the requests of consumers with many partitions. In franz-go 1.22, Close ends a session while a late
+	// update of the metadata can begin a fetch that uses it, which is a data race.
+	opts := []kgo.Opt{kgo.SeedBrokers(k.brokers...), kgo.ClientID("dragg"), kgo.DisableFetchSessions()}
 	if k.useTLS {
 		cfg := &tls.Config{MinVersion: tls.VersionTLS12}
 		if k.ca != "" {
