@@ -403,6 +403,9 @@ func (p *parser) fieldEnd() error {
 	if it.is("}") || it.kind == itemNewline {
 		return nil
 	}
+	if it.kind == itemName {
+		return fmt.Errorf("missing colon in type declaration. Got %s: write each field of a type on a line of its own", it)
+	}
 	if !it.is(":") {
 		return fmt.Errorf("missing colon in type declaration. Got %s", it)
 	}

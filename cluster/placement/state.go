@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
@@ -159,7 +161,8 @@ func obstacles(st *pb.ZeroState, withMoves bool) (out []string) {
 		}
 	}
 	if len(unknown) > 0 {
-		out = append(out, fmt.Sprintf("the size and load of %d tablets are not known yet, including %s", len(unknown), unknown[0]))
+		out = append(out, fmt.Sprintf("the size and load of %s are not known yet, including %s",
+			english.Plural(len(unknown), "tablet", ""), unknown[0]))
 	}
 	return out
 }

@@ -45,7 +45,7 @@ func TestTabletsOf(t *testing.T) {
 	}
 	st.Unresponsive = []*pb.Member{{Id: 4, Group: 2}}
 	if got := strings.Join(BlockingReasons(st), "; "); got != "node 4 of group 2 does not respond; predicate moving is moving to group 2; "+
-		"the size and load of 1 tablets are not known yet, including new" {
+		"the size and load of 1 tablet are not known yet, including new" {
 		t.Error(got)
 	}
 	st.Loads[2].Reports = 1

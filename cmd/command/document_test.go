@@ -59,6 +59,9 @@ func TestSchemaErrorExcerpt(t *testing.T) {
 		"type T {\n  a\n": `line 3 column 1: missing colon in type declaration. Got end of text
   
   ^`,
+		"type T { a b }": `line 1 column 12: missing colon in type declaration. Got b: write each field of a type on a line of its own
+  type T { a b }
+             ^`,
 		"name: string .": "",
 	} {
 		if _, got := run(t, Schema(), text, "--alpha", address, "-"); got != want {

@@ -53,7 +53,7 @@ func OpenClient(dir, name string) (*Store, error) {
 		return nil, err
 	}
 	if len(found) > 1 {
-		return nil, fmt.Errorf("%s has %d client certificates: select one by name", dir, len(found))
+		return nil, fmt.Errorf("%s has %d client certificates: select one with --client-cert NAME", dir, len(found))
 	}
 	if len(found) == 1 {
 		base := filepath.Base(found[0])

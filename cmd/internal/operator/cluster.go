@@ -155,6 +155,9 @@ func (o *Operation) exchange(ctx context.Context, method, url string, body []byt
 		return head, nil, fmt.Errorf("%s: %w", url, err)
 	}
 	if resp.TLS == nil && bytes.Contains(raw, []byte("HTTP request to an HTTPS server")) && resp.StatusCode == http.StatusBadRequest {
+		if o.At.Certs != "" {
+			return head, nil, fmt.Errorf("the server at %[1]s uses TLS: write its address as https://%[1]s", req.URL.Host)
+		}
 		return head, nil, errors.New(client.NeedsCerts(req.URL.Host))
 	}
 	return responseHead{resp.Status, resp.StatusCode}, raw, nil
@@ -321,6 +324,11 @@ func isDrained(group uint32, nodes admin.Nodes) bool {
 	return !slices.ContainsFunc(nodes.Nodes, func(n admin.Node) bool { return n.Group == group && !n.Draining })
 }
 
+// isJoining reports whether a group has a member that becomes a voter when it has received the data.
+func isJoining(group uint32, nodes admin.Nodes) bool {
+	return slices.ContainsFunc(nodes.Nodes, func(n admin.Node) bool { return n.Group == group && n.Joining && !n.Unresponsive })
+}
+
 // recoveryAdvice is the last resort for a group without a majority.
 const recoveryAdvice = "If the directories are lost, see dragg recover --help."
 
@@ -338,6 +346,8 @@ func problems(c admin.Cluster, groups admin.Groups, nodes admin.Nodes) (out []st
 		case g.Leader == 0:
 			out = append(out, fmt.Sprintf("Group %d has no leader. If this persists, check that a majority of its members is running.", g.ID))
 		case isDrained(g.ID, nodes) && g.Tablets == 0: // it has nothing to lose
+		case g.ID != 0 && len(g.Voters) < int(c.Replicas) && isJoining(g.ID, nodes):
+			out = append(out, fmt.Sprintf("Group %d has %d of %d voters. A new Alpha is still receiving the data.", g.ID, len(g.Voters), c.Replicas))
 		case g.ID != 0 && len(g.Voters) < int(c.Replicas):
 			out = append(out, fmt.Sprintf("Group %d has %d of %d voters. Start more Alphas.", g.ID, len(g.Voters), c.Replicas))
 		case len(g.Voters) == 2:
