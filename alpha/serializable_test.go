@@ -201,22 +201,31 @@ func TestReadConflicts(t *testing.T) {
 		{`uid(1)) { age }`, large.String(), ""},
 		{`has(rate)) { age }`, `<0x7> <age> "1" .`, "age"}, // reads too many graph nodes
 	} {
-		reader, idle := n.begin(t, txn.Serializable), n.begin(t, txn.Serializable)
-		reader.query("{ q(func: " + c.query + " }")
-		idle.query("{ q(func: " + c.query + " }")
-		reader.mutate(`<0x64> <own> "1" .`)
-		n.set(t, c.write)
-		err := reader.commit()
-		want := "conflict: Transaction has been aborted. Please retry (another transaction has changed data that this one has read in predicate "
-		if c.predicate == "" && err != nil || c.predicate != "" && (fault.ClassOf(err) != fault.Aborted || err.Error() != want+c.predicate+")") {
-			t.Errorf("%s, then %.40s: %v", c.query, c.write, err)
-		}
-		_, err = idle.do(&api.Request{Query: "{ u as var(func: uid(1)) }", CommitNow: true, Mutations: []*api.Mutation{
-			{Cond: "@if(eq(len(u), 0))", SetNquads: []byte(`<0x64> <own> "1" .`)},
-		}})
-		if err != nil {
-			t.Errorf("%s without a write: %v", c.query, err)
-		}
+		t.Run(fmt.Sprintf("%s, then %.30s", c.query, c.write), func(t *testing.T) {
+			reader, idle := n.begin(t, txn.Serializable), n.begin(t, txn.Serializable)
+			reader.query("{ q(func: " + c.query + " }")
+			idle.query("{ q(func: " + c.query + " }")
+			reader.mutate(`<0x64> <own> "1" .`)
+			n.set(t, c.write)
+			want := "conflict: Transaction has been aborted. Please retry (another transaction has changed data that this one has read in predicate " +
+				c.predicate + ")"
+			switch err := reader.commit(); {
+			case c.predicate == "":
+				if err != nil {
+					t.Errorf("got %v, want a commit", err)
+				}
+			case fmt.Sprint(err) != want:
+				t.Errorf("got %v, want %s", err, want)
+			case fault.ClassOf(err) != fault.Aborted:
+				t.Errorf("got the class %v, want %v", fault.ClassOf(err), fault.Aborted)
+			}
+			_, err := idle.do(&api.Request{Query: "{ u as var(func: uid(1)) }", CommitNow: true, Mutations: []*api.Mutation{
+				{Cond: "@if(eq(len(u), 0))", SetNquads: []byte(`<0x64> <own> "1" .`)},
+			}})
+			if err != nil {
+				t.Errorf("the same read without a write: got %v, want a commit", err)
+			}
+		})
 	}
 }
 

@@ -52,17 +52,27 @@ func TestLogin(t *testing.T) {
 			"ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}}", dir))
 	c.Exec(t, "CREATE TABLE a (id int PRIMARY KEY) WITH cdc = true", "CREATE TABLE b (id int PRIMARY KEY) WITH cdc = true",
 		"CREATE ROLE ann WITH LOGIN = true AND PASSWORD = 'secret'", "GRANT SELECT ON a TO ann")
-	for _, one := range []struct{ ca, table, want string }{{dir, "a", ""}, {dir, "b", "SELECT permission"}, {other, "a", "certificate"}} {
-		db, err := cassandra.New(fmt.Sprintf("cassandra://ann@%s/shop?kafka=%[1]s/cdc&password-file=%s/password&ca=%s/ca.crt", c.Address, dir, one.ca), "test")
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, err = db.Tables(t.Context()); err == nil {
-			_, err = db.Plan(t.Context(), []string{one.table}, "")
-		}
-		if _ = db.Close(); (err == nil) != (one.want == "") || err != nil && !strings.Contains(err.Error(), one.want) {
-			t.Errorf("%+v: %v", one, err)
-		}
+	for _, one := range []struct{ name, ca, table, wantErr string }{
+		{"permitted table", dir, "a", ""},
+		{"missing right", dir, "b", "SELECT permission"},
+		{"other authority", other, "a", "certificate"},
+	} {
+		t.Run(one.name, func(t *testing.T) {
+			db, err := cassandra.New(fmt.Sprintf("cassandra://ann@%s/shop?kafka=%[1]s/cdc&password-file=%s/password&ca=%s/ca.crt", c.Address, dir, one.ca), "test")
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer db.Close()
+			if _, err = db.Tables(t.Context()); err == nil {
+				_, err = db.Plan(t.Context(), []string{one.table}, "")
+			}
+			switch {
+			case one.wantErr == "" && err != nil:
+				t.Errorf("got %v, want no error", err)
+			case !strings.Contains(fmt.Sprint(err), one.wantErr):
+				t.Errorf("got %v, want an error with %q", err, one.wantErr)
+			}
+		})
 	}
 }
 

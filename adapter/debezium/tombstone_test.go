@@ -3,6 +3,8 @@ package debezium
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -27,8 +29,11 @@ func cassandraMessage(op string, at int, cells string) *kgo.Record {
 // The bounds of ranges in the schema are no columns.
 func TestSchemaOfCassandra(t *testing.T) {
 	s := &sample{}
-	if err := s.add(cassandraMessage("i", 1, `"c":null`)); err != nil || len(s.latest) != 3 {
-		t.Errorf("%v: %v", s.latest, err)
+	if err := s.add(cassandraMessage("i", 1, `"c":null`)); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := slices.Sorted(maps.Keys(s.latest)), []string{"c", "p", "v"}; !slices.Equal(got, want) {
+		t.Errorf("got the columns %q, want %q", got, want)
 	}
 }
 
@@ -40,36 +45,54 @@ func TestDeletionsOfCassandra(t *testing.T) {
 	r.findKeys = func(context.Context, string, []string) ([][]string, error) {
 		return [][]string{{"1", "1"}, {"1", "2"}, {"1", "10"}}, nil
 	}
-	expect := func(m *kgo.Record, now int64, want string) {
-		t.Helper()
-		if m != nil {
-			p.add(m)
-		}
-		next, err := r.nextTransaction(t.Context(), time.Unix(now, 0))
-		var got []string
-		for i := 0; next != nil && i < len(next.Rows); i++ {
-			got = append(got, show(&next.Rows[i]))
-		}
-		if text := strings.Join(got, "; "); err != nil || !strings.HasPrefix(text, want) || (text == "") != (want == "") ||
-			len(got) > 1+strings.Count(want, ";") {
-			t.Errorf("got %s, want %s: %v", text, want, err)
-		}
-	}
 	bound := func(method, value string) string {
 		return `{"method":"` + method + `","values":[{"name":"c","value":"` + value + `","type":"org.apache.cassandra.db.marshal.Int32Type"}]}`
 	}
 	const row = `"c":{"value":7,"set":true},"v":{"value":"a","set":true,"deletion_ts":100000000}`
-	expect(cassandraMessage("i", 1, row), 2, "insert 1,7 c=7 p=1 v=a")
-	if got := r.position(); got != `{"t/0":2,"t/0 expiring":1}` {
-		t.Errorf("the position is %s", got)
+	inRange := `"c":null,"_range_start":` + bound("EXCL_START_BOUND", "1") + `,"_range_end":` + bound("INCL_END_BOUND", "7")
+	for _, step := range []struct { // each continues the previous one
+		name     string
+		message  *kgo.Record
+		now      int64
+		want     []string // the beginning of each row
+		position string   // "" if it is not checked
+	}{
+		{"insertion with a TTL", cassandraMessage("i", 1, row), 2, []string{"insert 1,7 c=7 p=1 v=a"}, `{"t/0":2,"t/0 expiring":1}`},
+		{"before the expiry", nil, 99, nil, ""},
+		{"after the expiry", nil, 101, []string{"update 1,7 v=null"}, ""},
+		{"deletion of a range", cassandraMessage("r", 2, inRange), 102, []string{"delete 1,2", "delete 1,7"}, ""},
+		{"insertion after the deletion", cassandraMessage("i", 9, `"c":{"value":7,"set":true}`), 102, []string{"insert 1,7"}, ""},
+		{
+			"earlier deletion from a late replica", cassandraMessage("d", 3, `"c":{"value":null,"set":true}`), 102,
+			[]string{"delete 1,1", "delete 1,10", "delete 1,2"},
+			"",
+		},
+		{
+			"message in Avro", &kgo.Record{Offset: 10, Value: []byte("\x00avro")}, 102,
+			[]string{"update (partition 0) the graph lacks the message at offset 10"},
+			"",
+		},
+	} {
+		t.Run(step.name, func(t *testing.T) {
+			if step.message != nil {
+				p.add(step.message)
+			}
+			next, err := r.nextTransaction(t.Context(), time.Unix(step.now, 0))
+			if err != nil {
+				t.Fatal(err)
+			}
+			var got []string
+			for i := 0; next != nil && i < len(next.Rows); i++ {
+				got = append(got, show(&next.Rows[i]))
+			}
+			if !slices.EqualFunc(got, step.want, strings.HasPrefix) {
+				t.Errorf("got the rows %q, want %q", got, step.want)
+			}
+			if got := r.position(); step.position != "" && got != step.position {
+				t.Errorf("got the position %s, want %s", got, step.position)
+			}
+		})
 	}
-	expect(nil, 99, "")
-	expect(nil, 101, "update 1,7 v=null")
-	expect(cassandraMessage("r", 2, `"c":null,"_range_start":`+bound("EXCL_START_BOUND", "1")+`,"_range_end":`+bound("INCL_END_BOUND", "7")), 102,
-		"delete 1,2; delete 1,7")
-	expect(cassandraMessage("i", 9, `"c":{"value":7,"set":true}`), 102, "insert 1,7")
-	expect(cassandraMessage("d", 3, `"c":{"value":null,"set":true}`), 102, "delete 1,1; delete 1,10; delete 1,2") // of a late replica
-	expect(&kgo.Record{Offset: 10, Value: []byte("\x00avro")}, 102, "update (partition 0) the graph lacks the message at offset 10")
 }
 
 // No message makes the decoder panic.

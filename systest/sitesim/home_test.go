@@ -251,16 +251,28 @@ func TestSlowCommitAtFormerHome(t *testing.T) {
 		former, next := w.sites[0], w.sites[1]
 		w.setHome()
 		former.delaysCommit.Store(true)
-		done, began := make(chan error, 1), time.Now()
+		done := make(chan error, 1)
 		go func() { done <- former.set(w.Context(), `_:n <email> "ann" .`) }()
 		time.Sleep(50 * time.Millisecond)
+		if len(done) > 0 {
+			w.Fatalf("the slow commit has ended before the change of the topology: %v", <-done)
+		}
 		w.changeTopology(former, func(d *topology.Document) error { d.Homes["email"] = next.name(); return nil })
 		w.commit(next, `_:n <email> "bob" .`)
-		at, isOpen := time.Since(began), len(done) == 0
-		err := <-done
-		if err == nil && isOpen {
-			w.Errorf("the new home has committed after %v, and the former one after %v", at, time.Since(began))
+		if len(done) > 0 {
+			w.Fatalf("the slow commit has ended before the new home has committed: %v", <-done)
 		}
+		if err := <-done; err == nil {
+			w.Error("the former home has committed after the new one")
+		}
+		const want = `{"q":[{"email":"bob"}]}`
+		await.Until(w.T, "only the write of the new home", func() error {
+			r, err := former.query(w.Context(), &api.Request{Query: `{ q(func: has(email)) @filter(eq(email, ["ann", "bob"])) { email } }`, ReadOnly: true})
+			if got := string(r.GetJson()); got != want {
+				return fmt.Errorf("got %s, %v; want %s", got, err, want)
+			}
+			return nil
+		})
 	})
 }
 

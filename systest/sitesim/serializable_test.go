@@ -72,8 +72,11 @@ func TestSerializableThroughOperations(t *testing.T) {
 			for q, start := range starts {
 				write := []*api.Mutation{{SetNquads: []byte(`_:n <own> "1" .`)}}
 				_, err := s.query(w.Context(), &api.Request{StartTs: start, Mutations: write, CommitNow: true})
-				if (err != nil) != (isChanged[q] || c.abortsBoth) || err != nil && !strings.Contains(err.Error(), txn.ErrAborted.Error()) {
-					w.Errorf("%s, after the read of %s: %v", c.name, q, err)
+				switch mustAbort := isChanged[q] || c.abortsBoth; {
+				case mustAbort && !strings.Contains(fmt.Sprint(err), txn.ErrAborted.Error()):
+					w.Errorf("%s, after the read %s: got %v, want an abort", c.name, q, err)
+				case !mustAbort && err != nil:
+					w.Errorf("%s, after the read %s: got %v, want a commit", c.name, q, err)
 				}
 			}
 		}
