@@ -45,9 +45,22 @@ func TestOperationsDescribeEveryAlert(t *testing.T) {
 	}
 }
 
-// The commands in the pages for operators exist and accept the given flags and arguments.
+// The commands of the manual that need other machines exist, and accept the given flags and arguments. Package systest runs the others.
 func TestOperationsPrintCommands(t *testing.T) {
-	commands := regexp.MustCompile(`(?m)^dragg ((?:.*\\\n)*.*)$`).FindAllStringSubmatch(operations(t), -1)
+	pages, err := filepath.Glob("../docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var commands [][]string
+	for _, page := range pages {
+		text, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, block := range regexp.MustCompile("(?ms)^```sh elsewhere\n.*?^```").FindAllString(string(text), -1) {
+			commands = append(commands, regexp.MustCompile(`(?m)^dragg ((?:.*\\\n)*[^>\n]*)`).FindAllStringSubmatch(block, -1)...)
+		}
+	}
 	if len(commands) < 20 {
 		t.Fatalf("only %d commands", len(commands))
 	}

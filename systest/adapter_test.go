@@ -9,11 +9,9 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -340,64 +338,6 @@ func (plugin) Exec(string)         {}
 func (plugin) Query(string) string { return "" }
 func (plugin) Start()              {}
 func (plugin) Kill()               {}
-
-// The commands of the tutorial in docs/adapters.md print the output that the tutorial shows.
-func TestAdapterTutorial(t *testing.T) {
-	t.Parallel() // the test mostly waits
-	ctx := guarded(t)
-	page, err := os.ReadFile("../docs/adapters.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	text, _, _ := strings.Cut(string(page), "\n## The mapping file\n")
-	server := servers.StartPostgres(t)
-	bin, err := Binary(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	d := &Dragg{Bin: bin, Data: t.TempDir()}
-	if err := d.Start(ctx); err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = d.Kill() }()
-	at, err := url.Parse(server.Address())
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	command := func(script string) *exec.Cmd {
-		cmd := exec.CommandContext(ctx, "bash", "-ec", script)
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), fmt.Sprint("DRAGG_PORT_OFFSET=", d.offset), "PGHOST="+at.Query().Get("host"), "PGUSER=test",
-			"PATH="+filepath.Dir(bin)+":"+os.Getenv("PATH")+":"+filepath.Join(servers.Dir("postgres-18"), "bin"))
-		return cmd
-	}
-	blocks := regexp.MustCompile("(?ms)^```sh\n(.*?)^```\n(?:\n```(?:json)?\n(.*?)^```\n)?").FindAllStringSubmatch(text, -1)
-	if len(blocks) < 5 {
-		t.Fatalf("only %d commands found", len(blocks))
-	}
-	for _, b := range blocks {
-		script := strings.Replace(b[1], "dragg up &\n", "", 1) // the test has already started the database
-		script, service, _ := strings.Cut(script, "dragg adapter run")
-		await.Until(t, b[1], func() error {
-			out, err := command(script).CombinedOutput()
-			if err != nil || b[2] != "" && !shownAs(b[2]).MatchString(strings.TrimSpace(string(out))) {
-				return fmt.Errorf("%s\n%v\ngot\n%s\nwant\n%s", script, err, out, b[2])
-			}
-			return nil
-		})
-		if service == "" {
-			continue
-		}
-		adapter := command("exec dragg adapter run" + strings.TrimSuffix(service, " &\n"))
-		if err := adapter.Start(); err != nil {
-			t.Fatal(err)
-		}
-		defer func() {
-			_ = adapter.Process.Kill()
-			_ = adapter.Wait()
-		}()
-	}
-}
 
 // rows returns all data of the shop as text, from the database and from the graph.
 func (a *adapterTest) rows() (database, graph string, err error) {

@@ -102,7 +102,8 @@ func TestPythonAndJavaClients(t *testing.T) {
 	} {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
-			term.check(t, script, "…aborted…\n2")
+			own := *term // a script changes the environment of its terminal
+			own.check(t, script, "…aborted…\n2")
 		})
 	}
 }

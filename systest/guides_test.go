@@ -1,0 +1,70 @@
+//go:build systest
+
+package systest
+
+import (
+	"net/url"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"dragg/internal/ports"
+	"dragg/systest/servers"
+)
+
+// The commands of each guide work in their order, in an empty directory, and print what the guide shows. TestGuideClosesDatabase and
+// TestClientsPage follow the guides that need more checks.
+func TestGuides(t *testing.T) {
+	t.Parallel()
+	for _, guide := range []struct {
+		name             string
+		nodes, minBlocks int
+	}{
+		{"sites", 3, 10},
+		{"cluster", 7, 15},
+		{"backup", 1, 10},
+		{"import", 1, 10},
+		{"changes", 1, 6},
+		{"monitoring", 1, 6},
+		{"install", 1, 4},
+		{"mcp", 2, 3},
+	} {
+		t.Run(guide.name, func(t *testing.T) {
+			t.Parallel()
+			newTerminal(t, ports.Offset(t, guide.nodes), "").follow(t, readPage(t, "docs/"+guide.name+".md"), guide.minBlocks)
+		})
+	}
+}
+
+// The commands of docs/adapters.md work in their order with a PostgreSQL server, and print what the page shows.
+func TestAdapterTutorial(t *testing.T) {
+	t.Parallel()
+	at, err := url.Parse(servers.StartPostgres(t).Address())
+	if err != nil {
+		t.Fatal(err)
+	}
+	term := newTerminal(t, ports.Offset(t, 1), "")
+	term.env = append(term.env, "PGHOST="+at.Query().Get("host"), "PGUSER=test",
+		"PATH="+term.dir+"/bin:"+os.Getenv("PATH")+":"+filepath.Join(servers.Dir("postgres-18"), "bin"))
+	term.follow(t, readPage(t, "docs/adapters.md"), 10)
+}
+
+// The comparison of outputs accepts what differs between runs, and nothing else.
+func TestIsShownAs(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name, out, shown string
+		want             bool
+	}{
+		{"times and sizes", "2027-01-02T03:04:05.6Z  full  1.5 KiB\n", "2026-12-26T21:27:54Z full 506 B", true},
+		{"log lines", "time=now level=INFO msg=x\ndone\n", "done", true},
+		{"no omitted line", "a\nb\n", "…\na\n…\nb\n…", true},
+		{"omitted lines", "x\na\nx\nx\nb\nx\n", "…\na\n…\nb\n…", true},
+		{"another count", "3 loaded\n", "2 loaded", false},
+		{"another line", "a\nb\n", "a", false},
+	} {
+		if got := isShownAs(c.out, c.shown); got != c.want {
+			t.Errorf("%s: got %v, want %v", c.name, got, c.want)
+		}
+	}
+}
