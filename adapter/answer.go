@@ -65,49 +65,49 @@ func (a *answers) take(mark string) (rows []*outRow) {
 
 // receiveOwn handles a transaction that this adapter wrote. If the stored rows differ from those that it sent, for example because of
 // a trigger, it adds the differences to the batch.
-func (b *Bridge) receiveOwn(w *batch, t *Transaction) {
-	sent := b.answers.take(t.Applied)
-	b.inDatabase.seen(t.Applied)
-	if !isOlder(t.Applied, b.state.echoed) { // a restored dump contains an old mark
-		b.state.echoed = t.Applied
+func (re *receiver) receiveOwn(w *batch, t *Transaction) {
+	sent := re.answers.take(t.Applied)
+	re.inDatabase.seen(t.Applied)
+	if !isOlder(t.Applied, re.state.echoed) { // a restored dump contains an old mark
+		re.state.echoed = t.Applied
 	}
-	b.toCompare.reach(t.Applied)
+	re.toCompare.reach(t.Applied)
 	answered := map[*outRow]bool{}
 	rows := joinMoves(sent, t.Rows)
 	for i, s := range match(sent, rows) {
 		r := &rows[i]
 		if s == nil {
-			b.aside.supersede(r)
+			re.aside.supersede(r)
 		} else {
 			answered[s] = true
-			_, isContested := b.answers.contested[r.id()]
-			r = b.mapping.Tables[r.Table].news(s, r, isContested || s.isContested)
+			_, isContested := re.answers.contested[r.id()]
+			r = re.mapping.Tables[r.Table].news(s, r, isContested || s.isContested)
 		}
-		if r != nil && r.Op != Delete && r.OldKey == nil && len(b.aside.held[r.id()]) > 0 { // the graph keeps the refused values
-			b.toCompare.add(r.id())
+		if r != nil && r.Op != Delete && r.OldKey == nil && len(re.aside.held[r.id()]) > 0 { // the graph keeps the refused values
+			re.toCompare.add(r.id())
 			continue
 		}
-		if r != nil && b.inDatabase.touches(r) { // a later write of the adapter has replaced parts of it
-			if b.inDatabase.rows[r.id()].existence != "" && r.OldKey == nil {
-				b.contest(r.id())
+		if r != nil && re.inDatabase.touches(r) { // a later write of the adapter has replaced parts of it
+			if re.inDatabase.rows[r.id()].existence != "" && r.OldKey == nil {
+				re.contest(r.id())
 				continue
 			}
-			r, _, _ = b.inDatabase.unknown(b.mapping, r, func(string, Write) (bool, error) { return false, nil })
+			r, _, _ = re.inDatabase.unknown(re.mapping, r, func(string, Write) (bool, error) { return false, nil })
 		}
 		if r != nil {
-			w.add(b, r, time.Time{})
+			w.add(re.graphWriter, r, time.Time{})
 		}
 	}
 	for _, s := range sent {
 		if !answered[s] { // a trigger or a rule has discarded it, the row is missing, or nothing has changed
-			b.toCompare.add(s.id(), s.oldID(), rowID{s.Table, keyText(s.graphKey)})
+			re.toCompare.add(s.id(), s.oldID(), rowID{s.Table, keyText(s.graphKey)})
 		}
-		b.compareActions(b.mapping.Tables[s.Table], s.Op == Delete, s.OldKey != nil)
+		re.toCompare.compareActions(re.mapping.Tables[s.Table], s.Op == Delete, s.OldKey != nil)
 		if (s.Op == Delete || s.OldKey != nil) && s.change != nil && s.change.To == 0 {
-			b.toCompare.recordDeletion(b.mapping.Tables[s.Table], s.oldID(), s.change.Node)
+			re.toCompare.recordDeletion(re.mapping.Tables[s.Table], s.oldID(), s.change.Node)
 		}
 	}
-	maps.DeleteFunc(b.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })
+	maps.DeleteFunc(re.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })
 }
 
 // joinMoves returns the rows of a transaction of Apply with one update for each new key that the database reports as a deletion and an

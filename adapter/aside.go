@@ -168,15 +168,15 @@ func (a *asideRows) leavers(rows []*outRow) map[graph.UID]*refusal {
 }
 
 // setAside sets aside a row that cannot be written to the database.
-func (b *Bridge) setAside(r *outRow) {
+func (dw *databaseWriter) setAside(r *outRow) {
 	if r.whole != nil {
 		r.whole.problem = r.problem
 	}
 	if r.change == nil {
-		b.toCompare.add(r.id())
+		dw.toCompare.add(r.id())
 		return
 	}
-	a := b.aside
+	a := dw.aside
 	is := &refusal{
 		Refusal: Refusal{Table: r.Table, Key: r.change.Node.String(), By: sideDatabase, Reason: reasonOf(r.problem), Since: time.Now().UTC()},
 		Change:  r.change, IsDeletion: r.Op == Delete, tried: time.Now(),
@@ -197,7 +197,7 @@ func (b *Bridge) setAside(r *outRow) {
 		delete(a.unsaved, was)
 		is.uid, is.Since, is.backoff = was.uid, was.Since, was.backoff
 	} else {
-		b.cfg.Logger.Warn("the database refuses a row, which is set aside", "table", is.Table, "key", is.Key, "err", r.problem)
+		dw.cfg.Logger.Warn("the database refuses a row, which is set aside", "table", is.Table, "key", is.Key, "err", r.problem)
 	}
 	a.insert(is)
 	a.unsaved[is] = true
@@ -305,27 +305,27 @@ func (a *asideRows) forget(r *Row) {
 }
 
 // screen returns the part of a change that the graph can store, and sets the rest aside. It returns false if nothing remains.
-func (b *Bridge) screen(r *Row) (Row, bool) {
-	t, out := b.mapping.Tables[r.Table], *r
-	if len(b.aside.byGraph) > 0 {
-		b.aside.forget(r)
+func (gw *graphWriter) screen(r *Row) (Row, bool) {
+	t, out := gw.mapping.Tables[r.Table], *r
+	if len(gw.aside.byGraph) > 0 {
+		gw.aside.forget(r)
 	}
 	if r.Op == Truncate {
 		return out, true
 	}
 	if r.Problem != "" {
-		b.aside.leaveOut(r, "", errors.New(r.Problem), false)
+		gw.aside.leaveOut(r, "", errors.New(r.Problem), false)
 		return out, false
 	}
 	if err := t.checkKey(keyText(r.Key)); err != nil {
 		if r.Op != Delete {
-			b.aside.leaveOut(r, "", fmt.Errorf("key: %w", err), false)
+			gw.aside.leaveOut(r, "", fmt.Errorf("key: %w", err), false)
 		}
 		return Row{Table: r.Table, Key: r.OldKey, Op: Delete}, r.OldKey != nil
 	}
 	out.Values = t.storable(r.Values, func(column string, err error) {
 		if r.hasChanged(column) {
-			b.aside.leaveOut(r, column, fmt.Errorf("%w; to keep such values, add the column to as_text in the mapping file", err), false)
+			gw.aside.leaveOut(r, column, fmt.Errorf("%w; to keep such values, add the column to as_text in the mapping file", err), false)
 		}
 	})
 	return out, true
@@ -351,8 +351,8 @@ func (t *TableMapping) storable(values map[string]Value, report func(column stri
 }
 
 // saveAside stores the changes of the rows that are set aside in the graph.
-func (b *Bridge) saveAside(ctx context.Context) error {
-	a := b.aside
+func (st *stateStore) saveAside(ctx context.Context) error {
+	a := st.aside
 	for len(a.unsaved) > 0 {
 		m, saved := &mutation{}, []*refusal{}
 		for r, exists := range a.unsaved {
@@ -363,14 +363,14 @@ func (b *Bridge) saveAside(ctx context.Context) error {
 				a.remove(r)
 				exists = false
 			}
-			if err := b.addRefusal(ctx, m, r, exists); err != nil {
+			if err := st.addRefusal(ctx, m, r, exists); err != nil {
 				return err
 			}
 			saved = append(saved, r)
 		}
 		if len(m.set)+len(m.del) > 0 {
-			b.addRowsToCompare(m) // they include the rows of the refusals that have ended or were replaced
-			if err := b.commit(ctx, m, 0); err != nil {
+			st.addRowsToCompare(m) // they include the rows of the refusals that have ended or were replaced
+			if err := st.commit(ctx, m, 0); err != nil {
 				return err
 			}
 		}
@@ -378,13 +378,13 @@ func (b *Bridge) saveAside(ctx context.Context) error {
 			delete(a.unsaved, r)
 		}
 	}
-	b.meter.asideByDatabase.Store(int64(len(a.byDatabase)))
-	b.meter.asideByGraph.Store(int64(len(a.byGraph)))
+	st.meter.asideByDatabase.Store(int64(len(a.byDatabase)))
+	st.meter.asideByGraph.Store(int64(len(a.byGraph)))
 	return nil
 }
 
 // addRefusal adds the N-Quads that store or delete a refusal.
-func (b *Bridge) addRefusal(ctx context.Context, m *mutation, r *refusal, exists bool) (err error) {
+func (st *stateStore) addRefusal(ctx context.Context, m *mutation, r *refusal, exists bool) (err error) {
 	if !exists {
 		if r.uid != 0 {
 			m.deleteAll(r.uid.String(), refusalOfPredicate)
@@ -400,14 +400,14 @@ func (b *Bridge) addRefusal(ctx context.Context, m *mutation, r *refusal, exists
 		r.Reason = strings.Join(reasons, "; ")
 	}
 	if r.uid == 0 {
-		if r.uid, err = b.state.lease.next(ctx, b.cfg.Client); err != nil {
+		if r.uid, err = st.state.lease.next(ctx, st.cfg.Client); err != nil {
 			return err
 		}
-		if r.Change == nil && len(b.aside.byGraph) <= 100 {
-			b.cfg.Logger.Warn("the graph cannot store a row completely", "table", r.Table, "key", r.Key, "err", r.Reason)
+		if r.Change == nil && len(st.aside.byGraph) <= 100 {
+			st.cfg.Logger.Warn("the graph cannot store a row completely", "table", r.Table, "key", r.Key, "err", r.Reason)
 		}
 	}
-	m.value(r.uid.String(), refusalOfPredicate, b.mapping.Name)
+	m.value(r.uid.String(), refusalOfPredicate, st.mapping.Name)
 	m.value(r.uid.String(), refusalPredicate, jsonText(r))
 	return nil
 }

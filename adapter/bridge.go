@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"log/slog"
 	"sync"
@@ -13,7 +12,6 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
@@ -50,25 +48,25 @@ type Registry interface {
 	Register(...prometheus.Collector) error
 }
 
-// Bridge exchanges transactions between a database and the graph. One goroutine owns its fields, except readErrors and meter.
+// Bridge exchanges transactions between a database and the graph. It decides which of its parts works next. One goroutine owns the
+// parts and their state, except streams, readErrors and meter.
 type Bridge struct {
-	cfg      Config
-	mapping  *Mapping // cfg.Mapping, bound to the present tables
-	targets  map[string]target
-	scanner  Scanner // nil if the database is none
-	readOnly bool    // the database refuses writes
-	state    state
+	*sides
+	stateStore     *stateStore
+	graphWriter    *graphWriter
+	databaseWriter *databaseWriter
+	sender         *sender
+	receiver       *receiver
+	inspector      *inspector
+	streams        *streams
+	starter        *starter
 
-	inDatabase *ownWrites // writes of the adapter to the database
-	inGraph    *ownWrites // writes of the adapter to the graph
-	answers    answers
-	images     images
+	state      *state
 	aside      *asideRows
 	toCompare  *rowsToCompare
-	copied     map[rowID]graph.UID // uids of the rows during the first copy
-
-	readErrors sync.Map // error by source, if reading from it has failed and has returned nothing since
-	meter      *meter
+	inGraph    *ownWrites // writes of the adapter to the graph
+	inDatabase *ownWrites // writes of the adapter to the database
+	readErrors *sync.Map
 }
 
 const (
@@ -102,7 +100,7 @@ func Run(ctx context.Context, c Config) error {
 	hasRun, isCopying := false, false // rows have arrived, so an internal error does not come from wrong settings of the database
 	for {
 		b := newBridge(c, m)
-		err := b.start(ctx)
+		err := b.starter.start(ctx)
 		if err == nil {
 			if err = b.exchange(ctx); !errors.Is(err, errNewVersion) && !errors.Is(err, errOtherMark) {
 				return err
@@ -111,7 +109,7 @@ func Run(ctx context.Context, c Config) error {
 			continue
 		}
 		if (b.state.isPrepared || hasRun && b.state.uid != "") && ctx.Err() == nil {
-			b.showError(ctx, err)
+			b.stateStore.showError(ctx, err)
 		}
 		isCopying = isCopying || b.state.isCopying
 		class := fault.ClassOf(err)
@@ -125,17 +123,43 @@ func Run(ctx context.Context, c Config) error {
 	}
 }
 
+// newBridge builds the parts of a Bridge, each after those that it calls.
 func newBridge(c Config, m *meter) *Bridge {
-	return &Bridge{
-		cfg: c, meter: m, inDatabase: newOwnWrites(), inGraph: newOwnWrites(), state: state{isFailing: true},
-		images: newImages(), aside: newAsideRows(), toCompare: newRowsToCompare(),
-		answers: answers{contested: map[rowID]string{}, early: map[rowID]earlyWrite{}},
-	}
-}
+	both, current, readErrors := &sides{cfg: c}, &state{isFailing: true}, &sync.Map{}
+	aside, toCompare, recent := newAsideRows(), newRowsToCompare(), newImages()
+	inGraph, inDatabase := newOwnWrites(), newOwnWrites()
+	open := &answers{contested: map[rowID]string{}, early: map[rowID]earlyWrite{}}
 
-// reader returns a reader of the graph as of a timestamp, or of the newest data for 0.
-func (b *Bridge) reader(at graph.Timestamp) *reader {
-	return &reader{client: b.cfg.Client, mapping: b.mapping, at: at}
+	store := &stateStore{sides: both, state: current, aside: aside, toCompare: toCompare, meter: m}
+	toGraph := &graphWriter{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, meter: m, stateStore: store,
+	}
+	toDatabase := &databaseWriter{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inDatabase: inDatabase, answers: open, meter: m,
+		stateStore: store,
+	}
+	send := &sender{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, stateStore: store, graphWriter: toGraph,
+		databaseWriter: toDatabase,
+	}
+	receive := &receiver{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inDatabase: inDatabase, answers: open, images: recent,
+		stateStore: store, graphWriter: toGraph, databaseWriter: toDatabase,
+	}
+	inspect := &inspector{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, images: recent, readErrors: readErrors,
+		stateStore: store, graphWriter: toGraph, databaseWriter: toDatabase,
+	}
+	read := &streams{sides: both, readErrors: readErrors}
+	start := &starter{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, inDatabase: inDatabase, answers: open,
+		meter: m, stateStore: store, graphWriter: toGraph, databaseWriter: toDatabase, sender: send,
+	}
+	return &Bridge{
+		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, inDatabase: inDatabase,
+		readErrors: readErrors, stateStore: store, graphWriter: toGraph, databaseWriter: toDatabase, sender: send, receiver: receive,
+		inspector: inspect, streams: read, starter: start,
+	}
 }
 
 // exchange copies transactions in both directions. It never copies in both directions at the same time, so that each step sees the result
@@ -147,9 +171,9 @@ func (b *Bridge) exchange(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	after, skip, last := b.state.received, b.state.partial, b.state.sent
-	readers.Go(func() { b.readDatabase(ctx, after, skip, fromDatabase) })
+	readers.Go(func() { b.streams.readDatabase(ctx, after, skip, fromDatabase) })
 	if !b.readOnly {
-		readers.Go(func() { b.readGraph(ctx, last, fromGraph) })
+		readers.Go(func() { b.streams.readGraph(ctx, last, fromGraph) })
 	}
 	idle, periodic := time.NewTicker(idleInterval), time.NewTicker(workInterval)
 	defer idle.Stop()
@@ -157,10 +181,10 @@ func (b *Bridge) exchange(ctx context.Context) error {
 	reloads, desk := &reloader{found: make(chan []rowID)}, &desk{}
 	for {
 		received, sent, reloaded := fromDatabase, fromGraph, reloads.found // nil while the adapter must not take more
-		if b.readError("graph") != nil && len(b.inGraph.cells) > maxUnseen {
+		if b.streams.readError("graph") != nil && len(b.inGraph.cells) > maxUnseen {
 			received = nil
 		}
-		if b.readError("database") != nil && len(b.inDatabase.cells) > maxUnseen {
+		if b.streams.readError("database") != nil && len(b.inDatabase.cells) > maxUnseen {
 			sent = nil
 		}
 		if len(b.toCompare.rows) > 2*maxScanKeys {
@@ -171,9 +195,12 @@ func (b *Bridge) exchange(ctx context.Context) error {
 		case <-ctx.Done():
 			return nil
 		case p := <-received:
-			err = b.receive(ctx, together(p, fromDatabase, func(p *piece) int { return p.bytes }))
+			err = b.receiver.receive(ctx, together(p, fromDatabase, func(p *piece) int { return p.bytes }))
+			if err == nil {
+				err = b.inspector.concludeInspection(ctx)
+			}
 		case t := <-sent:
-			err = b.send(ctx, together(t, fromGraph, func(t *pb.Transaction) int { return quadBytes * len(t.Changes) }))
+			err = b.sender.send(ctx, together(t, fromGraph, func(t *pb.Transaction) int { return quadBytes * len(t.Changes) }))
 		case ids := <-reloaded:
 			reloads.receive(b.toCompare, ids)
 		case <-periodic.C:
@@ -198,35 +225,15 @@ func (b *Bridge) doPeriodicWork(ctx context.Context, d *desk) error {
 		return err
 	}
 	if time.Since(b.state.retriedAt) >= minBackoff {
-		if err := b.tryAgain(ctx, b.aside.due()); err != nil {
+		if err := b.sender.tryAgain(ctx, b.aside.due()); err != nil {
 			return err
 		}
 		b.state.retriedAt = time.Now()
 	}
-	if err := b.inspect(ctx); err != nil {
+	if err := b.inspector.inspect(ctx); err != nil {
 		return err
 	}
-	return b.retry(ctx, func() error { return b.saveAside(ctx) })
-}
-
-// readGraph sends the transactions after a timestamp to a channel. It only returns if ctx ends.
-func (b *Bridge) readGraph(ctx context.Context, last graph.Timestamp, to chan<- *pb.Transaction) {
-	b.keepReading(ctx, "graph", func() error {
-		return b.follow(ctx, last, false, func(t *pb.Transaction) error {
-			b.readErrors.Delete("graph")
-			last = graph.Timestamp(t.CommitTs)
-			return deliver(ctx, to, t)
-		})
-	})
-}
-
-func deliver[T any](ctx context.Context, to chan<- T, t T) error {
-	select {
-	case to <- t:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	return b.stateStore.retry(ctx, func() error { return b.stateStore.saveAside(ctx) })
 }
 
 // together returns t and some of the transactions that already wait in the channel.
@@ -243,67 +250,28 @@ func together[T any](t T, more <-chan T, size func(T) int) []T {
 	return out
 }
 
-// keepReading repeats read until ctx ends.
-func (b *Bridge) keepReading(ctx context.Context, source string, read func() error) {
-	for ctx.Err() == nil {
-		if err := read(); err != nil && ctx.Err() == nil {
-			b.cfg.Logger.Warn("reading changes failed; retrying", "source", source, "err", err)
-			b.readErrors.Store(source, fmt.Errorf("reading changes of the %s: %w", source, err))
-		}
-		_ = sleep.For(ctx, retryDelay) // the loop checks ctx
-	}
-}
-
-// readError returns the error of reading from a source, or nil if the adapter can read it.
-func (b *Bridge) readError(source string) error {
-	if err, ok := b.readErrors.Load(source); ok {
-		return err.(error)
-	}
-	return nil
-}
-
 // storePositions stores the positions of both directions if no transaction has done so for some time. It also updates the shown error.
 func (b *Bridge) storePositions(ctx context.Context) error {
-	s, readError := &b.state, b.readError("database")
+	s, readError := b.state, b.streams.readError("database")
 	at := time.Now()
 	if readError != nil {
 		at = time.Time{} // the graph may lack changes
 	}
 	if !b.readOnly && time.Since(s.appliedAt) > idleInterval {
-		if _, err := b.apply(ctx, nil, s.sent); err != nil {
+		if _, err := b.databaseWriter.apply(ctx, nil, s.sent); err != nil {
 			return err
 		}
 	}
-	err := b.retry(ctx, func() error {
+	err := b.stateStore.retry(ctx, func() error {
 		if time.Since(s.storedAt) > idleInterval {
-			if err := b.write(ctx, nil, &checkpoint{at}); err != nil {
+			if err := b.graphWriter.write(ctx, nil, &checkpoint{at}); err != nil {
 				return err
 			}
 		}
-		return b.confirm(ctx)
+		return b.stateStore.confirm(ctx)
 	})
 	if err == nil {
-		b.showError(ctx, cmp.Or(readError, b.readError("graph"), b.readError("scan"), b.readError("reload")))
+		b.stateStore.showError(ctx, cmp.Or(readError, b.streams.readError("graph"), b.streams.readError("scan"), b.streams.readError("reload")))
 	}
 	return err
-}
-
-// retry repeats fn until it succeeds, ctx ends, or the adapter must start again. It shows every error except an abort.
-func (b *Bridge) retry(ctx context.Context, fn func() error) error {
-	for {
-		err := fn()
-		if err == nil || ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if errors.Is(err, errOtherMark) {
-			return err
-		}
-		if fault.ClassOf(err) == fault.Aborted {
-			_ = sleep.For(ctx, time.Millisecond) // the loop checks ctx
-			continue
-		}
-		b.cfg.Logger.Error("copying a transaction failed; retrying", "err", err)
-		b.showError(ctx, err)
-		_ = sleep.For(ctx, retryDelay) // the loop checks ctx
-	}
 }

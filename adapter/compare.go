@@ -11,7 +11,7 @@ import (
 
 // comparison compares the rows of an inspection with the graph.
 type comparison struct {
-	*Bridge
+	*inspector
 	*inspection
 	asked     int                  // number of ids that were scanned; the others have another spelling
 	now, sent map[rowID]*nodeState // in the graph now, and at the last transaction that the database has
@@ -226,8 +226,8 @@ func (c *comparison) correct(w *batch, id rowID, fix *Row, missing []cell) {
 	if stored == nil {
 		stored = &Row{Table: id.table, Key: keyValues(id.key, len(t.table.Key)), Op: Delete}
 	}
-	c.screen(stored)
-	c.remember(stored)
+	c.graphWriter.screen(stored)
+	c.images.remember(c.mapping.Tables[stored.Table], stored)
 	for _, m := range missing {
 		c.aside.leaveOut(stored, m.column, fmt.Errorf("it refers to row %s of table %s, which the graph does not have", m.key, m.table), true)
 	}

@@ -23,7 +23,7 @@ const (
 
 // copier writes the rows of the first copy to the graph. It keeps the uids of all rows in memory.
 type copier struct {
-	*Bridge
+	*starter
 	flags map[rowID]copyFlags
 	began time.Time
 
@@ -50,7 +50,7 @@ func (c *copier) loadKeys(ctx context.Context) error {
 		if err := c.reader(0).pages(ctx, "has(<"+t.Key+">)", "k: <"+t.Key+">", func(nodes []fields) error {
 			for _, f := range nodes {
 				id := rowID{name, f.ref().key}
-				c.copied[id], c.flags[id] = f.ref().uid, wasKnown
+				c.graphWriter.copied[id], c.flags[id] = f.ref().uid, wasKnown
 			}
 			return nil
 		}); err != nil {
@@ -64,10 +64,10 @@ func (c *copier) loadKeys(ctx context.Context) error {
 func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, err error) {
 	m = &mutation{uids: make(map[rowID]string, len(rows))}
 	name := func(id rowID) {
-		uid, ok := c.copied[id]
+		uid, ok := c.graphWriter.copied[id]
 		if !ok && err == nil {
 			if uid, err = c.state.lease.next(ctx, c.cfg.Client); err == nil {
-				c.copied[id] = uid
+				c.graphWriter.copied[id] = uid
 			}
 		}
 		m.uids[id] = uid.String()
@@ -103,7 +103,7 @@ func (c *copier) finish(ctx context.Context) error {
 		}
 		isOwn[name] = c.state.ownRows && neighbor == ""
 	}
-	for id, uid := range c.copied {
+	for id, uid := range c.graphWriter.copied {
 		flags, t := c.flags[id], c.mapping.Tables[id.table]
 		if flags&isCopied != 0 || flags&wasKnown != 0 && !isOwn[id.table] {
 			continue
@@ -130,16 +130,16 @@ func (c *copier) finish(ctx context.Context) error {
 }
 
 // copyAll copies all rows of the database, and returns the position after them.
-func (b *Bridge) copyAll(ctx context.Context) (position string, err error) {
-	c := &copier{Bridge: b, flags: map[rowID]copyFlags{}, began: time.Now()}
-	b.copied = map[rowID]graph.UID{}
-	defer func() { b.copied = nil }()
+func (sa *starter) copyAll(ctx context.Context) (position string, err error) {
+	c := &copier{starter: sa, flags: map[rowID]copyFlags{}, began: time.Now()}
+	sa.graphWriter.copied = map[rowID]graph.UID{}
+	defer func() { sa.graphWriter.copied = nil }()
 	if err := c.loadKeys(ctx); err != nil {
 		return "", err
 	}
-	for name, t := range b.mapping.Tables {
-		if t.Edge != "" && len(b.copied) > 0 && b.state.ownRows { // an interrupted copy may have left edges of deleted rows
-			b.toCompare.reload(name, true)
+	for name, t := range sa.mapping.Tables {
+		if t.Edge != "" && len(sa.graphWriter.copied) > 0 && sa.state.ownRows { // an interrupted copy may have left edges of deleted rows
+			sa.toCompare.reload(name, true)
 		}
 	}
 	reading, stop := context.WithCancel(ctx)
@@ -158,13 +158,13 @@ func (b *Bridge) copyAll(ctx context.Context) (position string, err error) {
 		writers.Go(func() error { return c.writeRows(writing, m, rows) })
 		return c.storeRefused(writing)
 	}
-	err = b.cfg.Database.Read(writing, b.mapping.names(), "", func(t *Transaction) error {
-		b.state.isCopying = true
+	err = sa.cfg.Database.Read(writing, sa.mapping.names(), "", func(t *Transaction) error {
+		sa.state.isCopying = true
 		for i := range t.Rows {
-			if b.mapping.Tables[t.Rows[i].Table] == nil {
+			if sa.mapping.Tables[t.Rows[i].Table] == nil {
 				continue
 			}
-			if r, ok := b.screen(&t.Rows[i]); ok {
+			if r, ok := sa.graphWriter.screen(&t.Rows[i]); ok {
 				waiting, bytes = append(waiting, r), bytes+r.Size()
 			}
 			if len(waiting) == copyRows || bytes > copyBytes {
@@ -194,7 +194,7 @@ func (b *Bridge) copyAll(ctx context.Context) (position string, err error) {
 	if err := c.finish(ctx); err != nil {
 		return "", err
 	}
-	b.cfg.Logger.Info("copied the database", "rows", c.rows, "duration", time.Since(c.began).Round(time.Millisecond))
+	sa.cfg.Logger.Info("copied the database", "rows", c.rows, "duration", time.Since(c.began).Round(time.Millisecond))
 	return position, nil
 }
 
@@ -224,7 +224,7 @@ func (c *copier) storeRefused(ctx context.Context) error {
 	c.refused = nil
 	c.mu.Unlock()
 	for _, rows := range refused {
-		if err := c.store(ctx, rows, nil); err != nil {
+		if err := c.graphWriter.store(ctx, rows, nil); err != nil {
 			return err
 		}
 	}

@@ -13,5 +13,6 @@
 // is set aside in a node of the graph, and everything else continues. ARCHITECTURE.md lists the states of a row.
 //
 // One goroutine, Bridge.exchange, owns the state of a Bridge and makes all writes, so they need no lock. Other goroutines read the changes
-// of the database, the changes of the graph, and a table that is being reloaded. They pass what they read through channels.
+// of the database, the changes of the graph, and a table that is being reloaded. They pass what they read through channels. ARCHITECTURE.md
+// also lists the parts of a Bridge.
 package adapter

@@ -24,8 +24,8 @@ type image []uint64
 
 const maxImages = 100_000
 
-func newImages() images {
-	return images{seed: maphash.MakeSeed(), tables: map[string]bool{}, newer: map[rowID]image{}}
+func newImages() *images {
+	return &images{seed: maphash.MakeSeed(), tables: map[string]bool{}, newer: map[rowID]image{}}
 }
 
 func (m *images) get(id rowID) image {
@@ -56,8 +56,7 @@ func (m *images) of(t *TableMapping, r *Row, was image) image {
 }
 
 // remember stores the image of a row after a change.
-func (b *Bridge) remember(r *Row) {
-	m := &b.images
+func (m *images) remember(t *TableMapping, r *Row) {
 	if !m.tables[r.Table] {
 		return
 	}
@@ -65,38 +64,38 @@ func (b *Bridge) remember(r *Row) {
 	if r.Op == Update {
 		was = m.get(r.oldID())
 	}
-	m.newer[r.id()] = m.of(b.mapping.Tables[r.Table], r, was)
+	m.newer[r.id()] = m.of(t, r, was)
 }
 
 // narrow sets the changed columns of the updates that lack them. It compares a row with its image. A row without an image has not changed
 // recently, so the database had the values that the graph had at the last transaction that the database has confirmed.
-func (b *Bridge) narrow(ctx context.Context, pieces []*piece) error {
-	if b.readOnly || b.scanner == nil {
+func (re *receiver) narrow(ctx context.Context, pieces []*piece) error {
+	if re.readOnly || re.scanner == nil {
 		return nil
 	}
-	m := &b.images
+	m := re.images
 	if len(m.newer) >= maxImages {
 		m.older, m.newer = m.newer, map[rowID]image{}
-		m.forgotten, m.aged = max(m.forgotten, m.aged), b.state.committed
+		m.forgotten, m.aged = max(m.forgotten, m.aged), re.state.committed
 	}
-	isVague := func(r *Row) bool { return r.Op == Update && r.Changed == nil && b.mapping.Tables[r.Table].Edge == "" }
+	isVague := func(r *Row) bool { return r.Op == Update && r.Changed == nil && re.mapping.Tables[r.Table].Edge == "" }
 	var cold []rowID
 	for _, p := range pieces {
 		for i := range p.Rows {
 			r := &p.Rows[i]
 			if isVague(r) && !m.tables[r.Table] {
-				m.tables[r.Table], m.forgotten = true, b.state.committed
+				m.tables[r.Table], m.forgotten = true, re.state.committed
 			}
 			if isVague(r) && p.Applied == "" && m.get(r.oldID()) == nil {
 				cold = append(cold, r.oldID())
 			}
 		}
 	}
-	at := timestampOf(b.state.echoed)
+	at := timestampOf(re.state.echoed)
 	var states map[rowID]*nodeState
-	if err := b.retry(ctx, func() (err error) {
+	if err := re.stateStore.retry(ctx, func() (err error) {
 		if at != 0 {
-			states, err = b.reader(at).rows(ctx, cold)
+			states, err = re.reader(at).rows(ctx, cold)
 		}
 		if class := fault.ClassOf(err); class == fault.Aborted || class == fault.Invalid { // the graph no longer has this version
 			return nil
@@ -110,9 +109,9 @@ func (b *Bridge) narrow(ctx context.Context, pieces []*piece) error {
 			r := &p.Rows[i]
 			var changed []string
 			if isVague(r) && p.Applied == "" {
-				changed = b.changedColumns(r, states[r.oldID()], at)
+				changed = re.changedColumns(r, states[r.oldID()], at)
 			}
-			b.remember(r)
+			m.remember(re.mapping.Tables[r.Table], r)
 			if changed != nil {
 				r.Changed = changed
 			}
@@ -122,10 +121,10 @@ func (b *Bridge) narrow(ctx context.Context, pieces []*piece) error {
 }
 
 // changedColumns returns the columns that an update has changed, or nil if they are unknown. s is the node of the row as of at, or nil.
-func (b *Bridge) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []string {
-	t, changed := b.mapping.Tables[r.Table], []string{}
-	if was := b.images.get(r.oldID()); was != nil {
-		for i, hash := range b.images.of(t, r, was) {
+func (re *receiver) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []string {
+	t, changed := re.mapping.Tables[r.Table], []string{}
+	if was := re.images.get(r.oldID()); was != nil {
+		for i, hash := range re.images.of(t, r, was) {
 			if hash != was[i] {
 				changed = append(changed, t.table.Columns[i].Name)
 			}
@@ -135,11 +134,11 @@ func (b *Bridge) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []stri
 	if s == nil {
 		return nil
 	}
-	refused := b.aside.refusedColumns(b.targets, r.Table, s.uid)
-	if at < b.images.forgotten || len(refused) > 0 {
-		b.toCompare.add(r.id())
+	refused := re.aside.refusedColumns(re.targets, r.Table, s.uid)
+	if at < re.images.forgotten || len(refused) > 0 {
+		re.toCompare.add(r.id())
 	}
-	for _, name := range t.differences(s, r.Values, b.toCompare.isAlias) {
+	for _, name := range t.differences(s, r.Values, re.toCompare.isAlias) {
 		if !refused[name] {
 			changed = append(changed, name)
 		}

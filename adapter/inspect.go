@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 )
 
@@ -43,11 +44,11 @@ func (d *rowsToCompare) reach(mark string) {
 var errTooLarge = errors.New("the rows are too large")
 
 // scan returns the rows with some keys, by the keys that the database has stored.
-func (b *Bridge) scan(ctx context.Context, ids []rowID) (map[rowID]*Row, error) {
+func (sd *sides) scan(ctx context.Context, ids []rowID) (map[rowID]*Row, error) {
 	out, bytes := map[rowID]*Row{}, 0
 	tables, texts := keysByTable(ids)
 	for _, name := range tables {
-		t := b.mapping.Tables[name]
+		t := sd.mapping.Tables[name]
 		var keys [][]string
 		for _, text := range texts[name] {
 			if key := keyValues(text, len(t.table.Key)); len(key) == len(t.table.Key) {
@@ -55,7 +56,7 @@ func (b *Bridge) scan(ctx context.Context, ids []rowID) (map[rowID]*Row, error) 
 			}
 		}
 		for part := range slices.Chunk(keys, maxScanKeys) {
-			if err := b.scanner.Scan(ctx, name, part, func(rows []Row) error {
+			if err := sd.scanner.Scan(ctx, name, part, func(rows []Row) error {
 				for _, r := range rows {
 					out[r.id()] = new(t.complete(r))
 				}
@@ -82,16 +83,31 @@ func (t *TableMapping) complete(r Row) Row {
 	return r
 }
 
+// inspector compares the rows that may differ, one inspection at a time, and corrects the graph.
+type inspector struct {
+	*sides
+	stateStore     *stateStore
+	graphWriter    *graphWriter
+	databaseWriter *databaseWriter
+
+	state      *state
+	aside      *asideRows
+	toCompare  *rowsToCompare
+	inGraph    *ownWrites
+	images     *images
+	readErrors *sync.Map
+}
+
 // inspect begins the next inspection, if one is due.
-func (b *Bridge) inspect(ctx context.Context) error {
-	d := b.toCompare
-	b.compareReleased()
+func (ins *inspector) inspect(ctx context.Context) error {
+	d := ins.toCompare
+	ins.stateStore.compareReleased()
 	d.requests = slices.DeleteFunc(d.requests, func(r *request) bool { return len(r.Rows) == 0 })
 	if d.open != nil || time.Now().Before(d.due) && len(d.requests) == 0 {
 		return nil
 	}
 	if len(d.deletedRows) > 0 {
-		if err := b.retry(ctx, func() error { return b.sweep(ctx) }); err != nil {
+		if err := ins.stateStore.retry(ctx, func() error { return ins.sweep(ctx) }); err != nil {
 			return err
 		}
 	}
@@ -110,28 +126,28 @@ func (b *Bridge) inspect(ctx context.Context) error {
 		return nil
 	}
 	var err error
-	if in.rows, err = b.scan(ctx, in.ids); err != nil {
-		b.scanFailed(ctx, in, err)
+	if in.rows, err = ins.scan(ctx, in.ids); err != nil {
+		ins.scanFailed(ctx, in, err)
 		return nil
 	}
-	b.readErrors.Delete("scan")
-	if d.open, in.isReached = in, b.readOnly; b.readOnly {
-		return b.concludeInspection(ctx)
+	ins.readErrors.Delete("scan")
+	if d.open, in.isReached = in, ins.readOnly; ins.readOnly {
+		return ins.concludeInspection(ctx)
 	}
-	_, err = b.apply(ctx, nil, b.state.sent)
-	in.mark = b.state.mark
+	_, err = ins.databaseWriter.apply(ctx, nil, ins.state.sent)
+	in.mark = ins.state.mark
 	return err
 }
 
-func (b *Bridge) scanFailed(ctx context.Context, in *inspection, err error) {
-	d := b.toCompare
+func (ins *inspector) scanFailed(ctx context.Context, in *inspection, err error) {
+	d := ins.toCompare
 	if errors.Is(err, errTooLarge) {
 		d.size = max(len(in.ids)/4, 1)
 		return
 	}
 	if d.due = time.Now().Add(retryDelay); ctx.Err() == nil {
-		b.cfg.Logger.Warn("comparing rows failed; retrying", "err", err)
-		b.readErrors.Store("scan", err)
+		ins.cfg.Logger.Warn("comparing rows failed; retrying", "err", err)
+		ins.readErrors.Store("scan", err)
 	}
 	if in.request != nil {
 		in.request.response.Error, in.request.Rows = err.Error(), nil
@@ -139,15 +155,15 @@ func (b *Bridge) scanFailed(ctx context.Context, in *inspection, err error) {
 }
 
 // concludeInspection compares the rows of the open inspection with the graph, if the graph has all transactions before it.
-func (b *Bridge) concludeInspection(ctx context.Context) error {
-	d, in := b.toCompare, b.toCompare.open
+func (ins *inspector) concludeInspection(ctx context.Context) error {
+	d, in := ins.toCompare, ins.toCompare.open
 	if in == nil || !in.isReached {
 		return nil
 	}
 	d.open = nil
-	c := &comparison{Bridge: b, inspection: in}
+	c := &comparison{inspector: ins, inspection: in}
 	if err := c.read(ctx); err != nil {
-		b.scanFailed(ctx, in, err)
+		ins.scanFailed(ctx, in, err)
 		return nil
 	}
 	w, settled := &batch{}, 0
@@ -166,10 +182,10 @@ func (b *Bridge) concludeInspection(ctx context.Context) error {
 	}
 	d.due = time.Now().Add(d.backoff)
 	d.corrected = c.ids
-	err := b.flush(ctx, w, true)
+	err := ins.graphWriter.flush(ctx, w, true)
 	d.corrected, d.isUnsaved = nil, true
 	if err != nil || len(d.rows) < d.size {
 		return err
 	}
-	return b.inspect(ctx)
+	return ins.inspect(ctx)
 }

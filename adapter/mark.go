@@ -89,35 +89,35 @@ var errOtherMark = errors.New("the database no longer has the position that the 
 
 // readMark returns the mark in the database. It returns an error if the mark belongs to another adapter, or if the graph has already
 // received a later one.
-func (b *Bridge) readMark(ctx context.Context) (string, error) {
-	mark, err := b.cfg.Database.Apply(ctx, nil)
+func (dw *databaseWriter) readMark(ctx context.Context) (string, error) {
+	mark, err := dw.cfg.Database.Apply(ctx, nil)
 	if err != nil {
 		return "", err
 	}
-	s := &b.state
+	s := dw.state
 	switch err := s.owner().check(mark); {
 	case err != nil, s.received == "":
 		return mark, err
 	case timestampOf(mark) == 0:
-		return mark, fmt.Errorf("the database has the position %q for adapter %s: %w", mark, b.mapping.Name, ErrHistoryDeleted)
+		return mark, fmt.Errorf("the database has the position %q for adapter %s: %w", mark, dw.mapping.Name, ErrHistoryDeleted)
 	case isOlder(mark, s.echoed):
-		return mark, fmt.Errorf("the database has an earlier position of adapter %s than before: %w", b.mapping.Name, ErrRewound)
+		return mark, fmt.Errorf("the database has an earlier position of adapter %s than before: %w", dw.mapping.Name, ErrRewound)
 	}
 	return mark, nil
 }
 
 // checkMark is like readMark, but accepts a database that takes no writes, and so has no mark.
-func (b *Bridge) checkMark(ctx context.Context) error {
-	if _, err := b.readMark(ctx); !errors.Is(err, ErrReadOnly) {
+func (dw *databaseWriter) checkMark(ctx context.Context) error {
+	if _, err := dw.readMark(ctx); !errors.Is(err, ErrReadOnly) {
 		return err
 	}
 	return nil
 }
 
 // claim stores a mark before the first copy, so that adapters of other graphs leave the objects in the database alone during it.
-func (b *Bridge) claim(ctx context.Context) {
-	_, err := b.cfg.Database.Apply(ctx, &Transaction{Position: b.state.owner().mark(0, 0), Time: time.Now()})
+func (dw *databaseWriter) claim(ctx context.Context) {
+	_, err := dw.cfg.Database.Apply(ctx, &Transaction{Position: dw.state.owner().mark(0, 0), Time: time.Now()})
 	if err != nil && !errors.Is(err, ErrReadOnly) && ctx.Err() == nil { // a plugin may accept transactions only after its first Read
-		b.cfg.Logger.Warn("storing a position before the first copy failed", "err", err)
+		dw.cfg.Logger.Warn("storing a position before the first copy failed", "err", err)
 	}
 }

@@ -7,13 +7,13 @@ import (
 
 // neighborOf returns the name of another adapter that identifies rows by the same predicate as a table, or "". A node that the table lacks
 // may then be a row of the other database, and that adapter would pass its deletion on.
-func (b *Bridge) neighborOf(ctx context.Context, t *TableMapping) (string, error) {
-	states, err := readStates(ctx, b.cfg.Client)
+func (sd *sides) neighborOf(ctx context.Context, t *TableMapping) (string, error) {
+	states, err := readStates(ctx, sd.cfg.Client)
 	if err != nil {
 		return "", err
 	}
 	for _, s := range states {
-		if s.Name == b.mapping.Name {
+		if s.Name == sd.mapping.Name {
 			continue
 		}
 		var tables map[string]*copiedTable
@@ -42,13 +42,13 @@ func (t *copiedTable) hasKey(predicate string) bool {
 
 // mayDeleteUnnamed reports whether the adapter may delete nodes of a table whose keys the database has not named, as for TRUNCATE. If the
 // graph had no rows before the first copy, the database has received those of a neighbor too.
-func (b *Bridge) mayDeleteUnnamed(ctx context.Context, t *TableMapping, ownRows bool) (bool, error) {
+func (sd *sides) mayDeleteUnnamed(ctx context.Context, t *TableMapping, ownRows bool) (bool, error) {
 	if ownRows {
 		return true, nil
 	}
-	neighbor, err := b.neighborOf(ctx, t)
+	neighbor, err := sd.neighborOf(ctx, t)
 	if neighbor != "" {
-		b.cfg.Logger.Warn("keeping nodes that may be rows of another adapter", "table", t.table.Name, "adapter", neighbor)
+		sd.cfg.Logger.Warn("keeping nodes that may be rows of another adapter", "table", t.table.Name, "adapter", neighbor)
 	}
 	return neighbor == "" && err == nil, err
 }

@@ -150,7 +150,7 @@ func (x *translation) storeKeys(ctx context.Context, changes []*graphChange, now
 	for _, c := range changes {
 		m.value(c.Node.String(), x.mapping.Tables[c.Table].Key, now[c.nodeID].key)
 	}
-	err := x.commit(ctx, m, 0)
+	err := x.stateStore.commit(ctx, m, 0)
 	if fault.ClassOf(err) != fault.Invalid {
 		return err
 	}

@@ -81,7 +81,7 @@ func (c *graphChange) follow(earlier *graphChange) {
 }
 
 // changesOf groups the changes of some transactions by their row.
-func (b *Bridge) changesOf(txns []*pb.Transaction) (out []*graphChange) {
+func (sd *sides) changesOf(txns []*pb.Transaction) (out []*graphChange) {
 	byID := map[nodeID]*graphChange{}
 	for _, txn := range txns {
 		touch := func(id nodeID) *graphChange {
@@ -94,21 +94,21 @@ func (b *Bridge) changesOf(txns []*pb.Transaction) (out []*graphChange) {
 		}
 		for _, c := range txn.Changes {
 			uid := graph.UID(c.Uid)
-			to, isMapped := b.targets[c.Predicate]
+			to, isMapped := sd.targets[c.Predicate]
 			switch {
 			case c.Predicate == schema.TypePredicate:
-				for name, t := range b.mapping.Tables {
+				for name, t := range sd.mapping.Tables {
 					if t.Edge == "" && (c.Before.GetText() == t.Type || c.After.GetText() == t.Type) {
 						touch(nodeID{name, uid, 0}).changeType(c)
 					}
 				}
 			case !isMapped || c.Lang != "":
 			case to.columns != nil:
-				touch(nodeID{to.table, uid, 0}).changeValue(c, b.mapping.Tables[to.table])
+				touch(nodeID{to.table, uid, 0}).changeValue(c, sd.mapping.Tables[to.table])
 			case c.After == nil:
 				touch(nodeID{to.table, uid, parseUID(c.Before.GetText())}).IsRemoved = true
 			default:
-				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(c, b.mapping.Tables[to.table])
+				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(c, sd.mapping.Tables[to.table])
 			}
 		}
 	}
@@ -166,7 +166,7 @@ type outRow struct {
 
 // translation converts the changes of some transactions to rows, as of the last transaction.
 type translation struct {
-	*Bridge
+	*sender
 	changes  []*graphChange
 	byID     map[nodeID]*graphChange
 	states   map[nodeID]*nodeState
@@ -176,9 +176,9 @@ type translation struct {
 
 // rowsOf returns the rows for some changes as of a timestamp, in an order that foreign keys permit. With mayWrite, it gives keys to new
 // rows.
-func (b *Bridge) rowsOf(ctx context.Context, changes []*graphChange, at graph.Timestamp, mayWrite bool) ([]*outRow, error) {
+func (se *sender) rowsOf(ctx context.Context, changes []*graphChange, at graph.Timestamp, mayWrite bool) ([]*outRow, error) {
 	x := &translation{
-		Bridge: b, changes: slices.Clone(changes), byID: map[nodeID]*graphChange{}, keyless: map[nodeID]error{}, isChosen: map[nodeID]bool{},
+		sender: se, changes: slices.Clone(changes), byID: map[nodeID]*graphChange{}, keyless: map[nodeID]error{}, isChosen: map[nodeID]bool{},
 	}
 	for _, c := range changes {
 		x.byID[c.nodeID] = c
@@ -200,7 +200,7 @@ func (b *Bridge) rowsOf(ctx context.Context, changes []*graphChange, at graph.Ti
 			rows = append(rows, r)
 		}
 	}
-	return b.mapping.ordered(rows), nil
+	return se.mapping.ordered(rows), nil
 }
 
 // readNodes reads the changed nodes, and the nodes at the ends of the changed edges. It adds the edges of join tables that a node had

@@ -331,10 +331,10 @@ func (r *reader) pages(ctx context.Context, function, body string, visit func([]
 }
 
 // findKeys is a KeyFinder.
-func (b *Bridge) findKeys(ctx context.Context, table string, prefix []string) (keys [][]string, err error) {
-	t, start := b.mapping.Tables[table], keyText(append(slices.Clone(prefix), ""))
+func (sd *sides) findKeys(ctx context.Context, table string, prefix []string) (keys [][]string, err error) {
+	t, start := sd.mapping.Tables[table], keyText(append(slices.Clone(prefix), ""))
 	function := fmt.Sprintf("between(<%s>, %s, %s)", t.Key, jsonText(start), jsonText(strings.TrimSuffix(start, ",")+"-")) // - follows ,
-	err = b.reader(0).keysOf(ctx, t, function, func(ids []rowID) error {
+	err = sd.reader(0).keysOf(ctx, t, function, func(ids []rowID) error {
 		for _, id := range ids {
 			if key := keyValues(id.key, len(t.table.Key)); strings.HasPrefix(id.key, start) && len(key) == len(t.table.Key) {
 				keys = append(keys, key)

@@ -14,39 +14,6 @@ type piece struct {
 	done int
 }
 
-// readDatabase sends the transactions after the stored position to a channel. It only returns if ctx ends.
-func (b *Bridge) readDatabase(ctx context.Context, after string, skip partial, to chan<- *piece) {
-	b.keepReading(ctx, "database", func() error {
-		return b.cfg.Database.Read(ctx, b.mapping.names(), after, func(t *Transaction) error {
-			b.readErrors.Delete("database")
-			if t.Position == "" {
-				return nil
-			}
-			done := 0
-			if t.Position == skip.Position && skip.Rows < len(t.Rows) {
-				done = skip.Rows
-			}
-			for after = t.Position; ; {
-				p := &piece{Transaction: *t}
-				p.Rows = t.Rows[done:]
-				if p.bytes = sizeOf(p.Rows[:min(len(p.Rows), maxPieceRows+1)]); t.Applied == "" &&
-					(p.bytes > maxWriteBytes || len(p.Rows) > maxPieceRows) {
-					p.Rows = p.Rows[:leadingRows(p.Rows, maxWriteBytes)]
-				}
-				if done += len(p.Rows); done < len(t.Rows) {
-					p.bytes, p.done = maxWriteBytes, done
-				}
-				if err := deliver(ctx, to, p); err != nil || p.done == 0 {
-					return err
-				}
-			}
-		})
-	})
-}
-
-// maxPieceRows is a number of rows that always exceeds maxWriteBytes.
-const maxPieceRows = maxWriteBytes / quadBytes
-
 // batch contains the rows that the adapter writes to the graph together.
 type batch struct {
 	rows  []Row
@@ -55,13 +22,13 @@ type batch struct {
 }
 
 // add adds the part of a row that the graph can store.
-func (w *batch) add(b *Bridge, r *Row, at time.Time) {
-	t := b.mapping.Tables[r.Table]
+func (w *batch) add(gw *graphWriter, r *Row, at time.Time) {
+	t := gw.mapping.Tables[r.Table]
 	if r.Op == Update && r.OldKey == nil && r.Changed != nil && !slices.ContainsFunc(r.Changed, func(c string) bool { return t.isMapped[c] }) {
-		b.screen(r) // a value that was left out may now be null
+		gw.screen(r) // a value that was left out may now be null
 		return
 	}
-	if r, ok := b.screen(r); ok {
+	if r, ok := gw.screen(r); ok {
 		w.rows, w.times = append(w.rows, r), append(w.times, at)
 	}
 	if !at.IsZero() {
@@ -70,7 +37,7 @@ func (w *batch) add(b *Bridge, r *Row, at time.Time) {
 }
 
 // flush writes a batch to the graph. With isEnd, it also stores the position.
-func (b *Bridge) flush(ctx context.Context, w *batch, isEnd bool) error {
+func (gw *graphWriter) flush(ctx context.Context, w *batch, isEnd bool) error {
 	if len(w.rows) == 0 {
 		return nil
 	}
@@ -78,76 +45,88 @@ func (b *Bridge) flush(ctx context.Context, w *batch, isEnd bool) error {
 	if isEnd {
 		end = &checkpoint{w.last}
 	}
-	if err := b.store(ctx, w.rows, end); err != nil {
+	if err := gw.store(ctx, w.rows, end); err != nil {
 		return err
 	}
-	if !b.readOnly {
-		mark := markOf(b.state.written)
+	if !gw.readOnly {
+		mark := markOf(gw.state.written)
 		for i := range w.rows {
-			b.inGraph.add(b.mapping, &w.rows[i], mark, w.times[i])
+			gw.inGraph.add(gw.mapping, &w.rows[i], mark, w.times[i])
 		}
 	}
 	*w = batch{}
 	return nil
 }
 
+// receiver resolves the conflicts of the transactions of the database, and passes their rows to the graphWriter.
+type receiver struct {
+	*sides
+	stateStore     *stateStore
+	graphWriter    *graphWriter
+	databaseWriter *databaseWriter
+
+	state      *state
+	aside      *asideRows
+	toCompare  *rowsToCompare
+	inDatabase *ownWrites
+	answers    *answers
+	images     *images
+}
+
 // receive writes transactions of the database to the graph.
-func (b *Bridge) receive(ctx context.Context, pieces []*piece) error {
+func (re *receiver) receive(ctx context.Context, pieces []*piece) error {
 	for _, p := range pieces {
-		p.Rows = b.accept(p.Rows)
+		p.Rows = re.accept(p.Rows)
 	}
-	if err := b.narrow(ctx, pieces); err != nil {
+	if err := re.narrow(ctx, pieces); err != nil {
 		return err
 	}
 	w := &batch{}
 	for _, p := range pieces {
 		var again []*outRow
 		if p.Applied != "" {
-			b.receiveOwn(w, &p.Transaction)
+			re.receiveOwn(w, &p.Transaction)
 		} else {
 			var err error
-			if again, err = b.receiveRows(ctx, w, &p.Transaction); err != nil {
+			if again, err = re.receiveRows(ctx, w, &p.Transaction); err != nil {
 				return err
 			}
 		}
-		if b.state.partial = (partial{}); p.done == 0 {
-			b.state.received = p.Position
+		if re.state.partial = (partial{}); p.done == 0 {
+			re.state.received = p.Position
 		} else {
-			b.state.partial = partial{p.Position, p.done}
+			re.state.partial = partial{p.Position, p.done}
 		}
 		if len(again) == 0 {
 			continue
 		}
-		if err := b.flush(ctx, w, true); err != nil {
+		if err := re.graphWriter.flush(ctx, w, true); err != nil {
 			return err
 		}
-		if err := b.deliver(ctx, again, b.state.sent); err != nil {
+		if err := re.databaseWriter.deliver(ctx, again, re.state.sent); err != nil {
 			return err
 		}
 	}
-	if err := b.flush(ctx, w, true); err != nil {
-		return err
-	}
-	return b.concludeInspection(ctx)
+	return re.graphWriter.flush(ctx, w, true)
 }
 
 // accept returns the changes of mapped tables. It handles those that only ask for a comparison.
-func (b *Bridge) accept(rows []Row) []Row {
+func (re *receiver) accept(rows []Row) []Row {
 	out := make([]Row, 0, len(rows))
 	for i := range rows {
 		r := &rows[i]
-		t := b.mapping.Tables[r.Table]
+		t := re.mapping.Tables[r.Table]
 		switch {
 		case t == nil:
 		case r.Op == Reload && len(r.Key) == 0:
-			b.toCompare.reload(r.Table, true)
+			re.toCompare.reload(r.Table, true)
 		case r.Op == Reload:
-			b.toCompare.add(r.id())
+			re.toCompare.add(r.id())
 		default:
 			if t.hasUnlogged && (r.Op == Insert || r.Op == Update) {
-				b.toCompare.add(r.id())
+				re.toCompare.add(r.id())
 			}
-			b.toCompare.touch(r)
+			re.toCompare.touch(r)
 			out = append(out, *r)
 		}
 	}
@@ -155,26 +134,26 @@ func (b *Bridge) accept(rows []Row) []Row {
 }
 
 // receiveRows adds a transaction of a client to a batch. It returns the writes that win against a later write of the adapter.
-func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (again []*outRow, err error) {
+func (re *receiver) receiveRows(ctx context.Context, w *batch, t *Transaction) (again []*outRow, err error) {
 	for i := range t.Rows {
 		r := &t.Rows[i]
-		at := b.answers.timeOf(r, t.Time)
-		b.aside.supersede(r)
+		at := re.answers.timeOf(r, t.Time)
+		re.aside.supersede(r)
 		if r.Op == Truncate {
-			for id := range b.inDatabase.rows {
+			for id := range re.inDatabase.rows {
 				if id.table == r.Table {
-					b.contest(id)
+					re.contest(id)
 				}
 			}
-		} else if b.inDatabase.touches(r) {
-			if b.contest(r.id(), r.oldID()); r.Op == Delete || r.OldKey != nil {
-				b.compareAllActions(b.mapping.Tables[r.Table])
+		} else if re.inDatabase.touches(r) {
+			if re.contest(r.id(), r.oldID()); r.Op == Delete || r.OldKey != nil {
+				re.toCompare.compareAllActions(re.mapping.Tables[r.Table])
 			}
 			var rest, repeat *Row
-			if err := b.retry(ctx, func() (err error) {
-				rest, repeat, err = b.inDatabase.unknown(b.mapping, r, func(column string, own Write) (bool, error) {
+			if err := re.stateStore.retry(ctx, func() (err error) {
+				rest, repeat, err = re.inDatabase.unknown(re.mapping, r, func(column string, own Write) (bool, error) {
 					c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: Write{r.Values[column], at}, Graph: own}
-					return b.databaseWins(ctx, c)
+					return re.databaseWins(ctx, c)
 				})
 				return err
 			}); err != nil {
@@ -187,24 +166,24 @@ func (b *Bridge) receiveRows(ctx context.Context, w *batch, t *Transaction) (aga
 				continue
 			}
 		}
-		w.add(b, r, at)
+		w.add(re.graphWriter, r, at)
 	}
 	return again, nil
 }
 
 // contest records that both sides have changed rows concurrently. The adapter then trusts none of their values in the graph.
-func (b *Bridge) contest(ids ...rowID) {
+func (re *receiver) contest(ids ...rowID) {
 	for _, id := range ids {
-		if own, ok := b.inDatabase.rows[id]; ok {
-			b.answers.contested[id] = own.mark
+		if own, ok := re.inDatabase.rows[id]; ok {
+			re.answers.contested[id] = own.mark
 		}
 	}
-	b.toCompare.add(ids...)
+	re.toCompare.add(ids...)
 }
 
 // databaseWins reports whether the write of the database replaces the conflicting write of the graph, and not the other way round.
-func (b *Bridge) databaseWins(ctx context.Context, c *Conflict) (bool, error) {
-	if r, ok := b.cfg.Database.(Resolver); ok && c.Column != "" && !c.Database.Time.IsZero() {
+func (sd *sides) databaseWins(ctx context.Context, c *Conflict) (bool, error) {
+	if r, ok := sd.cfg.Database.(Resolver); ok && c.Column != "" && !c.Database.Time.IsZero() {
 		return r.Resolve(ctx, c)
 	}
 	return c.Database.Time.After(c.Graph.Time), nil

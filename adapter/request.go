@@ -58,7 +58,7 @@ func (d *desk) serve(ctx context.Context, b *Bridge) error {
 		if !isFinished(r) {
 			continue
 		}
-		if err := b.retry(ctx, func() error { return respond(ctx, b, r) }); err != nil {
+		if err := b.stateStore.retry(ctx, func() error { return respond(ctx, b, r) }); err != nil {
 			return err
 		}
 		r.uid, d.served = 0, time.Now()
@@ -79,10 +79,10 @@ func (d *desk) serve(ctx context.Context, b *Bridge) error {
 			continue
 		}
 		d.open = append(d.open, r)
-		if err := b.queue(r, n.R); err != nil {
+		if err := b.inspector.queue(r, n.R); err != nil {
 			r.Rows, r.response.Error = nil, err.Error()
 		} else if r.Retry {
-			if err := b.tryAgain(ctx, b.aside.all()); err != nil {
+			if err := b.sender.tryAgain(ctx, b.aside.all()); err != nil {
 				return err
 			}
 		}
@@ -91,27 +91,27 @@ func (d *desk) serve(ctx context.Context, b *Bridge) error {
 }
 
 // queue decodes a request, and queues its rows.
-func (b *Bridge) queue(r *request, text string) error {
+func (ins *inspector) queue(r *request, text string) error {
 	if err := decode(requestPredicate, text, r); err != nil || len(r.Rows) == 0 {
 		return err
 	}
 	for _, id := range r.Rows {
-		if b.mapping.Tables[id.table] == nil || b.scanner == nil {
+		if ins.mapping.Tables[id.table] == nil || ins.scanner == nil {
 			return fmt.Errorf("the running adapter cannot compare table %s: restart it with the same mapping file", id.table)
 		}
 	}
-	b.toCompare.requests = append(b.toCompare.requests, r)
+	ins.toCompare.requests = append(ins.toCompare.requests, r)
 	return nil
 }
 
 func respond(ctx context.Context, b *Bridge, r *request) error {
-	if err := b.saveAside(ctx); err != nil {
+	if err := b.stateStore.saveAside(ctx); err != nil {
 		return err
 	}
 	m, node := &mutation{}, r.uid.String()
 	m.deleteAll(node, requestPredicate)
 	m.value(node, responsePredicate, jsonText(r.response))
-	return b.commitState(ctx, m, 0, time.Time{})
+	return b.stateStore.commitState(ctx, m, 0, time.Time{})
 }
 
 // ErrNotRunning is the error of a function that needs the adapter, if it does not respond.

@@ -51,7 +51,7 @@ func (a *asideRows) due() (out []*refusal) {
 }
 
 // tryAgain repeats rows that are set aside, with the values that they have now.
-func (b *Bridge) tryAgain(ctx context.Context, list []*refusal) error {
+func (se *sender) tryAgain(ctx context.Context, list []*refusal) error {
 	var changes []*graphChange
 	w := &batch{}
 	for _, r := range list {
@@ -59,20 +59,20 @@ func (b *Bridge) tryAgain(ctx context.Context, list []*refusal) error {
 		switch {
 		case r.Change != nil:
 			changes = append(changes, r.Change)
-		case b.scanner != nil:
-			b.toCompare.add(rowID{r.Table, r.Key})
+		case se.scanner != nil:
+			se.toCompare.add(rowID{r.Table, r.Key})
 		case len(r.Values) > 0:
-			row := Row{Table: r.Table, Key: keyValues(r.Key, len(b.mapping.Tables[r.Table].table.Key)), Op: Update, Values: r.Values}
+			row := Row{Table: r.Table, Key: keyValues(r.Key, len(se.mapping.Tables[r.Table].table.Key)), Op: Update, Values: r.Values}
 			if _, lacksRow := r.Columns[""]; lacksRow {
 				row.Op = Insert
 			}
 			r.Values = nil
-			w.add(b, &row, time.Time{})
+			w.add(se.graphWriter, &row, time.Time{})
 		}
 	}
-	if err := b.flush(ctx, w, false); err != nil || len(changes) == 0 || b.readOnly {
+	if err := se.graphWriter.flush(ctx, w, false); err != nil || len(changes) == 0 || se.readOnly {
 		return err
 	}
 	slices.SortFunc(changes, func(a, b *graphChange) int { return a.Time.Compare(b.Time) })
-	return b.sendChanges(ctx, changes, b.state.sent, false)
+	return se.sendChanges(ctx, changes, se.state.sent, false)
 }

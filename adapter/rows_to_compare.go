@@ -143,51 +143,51 @@ func (d *rowsToCompare) restore(m *Mapping, from storedComparisons) {
 }
 
 // compareReleased adds the rows that were set aside, and those that have waited for them.
-func (b *Bridge) compareReleased() {
-	d := b.toCompare
-	for _, r := range b.aside.released {
-		if t := b.mapping.Tables[r.Table]; t != nil && len(r.Rows) > 0 {
+func (st *stateStore) compareReleased() {
+	d := st.toCompare
+	for _, r := range st.aside.released {
+		if t := st.mapping.Tables[r.Table]; t != nil && len(r.Rows) > 0 {
 			if d.add(r.Rows...); r.Change.To == 0 {
 				d.recordDeletion(t, r.Rows[0], r.Change.Node)
 			}
 			if r.IsDeletion || r.OldKey != "" {
-				b.compareAllActions(t)
+				st.toCompare.compareAllActions(t)
 			}
 			for _, l := range t.links {
 				if r.OldKey != "" { // the node may have lost its own edges, and have got those of the row whose key it has taken
-					d.reload(l.from.table.Name, b.state.ownRows)
+					d.reload(l.from.table.Name, st.state.ownRows)
 				}
 			}
 		}
 	}
-	if len(b.aside.released) > 0 {
+	if len(st.aside.released) > 0 {
 		d.add(slices.Collect(maps.Keys(d.blocked))...)
 		clear(d.blocked)
 	}
-	b.aside.released = nil
+	st.aside.released = nil
 }
 
 // compareEffects adds the rows that may differ after a change that the graph receives.
-func (b *Bridge) compareEffects(c *rowChange) {
+func (d *rowsToCompare) compareEffects(c *rowChange) {
 	if c.isRenamed() {
-		b.toCompare.add(c.rowID, c.newID())
+		d.add(c.rowID, c.newID())
 	}
 	if c.deleted || c.reset || c.isRenamed() {
-		b.toCompare.recordDeletion(c.table, c.rowID, parseUID(c.node))
+		d.recordDeletion(c.table, c.rowID, parseUID(c.node))
 	}
-	b.compareActions(c.table, c.deleted || c.reset, c.isRenamed())
+	d.compareActions(c.table, c.deleted || c.reset, c.isRenamed())
 }
 
 // compareSteps adds the rows that may differ because of single changes, which the combined change of their row does not show. former has
 // the nodes of the rows before the changes.
-func (b *Bridge) compareSteps(rows []Row, former map[rowID]string) {
+func (d *rowsToCompare) compareSteps(m *Mapping, rows []Row, former map[rowID]string) {
 	var hadRow map[rowID]bool
 	for i := range rows {
 		r := &rows[i]
-		t := b.mapping.Tables[r.Table]
+		t := m.Tables[r.Table]
 		if t != nil && r.OldKey != nil {
-			b.toCompare.add(r.oldID(), r.id())
-			b.compareActions(t, false, true)
+			d.add(r.oldID(), r.id())
+			d.compareActions(t, false, true)
 		}
 		if t == nil || len(t.hidden) == 0 {
 			continue
@@ -195,8 +195,8 @@ func (b *Bridge) compareSteps(rows []Row, former map[rowID]string) {
 		id := r.id()
 		// Another row had this key. A foreign key may have deleted it without a report, and with it the rows that refer to it.
 		if (r.Op == Insert || r.OldKey != nil) && (hadRow[id] || former[id] != "") {
-			b.toCompare.addDeletedRow(t, deletedRow{Row: id})
-			b.compareActions(t, true, false)
+			d.addDeletedRow(t, deletedRow{Row: id})
+			d.compareActions(t, true, false)
 		}
 		if hadRow == nil {
 			hadRow = map[rowID]bool{}
@@ -206,18 +206,18 @@ func (b *Bridge) compareSteps(rows []Row, former map[rowID]string) {
 }
 
 // compareSent adds the rows that may differ after a change that the database receives.
-func (b *Bridge) compareSent(r *outRow) {
-	d, t, c := b.toCompare, b.mapping.Tables[r.Table], r.change
+func (se *sender) compareSent(r *outRow) {
+	d, t, c := se.toCompare, se.mapping.Tables[r.Table], r.change
 	d.touch(&r.Row)
 	d.recordDeletion(t, r.id(), r.replaces)
-	if r.isTorn || b.aside.changeOf(c.nodeID) != nil { // the graph may have changed while the row was set aside
+	if r.isTorn || se.aside.changeOf(c.nodeID) != nil { // the graph may have changed while the row was set aside
 		d.add(r.id())
 	}
 	if c.To == 0 && c.OldKey != nil && r.Op != Delete { // the rows that refer to it may have changed concurrently, under the old key
 		d.add(r.id(), rowID{r.Table, *c.OldKey})
 		d.recordDeletion(t, rowID{r.Table, *c.OldKey}, c.Node)
 	}
-	isMoved := func(id rowID) bool { return b.inGraph.rows[id].existence != "" } // its key may now belong to another node
+	isMoved := func(id rowID) bool { return se.inGraph.rows[id].existence != "" } // its key may now belong to another node
 	if c.To == 0 {
 		t.references(r.Values, func(to rowID, _ []string) {
 			if isMoved(to) {
@@ -229,32 +229,32 @@ func (b *Bridge) compareSent(r *outRow) {
 	for i, end := range t.endpoints(r.id().key) {
 		if isMoved(end) {
 			d.add(r.id())
-			d.recordDeletion(b.mapping.Tables[end.table], end, [2]graph.UID{c.Node, c.To}[i])
+			d.recordDeletion(se.mapping.Tables[end.table], end, [2]graph.UID{c.Node, c.To}[i])
 		}
 	}
 }
 
 // compareActions reloads the tables that a foreign key has changed without a report, unless the edges of a deleted node lead to the rows.
-func (b *Bridge) compareActions(t *TableMapping, isDeleted, isRenamed bool) {
+func (d *rowsToCompare) compareActions(t *TableMapping, isDeleted, isRenamed bool) {
 	for _, h := range t.hidden {
 		if isDeleted && h.onDelete || isRenamed && h.onUpdate {
-			b.toCompare.reload(h.table, true)
+			d.reload(h.table, true)
 		}
 	}
 }
 
 // compareAllActions reloads all tables that foreign keys change without a report. This is needed if a deletion or a new key has not reached
 // the other side in its order, because the edges of the node then do not lead to the affected rows.
-func (b *Bridge) compareAllActions(t *TableMapping) {
+func (d *rowsToCompare) compareAllActions(t *TableMapping) {
 	for _, h := range t.hidden {
-		b.toCompare.reload(h.table, true)
+		d.reload(h.table, true)
 	}
 }
 
 // sweep adds the rows that still have edges to or from the nodes of deleted rows. It removes such edges of join tables.
-func (b *Bridge) sweep(ctx context.Context) error {
-	d := b.toCompare
-	next, err := b.nextDeletedRows(ctx)
+func (ins *inspector) sweep(ctx context.Context) error {
+	d := ins.toCompare
+	next, err := ins.nextDeletedRows(ctx)
 	if err != nil {
 		return err
 	}
@@ -269,14 +269,14 @@ func (b *Bridge) sweep(ctx context.Context) error {
 	tables := slices.Sorted(maps.Keys(uids))
 	var blocks []block
 	for _, name := range tables {
-		t := b.mapping.Tables[name]
+		t := ins.mapping.Tables[name]
 		body := fmt.Sprintf("uid t: %s k: <%s>", schema.TypePredicate, t.Key)
 		for i, l := range t.links {
 			body += fmt.Sprintf(" l%d: <%s> { uid k: <%s> }", i, l.predicate, l.other.Key)
 		}
 		blocks = append(blocks, byUID(uids[name], body))
 	}
-	r := b.reader(0)
+	r := ins.reader(0)
 	r.isWriter = true
 	found, err := readBlocks[fields](ctx, r, blocks)
 	if err != nil {
@@ -289,12 +289,12 @@ func (b *Bridge) sweep(ctx context.Context) error {
 	for i, nodes := range found {
 		for _, f := range nodes {
 			for _, g := range deletedRows[nodeID{tables[i], f.ref().uid, 0}] {
-				b.sweepNode(m, g, f, dead)
+				ins.sweepNode(m, g, f, dead)
 			}
 		}
 	}
 	if len(m.del) > 0 {
-		if err := b.commitState(ctx, m, r.startTs, time.Time{}); err != nil {
+		if err := ins.stateStore.commitState(ctx, m, r.startTs, time.Time{}); err != nil {
 			return err
 		}
 	}
@@ -309,17 +309,17 @@ func (b *Bridge) sweep(ctx context.Context) error {
 
 // nextDeletedRows returns the deleted rows for one sweep, and the nodes that now have their keys. A row that a foreign key has changed
 // without a report may have an edge to such a node, if the graph has created it before the row arrived.
-func (b *Bridge) nextDeletedRows(ctx context.Context) (out []deletedRow, err error) {
+func (ins *inspector) nextDeletedRows(ctx context.Context) (out []deletedRow, err error) {
 	var ids []rowID
-	for g := range b.toCompare.deletedRows {
-		if len(b.mapping.Tables[g.Row.table].hidden) > 0 {
+	for g := range ins.toCompare.deletedRows {
+		if len(ins.mapping.Tables[g.Row.table].hidden) > 0 {
 			ids = append(ids, g.Row)
 		}
 		if out = append(out, g); len(out) == maxScanKeys {
 			break
 		}
 	}
-	successors, err := b.reader(0).uids(ctx, ids)
+	successors, err := ins.reader(0).uids(ctx, ids)
 	for id, node := range successors {
 		out = append(out, deletedRow{id, parseUID(node)})
 	}
@@ -327,19 +327,19 @@ func (b *Bridge) nextDeletedRows(ctx context.Context) (out []deletedRow, err err
 }
 
 // sweepNode handles the edges of one node. dead has the former keys of all nodes that wait for this.
-func (b *Bridge) sweepNode(m *mutation, g deletedRow, f fields, dead map[nodeID]string) {
-	for i, l := range b.mapping.Tables[g.Row.table].links {
+func (ins *inspector) sweepNode(m *mutation, g deletedRow, f fields, dead map[nodeID]string) {
+	for i, l := range ins.mapping.Tables[g.Row.table].links {
 		for _, found := range f.nested(fmt.Sprint("l", i)) {
 			other := found.ref()
 			if l.from.Edge == "" {
 				if other.hasKey {
-					b.toCompare.add(rowID{l.from.table.Name, other.key})
+					ins.toCompare.add(rowID{l.from.table.Name, other.key})
 				}
 				continue
 			}
 			if id := (nodeID{l.other.table.Name, other.uid, 0}); !other.hasKey {
 				other.key, other.hasKey = dead[id]
-				if c := b.aside.changeOf(id); c != nil && c.OldKey != nil {
+				if c := ins.aside.changeOf(id); c != nil && c.OldKey != nil {
 					other.key, other.hasKey = *c.OldKey, true
 				}
 			}
@@ -350,9 +350,9 @@ func (b *Bridge) sweepNode(m *mutation, g deletedRow, f fields, dead map[nodeID]
 				}
 				if from.hasKey && to.hasKey {
 					row := l.from.joinRow(from.key, to.key)
-					b.toCompare.add(row.id())
+					ins.toCompare.add(row.id())
 				}
-				if !own.hasKey && b.aside.changeOf(nodeID{g.Row.table, g.Node, 0}) == nil {
+				if !own.hasKey && ins.aside.changeOf(nodeID{g.Row.table, g.Node, 0}) == nil {
 					m.deleteEdge(from.uid.String(), l.from.Edge, to.uid.String())
 				}
 			}

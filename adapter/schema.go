@@ -26,13 +26,13 @@ type graphSchema struct {
 
 // alter defines the mapped predicates and types. It does not replace sufficient definitions, because users may have added indexes and
 // fields.
-func (b *Bridge) alter(ctx context.Context) error {
-	present, err := readSchema(ctx, b.cfg.Client)
+func (sd *sides) alter(ctx context.Context) error {
+	present, err := readSchema(ctx, sd.cfg.Client)
 	if err != nil {
 		return err
 	}
-	if text := b.mapping.schemaText(present); text != "" {
-		return b.cfg.Client.Alter(ctx, &api.Operation{Schema: text})
+	if text := sd.mapping.schemaText(present); text != "" {
+		return sd.cfg.Client.Alter(ctx, &api.Operation{Schema: text})
 	}
 	return nil
 }

@@ -19,20 +19,37 @@ import (
 // Plan checks what Run checks at its start, and returns the changes that Run will make to the database apart from rows. It changes nothing.
 func Plan(ctx context.Context, c Config) ([]string, error) {
 	b := newBridge(c, &meter{})
-	_, changes, err := b.examine(ctx)
+	_, changes, err := b.starter.examine(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return changes, b.checkMark(ctx)
+	return changes, b.databaseWriter.checkMark(ctx)
+}
+
+// starter checks both sides, and then makes the first copy or restores the state of an earlier run.
+type starter struct {
+	*sides
+	stateStore     *stateStore
+	graphWriter    *graphWriter
+	databaseWriter *databaseWriter
+	sender         *sender
+
+	state      *state
+	aside      *asideRows
+	toCompare  *rowsToCompare
+	inGraph    *ownWrites
+	inDatabase *ownWrites
+	answers    *answers
+	meter      *meter
 }
 
 // examine reads the state of the adapter, and checks the mapping and the database. It changes nothing on either side.
-func (b *Bridge) examine(ctx context.Context) (stored storedState, changes []string, err error) {
-	if stored, err = readState(ctx, b.cfg.Client, b.cfg.Mapping.Name); err != nil {
+func (sa *starter) examine(ctx context.Context) (stored storedState, changes []string, err error) {
+	if stored, err = readState(ctx, sa.cfg.Client, sa.cfg.Mapping.Name); err != nil {
 		return stored, nil, err
 	}
-	s := &b.state
-	if s.cluster, err = clusterOf(ctx, b.cfg.Client); err != nil {
+	s := sa.state
+	if s.cluster, err = clusterOf(ctx, sa.cfg.Client); err != nil {
 		return stored, nil, err
 	}
 	s.uid, s.ownRows, s.received, s.written = stored.UID, stored.Own, stored.Position, stored.Written
@@ -44,156 +61,156 @@ func (b *Bridge) examine(ctx context.Context) (stored storedState, changes []str
 		}
 	}
 	s.stored, s.storedEcho, s.storedPartial = s.received, s.echoed, s.partial
-	if err := b.bindMapping(ctx); err != nil {
+	if err := sa.bindMapping(ctx); err != nil {
 		return stored, nil, err
 	}
-	if u, ok := b.cfg.Database.(KeyUser); ok {
-		u.UseKeys(b.findKeys)
+	if u, ok := sa.cfg.Database.(KeyUser); ok {
+		u.UseKeys(sa.findKeys)
 	}
-	if p, ok := b.cfg.Database.(Planner); ok {
-		if changes, err = p.Plan(ctx, b.mapping.names(), s.received); err != nil && !errors.Is(err, errors.ErrUnsupported) {
+	if p, ok := sa.cfg.Database.(Planner); ok {
+		if changes, err = p.Plan(ctx, sa.mapping.names(), s.received); err != nil && !errors.Is(err, errors.ErrUnsupported) {
 			return stored, nil, err
 		}
 	}
-	if scanner, ok := b.cfg.Database.(Scanner); ok {
-		err := scanner.Scan(ctx, b.mapping.names()[0], [][]string{}, func([]Row) error { return nil })
+	if scanner, ok := sa.cfg.Database.(Scanner); ok {
+		err := scanner.Scan(ctx, sa.mapping.names()[0], [][]string{}, func([]Row) error { return nil })
 		if err == nil {
-			b.scanner = scanner
+			sa.scanner = scanner
 		} else if !errors.Is(err, errors.ErrUnsupported) {
 			return stored, nil, err
 		}
 	}
-	b.toCompare.isEnabled, b.aside.keepValues = b.scanner != nil, b.scanner == nil
+	sa.toCompare.isEnabled, sa.aside.keepValues = sa.scanner != nil, sa.scanner == nil
 	return stored, changes, nil
 }
 
 // bindMapping fits a copy of the mapping to the tables of the database.
-func (b *Bridge) bindMapping(ctx context.Context) error {
-	tables, err := b.cfg.Database.Tables(ctx)
+func (sa *starter) bindMapping(ctx context.Context) error {
+	tables, err := sa.cfg.Database.Tables(ctx)
 	if err != nil {
 		return err
 	}
-	b.mapping = b.cfg.Mapping.clone()
-	b.mapping.omitDropped(tables, b.state.tables)
-	if b.state.received != "" {
-		present, err := readSchema(ctx, b.cfg.Client)
+	sa.mapping = sa.cfg.Mapping.clone()
+	sa.mapping.omitDropped(tables, sa.state.tables)
+	if sa.state.received != "" {
+		present, err := readSchema(ctx, sa.cfg.Client)
 		if err != nil {
 			return err
 		}
-		b.mapping.keepText(tables, present, b.state.tables)
+		sa.mapping.keepText(tables, present, sa.state.tables)
 	}
-	if len(b.mapping.Tables) == 0 {
+	if len(sa.mapping.Tables) == 0 {
 		return errors.New("the database has dropped all tables of the mapping")
 	}
-	if err := b.mapping.bind(tables); err != nil {
+	if err := sa.mapping.bind(tables); err != nil {
 		return err
 	}
-	b.targets, err = b.mapping.targets()
+	sa.targets, err = sa.mapping.targets()
 	return err
 }
 
 // start makes the first copy, or restores the state of an earlier run.
-func (b *Bridge) start(ctx context.Context) error {
-	stored, changes, err := b.examine(ctx)
+func (sa *starter) start(ctx context.Context) error {
+	stored, changes, err := sa.examine(ctx)
 	if err == nil && stored.Position == "" { // otherwise recover checks it, and the status shows the error
-		err = b.checkMark(ctx)
+		err = sa.databaseWriter.checkMark(ctx)
 	}
 	if err != nil {
 		return err
 	}
-	if len(changes) > 0 && b.cfg.Progress != nil {
-		_, _ = fmt.Fprintf(b.cfg.Progress, "The adapter will change the database; dragg adapter remove undoes this:\n- %s\n",
+	if len(changes) > 0 && sa.cfg.Progress != nil {
+		_, _ = fmt.Fprintf(sa.cfg.Progress, "The adapter will change the database; dragg adapter remove undoes this:\n- %s\n",
 			strings.Join(changes, "\n- "))
 	}
-	if err := b.prepare(ctx); err != nil {
+	if err := sa.prepare(ctx); err != nil {
 		return err
 	}
-	versions, err := b.versions(ctx)
+	versions, err := sa.versions(ctx)
 	if err != nil {
 		return err
 	}
-	if b.state.received == "" {
-		err = b.begin(ctx)
+	if sa.state.received == "" {
+		err = sa.begin(ctx)
 	} else {
-		err = b.recover(ctx, stored)
+		err = sa.recover(ctx, stored)
 	}
 	if err != nil {
 		return err
 	}
-	if err := b.storeTables(ctx, versions, stored.Position == ""); err != nil {
+	if err := sa.stateStore.storeTables(ctx, versions, stored.Position == ""); err != nil {
 		return err
 	}
-	if !b.readOnly && stored.Position != "" {
-		b.showError(ctx, nil)
+	if !sa.readOnly && stored.Position != "" {
+		sa.stateStore.showError(ctx, nil)
 	}
-	return b.confirm(ctx)
+	return sa.stateStore.confirm(ctx)
 }
 
 // prepare creates the schema and the node of the adapter, and reads the rows that are set aside.
-func (b *Bridge) prepare(ctx context.Context) error {
-	if err := b.alter(ctx); err != nil {
+func (sa *starter) prepare(ctx context.Context) error {
+	if err := sa.alter(ctx); err != nil {
 		return err
 	}
-	if s := &b.state; s.uid == "" {
+	if s := sa.state; s.uid == "" {
 		s.ownRows = true
-		for _, t := range b.mapping.Tables {
-			isEmpty, err := b.isEmpty(ctx, t)
+		for _, t := range sa.mapping.Tables {
+			isEmpty, err := sa.isEmpty(ctx, t)
 			if err != nil {
 				return err
 			}
 			s.ownRows = s.ownRows && isEmpty
 		}
 		m := &mutation{}
-		m.value("_:state", namePredicate, b.mapping.Name)
+		m.value("_:state", namePredicate, sa.mapping.Name)
 		m.value("_:state", ownPredicate, strconv.FormatBool(s.ownRows))
-		resp, err := b.cfg.Client.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: m.set}}, CommitNow: true})
+		resp, err := sa.cfg.Client.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: m.set}}, CommitNow: true})
 		if err != nil {
 			return err
 		}
 		s.uid = resp.Uids["state"]
 	}
-	b.state.isPrepared = true
-	return readRefusals(ctx, b.cfg.Client, b.mapping.Name, func(r *refusal) {
-		t := b.mapping.Tables[r.Table]
+	sa.state.isPrepared = true
+	return readRefusals(ctx, sa.cfg.Client, sa.mapping.Name, func(r *refusal) {
+		t := sa.mapping.Tables[r.Table]
 		if t != nil {
 			maps.DeleteFunc(r.Columns, func(name, _ string) bool { return name != "" && !t.isMapped[name] })
 		}
-		if b.aside.insert(r); t == nil || b.state.received == "" || r.Change == nil && len(r.Columns) == 0 {
-			b.aside.remove(r)
-		} else if r.Change == nil && b.scanner == nil {
+		if sa.aside.insert(r); t == nil || sa.state.received == "" || r.Change == nil && len(r.Columns) == 0 {
+			sa.aside.remove(r)
+		} else if r.Change == nil && sa.scanner == nil {
 			r.MayPass = true // the mapping may now have the column as text
 		}
 	})
 }
 
 // isEmpty reports whether the graph has no rows of a table.
-func (b *Bridge) isEmpty(ctx context.Context, t *TableMapping) (bool, error) {
+func (sd *sides) isEmpty(ctx context.Context, t *TableMapping) (bool, error) {
 	var found struct{ Q []keyed }
-	err := b.reader(0).query(ctx, fmt.Sprintf("{ q(func: has(<%s>), first: 1) { uid } }", t.Key+t.Edge), &found)
+	err := sd.reader(0).query(ctx, fmt.Sprintf("{ q(func: has(<%s>), first: 1) { uid } }", t.Key+t.Edge), &found)
 	return len(found.Q) == 0, err
 }
 
 // begin makes the first copy, and sets the positions after it.
-func (b *Bridge) begin(ctx context.Context) error {
-	b.claim(ctx)
-	position, err := b.copyAll(ctx)
+func (sa *starter) begin(ctx context.Context) error {
+	sa.databaseWriter.claim(ctx)
+	position, err := sa.copyAll(ctx)
 	if err != nil {
 		return err
 	}
-	if err := b.checkMark(ctx); err != nil { // another adapter may have started at the same moment
+	if err := sa.databaseWriter.checkMark(ctx); err != nil { // another adapter may have started at the same moment
 		return err
 	}
-	if err := b.saveAside(ctx); err != nil {
+	if err := sa.stateStore.saveAside(ctx); err != nil {
 		return err
 	}
-	if err := b.commitOnce(ctx, &mutation{}, 0); err != nil {
+	if err := sa.stateStore.commitOnce(ctx, &mutation{}, 0); err != nil {
 		return err
 	}
-	s := &b.state
+	s := sa.state
 	s.sent = s.committed
 	s.applied, s.appliedAt, s.mark = s.sent, time.Now(), s.owner().mark(s.sent, 0)
-	_, err = b.cfg.Database.Apply(ctx, &Transaction{Position: s.mark, Time: time.Now()})
-	if b.readOnly = errors.Is(err, ErrReadOnly); err != nil && !b.readOnly {
+	_, err = sa.cfg.Database.Apply(ctx, &Transaction{Position: s.mark, Time: time.Now()})
+	if sa.readOnly = errors.Is(err, ErrReadOnly); err != nil && !sa.readOnly {
 		return err
 	}
 	s.received, s.echoed = position, s.mark
@@ -201,45 +218,45 @@ func (b *Bridge) begin(ctx context.Context) error {
 }
 
 // recover finds the writes of an earlier run that the change streams will still return, so that the adapter recognizes them.
-func (b *Bridge) recover(ctx context.Context, stored storedState) error {
+func (sa *starter) recover(ctx context.Context, stored storedState) error {
 	var rowsToCompare storedComparisons
 	if err := decode(toComparePredicate, stored.Doubts, &rowsToCompare); err != nil {
 		return err
 	}
-	b.toCompare.restore(b.mapping, rowsToCompare)
-	mark, err := b.readMark(ctx)
-	if b.readOnly = errors.Is(err, ErrReadOnly); b.readOnly {
+	sa.toCompare.restore(sa.mapping, rowsToCompare)
+	mark, err := sa.databaseWriter.readMark(ctx)
+	if sa.readOnly = errors.Is(err, ErrReadOnly); sa.readOnly {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	s := &b.state
+	s := sa.state
 	s.sent, s.sequence = timestampOf(mark), sequenceOf(mark)
 	s.applied, s.mark = s.sent, mark
-	marks, err := b.recoverDatabase(ctx)
+	marks, err := sa.recoverDatabase(ctx)
 	if err != nil {
 		return err
 	}
 	if from := timestampOf(s.echoed); from != 0 && from < s.sent {
-		if err := b.recoverGraph(ctx, from, marks); !errors.Is(err, errGraphHistory) {
+		if err := sa.recoverGraph(ctx, from, marks); !errors.Is(err, errGraphHistory) {
 			return err
 		}
 	}
-	return b.recoverGraph(ctx, s.sent, nil)
+	return sa.recoverGraph(ctx, s.sent, nil)
 }
 
 // recoverDatabase reads the transactions of the adapter after the stored position, and returns their marks. It ends at a new transaction
 // without rows, because a busy database may never be idle.
-func (b *Bridge) recoverDatabase(ctx context.Context) (marks []string, err error) {
-	s := &b.state
+func (sa *starter) recoverDatabase(ctx context.Context) (marks []string, err error) {
+	s := sa.state
 	isComplete := s.echoed == s.mark
-	if failure, err := b.applyOnce(ctx, &Transaction{Time: time.Now()}, s.sent); failure != nil || err != nil {
+	if failure, err := sa.databaseWriter.applyOnce(ctx, &Transaction{Time: time.Now()}, s.sent); failure != nil || err != nil {
 		return nil, errors.Join(failure, err)
 	}
 	reading, stop := context.WithCancel(ctx)
 	defer stop()
-	err = b.cfg.Database.Read(reading, b.mapping.names(), s.received, func(t *Transaction) error {
+	err = sa.cfg.Database.Read(reading, sa.mapping.names(), s.received, func(t *Transaction) error {
 		if isComplete || t.Position == "" || t.Applied == s.mark {
 			return errCopied
 		}
@@ -248,8 +265,8 @@ func (b *Bridge) recoverDatabase(ctx context.Context) (marks []string, err error
 		}
 		marks = append(marks, t.Applied)
 		for i := range t.Rows {
-			if r := &t.Rows[i]; b.mapping.Tables[r.Table] != nil && r.Op != Reload {
-				b.inDatabase.add(b.mapping, r, t.Applied, t.Time)
+			if r := &t.Rows[i]; sa.mapping.Tables[r.Table] != nil && r.Op != Reload {
+				sa.inDatabase.add(sa.mapping, r, t.Applied, t.Time)
 			}
 		}
 		return nil
@@ -259,54 +276,54 @@ func (b *Bridge) recoverDatabase(ctx context.Context) (marks []string, err error
 
 // recoverGraph reads the changes of the graph after a timestamp. Of those up to the stored position, it restores the rows that the
 // transactions with the marks have sent. Of the later ones, it restores the writes of the adapter.
-func (b *Bridge) recoverGraph(ctx context.Context, after graph.Timestamp, marks []string) error {
+func (sa *starter) recoverGraph(ctx context.Context, after graph.Timestamp, marks []string) error {
 	var waiting []*pb.Transaction
 	restoreSent := func(upto graph.Timestamp) error {
 		for ; len(marks) > 0 && timestampOf(marks[0]) <= upto; marks = marks[1:] {
-			rows, err := b.rowsOf(ctx, b.changesOf(waiting), timestampOf(marks[0]), false)
+			rows, err := sa.sender.rowsOf(ctx, sa.changesOf(waiting), timestampOf(marks[0]), false)
 			if err != nil {
 				return err
 			}
-			b.answers.add(b.mapping, openTransaction{marks[0], b.compareRestored(rows)}, time.Time{})
+			sa.answers.add(sa.mapping, openTransaction{marks[0], sa.sender.compareRestored(rows)}, time.Time{})
 			waiting = nil
 		}
 		return nil
 	}
-	err := b.follow(ctx, after, true, func(t *pb.Transaction) error {
-		at, written := graph.Timestamp(t.CommitTs), b.storedTime(t, writtenPredicate)
+	err := sa.follow(ctx, after, true, func(t *pb.Transaction) error {
+		at, written := graph.Timestamp(t.CommitTs), sa.stateStore.storedTime(t, writtenPredicate)
 		if err := restoreSent(at - 1); err != nil {
 			return err
 		}
-		if at <= b.state.sent && written.IsZero() {
+		if at <= sa.state.sent && written.IsZero() {
 			waiting = append(waiting, t)
 		}
-		if at <= b.state.sent || written.IsZero() {
+		if at <= sa.state.sent || written.IsZero() {
 			return nil
 		}
-		rows, err := b.rowsOf(ctx, b.changesOf([]*pb.Transaction{t}), at, false)
+		rows, err := sa.sender.rowsOf(ctx, sa.changesOf([]*pb.Transaction{t}), at, false)
 		for _, r := range rows {
-			b.inGraph.add(b.mapping, &r.Row, markOf(written), b.storedTime(t, timePredicate))
+			sa.inGraph.add(sa.mapping, &r.Row, markOf(written), sa.stateStore.storedTime(t, timePredicate))
 		}
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if err := restoreSent(b.state.sent); err != nil || len(waiting) == 0 {
+	if err := restoreSent(sa.state.sent); err != nil || len(waiting) == 0 {
 		return err
 	}
 	// The database has received these transactions, but Read does not report what it has made of them. Cassandra has no log of them.
-	rows, err := b.rowsOf(ctx, b.changesOf(waiting), b.state.sent, false)
-	b.compareRestored(rows)
+	rows, err := sa.sender.rowsOf(ctx, sa.changesOf(waiting), sa.state.sent, false)
+	sa.sender.compareRestored(rows)
 	return err
 }
 
 // compareRestored asks for a comparison of the rows that an earlier run has sent, and returns the rows without a problem.
-func (b *Bridge) compareRestored(rows []*outRow) []*outRow {
+func (se *sender) compareRestored(rows []*outRow) []*outRow {
 	rows = slices.DeleteFunc(rows, func(r *outRow) bool { return r.problem != nil })
 	for _, r := range rows {
-		b.toCompare.add(r.id(), r.oldID())
-		b.compareSent(r)
+		se.toCompare.add(r.id(), r.oldID())
+		se.compareSent(r)
 	}
 	return rows
 }

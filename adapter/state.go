@@ -3,11 +3,13 @@ package adapter
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/sleep"
 	"dragg/protos/pb"
 )
 
@@ -118,10 +120,21 @@ func decode(predicate, text string, result any) error {
 	return nil
 }
 
+// stateStore commits the adapter's transactions to the graph, and stores its state there: the positions, the rows to compare, the rows
+// that are set aside, and its error.
+type stateStore struct {
+	*sides
+
+	state     *state
+	aside     *asideRows
+	toCompare *rowsToCompare
+	meter     *meter
+}
+
 // commitState is like commit, but also stores the position in the database and the rows to compare. at is the time of the database's last
 // change, or zero.
-func (b *Bridge) commitState(ctx context.Context, m *mutation, startTs uint64, at time.Time) error {
-	s := &b.state
+func (st *stateStore) commitState(ctx context.Context, m *mutation, startTs uint64, at time.Time) error {
+	s := st.state
 	m.value(s.uid, positionPredicate, s.received)
 	if !at.IsZero() {
 		m.value(s.uid, timePredicate, at.UTC().Format(time.RFC3339Nano))
@@ -132,52 +145,72 @@ func (b *Bridge) commitState(ctx context.Context, m *mutation, startTs uint64, a
 	if s.partial != s.storedPartial {
 		m.value(s.uid, partialPredicate, jsonText(s.partial))
 	}
-	b.addRowsToCompare(m)
-	if err := b.commit(ctx, m, startTs); err != nil {
+	st.addRowsToCompare(m)
+	if err := st.commit(ctx, m, startTs); err != nil {
 		return err
 	}
-	s.stored, s.storedEcho, s.storedPartial, s.storedAt, b.toCompare.isUnsaved = s.received, s.echoed, s.partial, time.Now(), false
+	s.stored, s.storedEcho, s.storedPartial, s.storedAt, st.toCompare.isUnsaved = s.received, s.echoed, s.partial, time.Now(), false
 	if !at.IsZero() {
-		b.meter.lastChange.Store(at.Unix())
+		st.meter.lastChange.Store(at.Unix())
 	}
 	return nil
 }
 
 // addRowsToCompare adds the N-Quad that stores the rows to compare, if they have changed.
-func (b *Bridge) addRowsToCompare(m *mutation) {
-	b.compareReleased()
-	if b.toCompare.isUnsaved {
-		m.value(b.state.uid, toComparePredicate, jsonText(b.toCompare.stored(b.mapping, b.state.ownRows)))
+func (st *stateStore) addRowsToCompare(m *mutation) {
+	st.compareReleased()
+	if st.toCompare.isUnsaved {
+		m.value(st.state.uid, toComparePredicate, jsonText(st.toCompare.stored(st.mapping, st.state.ownRows)))
 	}
 }
 
 func followerOf(name string) string { return "adapter-" + name }
 
 // confirm reports the position at which the adapter continues after a restart, so that the graph keeps the changes after it.
-func (b *Bridge) confirm(ctx context.Context) error {
-	if b.readOnly {
+func (st *stateStore) confirm(ctx context.Context) error {
+	if st.readOnly {
 		return nil
 	}
-	at := b.state.applied
-	if echoed := timestampOf(b.state.storedEcho); echoed != 0 {
+	at := st.state.applied
+	if echoed := timestampOf(st.state.storedEcho); echoed != 0 {
 		at = min(at, echoed)
 	}
-	_, err := b.cfg.Changes.Confirm(ctx, &pb.ConfirmRequest{Follower: followerOf(b.mapping.Name), Position: uint64(at)})
+	_, err := st.cfg.Changes.Confirm(ctx, &pb.ConfirmRequest{Follower: followerOf(st.mapping.Name), Position: uint64(at)})
 	return fault.FromGRPC(err)
 }
 
 // showError stores an error in the graph, where dragg adapter status finds it. If err is nil, showError deletes the stored error.
-func (b *Bridge) showError(ctx context.Context, err error) {
-	b.meter.isFailing.Store(err != nil)
-	if err == nil && !b.state.isFailing {
+func (st *stateStore) showError(ctx context.Context, err error) {
+	st.meter.isFailing.Store(err != nil)
+	if err == nil && !st.state.isFailing {
 		return
 	}
 	m := &mutation{}
-	if m.deleteAll(b.state.uid, errorPredicate); err != nil {
-		m.value(b.state.uid, errorPredicate, reasonOf(err))
+	if m.deleteAll(st.state.uid, errorPredicate); err != nil {
+		m.value(st.state.uid, errorPredicate, reasonOf(err))
 	}
-	if b.commitOnce(ctx, m, 0) == nil {
-		b.state.isFailing = err != nil
+	if st.commitOnce(ctx, m, 0) == nil {
+		st.state.isFailing = err != nil
+	}
+}
+
+// retry repeats fn until it succeeds, ctx ends, or the adapter must start again. It shows every error except an abort.
+func (st *stateStore) retry(ctx context.Context, fn func() error) error {
+	for {
+		err := fn()
+		if err == nil || ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if errors.Is(err, errOtherMark) {
+			return err
+		}
+		if fault.ClassOf(err) == fault.Aborted {
+			_ = sleep.For(ctx, time.Millisecond) // the loop checks ctx
+			continue
+		}
+		st.cfg.Logger.Error("copying a transaction failed; retrying", "err", err)
+		st.showError(ctx, err)
+		_ = sleep.For(ctx, retryDelay) // the loop checks ctx
 	}
 }
 

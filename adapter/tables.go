@@ -94,12 +94,12 @@ func (m *Mapping) keepText(tables []Table, present *graphSchema, copied map[stri
 const keptAsText = " kept"
 
 // versions returns the versions of the mapped tables, or nil if the database has none.
-func (b *Bridge) versions(ctx context.Context) (map[string]string, error) {
-	v, ok := b.cfg.Database.(Versioner)
+func (sd *sides) versions(ctx context.Context) (map[string]string, error) {
+	v, ok := sd.cfg.Database.(Versioner)
 	if !ok {
 		return nil, nil // an empty map
 	}
-	versions, err := v.Versions(ctx, slices.Sorted(maps.Keys(b.cfg.Mapping.Tables)))
+	versions, err := v.Versions(ctx, slices.Sorted(maps.Keys(sd.cfg.Mapping.Tables)))
 	if errors.Is(err, errors.ErrUnsupported) {
 		err = nil
 	}
@@ -123,14 +123,14 @@ func (b *Bridge) checkVersions(ctx context.Context) error {
 
 // storeTables stores what the graph has of each table, and the position. It schedules a reload for the tables that have new columns, or
 // have changed.
-func (b *Bridge) storeTables(ctx context.Context, versions map[string]string, isCopied bool) error {
+func (st *stateStore) storeTables(ctx context.Context, versions map[string]string, isCopied bool) error {
 	tables := map[string]*copiedTable{}
-	for name, columns := range b.mapping.dropped {
+	for name, columns := range st.mapping.dropped {
 		tables[name] = &copiedTable{Dropped: columns, Version: versions[name]}
-		b.cfg.Logger.Warn("the database no longer has a table or columns of the mapping", "table", name, "columns", columns)
+		st.cfg.Logger.Warn("the database no longer has a table or columns of the mapping", "table", name, "columns", columns)
 	}
-	for name, t := range b.mapping.Tables {
-		is, was := &copiedTable{Columns: t.shape(), Version: versions[name], Dropped: b.mapping.dropped[name]}, b.state.tables[name]
+	for name, t := range st.mapping.Tables {
+		is, was := &copiedTable{Columns: t.shape(), Version: versions[name], Dropped: st.mapping.dropped[name]}, st.state.tables[name]
 		for _, column := range t.kept {
 			is.Columns[column] += keptAsText
 		}
@@ -142,13 +142,13 @@ func (b *Bridge) storeTables(ctx context.Context, versions map[string]string, is
 		if isCopied || !isNew && strings.HasPrefix(is.Version, was.Version) {
 			continue
 		}
-		b.toCompare.reload(name, b.state.ownRows)
-		if b.scanner == nil && b.state.tables != nil {
-			b.cfg.Logger.Warn("the graph gets only the future changes of a new table or column", "table", name)
+		st.toCompare.reload(name, st.state.ownRows)
+		if st.scanner == nil && st.state.tables != nil {
+			st.cfg.Logger.Warn("the graph gets only the future changes of a new table or column", "table", name)
 		}
 	}
 	m := &mutation{}
-	m.value(b.state.uid, tablesPredicate, jsonText(tables))
-	b.state.tables, b.toCompare.isUnsaved = tables, true
-	return b.commitState(ctx, m, 0, time.Time{})
+	m.value(st.state.uid, tablesPredicate, jsonText(tables))
+	st.state.tables, st.toCompare.isUnsaved = tables, true
+	return st.commitState(ctx, m, 0, time.Time{})
 }

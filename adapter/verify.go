@@ -49,7 +49,7 @@ type Verification struct {
 // changes of the graph that the database has refused. Verify changes no row of the database, which must be a Scanner.
 func Verify(ctx context.Context, c Config, repair bool, report func(Difference)) (Verification, error) {
 	v := &verifier{Bridge: newBridge(c, &meter{}), repair: repair, report: report}
-	stored, _, err := v.examine(ctx)
+	stored, _, err := v.starter.examine(ctx)
 	switch {
 	case err != nil:
 		return v.result, err
@@ -137,7 +137,7 @@ func (v *verifier) confirm(ctx context.Context, ids []rowID) (err error) {
 // compareAlone compares rows without the adapter.
 func (v *verifier) compareAlone(ctx context.Context, ids []rowID) (found []Difference, err error) {
 	v.readOnly = true
-	c := &comparison{Bridge: v.Bridge, inspection: &inspection{ids: ids, touched: map[rowID]bool{}}}
+	c := &comparison{inspector: v.inspector, inspection: &inspection{ids: ids, touched: map[rowID]bool{}}}
 	if c.rows, err = v.scan(ctx, ids); err != nil {
 		return nil, err
 	}

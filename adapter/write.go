@@ -28,49 +28,62 @@ type checkpoint struct {
 	time time.Time // of the last transaction of a client of the database, or zero
 }
 
+// graphWriter writes rows of the database to the graph, and sets aside what the graph refuses.
+type graphWriter struct {
+	*sides
+	stateStore *stateStore
+
+	state     *state
+	aside     *asideRows
+	toCompare *rowsToCompare
+	inGraph   *ownWrites
+	meter     *meter
+	copied    map[rowID]graph.UID // uids of the rows during the first copy
+}
+
 // store writes rows of the database to the graph, and sets aside what the graph refuses. The rows must have passed screen. If end is set,
 // the last transaction of store also stores the position.
-func (b *Bridge) store(ctx context.Context, rows []Row, end *checkpoint) error {
-	rows, err := b.truncateAll(ctx, rows)
+func (gw *graphWriter) store(ctx context.Context, rows []Row, end *checkpoint) error {
+	rows, err := gw.truncateAll(ctx, rows)
 	for err == nil {
 		n := leadingRows(rows, maxWriteBytes)
 		if n == len(rows) {
-			return b.storePart(ctx, rows, end)
+			return gw.storePart(ctx, rows, end)
 		}
-		err, rows = b.storePart(ctx, rows[:n], nil), rows[n:]
+		err, rows = gw.storePart(ctx, rows[:n], nil), rows[n:]
 	}
 	return err
 }
 
 // storePart writes rows in one transaction. If the graph refuses it, storePart divides it until it has found the causes.
-func (b *Bridge) storePart(ctx context.Context, rows []Row, end *checkpoint) error {
-	refusal, err := b.tryWrite(ctx, rows, end)
+func (gw *graphWriter) storePart(ctx context.Context, rows []Row, end *checkpoint) error {
+	refusal, err := gw.tryWrite(ctx, rows, end)
 	if err != nil || refusal == nil {
 		return err
 	}
 	half := len(rows) / 2
 	if half == 0 {
-		half, err = 1, b.storeColumns(ctx, &rows[0], refusal)
+		half, err = 1, gw.storeColumns(ctx, &rows[0], refusal)
 	} else {
-		err = b.storePart(ctx, rows[:half], nil)
+		err = gw.storePart(ctx, rows[:half], nil)
 	}
 	if err != nil {
 		return err
 	}
-	return b.storePart(ctx, rows[half:], end)
+	return gw.storePart(ctx, rows[half:], end)
 }
 
 // storeColumns writes a row that the graph has refused, without the values that are the cause.
-func (b *Bridge) storeColumns(ctx context.Context, r *Row, cause error) error {
-	t, bare := b.mapping.Tables[r.Table], r.only(nil)
+func (gw *graphWriter) storeColumns(ctx context.Context, r *Row, cause error) error {
+	t, bare := gw.mapping.Tables[r.Table], r.only(nil)
 	if t.Edge == "" {
 		var err error
-		if cause, err = b.tryWrite(ctx, []Row{bare}, nil); err != nil {
+		if cause, err = gw.tryWrite(ctx, []Row{bare}, nil); err != nil {
 			return err
 		}
 	}
 	if cause != nil {
-		b.aside.leaveOut(r, "", cause, true)
+		gw.aside.leaveOut(r, "", cause, true)
 		return nil
 	}
 	bare.Op, bare.OldKey = Update, nil
@@ -79,11 +92,11 @@ func (b *Bridge) storeColumns(ctx context.Context, r *Row, cause error) error {
 			continue
 		}
 		one := bare.only([]string{name})
-		refusal, err := b.tryWrite(ctx, []Row{one}, nil)
+		refusal, err := gw.tryWrite(ctx, []Row{one}, nil)
 		if refusal != nil {
-			b.aside.leaveOut(r, name, refusal, true)
+			gw.aside.leaveOut(r, name, refusal, true)
 			one.Values = map[string]Value{name: {Null: true}} // the old value is wrong
-			_, err = b.tryWrite(ctx, []Row{one}, nil)
+			_, err = gw.tryWrite(ctx, []Row{one}, nil)
 		}
 		if err != nil {
 			return err
@@ -99,12 +112,12 @@ func isRefusal(err error, rows []Row) bool {
 }
 
 // tryWrite repeats write until it succeeds, or until the graph refuses the rows.
-func (b *Bridge) tryWrite(ctx context.Context, rows []Row, end *checkpoint) (refusal, err error) {
+func (gw *graphWriter) tryWrite(ctx context.Context, rows []Row, end *checkpoint) (refusal, err error) {
 	if len(rows) == 0 && end == nil {
 		return nil, nil
 	}
-	err = b.retry(ctx, func() error {
-		err := b.write(ctx, rows, end)
+	err = gw.stateStore.retry(ctx, func() error {
+		err := gw.write(ctx, rows, end)
 		if isRefusal(err, rows) {
 			refusal, err = err, nil
 		}
@@ -114,16 +127,16 @@ func (b *Bridge) tryWrite(ctx context.Context, rows []Row, end *checkpoint) (ref
 }
 
 // write commits rows of the database to the graph.
-func (b *Bridge) write(ctx context.Context, rows []Row, end *checkpoint) error {
+func (gw *graphWriter) write(ctx context.Context, rows []Row, end *checkpoint) error {
 	if end != nil {
-		if err := b.saveAside(ctx); err != nil {
+		if err := gw.stateStore.saveAside(ctx); err != nil {
 			return err
 		}
 	}
-	changes := b.mapping.combine(rows)
-	r := b.reader(0)
+	changes := gw.mapping.combine(rows)
+	r := gw.reader(0)
 	r.isWriter = true
-	former, err := b.lookUp(ctx, r, changes)
+	former, err := gw.lookUp(ctx, r, changes)
 	if err != nil {
 		return err
 	}
@@ -131,8 +144,8 @@ func (b *Bridge) write(ctx context.Context, rows []Row, end *checkpoint) error {
 	m.nameNodes(changes)
 	for _, c := range changes {
 		// A database with a schema checks foreign keys. But in a part of a transaction, a row can refer to one in a later part.
-		if c.table.table.Inferred || b.scanner == nil && (end == nil || b.state.partial.Rows > 0) {
-			m.nameMissing(b.mapping, c)
+		if c.table.table.Inferred || gw.scanner == nil && (end == nil || gw.state.partial.Rows > 0) {
+			m.nameMissing(gw.mapping, c)
 		}
 	}
 	for _, c := range changes {
@@ -142,29 +155,29 @@ func (b *Bridge) write(ctx context.Context, rows []Row, end *checkpoint) error {
 		case c.node != "":
 			m.addNode(c, strings.HasPrefix(c.node, "_:"))
 		}
-		b.compareEffects(c)
+		gw.toCompare.compareEffects(c)
 	}
-	b.compareSteps(rows, former)
-	b.toCompare.add(m.incomplete...)
+	gw.toCompare.compareSteps(gw.mapping, rows, former)
+	gw.toCompare.add(m.incomplete...)
 	if end == nil {
-		err = b.commit(ctx, m, r.startTs)
+		err = gw.stateStore.commit(ctx, m, r.startTs)
 	} else {
-		err = b.commitState(ctx, m, r.startTs, end.time)
+		err = gw.stateStore.commitState(ctx, m, r.startTs, end.time)
 	}
 	if err == nil {
-		b.meter.toGraph.Add(int64(len(rows)))
+		gw.meter.toGraph.Add(int64(len(rows)))
 	}
 	return err
 }
 
 // lookUp returns the uids of the changed rows, and of the rows to which they refer.
-func (b *Bridge) lookUp(ctx context.Context, r *reader, changes []*rowChange) (map[rowID]string, error) {
+func (gw *graphWriter) lookUp(ctx context.Context, r *reader, changes []*rowChange) (map[rowID]string, error) {
 	var ids []rowID
 	aliases := map[rowID]rowID{}
 	for _, c := range changes {
 		c.wanted(func(id rowID) {
 			ids = append(ids, id)
-			if key, ok := b.toCompare.aliases[id]; ok && id != c.rowID && id != c.newID() {
+			if key, ok := gw.toCompare.aliases[id]; ok && id != c.rowID && id != c.newID() {
 				aliases[id] = rowID{id.table, key}
 				ids = append(ids, aliases[id])
 			}
@@ -177,7 +190,7 @@ func (b *Bridge) lookUp(ctx context.Context, r *reader, changes []*rowChange) (m
 		}
 	}
 	for _, id := range ids {
-		if uid, ok := b.copied[id]; ok && uids[id] == "" {
+		if uid, ok := gw.copied[id]; ok && uids[id] == "" {
 			uids[id] = uid.String()
 		}
 	}
@@ -185,7 +198,7 @@ func (b *Bridge) lookUp(ctx context.Context, r *reader, changes []*rowChange) (m
 }
 
 // truncateAll deletes the rows of truncated tables from the graph, in separate transactions. It returns the changes that remain.
-func (b *Bridge) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
+func (gw *graphWriter) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
 	truncated := map[string]int{} // index of the last change of that kind
 	for i := range rows {
 		if rows[i].Op == Truncate {
@@ -202,12 +215,12 @@ func (b *Bridge) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
 		}
 	}
 	for table := range truncated {
-		if err := b.retry(ctx, func() error { return b.truncate(ctx, b.mapping.Tables[table]) }); err != nil {
+		if err := gw.stateStore.retry(ctx, func() error { return gw.truncate(ctx, gw.mapping.Tables[table]) }); err != nil {
 			return nil, err
 		}
-		for _, l := range b.mapping.Tables[table].links {
+		for _, l := range gw.mapping.Tables[table].links {
 			if _, ok := truncated[l.from.table.Name]; !ok {
-				b.toCompare.reload(l.from.table.Name, b.state.ownRows)
+				gw.toCompare.reload(l.from.table.Name, gw.state.ownRows)
 			}
 		}
 	}
@@ -215,8 +228,8 @@ func (b *Bridge) truncateAll(ctx context.Context, rows []Row) ([]Row, error) {
 }
 
 // truncate deletes all rows of a table from the graph. A node that has the type, but no key, has never been one of them.
-func (b *Bridge) truncate(ctx context.Context, t *TableMapping) error {
-	if ok, err := b.mayDeleteUnnamed(ctx, t, b.state.ownRows); !ok {
+func (gw *graphWriter) truncate(ctx context.Context, t *TableMapping) error {
+	if ok, err := gw.mayDeleteUnnamed(ctx, t, gw.state.ownRows); !ok {
 		return err
 	}
 	find, remove := fmt.Sprintf("(func: type(<%s>), first: 1000) @filter(has(<%s>))", t.Type, t.Key), "*"
@@ -224,7 +237,7 @@ func (b *Bridge) truncate(ctx context.Context, t *TableMapping) error {
 		find, remove = fmt.Sprintf("(func: has(<%s>), first: 1000)", t.Edge), "<"+t.Edge+">"
 	}
 	for {
-		r := b.reader(0)
+		r := gw.reader(0)
 		r.isWriter = true
 		var found struct{ Q []keyed }
 		if err := r.query(ctx, fmt.Sprintf("{ q%s { uid } }", find), &found); err != nil || len(found.Q) == 0 {
@@ -234,7 +247,7 @@ func (b *Bridge) truncate(ctx context.Context, t *TableMapping) error {
 		for _, n := range found.Q {
 			m.del = fmt.Appendf(m.del, "<%s> %s * .\n", n.UID, remove)
 		}
-		if err := b.commit(ctx, m, r.startTs); err != nil {
+		if err := gw.stateStore.commit(ctx, m, r.startTs); err != nil {
 			return err
 		}
 	}
@@ -245,32 +258,32 @@ func markOf(written time.Time) string { return strconv.FormatInt(written.UnixNan
 
 // commit commits N-Quads, and marks the transaction as one of this adapter. startTs is 0 for a new transaction. If the response is lost,
 // commit finds out whether the transaction has committed.
-func (b *Bridge) commit(ctx context.Context, m *mutation, startTs uint64) error {
-	err := b.commitOnce(ctx, m, startTs)
+func (st *stateStore) commit(ctx context.Context, m *mutation, startTs uint64) error {
+	err := st.commitOnce(ctx, m, startTs)
 	isLost := retry.Classes(fault.Unavailable, fault.Unknown)
 	if err == nil || !isLost(err) {
 		return err
 	}
-	b.cfg.Logger.Warn("the graph has not confirmed a transaction", "err", err)
+	st.cfg.Logger.Warn("the graph has not confirmed a transaction", "err", err)
 	var found struct{ Q []struct{ Written time.Time } }
 	policy := retry.Policy{Delay: retryDelay / 10, If: isLost}
 	if policy.Do(ctx, func(*retry.Attempt) error {
-		return b.reader(0).query(ctx, fmt.Sprintf("{ q(func: uid(%s)) { written: %s } }", b.state.uid, writtenPredicate), &found)
-	}) != nil || len(found.Q) == 0 || !found.Q[0].Written.Equal(b.state.written) {
+		return st.reader(0).query(ctx, fmt.Sprintf("{ q(func: uid(%s)) { written: %s } }", st.state.uid, writtenPredicate), &found)
+	}) != nil || len(found.Q) == 0 || !found.Q[0].Written.Equal(st.state.written) {
 		return err
 	}
-	b.state.committed = graph.Timestamp(time.Now().UnixMicro())
+	st.state.committed = graph.Timestamp(time.Now().UnixMicro())
 	return nil
 }
 
-func (b *Bridge) commitOnce(ctx context.Context, m *mutation, startTs uint64) error {
-	s := &b.state
+func (st *stateStore) commitOnce(ctx context.Context, m *mutation, startTs uint64) error {
+	s := st.state
 	now := time.Now().Round(0)
 	if s.written = s.written.Add(time.Nanosecond); now.After(s.written) {
 		s.written = now
 	}
 	m.value(s.uid, writtenPredicate, s.written.UTC().Format(time.RFC3339Nano))
-	resp, err := b.cfg.Client.Query(ctx, &api.Request{
+	resp, err := st.cfg.Client.Query(ctx, &api.Request{
 		StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true,
 	})
 	if err == nil {
