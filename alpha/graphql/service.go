@@ -51,7 +51,7 @@ type Config struct {
 	// Only the deprecated methods ParseAdmin and ExecuteAdmin use these fields.
 	Zero     cluster.Catalog
 	Nodes    func(context.Context, *access.User) any
-	Allocate Allocate
+	Allocate adminapi.Allocate
 }
 
 // Options are the options of the GraphQL API.

@@ -83,6 +83,19 @@ type Server struct {
 	warnedParams sync.Map // the earlier names of parameters that were logged
 }
 
+// complete returns c with defaults for Guard and Backups.
+func (c Config) complete() Config {
+	c.Guard = c.Guard.Or(c.StoreMu)
+	if c.Backups == nil {
+		c.Backups = &backups.Service{
+			ID: c.ID, Zero: c.Zero, Shard: c.Shard, Peers: c.Peers, Changes: c.Changes, Txns: c.Executor, Context: c.Context,
+			Auditor: admin.Auditor{Log: c.Audit, Logger: c.Logger}, Logger: c.Logger,
+			LogDir: c.LogDir, ExportDir: c.ExportDir, KeyFile: c.EncryptionKey, IsEncrypted: c.Keys != nil,
+		}
+	}
+	return c
+}
+
 // New returns a Server.
 func New(c Config) *Server {
 	authorizer := &admin.Authorizer{Access: func() *pb.Access { return c.Shard.State().Access() }}

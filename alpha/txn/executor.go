@@ -60,11 +60,11 @@ var ErrAborted = commit.ErrAborted
 
 // Executor executes the requests of clients: queries, mutations, upserts and commits.
 type Executor struct {
-	Running RunningQueries
+	Running admission.RunningQueries
 	// Draining makes the node refuse queries, mutations and schema changes of clients. Open transactions can still be committed.
 	Draining atomic.Bool
 	// StreamMemory is the memory budget of the change streams that clients read.
-	StreamMemory *RequestMemory
+	StreamMemory *admission.RequestMemory
 
 	runner *transaction.Runner
 	blanks blankNamer

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"dragg/alpha/internal/admission"
 	"dragg/graph"
 )
 
@@ -34,7 +35,7 @@ type Options struct {
 	// Program contains the query and the mutations if the request has no texts. It may be nil.
 	Program *Program
 	// Memory is the memory that is reserved for the request. It may be nil.
-	Memory *Reservation
+	Memory *admission.Reservation
 }
 
 // FloatFacetsWord is the name of the gRPC metadata for Options.FloatFacets.

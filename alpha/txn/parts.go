@@ -8,6 +8,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/alpha/alter"
+	"dragg/alpha/internal/admission"
 	"dragg/alpha/internal/merge"
 	"dragg/alpha/internal/shapes"
 	"dragg/graph"
@@ -53,7 +54,7 @@ func (e *Executor) Isolate(s *Snapshot, level Isolation) { e.runner.Isolate(s, l
 func (e *Executor) QueryMemory() int64 { return e.runner.QueryMemory() }
 
 // RequestMemory returns the memory budget of client requests.
-func (e *Executor) RequestMemory() *RequestMemory { return e.runner.RequestMemory() }
+func (e *Executor) RequestMemory() *admission.RequestMemory { return e.runner.RequestMemory() }
 
 // Shapes returns the sums of the queries that clients have sent to this node, the shape with the most total time first.
 func (e *Executor) Shapes() []shapes.Sums { return e.runner.Shapes() }
