@@ -66,6 +66,7 @@ test("the parameters of a query have types and initial values", () => {
 test("titles and kinds of texts", () => {
   assert.equal(titleOf("# Who?\n{ q(func: uid(1)) { uid } }"), "Who?");
   assert.equal(titleOf("{ films(func: uid(1)) { uid } }"), "films");
+  assert.equal(titleOf("{ q(func: has(name), first: 3) { uid } }"), "has(name)");
   assert.equal(isMutation('# x\n{ set { <1> <name> "a" . } }'), true);
   assert.equal(isMutation("{ set(func: uid(1)) { uid } }"), false);
 });

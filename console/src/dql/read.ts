@@ -232,11 +232,14 @@ export function parametersOf(text: string): Parameter[] {
 /** isMutation reports whether a text changes data. */
 export const isMutation = (text: string) => /^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.test(text.replace(/#[^\n]*/g, ""));
 
-/** titleOf returns a short name for a text: its first comment, its own name or the name of its first block. */
+/** titleOf returns a short name for a text: its first comment, its own name, or its first block. */
 export function titleOf(text: string): string {
   const comment = /^\s*#\s*(\S[^\n]*)/.exec(text)?.[1];
   if (comment) return comment.trim();
   if (isMutation(text)) return "Change";
   const name = /\bquery\s+(\w+)/.exec(text)?.[1];
-  return name ?? read(text).tokens.find((t) => t.place === "blocks" && t.role === "block")?.text ?? "Untitled";
+  if (name && name.length > 1) return name;
+  const block = read(text).tokens.find((t) => t.place === "blocks" && t.role === "block")?.text;
+  if (block && block.length > 1) return block;
+  return /\bfunc\s*:\s*(\w+\([^)]*\))/.exec(text)?.[1] ?? name ?? block ?? "Untitled"; // most queries are called q
 }
