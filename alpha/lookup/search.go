@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
-	"dragg/posting/keys"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema/tok"
@@ -228,38 +226,6 @@ func (s *textSearch) readWord(k tok.Tokenizer, stem string) (w searchWord, err e
 	return w, nil
 }
 
-// maxPrefixTokens is the maximum number of tokens that a prefix may stand for. Further ones are ignored.
-const maxPrefixTokens = 1000
-
-// readPrefix unites the lists of all stems that begin with prefix, and those of the stem of prefix itself.
-func (s *textSearch) readPrefix(ctx context.Context, k tok.Tokenizer, prefix string) (w searchWord, err error) {
-	var levels [tok.CountLevels]uidset.Builder
-	for _, stem := range tok.Stems(prefix, s.lang) {
-		exact, err := s.readWord(k, stem)
-		if err != nil {
-			return w, err
-		}
-		for i := range levels {
-			levels[i].AddSet(exact.levels[i])
-		}
-	}
-	header := len(keys.IndexLangPrefix(s.p.Incarnation, k.ID(), s.lang))
-	from := keys.Index(s.p.Incarnation, k.ID(), s.lang, prefix)
-	n := 0
-	err = s.r.view.EachList(ctx, from, keys.PrefixEnd(from), false, func(key []byte, l posting.List) bool {
-		levels[tok.LevelOf(string(key[header:]))].AddSet(l.UIDs())
-		n++
-		return n < maxPrefixTokens
-	})
-	if err != nil {
-		return w, fmt.Errorf("scan index %s of %s: %w", k.Name(), s.p.Name, err)
-	}
-	for i := range levels {
-		w.levels[i] = levels[i].Set()
-	}
-	return w, nil
-}
-
 // candidates returns the graph nodes that the search can find.
 func (s *textSearch) candidates() uidset.Set {
 	sets := make([]uidset.Set, len(s.words))
@@ -273,20 +239,29 @@ func (s *textSearch) candidates() uidset.Set {
 	return uidset.AndNot(found, s.excluded)
 }
 
-// hasPhrases reports whether the stored text of a graph node has all phrases and no excluded one.
-func (s *textSearch) hasPhrases(uid graph.UID) (bool, error) {
+// readText returns the stored text of a graph node, or "".
+func (s *textSearch) readText(uid graph.UID) (string, error) {
 	l, err := s.r.row(s.p, false, uid)
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	v, ok, err := l.Value(s.lang)
 	if err != nil || !ok {
-		return false, err
+		return "", err
 	}
 	if v, err = s.p.convertStored(v); err != nil {
+		return "", err
+	}
+	return v.Str(), nil
+}
+
+// hasPhrases reports whether the stored text of a graph node has all phrases and no excluded one.
+func (s *textSearch) hasPhrases(uid graph.UID) (bool, error) {
+	stored, err := s.readText(uid)
+	if err != nil || stored == "" {
 		return false, err
 	}
-	text := tok.Stems(v.Str(), s.lang)
+	text := tok.Stems(stored, s.lang)
 	in := func(stems []string) bool { return tok.ContainsStems(text, stems) }
 	return !slices.ContainsFunc(s.phrases, func(stems []string) bool { return !in(stems) }) &&
 		!slices.ContainsFunc(s.excludedPhrases, in), nil
