@@ -393,8 +393,14 @@ func TestOtherRequests(t *testing.T) {
 		_, err := s.AllocateIDs(ctx, bad)
 		wantCode(t, "too many or no ids", err, codes.InvalidArgument, "cannot allocate")
 	}
-	_, err = s.AllocateIDs(ctx, &api.AllocateIDsRequest{HowMany: 1, LeaseType: api.LeaseType_NS})
-	wantCode(t, "ids of namespaces", err, codes.Unimplemented, "CreateNamespace")
+	end := uint64(1 << 32) // above the ids that CreateNamespace assigns
+	for range 2 {
+		ids, err := s.AllocateIDs(ctx, &api.AllocateIDsRequest{HowMany: 5, LeaseType: api.LeaseType_NS})
+		if err != nil || ids.Start <= end || ids.End != ids.Start+4 {
+			t.Fatalf("ids of namespaces: got %v, %v, want 5 ids above %d", ids, err, end)
+		}
+		end = ids.End
+	}
 	_, err = s.Login(ctx, &api.LoginRequest{})
 	errs := []error{err}
 	_, err = s.CreateNamespace(ctx, &api.CreateNamespaceRequest{})

@@ -15,7 +15,7 @@ func (e *Executor) Allocate(ctx context.Context, identity access.Identity, kind 
 	switch kind {
 	case api.LeaseType_UID:
 		permit = (*access.User).RequireGuardian // programs that load files need uids in every namespace
-	case api.LeaseType_TS:
+	case api.LeaseType_TS, api.LeaseType_NS:
 		most = maxAllocateTimestamps
 	}
 	user, err := e.Authenticate(ctx, identity)
@@ -32,11 +32,13 @@ func (e *Executor) Allocate(ctx context.Context, identity access.Identity, kind 
 	case api.LeaseType_UID:
 		uid, err := e.replica.Zero.LeaseUIDs(ctx, n)
 		return uint64(uid), err
-	case api.LeaseType_TS:
+	case api.LeaseType_TS, api.LeaseType_NS:
+		// An allocated id of a namespace must be unique, and no new namespace may get it. Timestamps are such numbers: they count
+		// microseconds since 1970, and CreateNamespace counts from 1.
 		ts, _, err := e.replica.Zero.Timestamps(ctx, uint32(n))
 		return uint64(ts), err
 	}
-	return 0, fault.New(fault.Disabled, "ids of namespaces cannot be allocated in advance: create each namespace with CreateNamespace")
+	return 0, fault.New(fault.Invalid, "cannot allocate ids of the unknown kind %d", kind)
 }
 
 // Maximum number of ids that one request can allocate.
