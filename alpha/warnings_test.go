@@ -17,7 +17,7 @@ func TestWarnings(t *testing.T) {
 		var cfg testConfig
 		cfg.cfg.Limits.Strict = mode == "strict server"
 		n := cfg.start(t)
-		n.alter(t, "n: int @index(int) .\nw: int .")
+		n.alter(t, "n: int @index(int) .\nw: int .\nowner: uid .")
 		var quads strings.Builder
 		for i := range 1001 {
 			fmt.Fprintf(&quads, "_:n%d <n> \"%[1]d\" .\n", i)
@@ -33,6 +33,10 @@ func TestWarnings(t *testing.T) {
 			{&api.Request{Query: `{ v as var(func: has(n), orderasc: n) q(func: uid(v)) { count(uid) } }`}, ""},
 			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"n": 2.0}`)}}}, ""},
 			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"w": 2.7}`)}}}, "predicate w has the type int"},
+			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"w": 9007199254740993.0}`)}}}, "predicate w has the type int"},
+			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"w": [1, 2]}`)}}}, "predicate w is no list"},
+			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"n": [1]}`)}}}, ""},
+			{&api.Request{Query: `{ v as var(func: lt(n, 2)) }`, Mutations: set("_:a <owner> uid(v) .")}, "predicate owner is no list"},
 			{&api.Request{Query: `{ var(func: eq(n, 3)) { a as n b as math(a * 0.5) } }`, Mutations: set("uid(b) <w> val(b) .")}, "predicate w has"},
 		} {
 			c.req.CommitNow = len(c.req.Mutations) > 0

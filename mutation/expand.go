@@ -114,8 +114,11 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	case q.ValueOf != "":
 		return e.valueOf(q.ValueOf, subjects, edge, def)
 	case q.HasValue():
-		if edge.Value, err = e.convert(literal(q, def), def, deletes); err != nil {
+		if edge.Value, err = e.convert(literal(q, def), q.Digits, def, deletes); err != nil {
 			return err
+		}
+		if !deletes && len(subjects) > 0 {
+			e.warnIfSeveral(q, def, 1)
 		}
 		from := len(e.edges)
 		if err := e.addAll(subjects, edge); err != nil {
@@ -129,6 +132,9 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	}
 	if n := len(subjects) * len(objects); len(e.facetVars) > 0 && n > e.b.MaxEdges { // add does not count the edges that it skips
 		return fmt.Errorf("the mutation has more than %d N-Quads after the expansion of its variables", e.b.MaxEdges)
+	}
+	if !deletes && len(subjects) > 0 && len(e.facetVars) == 0 { // a facet's variable can omit all objects but one
+		e.warnIfSeveral(q, def, len(objects))
 	}
 	for _, o := range objects {
 		edge.Object = o
@@ -161,7 +167,7 @@ func (e *expansion) valueOf(variable string, subjects []graph.UID, edge graph.Ed
 			continue
 		}
 		var err error
-		if edge.Value, err = e.convert(v, def, edge.Op == graph.Delete); err != nil {
+		if edge.Value, err = e.convert(v, "", def, edge.Op == graph.Delete); err != nil {
 			return err
 		}
 		edge.Subject = s
@@ -211,24 +217,6 @@ func literal(q *nquad.Quad, def *schema.Predicate) types.Value {
 		return q.Value
 	}
 	return types.OfString(cmp.Or(q.Digits, q.Value.Text()))
-}
-
-// maxWarnings is the maximum number of warnings of a request.
-const maxWarnings = 10
-
-// convert is like the function convert, and adds a warning if the value changes its meaning. The warning has no value, because the user
-// may be unable to read the source of a variable.
-func (e *expansion) convert(v types.Value, def *schema.Predicate, deletes bool) (types.Value, error) {
-	out, err := convert(v, def, deletes)
-	if err != nil || v.Type() == out.Type() || v.Type().Textual() || len(e.warnings) == maxWarnings || types.IsLossless(v, out) {
-		return out, err
-	}
-	w := fmt.Sprintf("predicate %s has the type %s, which cuts or rounds a value of type %s: round the value first, or change the type",
-		def.Name.Name, def.Type, v.Type())
-	if !slices.Contains(e.warnings, w) {
-		e.warnings = append(e.warnings, w)
-	}
-	return out, nil
 }
 
 // convert converts a value to the type of the schema. It does not hash passwords; secrets.hash does that at the end.

@@ -43,6 +43,7 @@ func (e *expansion) findOwned(ctx context.Context, s Step, roots []graph.UID) ([
 	}
 	var owned []graph.UID
 	seen := e.adopted() // these are skipped, with what they own
+	earlier := newEarlierOwners(e, changed, batch, roots)
 	for level := roots; len(level)+len(batch) > 0; batch = nil {
 		for _, p := range owning {
 			if len(level) > 0 {
@@ -52,7 +53,7 @@ func (e *expansion) findOwned(ctx context.Context, s Step, roots []graph.UID) ([
 		if level, err = e.targetsOf(ctx, batch, changed); err != nil {
 			return nil, err
 		}
-		level = slices.DeleteFunc(level, func(u graph.UID) bool { return seen[u] })
+		level = earlier.deleted(slices.DeleteFunc(level, func(u graph.UID) bool { return seen[u] }))
 		for _, u := range level {
 			seen[u] = true
 		}
@@ -61,24 +62,6 @@ func (e *expansion) findOwned(ctx context.Context, s Step, roots []graph.UID) ([
 		}
 	}
 	return distinct(owned), nil
-}
-
-// adopted returns the graph nodes to which the present step or a later one sets an owning edge. They keep their data, although their
-// former owner is deleted.
-func (e *expansion) adopted() map[graph.UID]bool {
-	var uids []graph.UID
-	for _, s := range e.remaining {
-		for i := range s.Set {
-			if q := &s.Set[i]; e.owningPredicate(e.schema.Resolve(q.Predicate)) != nil {
-				uids = e.b.appendNamed(uids, q.Object)
-			}
-		}
-	}
-	set := make(map[graph.UID]bool, len(uids))
-	for _, u := range uids {
-		set[u] = true
-	}
-	return set
 }
 
 // owningPredicate returns the definition of p if it has @owns, otherwise nil.

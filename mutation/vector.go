@@ -2,7 +2,6 @@ package mutation
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"dragg/graph/types"
@@ -13,30 +12,42 @@ import (
 // joinVectors replaces the statements for the numbers of a JSON array by one statement, if their predicate holds one vector. A response
 // shows a vector as such an array. It does not modify quads.
 func joinVectors(quads []nquad.Quad, s schema.Snapshot) []nquad.Quad {
-	beginsVector := func(q nquad.Quad) bool {
-		if q.Origin != nquad.FromArray || q.ContinuesArray || !isNumber(q) {
-			return false
+	var out []nquad.Quad
+	copied := 0
+	for i := range quads {
+		q := quads[i]
+		if q.Origin != nquad.FromArray || q.ArrayIndex > 0 || !isNumber(q) {
+			continue
 		}
-		def, ok := s.Predicate(s.Resolve(q.Predicate))
-		return ok && def.Type == types.Vector && !def.List
+		if def, ok := s.Predicate(s.Resolve(q.Predicate)); !ok || def.Type != types.Vector || def.List {
+			continue
+		}
+		if text, ok := vectorText(quads[i:]); ok {
+			q.Origin, q.Value, q.Digits = nquad.FromObject, types.OfString(text), ""
+			out, copied = append(append(out, quads[copied:i]...), q), i+int(q.ArrayLength)
+		}
 	}
-	first := slices.IndexFunc(quads, beginsVector)
-	if first < 0 {
+	if out == nil {
 		return quads
 	}
-	out := slices.Clone(quads[:first])
-	for rest := quads[first:]; len(rest) > 0; {
-		q, n := rest[0], 1
-		if beginsVector(q) {
-			numbers := []string{cmp.Or(q.Digits, q.Value.Text())}
-			for ; n < len(rest) && rest[n].ContinuesArray && rest[n].Predicate == q.Predicate && isNumber(rest[n]); n++ {
-				numbers = append(numbers, cmp.Or(rest[n].Digits, rest[n].Value.Text()))
-			}
-			q.Origin, q.Value, q.Digits = nquad.FromObject, types.OfString("["+strings.Join(numbers, ",")+"]"), ""
-		}
-		out, rest = append(out, q), rest[n:]
+	return append(out, quads[copied:]...)
+}
+
+// vectorText returns the text of the array with which quads begins. ok is false unless all its elements are numbers. The statements then
+// remain apart, and are refused.
+func vectorText(quads []nquad.Quad) (text string, ok bool) {
+	first := &quads[0]
+	if first.ArrayLength == 0 || len(quads) < int(first.ArrayLength) {
+		return "", false
 	}
-	return out
+	var numbers []string
+	for i, q := range quads[:first.ArrayLength] {
+		if int(q.ArrayIndex) != i || q.Subject != first.Subject || q.Predicate != first.Predicate || !isNumber(q) {
+			return "", false
+		}
+		numbers = append(numbers, cmp.Or(q.Digits, q.Value.Text()))
+	}
+	return "[" + strings.Join(numbers, ",") + "]", true
 }
 
 func isNumber(q nquad.Quad) bool { return q.Value.Type() == types.Int || q.Value.Type() == types.Float }

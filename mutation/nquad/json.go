@@ -259,7 +259,7 @@ func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
 	if err != nil {
 		return err
 	}
-	q.Origin = FromArray
+	q.Origin, q.ArrayLength = FromArray, int32(len(list))
 	for i, v := range list {
 		if _, nested := v.([]any); nested {
 			return fmt.Errorf("got unsupported type for list: %s", key)
@@ -267,7 +267,7 @@ func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
 		if v == nil && r.deletes {
 			return fmt.Errorf("null is no element of the list %s: remove it, or write null instead of the array to delete all values", key)
 		}
-		q.Facets, q.FacetVars, q.ContinuesArray = facets[i].values, facets[i].vars, i > 0
+		q.Facets, q.FacetVars, q.ArrayIndex = facets[i].values, facets[i].vars, int32(i)
 		if err := r.value(q, key, v); err != nil {
 			return err
 		}

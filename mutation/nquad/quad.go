@@ -53,8 +53,8 @@ type Quad struct {
 	// FacetVars contains the facets with the value val(v). Facets lacks their keys.
 	FacetVars []FacetVar
 	Origin    Origin
-	// ContinuesArray reports that the statement is a later element of the JSON array of the previous statement.
-	ContinuesArray bool
+	// With FromArray, the object is element ArrayIndex of ArrayLength. An element that is null has no statement.
+	ArrayIndex, ArrayLength int32
 }
 
 // FacetVar is a facet whose value is that of a variable.
