@@ -52,8 +52,10 @@ type Block struct {
 	// Var is the uid variable that the block defines, or "".
 	Var string
 	// Func selects the graph nodes at the root. It is nil for a block that contains only aggregates, as in q() { sum(val(x)) }.
-	Func   *Func
-	Page   Page
+	Func *Func
+	Page Page
+	// Cursor is the value of after if that is a cursor and not a uid; otherwise "".
+	Cursor string
 	Order  []Order
 	Filter *Filter
 	// Cascade is nil without the directive.
@@ -84,6 +86,7 @@ const (
 	ExpandField                         // expand(_all_) { ... }
 	CheckPwdField                       // checkpwd(pin, "secret")
 	HighlightField                      // highlight(text)
+	CursorField                         // cursor()
 )
 
 // Field is an entry in the body of a block.
@@ -110,7 +113,9 @@ type Field struct {
 	// Password is the unencrypted password of a CheckPwdField.
 	Password string
 
-	Page   Page
+	Page Page
+	// Cursor is the value of after if that is a cursor and not a uid; otherwise "".
+	Cursor string
 	Order  []Order
 	Filter *Filter
 	// Facets selects facets for the result; nil if there is no selection.

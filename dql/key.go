@@ -28,6 +28,8 @@ func (f *Field) Key() string {
 		return f.Expand.key()
 	case CheckPwdField:
 		return "checkpwd(" + f.Attr.Key() + ")"
+	case CursorField:
+		return "cursor"
 	case HighlightField:
 		return "highlight(" + f.Attr.tagged() + ")"
 	}

@@ -147,7 +147,7 @@ func (p *parser) blockArg(b *Block, key *token, k string, order *orderKeys) (err
 	case "orderasc", "orderdesc":
 		err = p.orderKey(order, k == "orderdesc")
 	case "first", "offset", "after":
-		err = p.pageArg(&b.Page, k)
+		err = p.pageArg(&b.Page, &b.Cursor, k)
 	case "from", "to", "numpaths", "minweight", "maxweight", "maxfrontiersize", "depth":
 		if b.Path == nil {
 			return p.failAt(key, "Got invalid keyword: %s at root", key.text)
@@ -160,7 +160,7 @@ func (p *parser) blockArg(b *Block, key *token, k string, order *orderKeys) (err
 }
 
 // pageArg parses the value of first, offset or after.
-func (p *parser) pageArg(page *Page, key string) (err error) {
+func (p *parser) pageArg(page *Page, cursor *string, key string) (err error) {
 	switch key {
 	case "first":
 		page.First, err = p.parseNumber(key)
@@ -173,7 +173,9 @@ func (p *parser) pageArg(page *Page, key string) (err error) {
 		if lerr != nil {
 			return lerr
 		}
-		page.After, err = parseUID(t, s)
+		if page.After, *cursor, err = ParseAfter(s); err != nil {
+			return notUID(t, s, err)
+		}
 	}
 	return err
 }
@@ -181,9 +183,13 @@ func (p *parser) pageArg(page *Page, key string) (err error) {
 func parseUID(t *token, s string) (graph.UID, error) {
 	n, err := strconv.ParseUint(s, 0, 64)
 	if err != nil {
-		return 0, &SyntaxError{Pos: t.pos, Msg: fmt.Sprintf("Expected a uid. Got: %s: %v", s, err), Err: err}
+		return 0, notUID(t, s, err)
 	}
 	return graph.UID(n), nil
+}
+
+func notUID(t *token, s string, err error) error {
+	return &SyntaxError{Pos: t.pos, Msg: fmt.Sprintf("Expected a uid. Got: %s: %v", s, err), Err: err}
 }
 
 // pathArg parses the value of an argument of shortest.

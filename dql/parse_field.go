@@ -201,6 +201,9 @@ func (p *parser) fieldHead(f *Field, ctx bodyContext) (err error) {
 			f.Alias = low
 		}
 		p.i += 3
+	case p.isCursor(low):
+		p.i += 3
+		f.Kind = CursorField
 	case p.isHighlight(low):
 		p.i++
 		err = p.highlightField(f)
@@ -436,7 +439,7 @@ func (p *parser) fieldArgs(f *Field, seen map[string]bool) error {
 			return p.failAt(key, "Repeated key %q at child", key.text)
 		}
 		seen[k] = true
-		if err := p.pageArg(&f.Page, k); err != nil {
+		if err := p.pageArg(&f.Page, &f.Cursor, k); err != nil {
 			return err
 		}
 	}
@@ -455,7 +458,7 @@ func (p *parser) checkField(f *Field) error {
 		if f.Alias == "" && f.Var == "" {
 			return fail("Function math should be used with a variable or have an alias")
 		}
-	case HighlightField:
+	case HighlightField, CursorField:
 		if f.Var != "" {
 			return fail(f.Key() + " cannot define a variable")
 		}

@@ -2,6 +2,7 @@ package dql
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -297,7 +298,8 @@ func (p *parser) parseUIDInArg(f *Func) error {
 	if t.kind == tVar {
 		p.i++
 		args, err := p.parseUIDValue(t)
-		f.Args = append(f.Args, args...)
+		_, isList := p.lists[t.text]
+		f.Args, p.hasEmptyList = append(f.Args, args...), p.hasEmptyList || isList && len(args) == 0
 		return err
 	}
 	s, err := p.parseLiteral("a uid")
@@ -477,6 +479,9 @@ func (p *parser) checkArgs(f *Func, t *token) error {
 		for i, a := range f.Args {
 			if a.Kind != TextArg {
 				continue
+			}
+			if x, err := strconv.ParseFloat(a.Text, 64); err == nil && x != math.Trunc(x) && !math.IsNaN(x) {
+				continue // the query rounds a fraction in the direction of the comparison
 			}
 			if _, err := number(i); err != nil {
 				return err

@@ -32,6 +32,8 @@ func appendField(dst []byte, f *Field) []byte {
 		return append(f.Attr.appendText(dst), ')')
 	case MathField:
 		return append(f.Math.appendText(append(dst, "math("...), 1), ')')
+	case CursorField:
+		return append(dst, "cursor()"...)
 	case HighlightField:
 		return append(f.Attr.appendText(append(dst, "highlight("...)), ')')
 	case CheckPwdField:
@@ -50,9 +52,9 @@ func appendField(dst []byte, f *Field) []byte {
 
 // appendTail appends the arguments, directives and body.
 func (f *Field) appendTail(dst []byte) []byte {
-	if f.Page != (Page{}) || len(f.Order) > 0 {
+	if f.Page != (Page{}) || f.Cursor != "" || len(f.Order) > 0 {
 		dst = append(dst, " ("...)
-		dst = append(appendPaging(dst, len(dst), f.Page, f.Order), ')')
+		dst = append(appendPaging(dst, len(dst), f.Page, f.Cursor, f.Order), ')')
 	}
 	dst = f.Facets.appendText(dst)
 	if f.FacetFilter != nil {

@@ -2,7 +2,6 @@ package query
 
 import (
 	"fmt"
-	"slices"
 
 	"dragg/dql"
 	"dragg/graph/types"
@@ -74,8 +73,7 @@ func (l *level) compute(r *execution) error {
 		v := &Var{Constant: types.OfInt(int64(n)), IsConstant: true}
 		return l.block.define(l.VarName, l.parent, v, nil)
 	case dql.ValField:
-		l.computeVal(r)
-		return nil
+		return l.computeVal(r)
 	case dql.AggregateField:
 		return l.computeAggregate(r)
 	}
@@ -95,16 +93,17 @@ func (r *execution) findVariable(b *blockExecution, name string) (*Var, *localVa
 func (l *level) isEmptyBlock() bool { return l.parent == nil && l.block.Fn == nil }
 
 // computeVal computes a val(x) field (docs/dql-facts.md, fact 20).
-func (l *level) computeVal(r *execution) {
+func (l *level) computeVal(r *execution) error {
 	v, _ := r.findVariable(l.block, l.Field.ValVar)
 	if l.parent.isEmptyBlock() {
 		if v.IsConstant {
 			l.setOne(v.Constant)
 		}
-		return
+		return l.defineConstant(v.Constant, v.IsConstant)
 	}
 	c := v.column(l.parent.rows.uids)
 	l.setRows(len(l.parent.rows.uids), c.at)
+	return l.valueVariable()
 }
 
 // setOne sets the field of a block without a root function to a single value.
@@ -153,11 +152,8 @@ func (l *level) computeAggregate(r *execution) error {
 	}
 	c := v.column(edge.rows.uids)
 	valueOf := func(element int) (types.Value, bool) { return c.at(int(edge.rows.index[element])) }
-	if i := slices.IndexFunc(edge.FacetVars, func(k dql.FacetKey) bool { return k.Var == l.Field.ValVar }); i >= 0 {
-		// The variable has the sum of the facets of all edges to a target, also of those from other graph nodes.
-		valueOf = func(element int) (types.Value, bool) {
-			return facetOf(edge.rows.facets, element, edge.FacetVars[i].Key)
-		}
+	if perEdge := (&edgeValues{run: r, edge: edge}).column(l.Field.ValVar); perEdge != nil {
+		valueOf = perEdge.at
 	}
 	l.setRows(edge.rows.len(), func(i int) (types.Value, bool) {
 		agg.Reset()

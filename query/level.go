@@ -115,7 +115,7 @@ func (r *execution) startBlock(b *blockExecution) error {
 // topNFor returns the TopN for the task of a root function. It is zero, so that the task returns all results, unless the results
 // are ordered by the predicate of the function and then paginated.
 func (l *level) topNFor(lim *limiter, fn *plan.Function) task.TopN {
-	if l.Filter != nil || l.Cascade != nil || len(l.Order) == 0 || l.Page.After != 0 || fn.Count || fn.Reverse {
+	if l.Filter != nil || l.Cascade != nil || len(l.Order) == 0 || l.Page.After != 0 || l.Cursor != nil || fn.Count || fn.Reverse {
 		return task.TopN{}
 	}
 	k := l.Order[0]
@@ -174,7 +174,7 @@ func (l *level) applyPage(lim *limiter) {
 		p.First = l.maxSorted(lim)
 		for i := range l.rows.len() {
 			if from, to := l.rows.row(i); to-from-p.Offset > p.First {
-				lim.result.cut(strings.TrimSuffix(l.block.Root.Key+"."+l.path(), "."), p.First)
+				lim.result.cut(strings.TrimSuffix(l.block.Root.Key+"."+l.path(), "."), lim.opts.MaxSortedRows)
 				break
 			}
 		}
@@ -190,12 +190,12 @@ func (l *level) maxSorted(lim *limiter) int {
 	if l.Order[0].KeepsAll {
 		return math.MaxInt32
 	}
-	return lim.opts.MaxSortedRows
+	return lim.opts.MaxSortedRows + l.shownPage().Offset // with @ignorereflex, the response skips the offset
 }
 
 // filter removes the targets that do not satisfy the filter of the level.
 func (l *level) filter(r *execution, continuation func() error) error {
-	if l.Filter == nil {
+	if l.Filter == nil && l.Cursor == nil {
 		return continuation()
 	}
 	return l.filterForPage(r, func(passed []graph.UID) error {
@@ -288,6 +288,8 @@ func (r *execution) fetch(c *level) error {
 			return nil
 		}
 		return r.fetchCounts(c, src)
+	case dql.CursorField:
+		return r.fetchCursors(c, src)
 	case dql.CheckPwdField, dql.HighlightField:
 		if c.Def == nil {
 			return nil

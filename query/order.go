@@ -17,8 +17,19 @@ import (
 	"dragg/query/task"
 )
 
-// order sorts the graph nodes in each row of a level, by the sort keys of the query or by facets.
+// order removes the graph nodes up to the cursor from each row of a level, and sorts the others.
 func (l *level) order(r *execution, continuation func() error) error {
+	if l.Cursor == nil {
+		return l.sort(r, continuation)
+	}
+	return l.keepAfterCursor(r, l.rows.uids, func(passed []graph.UID) error {
+		l.rows.keepUIDs(passed)
+		return l.sort(r, continuation)
+	})
+}
+
+// sort sorts the graph nodes in each row of a level, by the sort keys of the query or by facets.
+func (l *level) sort(r *execution, continuation func() error) error {
 	switch {
 	case len(l.Order) == 0:
 		if len(l.FacetOrder) > 0 {
@@ -106,7 +117,11 @@ type sortKey struct {
 }
 
 func newSortKey(k plan.OrderKey, res *task.Result, canceled func() bool) sortKey {
-	s := sortKey{valueColumn: firstValues(res), desc: k.Desc}
+	return sortKeyOf(k, firstValues(res), canceled)
+}
+
+func sortKeyOf(k plan.OrderKey, values valueColumn, canceled func() bool) sortKey {
+	s := sortKey{valueColumn: values, desc: k.Desc}
 	if len(k.Langs) == 1 && k.Langs[0] != "." {
 		s.collate(k.Langs[0], canceled)
 	}

@@ -13,6 +13,8 @@ type orderedSelection struct {
 	*selection
 	// search finds the graph nodes that have a value for this key, or those whose value is in a range that the level requires.
 	search task.Task
+	// equal finds the graph nodes with the value of the cursor, if search omits them; otherwise nil.
+	equal *task.Task
 	// isList reports that search is the function of the list. hasAll reports that it finds all graph nodes that can pass.
 	isList, hasAll bool
 	tested         []graph.UID
@@ -34,6 +36,9 @@ func (s *selection) startInOrder() error {
 		}
 	}
 	s.size = max(firstPiece, pieceMargin*s.need)
+	if s.level.Cursor != nil {
+		return o.startAtCursor()
+	}
 	return o.next()
 }
 
@@ -41,8 +46,15 @@ func (s *selection) startInOrder() error {
 func (o *orderedSelection) next() error {
 	t := o.search
 	t.TopN = task.TopN{N: o.size, Desc: o.level.Order[0].Desc, ByUID: len(o.level.Order) == 1}
-	return o.run.rounds.enqueue(o.level, []task.Task{t}, func(_ *level, res []task.Result) error {
+	tasks := []task.Task{t}
+	if o.equal != nil {
+		tasks = append(tasks, o.equalTask())
+	}
+	return o.run.rounds.enqueue(o.level, tasks, func(_ *level, res []task.Result) error {
 		found := res[0].Set.Slice()
+		if o.equal != nil {
+			found = merge(found, res[1].Set.Slice())
+		}
 		isLast := len(found) < o.size
 		if isLast && o.hasAll {
 			return o.test(above(found, o.after), o.isList, false, o.done)

@@ -137,7 +137,7 @@ func (l *level) outputField(n *output.Field, alloc *fieldMemory) bool {
 	case dql.CountField:
 		n.Kind, n.Counts = output.Count, l.counts
 		return l.counts != nil
-	case dql.ValField, dql.AggregateField, dql.MathField:
+	case dql.ValField, dql.AggregateField, dql.MathField, dql.CursorField:
 		n.Kind, n.Offsets, n.Values = output.Scalar, l.values.offsets, l.values.values
 		return l.Shown
 	}

@@ -1,6 +1,8 @@
 package query
 
 import (
+	"slices"
+
 	"dragg/dql"
 	"dragg/graph"
 	"dragg/query/output"
@@ -15,7 +17,8 @@ func (r *execution) markShown(b *blockExecution) error {
 		return nil
 	}
 	b.root.clearShown()
-	return r.markRow(b.root, 0, nil)
+	m := pathMarker{run: r, visits: map[levelRow][][]graph.UID{}}
+	return m.markRow(b.root, 0, nil)
 }
 
 // edgesBelow returns the levels of the edges that lead from the graph nodes of l to objects.
@@ -38,9 +41,61 @@ func (l *level) clearShown() {
 	}
 }
 
+// pathMarker walks the paths of a block. Their number is exponential in the depth, so it skips those that cannot show a further edge.
+type pathMarker struct {
+	run *execution
+	// visits contains the paths on which each row was marked.
+	visits map[levelRow][][]graph.UID
+}
+
+type levelRow struct {
+	level *level
+	row   int
+}
+
+// isCovered reports whether each continuation of a path through a row is also possible after an earlier path to the row. It records the
+// path otherwise.
+func (m *pathMarker) isCovered(l *level, row int, path []graph.UID) bool {
+	depth, hasPage := l.depthBelow()
+	if hasPage { // an ancestor shifts the page, so a path may show edges that a shorter one does not
+		return false
+	}
+	earlier := m.visits[levelRow{l, row}]
+	if !m.canBlock(earlier, path, nil, depth) {
+		return true
+	}
+	m.visits[levelRow{l, row}] = append(earlier, slices.Clone(path))
+	return false
+}
+
+// canBlock reports whether chosen and n further graph nodes, none of which is on path, can include a graph node of each earlier path. Only
+// a continuation with such graph nodes needs path. It also returns true if the query was canceled.
+func (m *pathMarker) canBlock(earlier [][]graph.UID, path, chosen []graph.UID, n int) bool {
+	isChosen := func(u graph.UID) bool { return slices.Contains(chosen, u) }
+	open := slices.IndexFunc(earlier, func(p []graph.UID) bool { return !slices.ContainsFunc(p, isChosen) })
+	if open < 0 || m.run.isCanceled() {
+		return true
+	}
+	return n > 0 && slices.ContainsFunc(earlier[open], func(u graph.UID) bool {
+		return !slices.Contains(path, u) && m.canBlock(earlier[open+1:], path, append(chosen, u), n-1)
+	})
+}
+
+// depthBelow returns the number of edges on the longest path that begins with an edge of l, and whether one of the levels has a page.
+func (l *level) depthBelow() (depth int, hasPage bool) {
+	p := l.shownPage()
+	hasPage = p.First != 0 || p.Offset != 0
+	for _, c := range l.edgesBelow() {
+		below, isPaged := c.depthBelow()
+		depth, hasPage = max(depth, below), hasPage || isPaged
+	}
+	return depth + 1, hasPage
+}
+
 // markRow marks the edges of one row, and those below them. ancestors is the path from the root.
-func (r *execution) markRow(l *level, row int, ancestors []graph.UID) error {
-	if row >= l.rows.len() {
+func (m *pathMarker) markRow(l *level, row int, ancestors []graph.UID) error {
+	r := m.run
+	if row >= l.rows.len() || m.isCovered(l, row, ancestors) {
 		return nil
 	}
 	from, to := l.rows.row(row)
@@ -51,7 +106,7 @@ func (r *execution) markRow(l *level, row int, ancestors []graph.UID) error {
 	for _, i := range output.WithoutAncestors(l.rows.targets[from:to], ancestors, l.shownPage()) {
 		l.isShown[from+i] = true
 		for _, c := range below {
-			if err := r.markRow(c, int(l.rows.index[from+i]), append(ancestors, l.rows.targets[from+i])); err != nil {
+			if err := m.markRow(c, int(l.rows.index[from+i]), append(ancestors, l.rows.targets[from+i])); err != nil {
 				return err
 			}
 		}

@@ -135,6 +135,9 @@ func (l *level) filterForPage(r *execution, continuation func(passed []graph.UID
 			return s.take(s.list.pieceOf(nil, nil, s.after, s.size), true)
 		}
 	}
+	if l.Filter == nil {
+		return continuation(l.rows.uids)
+	}
 	return l.filterStages(r, l.Filter, l.rows.uids, continuation)
 }
 
@@ -149,14 +152,18 @@ func (s *selection) take(p piece, isFromList bool) error {
 	})
 }
 
-// test calls continuation with the candidates that are in the list, satisfy the filter, and with cascades remain after @cascade.
+// test calls continuation with the candidates that are in the list, come after the cursor, satisfy the filter, and with cascades remain
+// after @cascade.
 func (s *selection) test(cands []graph.UID, isFromList, cascades bool, continuation func([]graph.UID) error) error {
-	if isFromList {
-		return s.level.keepPassing(s.run, cands, cascades, continuation)
+	testMembers := func(members []graph.UID) error {
+		return s.level.keepPassing(s.run, members, cascades, func(passed []graph.UID) error {
+			return s.level.keepAfterCursor(s.run, passed, continuation)
+		})
 	}
-	return s.level.keepMembers(s.run, &s.list, cands, func(members []graph.UID) error {
-		return s.level.keepPassing(s.run, members, cascades, continuation)
-	})
+	if isFromList {
+		return testMembers(cands)
+	}
+	return s.level.keepMembers(s.run, &s.list, cands, testMembers)
 }
 
 // next reads and tests the next piece in the order of the uids.

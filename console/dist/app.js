@@ -23,40 +23,41 @@ whose p is greater than a."),le:v("le(p, a)","Nodes whose p is at most a."),lt:v
  whose p is from a to b, both included."),uid_in:v("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:v("near(p, [lon\
 , lat], metres)","Nodes whose place is near a point."),within:v("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:v("contains(p, [lon, lat]\
 )","Nodes whose polygon contains a point."),intersects:v("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},qn={first:v("first: 10","Only\
- the first nodes."),offset:v("offset: 10","Skips nodes."),after:v("after: 0x2a","Only nodes with a greater uid."),orderasc:v("orderasc: p","Sorts by a predicate\
-, the smallest first."),orderdesc:v("orderdesc: p","Sorts by a predicate, the largest first.")},In={"@filter":v("@filter(\u2026)","Keeps the nodes that fulfil a\
- condition."),"@cascade":v("@cascade","Omits nodes that lack one of the fields."),"@normalize":v("@normalize","Returns one flat object for each path, with the f\
-ields that have another key."),"@recurse":v("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":v("@groupby(p)","Groups nodes by\
- a value."),"@facets":v("@facets","Returns the facets of an edge.")},Gn={uid:v("uid","The uid of the node."),count:v("count(p)","The number of values or edges."),
-expand:v("expand(_all_)","Every field of the node's types."),val:v("val(x)","The value of a variable for the node."),score:v("score()","The score that the searc\
-h or algorithm of the block has computed."),math:v("math(a + b)","A value that is computed from variables.")},ut=["int","float","bigfloat","exact","year","month",
-"day","hour","bool"],Qa={lt:ut,le:ut,ge:ut,gt:ut,between:ut,eq:[...ut,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:["term"],
-anyoftext:["fulltext","search"],alloftext:["fulltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:["geo"],
-contains:["geo"],intersects:["geo"]};function Kt(e,n){let t=Qa[e];return!t||t.some(r=>n.includes(r))?void 0:t}var Ja=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
+ the first nodes."),offset:v("offset: 10","Skips nodes."),after:v("after: 0x2a","Only nodes with a greater uid, or those after a cursor()."),orderasc:v("orderas\
+c: p","Sorts by a predicate, the smallest first."),orderdesc:v("orderdesc: p","Sorts by a predicate, the largest first.")},In={"@filter":v("@filter(\u2026)","Ke\
+eps the nodes that fulfil a condition."),"@cascade":v("@cascade","Omits nodes that lack one of the fields."),"@normalize":v("@normalize","Returns one flat objec\
+t for each path, with the fields that have another key."),"@recurse":v("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":v("@g\
+roupby(p)","Groups nodes by a value."),"@facets":v("@facets","Returns the facets of an edge.")},Gn={uid:v("uid","The uid of the node."),count:v("count(p)","The \
+number of values or edges."),expand:v("expand(_all_)","Every field of the node's types."),val:v("val(x)","The value of a variable for the node."),score:v("score\
+()","The score that the search or algorithm of the block has computed."),cursor:v("cursor()","The position of the node in the order of its list, for after."),math:v(
+"math(a + b)","A value that is computed from variables.")},ut=["int","float","bigfloat","exact","year","month","day","hour","bool"],Qa={lt:ut,le:ut,ge:ut,gt:ut,
+between:ut,eq:[...ut,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:["term"],anyoftext:["fulltext","search"],alloftext:["ful\
+ltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:["geo"],contains:["geo"],intersects:["geo"]};function Kt(e,n){
+let t=Qa[e];return!t||t.some(r=>n.includes(r))?void 0:t}var Ja=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
 ["language",/@[\w:.*-]*/y],["number",/-?\d+(?:\.\d+)?(?![\w.])/y],["word",/<~?[^>\n]*>?|~?<[^>\n]*>?|~?[\p{L}_][\p{L}\p{N}_.-]*|~|0x[0-9a-fA-F]+|\d[\w-]*/uy]],Ot=new Set(
 ["has","eq","lt","le","gt","ge","between","anyofterms","allofterms","anyoftext","alloftext","ngram","regexp","match","near","within","contains","intersects","ui\
 d_in","checkpwd","count","similar_to","nearest","search","highlight"]),zr=new Set(["uid","type","val","math","min","max","sum","avg","expand","len","distance","\
-score","fuse"]);function xe(e){let n=[],t=[{place:"top",owner:"",argument:0,key:""}];for(let r=0;r<e.length;){if(/\s/.test(e[r])){r++;continue}let o=t.at(-1),[s,
-a]=Va(e,r,o),i={kind:s,text:a,from:r,to:r+a.length,place:o.place,role:""};r=i.to,s==="mark"?Ha(i,n,t):s==="word"&&(i.role=Ya(i,o,e)),s!=="comment"&&n.push(i)}return{
-tokens:n,frames:t}}function Va(e,n,t){if(e[n]==="/"&&t.owner==="regexp"){let r=/\/(?:[^/\\\n]|\\.)*\/?\w*/y;return r.lastIndex=n,["pattern",r.exec(e)[0]]}for(let[
-r,o]of Ja){o.lastIndex=n;let s=o.exec(e);if(s?.[0])return[r,s[0]]}return["mark",e[n]]}function Ha(e,n,t){let r=t.at(-1);switch(e.text){case"(":case"{":t.push(Ka(
-e.text,n,r));break;case")":case"}":t.length>1&&t.pop();break;case",":r.argument++,r.key="";break;case":":r.key=n.at(-1)?.text??""}}function Ka(e,n,t){let r=n.at(
--1),o=r?.kind==="word"||r?.kind==="directive"?r.text.toLowerCase():(r?.kind==="language",""),s=i=>({place:i,owner:o,argument:0,key:""});if(e==="(")return t.place===
-"top"?s(o==="schema"?"schema":"parameters"):o==="@filter"?s("filter"):o==="@groupby"?s("group"):r?.kind==="directive"||t.place==="directive"?s("directive"):t.place===
-"blocks"?s("options"):t.place==="filter"&&r?.text==="("||t.place==="filter"&&/^(and|or|not)$/.test(o)?s("filter"):t.place==="body"&&!Ot.has(o)&&!zr.has(o)?s("op\
-tions"):s("arguments");if(/^(set|delete)$/.test(o)&&(t.place==="blocks"||t.place==="quads"))return s("quads");if(t.place==="quads"||t.place==="schema")return s(
-t.place);if(t.place!=="top")return s(o==="query"&&t.owner==="upsert"||o==="mutation"?"blocks":"body");let a=n.findLast(i=>i.place==="top"&&(i.role==="keyword"||
-i.text==="}"))?.text.toLowerCase();return s(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function Ya(e,n,t){let r=/^\s*(\bas\b|[:({@]|)/.exec(t.slice(e.
-to,e.to+40))?.[1],o=e.text.toLowerCase();switch(n.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(o)?"keyword":"block";case"blocks":return/^(as|var|shortest|set|delete|query|mutation)$/.
-test(o)?"keyword":"block";case"options":return r===":"?"keyword":n.key==="func"||o==="score"&&r==="("?"function":/^order(asc|desc)$/.test(n.key)&&r!=="("?"predi\
-cate":"";case"filter":return/^(and|or|not)$/.test(o)?"keyword":"function";case"arguments":return n.owner==="type"?"type":r==="("?"function":Object.hasOwn(Ke,n.owner)?
-r===":"?"keyword":n.key?"":"predicate":n.argument===0&&Ot.has(n.owner)&&o!=="uid"?"predicate":"";case"group":return r==="("?"function":"predicate";case"body":return r===
-":"||r==="as"?"alias":o==="as"?"keyword":r==="("&&(Ot.has(o)||zr.has(o))?"function":o==="uid"?"keyword":"predicate";default:return""}}var Et=e=>e.replace(/^[<~]+|>$/g,
-"");function Yt(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].
-map(([,t,r,o,s])=>({name:t,type:r,required:o==="!",initial:s?.startsWith('"')?JSON.parse(s):s??""}))}var Lt=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.
-test(e.replace(/#[^\n]*/g,""));function Me(e){let n=/^\s*#\s*(\S[^\n]*)/.exec(e)?.[1];if(n)return n.trim();if(Lt(e))return"Change";let t=/\bquery\s+(\w+)/.exec(
-e)?.[1];if(t&&t.length>1)return t;let r=xe(e).tokens.find(o=>o.place==="blocks"&&o.role==="block")?.text;return r&&r.length>1?r:/\bfunc\s*:\s*(\w+\([^)]*\))/.exec(
-e)?.[1]??t??r??"Untitled"}var Za=50;function Zt(e){let n=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${n}]`:n,...e.tokenizer??[],e.count?"count":""].filter(
+score","cursor","fuse"]);function xe(e){let n=[],t=[{place:"top",owner:"",argument:0,key:""}];for(let r=0;r<e.length;){if(/\s/.test(e[r])){r++;continue}let o=t.
+at(-1),[s,a]=Va(e,r,o),i={kind:s,text:a,from:r,to:r+a.length,place:o.place,role:""};r=i.to,s==="mark"?Ha(i,n,t):s==="word"&&(i.role=Ya(i,o,e)),s!=="comment"&&n.
+push(i)}return{tokens:n,frames:t}}function Va(e,n,t){if(e[n]==="/"&&t.owner==="regexp"){let r=/\/(?:[^/\\\n]|\\.)*\/?\w*/y;return r.lastIndex=n,["pattern",r.exec(
+e)[0]]}for(let[r,o]of Ja){o.lastIndex=n;let s=o.exec(e);if(s?.[0])return[r,s[0]]}return["mark",e[n]]}function Ha(e,n,t){let r=t.at(-1);switch(e.text){case"(":case"\
+{":t.push(Ka(e.text,n,r));break;case")":case"}":t.length>1&&t.pop();break;case",":r.argument++,r.key="";break;case":":r.key=n.at(-1)?.text??""}}function Ka(e,n,t){
+let r=n.at(-1),o=r?.kind==="word"||r?.kind==="directive"?r.text.toLowerCase():(r?.kind==="language",""),s=i=>({place:i,owner:o,argument:0,key:""});if(e==="(")return t.
+place==="top"?s(o==="schema"?"schema":"parameters"):o==="@filter"?s("filter"):o==="@groupby"?s("group"):r?.kind==="directive"||t.place==="directive"?s("directiv\
+e"):t.place==="blocks"?s("options"):t.place==="filter"&&r?.text==="("||t.place==="filter"&&/^(and|or|not)$/.test(o)?s("filter"):t.place==="body"&&!Ot.has(o)&&!zr.
+has(o)?s("options"):s("arguments");if(/^(set|delete)$/.test(o)&&(t.place==="blocks"||t.place==="quads"))return s("quads");if(t.place==="quads"||t.place==="schem\
+a")return s(t.place);if(t.place!=="top")return s(o==="query"&&t.owner==="upsert"||o==="mutation"?"blocks":"body");let a=n.findLast(i=>i.place==="top"&&(i.role===
+"keyword"||i.text==="}"))?.text.toLowerCase();return s(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function Ya(e,n,t){let r=/^\s*(\bas\b|[:({@]|)/.exec(
+t.slice(e.to,e.to+40))?.[1],o=e.text.toLowerCase();switch(n.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(o)?"keyword":"block";case"bl\
+ocks":return/^(as|var|shortest|set|delete|query|mutation)$/.test(o)?"keyword":"block";case"options":return r===":"?"keyword":n.key==="func"||o==="score"&&r==="("?
+"function":/^order(asc|desc)$/.test(n.key)&&r!=="("?"predicate":"";case"filter":return/^(and|or|not)$/.test(o)?"keyword":"function";case"arguments":return n.owner===
+"type"?"type":r==="("?"function":Object.hasOwn(Ke,n.owner)?r===":"?"keyword":n.key?"":"predicate":n.argument===0&&Ot.has(n.owner)&&o!=="uid"?"predicate":"";case"\
+group":return r==="("?"function":"predicate";case"body":return r===":"||r==="as"?"alias":o==="as"?"keyword":r==="("&&(Ot.has(o)||zr.has(o))?"function":o==="uid"?
+"keyword":"predicate";default:return""}}var Et=e=>e.replace(/^[<~]+|>$/g,"");function Yt(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,
+""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].map(([,t,r,o,s])=>({name:t,type:r,required:o==="!",initial:s?.startsWith(
+'"')?JSON.parse(s):s??""}))}var Lt=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.test(e.replace(/#[^\n]*/g,""));function Me(e){let n=/^\s*#\s*(\S[^\n]*)/.
+exec(e)?.[1];if(n)return n.trim();if(Lt(e))return"Change";let t=/\bquery\s+(\w+)/.exec(e)?.[1];if(t&&t.length>1)return t;let r=xe(e).tokens.find(o=>o.place==="b\
+locks"&&o.role==="block")?.text;return r&&r.length>1?r:/\bfunc\s*:\s*(\w+\([^)]*\))/.exec(e)?.[1]??t??r??"Untitled"}var Za=50;function Zt(e){let n=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${n}]`:n,...e.tokenizer??[],e.count?"count":""].filter(
 Boolean).join(" ")}function Br(e,n,t){let r=e.slice(0,n),o=/(?:\.\.\.|[$@~]|<)?[\p{L}\p{N}_.]*$/u.exec(r)[0],s=n-o.length,a=xe(r.slice(0,s)),i=a.tokens.at(-1);if(i?.
 kind==="string"&&i.to===s&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===s,d=o.startsWith("@")?c&&i.kind==="word"?ni(e):Ye(In):Xa(
 a,e,t,o),u=o.toLowerCase(),m=d.filter(p=>p.label.toLowerCase().includes(u)||p.label.toLowerCase().startsWith(u));return m.sort((p,N)=>Number(N.label.toLowerCase().

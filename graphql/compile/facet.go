@@ -36,6 +36,9 @@ func (c *Compiler) facetArguments(d *dql.Field, t *model.Type, args map[string]a
 		if len(d.Order) > 0 || d.Page.First < 0 {
 			return failField("facetOrder excludes order and a negative first: remove one of them")
 		}
+		if d.Page.After != 0 {
+			return failField("facetOrder excludes after: use offset")
+		}
 		key := t.Facet(name).Predicate
 		selectFacets(d, key)
 		d.Facets.Order = append(d.Facets.Order, dql.FacetOrder{Key: key, Desc: desc})

@@ -26,6 +26,9 @@ type level struct {
 	facets []string
 	// hasDistances reports whether the nodes were found by their vectors.
 	hasDistances bool
+	// order contains the sort keys of the nodes. hasFacetOrder reports that they are sorted by facets instead.
+	order         []dql.Order
+	hasFacetOrder bool
 }
 
 // edge is an edge that was added to a level.
@@ -63,6 +66,19 @@ func (l *level) distance() int {
 		return i
 	}
 	return l.add(&dql.Field{Kind: dql.MathField, Math: &dql.Math{Op: dql.Distance}})
+}
+
+// cursor compiles the field with the position of a node in its list. Without an order, that is its ID.
+func (l *level) cursor(f *Field) error {
+	switch {
+	case l.hasDistances || l.hasFacetOrder:
+		return failField("%s is not possible in an order by distance or by facets: use offset", model.CursorField)
+	case len(l.order) == 0:
+		f.Kind = ID
+	default:
+		f.Kind, f.Column = Cursor, l.add(&dql.Field{Kind: dql.CursorField})
+	}
+	return nil
 }
 
 func attr(f *model.Field) dql.Attr {
@@ -135,6 +151,8 @@ func (c *Compiler) field(l *level, t *model.Type, s request.Selected, depth int)
 		return f, nil
 	}
 	switch {
+	case f.Stored == nil && name == model.CursorField:
+		return f, l.cursor(&f)
 	case f.Stored == nil: // such as crewAggregate
 		f.Stored = t.Field(strings.TrimSuffix(name, "Aggregate"))
 		f.Kind = Aggregate
@@ -182,7 +200,7 @@ func (c *Compiler) edge(l *level, f *Field, s request.Selected, depth int) error
 	if err != nil {
 		return err
 	}
-	below := &level{}
+	below := &level{order: d.Order, hasFacetOrder: d.Facets != nil && len(d.Facets.Order) > 0}
 	if f.Nodes, err = c.object(below, f.Stored.Target, s.Sets(), depth+1); err != nil {
 		return err
 	}
@@ -213,7 +231,7 @@ func (c *Compiler) edgeTo(f *model.Field, source *ast.Field) (*dql.Field, error)
 		return nil, err
 	}
 	d.Filter = and(typeFilter(f.Target), where, allowed) // deleted nodes have no type, but edges may still lead to them
-	if err := c.page(&d.Page, &d.Order, f.Target, args); err != nil {
+	if err := c.page(&d.Page, &d.Cursor, &d.Order, f.Target, args); err != nil {
 		return nil, err
 	}
 	return d, c.facetArguments(d, f.Target, args)

@@ -98,6 +98,7 @@ const (
 	Distance                    // the distance of a node; without a column unless the node was found by its vector
 	Failed                      // null, because the arguments are wrong; without a column
 	Facet                       // a facet of the value in the column; without a column, one of the edge to the node
+	Cursor                      // the position of a node in the order of its list
 )
 
 // Field is a field of an object in the response.
@@ -107,7 +108,7 @@ type Field struct {
 	Source *ast.Field
 	// Column is the alias of the field in the document.
 	Column int
-	// Stored is the field of the model; nil for TypeName, RemoteField, Distance and the aggregate count.
+	// Stored is the field of the model; nil for TypeName, RemoteField, Distance, Cursor and the aggregate count.
 	Stored *model.Field
 	// Nodes describes the nodes of an Edge or Aggregate.
 	Nodes *Object

@@ -139,7 +139,7 @@ func (c *Compiler) stored(r *Root, s request.Selected, block string) error {
 		}
 	case "query":
 		r.Kind = Nodes
-		if err := c.page(&b.Page, &b.Order, t, args); err != nil {
+		if err := c.page(&b.Page, &b.Cursor, &b.Order, t, args); err != nil {
 			return err
 		}
 		filter, _ := args["filter"].(map[string]any)
@@ -164,7 +164,7 @@ func (c *Compiler) stored(r *Root, s request.Selected, block string) error {
 		c.document.Blocks = append(c.document.Blocks, b)
 		return err
 	}
-	l := &level{hasDistances: operation == "similar"}
+	l := &level{hasDistances: operation == "similar", order: b.Order}
 	nodes, err := c.object(l, t, s.Sets(), 1)
 	if err != nil {
 		return err
@@ -281,7 +281,7 @@ func (c *Compiler) allowed(action Action, t *model.Type) (*dql.Filter, error) {
 }
 
 // page sets the order and page of a list.
-func (c *Compiler) page(p *dql.Page, order *[]dql.Order, t *model.Type, args map[string]any) error {
+func (c *Compiler) page(p *dql.Page, cursor *string, order *[]dql.Order, t *model.Type, args map[string]any) error {
 	for name, desc := range sortKeys(args["order"]) {
 		*order = append(*order, dql.Order{Attr: attr(t.Field(name)), Desc: desc})
 	}
@@ -290,6 +290,13 @@ func (c *Compiler) page(p *dql.Page, order *[]dql.Order, t *model.Type, args map
 	}
 	if n, ok := args["offset"].(int64); ok {
 		p.Offset = int(max(n, 0))
+	}
+	if after, ok := args["after"].(string); ok {
+		var err error
+		p.After, *cursor, err = dql.ParseAfter(after)
+		if err != nil || after != "" && (*cursor != "") != (len(*order) > 0) {
+			return failField("after: %q is not a position in this list: use %s from a response with the same order", after, model.CursorField)
+		}
 	}
 	if p.First < 0 && len(*order) > 0 {
 		return failField("first must not be negative with an order: reverse the order instead")

@@ -86,7 +86,9 @@ func (c *Compiler) complete(t *model.Type, sets []ast.SelectionSet, depth int) (
 // leadsTo returns the condition that a node has an edge f to a node that matches the filter of s and has all fields selected in s.
 func (c *Compiler) leadsTo(f *model.Field, s request.Selected, depth int) (*dql.Filter, error) {
 	filter, _ := c.Operation.Arguments(s.Field())["filter"].(map[string]any)
+	c.filterDepth++ // it selects the node that has the edge, like a filter on related nodes
 	where, err := c.filter(f.Target, filter)
+	c.filterDepth--
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func (o Options) Schema(m *model.Model) (*ast.Schema, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &generator{m: m, doc: doc, names: map[string]bool{}, options: o}
+	g := &generator{m: m, doc: doc, names: map[string]bool{}, options: o, hasCursors: !o.HideAdditions && !declaresCursor(m)}
 	doc.Directives = append(doc.Directives, m.Directives...)
 	for _, def := range doc.Definitions {
 		g.names[def.Name] = true
@@ -103,6 +103,8 @@ func builtins() (*ast.SchemaDocument, error) {
 
 // generator collects the definitions of an API.
 type generator struct {
+	// hasCursors reports that lists have the argument after, and nodes the field for it.
+	hasCursors                    bool
 	m                             *model.Model
 	doc                           *ast.SchemaDocument
 	names                         map[string]bool
@@ -176,6 +178,9 @@ func (g *generator) addType(t *model.Type) {
 	if t.HasDistance() {
 		def.Fields = append(def.Fields, field(model.DistanceField, named("Float")))
 	}
+	if g.hasCursors {
+		def.Fields = append(def.Fields, field(model.CursorField, named("String")))
+	}
 	g.add(&def)
 	g.addFilter(t)
 	g.addOrder(t)
@@ -200,7 +205,7 @@ func (g *generator) outputFields(t *model.Type, def *ast.FieldDefinition) ast.Fi
 	if !f.List {
 		return ast.FieldList{out}
 	}
-	out.Arguments = listArguments(f.Target)
+	out.Arguments = g.listArguments(f.Target)
 	if f.Target.IsUnion() {
 		return ast.FieldList{out}
 	}
@@ -215,12 +220,21 @@ func (g *generator) outputFields(t *model.Type, def *ast.FieldDefinition) ast.Fi
 }
 
 // listArguments returns the arguments of a list of nodes.
-func listArguments(t *model.Type) ast.ArgumentDefinitionList {
+func (g *generator) listArguments(t *model.Type) ast.ArgumentDefinitionList {
 	list := ast.ArgumentDefinitionList{arg("filter", named(t.Name+"Filter"))}
 	if len(orderable(t)) > 0 {
 		list = append(list, arg("order", named(t.Name+"Order")))
 	}
-	return append(list, arg("first", named("Int")), arg("offset", named("Int")))
+	list = append(list, arg("first", named("Int")), arg("offset", named("Int")))
+	if g.hasCursors {
+		list = append(list, arg("after", named("String")))
+	}
+	return list
+}
+
+// declaresCursor reports whether the schema of the user gives the name of the generated field another meaning.
+func declaresCursor(m *model.Model) bool {
+	return slices.ContainsFunc(m.Types, func(t *model.Type) bool { return t.Definition.Fields.ForName(model.CursorField) != nil })
 }
 
 func orderable(t *model.Type) (names []string) {
@@ -277,7 +291,7 @@ func (g *generator) addQueries(t *model.Type) {
 	get.Arguments = identifiers(t)
 	add(t.Generate.Get && t.HasID(), get)
 	query := field("query"+t.Name, listOf(named(t.Name)))
-	query.Arguments = listArguments(t)
+	query.Arguments = g.listArguments(t)
 	add(t.Generate.Query || g.options.AllQueries, query)
 	aggregate := field("aggregate"+t.Name, named(t.Name+"AggregateResult"))
 	aggregate.Arguments = ast.ArgumentDefinitionList{arg("filter", named(t.Name+"Filter"))}
@@ -352,7 +366,7 @@ func (g *generator) addMutations(t *model.Type) {
 	payload := func(operation string) {
 		def := &ast.Definition{Kind: ast.Object, Name: operation + t.Name + "Payload"}
 		nodes := field(LowerFirst(t.Name), listOf(named(t.Name)))
-		nodes.Arguments = listArguments(t)
+		nodes.Arguments = g.listArguments(t)
 		def.Fields = ast.FieldList{nodes}
 		if operation == "Delete" {
 			def.Fields = append(def.Fields, field("msg", named("String")))

@@ -143,3 +143,16 @@ func keepAddedUnique(t *schema.Type, current, caused schema.Snapshot) {
 		}
 	}
 }
+
+// withoutOwns returns the predicates whose field with @owns was removed from the schema, without the directive. They keep their data.
+// If they kept @owns too, a later field with the same predicate would delete its targets. used contains the predicates of the new schema.
+func withoutOwns(used map[string]*schema.Predicate, current, caused schema.Snapshot) (defs []*schema.Predicate) {
+	for _, before := range caused.Predicates() {
+		if old, ok := current.Predicate(before.Name); ok && old.Owns && before.Owns && used[before.Name.Name] == nil {
+			def := *old
+			def.Owns = false
+			defs = append(defs, &def)
+		}
+	}
+	return defs
+}

@@ -163,6 +163,9 @@ func (t *Type) XIDs() (list []*Field) {
 // DistanceField is the generated field with the distance of a node that was found by its vector.
 const DistanceField = "vector_distance"
 
+// CursorField is the generated field with the position of a node in a list, for the argument after.
+const CursorField = "_cursor"
+
 // Embeddings returns the fields with vectors.
 func (t *Type) Embeddings() (list []*Field) {
 	for _, f := range t.Fields {

@@ -55,6 +55,7 @@ func (m *Model) Update(ns graph.Namespace, current schema.Snapshot) (u schema.Up
 			}
 			sortIndex(def, current)
 		}
+		u.Predicates = append(u.Predicates, withoutOwns(preds, current, caused)...)
 		own := &schema.View{Namespace: ns}
 		for _, t := range u.Types {
 			keepAddedUnique(t, current.In(own), caused.In(own))

@@ -220,7 +220,7 @@ func (w *Writer) column(c *columns, f *column, variant, target, row int) bool {
 		}
 		from, to := rowOf(f.data, row)
 		return from < to && w.facet(f, f.data, from)
-	case compile.Distance:
+	case compile.Distance, compile.Cursor:
 		from, to := rowOf(f.data, row)
 		return from < to && w.json(f.data.Values[from])
 	case compile.Aggregate:

@@ -131,6 +131,8 @@ func (n *Node) operation() string {
 	switch n.Kind {
 	case dql.ExpandField:
 		return "predicates of the types of the graph nodes"
+	case dql.CursorField:
+		return "values of the sort keys"
 	case dql.PredicateField, dql.CountField, dql.CheckPwdField, dql.HighlightField:
 		switch {
 		case n.Def == nil:
@@ -149,7 +151,7 @@ func (n *Node) operation() string {
 
 // describe describes how the field is executed, as far as this does not depend on the number of graph nodes.
 func (n *Node) describe() (list []string) {
-	paged := n.Page != (dql.Page{})
+	paged := n.Page != (dql.Page{}) || n.Cursor != nil
 	whole := n.Filter == nil && len(n.Order) == 0 && len(n.FacetOrder) == 0 && n.Cascade == nil
 	if cheap, costly := n.Filter.hasCheapAndCostly(); cheap && costly {
 		list = append(list, "indexed conditions are evaluated first")

@@ -16,6 +16,9 @@ func (b *Builder) planField(n *Node, f *dql.Field, inherited *cascade) error {
 	n.Kind, n.Field, n.Attr = f.Kind, f, &f.Attr
 	n.Key, n.Aliased, n.VarName = f.Key(), f.Alias != "", f.Var
 	n.Cascade, n.Normalize, n.Shown = cascadeOf(f.Cascade, inherited), f.Normalize, true
+	if err := b.checkCursorField(f.Fields, f.Order); err != nil {
+		return err
+	}
 	switch f.Kind {
 	case dql.PredicateField, dql.CountField, dql.CheckPwdField:
 		return b.planPredicate(n, f)
@@ -62,7 +65,7 @@ func (b *Builder) planPredicate(n *Node, f *dql.Field) error {
 		}
 		return nil
 	}
-	if err := b.planLevel(n, f.Filter, f.Order, f.Page, f.GroupBy); err != nil {
+	if err := b.planLevel(n, f.Filter, f.Order, f.Page, f.Cursor, f.GroupBy); err != nil {
 		return err
 	}
 	if err := b.planFacets(n, f); err != nil {
@@ -179,7 +182,8 @@ func (b *Builder) planOrder(src []dql.Order, p dql.Page) ([]OrderKey, error) {
 		if err := b.sortable(o.Attr); err != nil {
 			return nil, err
 		}
-		keys = append(keys, OrderKey{Pred: b.Schema.Resolve(o.Attr.Name), Langs: o.Attr.Langs, Desc: o.Desc})
+		valueType := b.findPredicate(o.Attr.Name, false).Type
+		keys = append(keys, OrderKey{Pred: b.Schema.Resolve(o.Attr.Name), Langs: o.Attr.Langs, Desc: o.Desc, valueType: valueType})
 	}
 	return keys, nil
 }
@@ -226,7 +230,7 @@ func (b *Builder) Expanded(expand *Node, name string) (n *Node, ok bool, err err
 		return n, expand.expandTypes == nil, nil // an expand with a filter by type omits values
 	}
 	src := expand.Field
-	if err := b.planLevel(n, nil, src.Order, src.Page, src.GroupBy); err != nil {
+	if err := b.planLevel(n, nil, src.Order, src.Page, src.Cursor, src.GroupBy); err != nil {
 		return nil, false, err
 	}
 	n.Filter, n.Normalize = expand.expandTypes, src.Normalize

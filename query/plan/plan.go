@@ -94,6 +94,7 @@ type Node struct {
 	Filter      *Filter
 	Order       []OrderKey
 	Page        dql.Page
+	Cursor      *Cursor // position in Order after which the list begins, or nil
 	Facets      *task.Facets
 	FacetKeys   *output.FacetKeys
 	FacetOrder  []dql.FacetOrder
@@ -126,6 +127,8 @@ type OrderKey struct {
 	Desc    bool
 	// KeepsAll is set in the first key if the list fills a variable. Such a list is never cut without a page.
 	KeepsAll bool
+
+	valueType types.ID // of Pred
 }
 
 // groupKey is one key of @groupby.
@@ -239,7 +242,10 @@ func (b *Builder) block(src *dql.Block) (*Block, error) {
 			b.scoreVar = g.ScoreVar
 		}
 	}
-	if err := b.planLevel(root, src.Filter, src.Order, src.Page, src.GroupBy); err != nil {
+	if err := b.planLevel(root, src.Filter, src.Order, src.Page, src.Cursor, src.GroupBy); err != nil {
+		return nil, err
+	}
+	if err := b.checkCursorField(src.Fields, src.Order); err != nil {
 		return nil, err
 	}
 	b.scoreVar = ""
@@ -282,7 +288,7 @@ func (n *Node) needsOnlyUIDs() bool {
 
 // planLevel plans what a root and an edge have in common: filter, order, page and @groupby.
 func (b *Builder) planLevel(
-	n *Node, f *dql.Filter, order []dql.Order, p dql.Page, keys []dql.GroupKey,
+	n *Node, f *dql.Filter, order []dql.Order, p dql.Page, cursor string, keys []dql.GroupKey,
 ) (err error) {
 	if n.Filter, err = b.Filter(f); err != nil {
 		return err
@@ -291,6 +297,9 @@ func (b *Builder) planLevel(
 		return err
 	}
 	n.Page = p
+	if err := n.planCursor(cursor); err != nil {
+		return err
+	}
 	for _, k := range keys {
 		if k.Var != "" || k.IsScore {
 			n.GroupBy = append(n.GroupBy, groupKey{Key: k.Key(), VarName: k.Var, IsScore: k.IsScore, Aliased: k.Alias != ""})

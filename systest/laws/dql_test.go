@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/big"
@@ -19,6 +20,8 @@ func TestDQL(t *testing.T) {
 	w.law("page of a root", 60, func(w *world) { w.pageOfRoot(w.function(), w.filter()) })
 	w.law("page of a search", 20, func(w *world) { w.pageOfRoot(fmt.Sprintf(w.search(), ""), "@filter(eq(rare, true))") })
 	w.law("page of an edge", 15, (*world).pageOfEdge)
+	w.law("cursor of a root", 40, (*world).cursorOfRoot)
+	w.law("cursor of an edge", 10, (*world).cursorOfEdge)
 	w.law("negation", 40, (*world).negation)
 	for _, c := range columns() {
 		w.law("index of "+c.name, 8, func(w *world) { w.index(c) })
@@ -29,6 +32,7 @@ func TestDQL(t *testing.T) {
 	w.law("aggregate of facets", 15, func(w *world) { w.aggregate("@facets(v as w)", "", "link|w") })
 	w.law("normalized groups", 3, (*world).normalizedGroups)
 	w.law("variable", 30, (*world).variable)
+	w.law("variable of paths", 10, (*world).variableOfPaths)
 	w.law("upsert of a page", 10, func(w *world) {
 		w.upsert(w.function(), w.order()+w.page().String(), w.filter()+pick(w, "", " @cascade"))
 	})
@@ -69,6 +73,38 @@ func (w *world) pageOfEdge() {
 		if len(list) > 0 {
 			w.same("the count of the page", field(list, "count"), []int{len(uids(list))})
 		}
+	}
+}
+
+// The page after the cursor of a node is the slice of the whole result that follows the node.
+func (w *world) cursorOfRoot() {
+	order := cmp.Or(w.order(), pick(w, "orderasc: title@de, ", "orderdesc: val(v), "))
+	function, filter := pick(w, w.function(), "has(n)", "between(n, 3, 90)", "lt(n, 50)"), w.filter()+pick(w, "", "", " @cascade")
+	if w.IntN(3) == 0 {
+		order = pick(w, "orderasc: n, ", "orderdesc: n, ", "orderdesc: n, orderasc: name, ")
+	}
+	const text = `{ var(func: has(x)) { v as x } q(func: %s, %s%s) %s { uid ok val(v) cursor() } }`
+	all := w.query(text, function, order, whole, filter)
+	for range min(len(all), 3) {
+		i, p := pick(w, w.IntN(len(all)), max(len(all)-12, 0)), w.page()
+		some := w.query(text, function, order, fmt.Sprintf("%s, after: %q", p, all[i]["cursor"]), filter)
+		w.same("the page", field(some, "cursor"), p.of(field(all[i+1:], "cursor")))
+	}
+}
+
+func (w *world) cursorOfEdge() {
+	order, filter := cmp.Or(w.order(), "orderasc: n, "), w.filter()
+	const text = `{ q(func: uid(%s)) { ~link (%s%s) %s { uid cursor() } } }`
+	roots := w.query(`{ q(func: has(~link), %s) { uid } }`, page{1, w.IntN(3)})
+	children := func(page string) (list []object) {
+		for _, root := range w.query(text, roots[0]["uid"], order, page, filter) {
+			list = objects(root["~link"])
+		}
+		return list
+	}
+	if all := children(whole); len(all) > 0 {
+		i, p := w.IntN(len(all)), w.page()
+		w.same("the page", uids(children(fmt.Sprintf("%s, after: %q", p, all[i]["cursor"]))), p.of(uids(all[i+1:])))
 	}
 }
 
@@ -171,6 +207,25 @@ func (w *world) variable() {
 	w.same("the value variable", sorted(uids(objects(result["valued"]))), sorted(uids(shown)))
 }
 
+// With @ignorereflex, a variable has the nodes that any path shows.
+func (w *world) variableOfPaths() {
+	edge := func() string { return pick(w, "link", "link", "~link") }
+	edges := []string{edge(), edge(), edge(), edge()}
+	text := fmt.Sprintf(`{ shown(func: uid(%d)) @ignorereflex { %s { %s { %s { v as %s { uid } } } } } q(func: uid(v)) { uid } }`,
+		1+w.IntN(nodes), edges[0], edges[1], edges[2], edges[3])
+	w.Log(text)
+	result := w.do(&api.Request{Query: text})
+	shown := objects(result["shown"])
+	for _, edge := range edges {
+		var below []object
+		for _, o := range shown {
+			below = append(below, objects(o[edge])...)
+		}
+		shown = below
+	}
+	w.same("the variable", sorted(uids(objects(result["q"]))), sorted(uids(shown)))
+}
+
 // An upsert changes the nodes that its query returns.
 func (w *world) upsert(function, arguments, directives string) {
 	all := arguments
@@ -191,7 +246,7 @@ func (w *world) upsert(function, arguments, directives string) {
 	})
 }
 
-// A deletion removes its nodes and what they own, except for what the same mutation gives to another owner.
+// A deletion removes its nodes and what they own, except for what the same request gives to another owner.
 func (w *world) deletionOfOwners() {
 	const first, n = nodes + 1, 12
 	deleted, moved := w.IntN(n), 1+w.IntN(n-1)
@@ -212,9 +267,14 @@ func (w *world) deletionOfOwners() {
 	}
 	w.inTxn(func() {
 		w.do(&api.Request{Mutations: []*api.Mutation{{SetNquads: []byte(quads)}}})
-		w.do(&api.Request{Mutations: []*api.Mutation{{
-			DelNquads: fmt.Appendf(nil, "<%d> * * .", first+deleted), SetNquads: fmt.Appendf(nil, "<1> <part> <%d> .", first+moved),
-		}}})
+		remove, adopt := fmt.Appendf(nil, "<%d> * * .", first+deleted), fmt.Appendf(nil, "<1> <part> <%d> .", first+moved)
+		// An owner that the request gives to the node and then deletes does not save it.
+		doomed := &api.Mutation{SetNquads: fmt.Appendf(nil, "<%d> <part> <%d> .", first+deleted, first+deleted)}
+		w.do(&api.Request{Mutations: pick(w,
+			[]*api.Mutation{{DelNquads: remove, SetNquads: adopt}},
+			[]*api.Mutation{{DelNquads: remove}, {SetNquads: adopt}},
+			[]*api.Mutation{doomed, {SetNquads: adopt}, {DelNquads: remove}},
+		)})
 		w.same("the remaining nodes", uids(w.query(`{ q(func: eq(n, 999)) { uid } }`)), want)
 	})
 }

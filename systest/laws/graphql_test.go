@@ -11,6 +11,7 @@ func TestGraphQL(t *testing.T) {
 	l := newLibrary(t)
 	l.law("page of a root", 60, (*library).pageOfQuery)
 	l.law("page of an edge", 30, (*library).pageOfField)
+	l.law("cursor", 30, (*library).cursor)
 	l.law("cascade", 10, (*library).cascade)
 	l.law("negation", 100, (*library).partition)
 	l.law("related nodes", 40, (*library).related)
@@ -35,6 +36,17 @@ func (l *library) pageOfQuery() {
 	l.same("the page", keys(r["some"]), p.of(keys(r["all"])))
 	if cascade == "" {
 		l.same("the count", r["aggregateReader"], object{"count": len(keys(r["all"]))})
+	}
+}
+
+// The page after the cursor of a node is the slice of the whole result that follows the node.
+func (l *library) cursor() {
+	const text = `{ queryReader(filter: %s %s %s) { key _cursor } }`
+	filter, order := l.readerFilter(2), l.readerOrder()
+	if all := objects(l.send(nil, text, filter, order, "")["queryReader"]); len(all) > 0 {
+		i, p := l.IntN(len(all)), l.page()
+		some := l.send(nil, text, filter, order, fmt.Sprintf("%s, after: %q", p, all[i]["_cursor"]))
+		l.same("the page", keys(some["queryReader"]), p.of(field(all[i+1:], "key")))
 	}
 }
 

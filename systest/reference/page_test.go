@@ -23,6 +23,7 @@ login: string @index(exact) .
 kind: int .
 city: int @index(int) .
 rank: int @index(int) .
+level: int @index(int) .
 vip: bool .
 tier: uid @reverse .
 tier.name: string .
@@ -39,6 +40,7 @@ func (s *server) addPeople(first, last int) {
 		fmt.Fprintf(&b, "<%[1]d> <dgraph.type> \"Person\" .\n<%[1]d> <login> \"u%[1]d\" .\n<%[1]d> <kind> \"%[2]d\" .\n"+
 			"<%[1]d> <city> \"%[3]d\" .\n<%[1]d> <rank> \"%[4]d\" .\n<3> <member> <%[1]d> (w=%[2]d) .\n<4> <member> <%[1]d> .\n",
 			u, u%3, u%97, u*7919%100_003)
+		fmt.Fprintf(&b, "<%d> <level> \"%d\" .\n", u, u%2)
 		if u%2 == 0 {
 			fmt.Fprintf(&b, "<%d> <tier> <%d> .\n", u, 1+u/2%2)
 		}
@@ -153,8 +155,34 @@ func TestCostFollowsPage(t *testing.T) {
 			t.Errorf("%s reads %d lists and rows of %d people, but %d of %d", pageQueries()[i], before[i], fewPeople, cost, manyPeople)
 		}
 	}
+	s.checkCostOfCursors()
 	if _, cost := s.listsOfPage(s.sender, `{ x(func: has(login)) @filter(eq(login, "u7000")) { login } }`, txn.QueryLimits{}); cost > manyPeople/2 {
 		t.Errorf("a selective filter without a page reads %d lists and rows", cost)
+	}
+}
+
+// checkCostOfCursors checks that the thousandth page of an order costs about as much as the second.
+func (s *server) checkCostOfCursors() {
+	for _, text := range []string{
+		`{ x(func: has(rank), orderasc: rank, PAGE) { cursor() } }`,
+		`{ x(func: type(Person), orderdesc: rank, orderasc: login, PAGE) @filter(has(kind)) { cursor() } }`,
+		`{ x(func: lt(rank, 99000), orderasc: rank, PAGE) { cursor() } }`,
+		`{ x(func: type(Person), orderasc: city, PAGE) { cursor() } }`,
+		`{ x(func: type(Person), orderasc: level, PAGE) { cursor() } }`,
+		`{ q(func: uid(3)) { x: member(orderdesc: rank, PAGE) { cursor() } } }`,
+	} {
+		costAfter := func(offset int) int {
+			last, _ := s.listsOfPage(s.sender, strings.Replace(text, "PAGE", fmt.Sprint("first: 1, offset: ", offset), 1), txn.QueryLimits{})
+			var node struct{ Cursor string }
+			if err := stdjson.Unmarshal(last[0][0], &node); err != nil {
+				s.t.Fatal(err)
+			}
+			_, cost := s.listsOfPage(s.sender, strings.Replace(text, "PAGE", fmt.Sprintf("first: 5, after: %q", node.Cursor), 1), txn.QueryLimits{})
+			return cost
+		}
+		if second, late := costAfter(4), costAfter(4999); late > second*3/2 {
+			s.t.Errorf("%s reads %d lists and rows for the second page, but %d for the thousandth", text, second, late)
+		}
 	}
 }
 

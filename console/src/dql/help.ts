@@ -73,7 +73,7 @@ export const functions: Record<string, Help> = {
 export const options: Record<string, Help> = {
   first: help("first: 10", "Only the first nodes."),
   offset: help("offset: 10", "Skips nodes."),
-  after: help("after: 0x2a", "Only nodes with a greater uid."),
+  after: help("after: 0x2a", "Only nodes with a greater uid, or those after a cursor()."),
   orderasc: help("orderasc: p", "Sorts by a predicate, the smallest first."),
   orderdesc: help("orderdesc: p", "Sorts by a predicate, the largest first."),
 };
@@ -95,6 +95,7 @@ export const fields: Record<string, Help> = {
   expand: help("expand(_all_)", "Every field of the node's types."),
   val: help("val(x)", "The value of a variable for the node."),
   score: help("score()", "The score that the search or algorithm of the block has computed."),
+  cursor: help("cursor()", "The position of the node in the order of its list, for after."),
   math: help("math(a + b)", "A value that is computed from variables."),
 };
 

@@ -95,6 +95,7 @@ const functionsWithoutPredicate = new Set([
   "len",
   "distance",
   "score",
+  "cursor",
   "fuse",
 ]);
 
