@@ -13,23 +13,27 @@ import (
 const liftTimeout = 5 * time.Second
 
 // fence blocks writes to the tablets until their next schema change, or until lift is called. All earlier commits to the
-// tablets have timestamps up to fenceTs.
-func (a *Alterer) fence(ctx context.Context, tablets []*pb.Tablet) (fenceTs graph.Timestamp, lift func() error, err error) {
+// tablets have timestamps up to fenceTs. epochs contains the epochs of the tablets at fenceTs.
+func (a *Alterer) fence(
+	ctx context.Context, tablets []*pb.Tablet,
+) (fenceTs graph.Timestamp, epochs []uint64, lift func() error, err error) {
 	fencing, lifting := &pb.AlterRequest{}, &pb.AlterRequest{}
 	for _, t := range tablets {
 		fencing.Predicates = append(fencing.Predicates, unchanged(t, true))
 	}
 	if err := a.requestChange(ctx, fencing); err != nil {
-		return 0, nil, err
+		return 0, nil, nil, err
 	}
+	st := a.shard.State()
 	for _, t := range tablets {
 		p := graph.Predicate{Namespace: graph.Namespace(t.Namespace), Name: t.Predicate}
-		fenceTs = max(fenceTs, a.shard.State().TabletChangedAt(p))
-		if current, ok := a.shard.State().TabletInZero(p); ok {
+		fenceTs = max(fenceTs, st.TabletChangedAt(p))
+		if current, ok := st.TabletInZero(p); ok {
+			epochs = append(epochs, current.Epoch)
 			lifting.Predicates = append(lifting.Predicates, unchanged(current, false))
 		}
 	}
-	return fenceTs, func() error {
+	return fenceTs, epochs, func() error {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), liftTimeout)
 		defer cancel()
 		if err := a.requestChange(ctx, lifting); !errors.Is(err, ErrStale) { // ErrStale: another change has already lifted the fence

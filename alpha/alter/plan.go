@@ -44,7 +44,7 @@ func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, maxCommitT
 		return nil, err
 	}
 	if len(plan.checked) > 0 {
-		fenced, lift, err := a.fence(ctx, plan.checked)
+		fenced, epochs, lift, err := a.fence(ctx, plan.checked)
 		if err != nil {
 			return nil, err
 		}
@@ -54,8 +54,11 @@ func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, maxCommitT
 		if err == nil {
 			_, err = rules.checkChanges(ctx)
 		}
-		if err == nil && slices.ContainsFunc(plan.checked, func(t *pb.Tablet) bool { return t.Fence == 0 }) {
-			err = ErrStale // another client created or changed this predicate before the fence, which does not include it
+		// Another client may have created or changed a predicate before the fence, which then does not include it. Or the fence has ended,
+		// and the tablet has that of another client, after writes that the check did not wait for.
+		isUnprotected := func(t *pb.Tablet) bool { return t.Fence == 0 || !slices.Contains(epochs, t.Epoch) }
+		if err == nil && slices.ContainsFunc(plan.checked, isUnprotected) {
+			err = ErrStale
 		}
 		if err != nil {
 			return nil, errors.Join(err, lift())
