@@ -77,6 +77,9 @@ func (f forwardable) Encode() *pb.ForwardedRequest {
 
 func (f forwardable) Decode(response []byte) error {
 	f.r.query.Document.Release()
+	if len(f.r.req.Mutations) > 0 { // the encoding does not distinguish an empty map from none
+		f.r.resp.Uids = map[string]string{}
+	}
 	return proto.UnmarshalOptions{Merge: true}.Unmarshal(response, &f.r.resp.Response)
 }
 
