@@ -13,6 +13,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"dragg/alpha"
@@ -50,7 +51,12 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	if err != nil || cfg.Live.DryRun {
 		return err
 	}
-	print := func(format string, args ...any) { _, _ = fmt.Fprintf(cfg.Live.Progress, format+"\n", args...) }
+	var printing sync.Mutex // the workers report their predicates concurrently
+	print := func(format string, args ...any) {
+		printing.Lock()
+		defer printing.Unlock()
+		_, _ = fmt.Fprintf(cfg.Live.Progress, format+"\n", args...)
+	}
 	for i, a := range cfg.alphas() {
 		if len(cfg.MoreGroups) > 0 {
 			print("sorting and writing the lists of group %d", i+1)
