@@ -52,10 +52,8 @@ type Block struct {
 	// Var is the uid variable that the block defines, or "".
 	Var string
 	// Func selects the graph nodes at the root. It is nil for a block that contains only aggregates, as in q() { sum(val(x)) }.
-	Func *Func
-	Page Page
-	// Cursor is the value of after if that is a cursor and not a uid; otherwise "".
-	Cursor string
+	Func   *Func
+	Page   Page
 	Order  []Order
 	Filter *Filter
 	// Cascade is nil without the directive.
@@ -113,9 +111,7 @@ type Field struct {
 	// Password is the unencrypted password of a CheckPwdField.
 	Password string
 
-	Page Page
-	// Cursor is the value of after if that is a cursor and not a uid; otherwise "".
-	Cursor string
+	Page   Page
 	Order  []Order
 	Filter *Filter
 	// Facets selects facets for the result; nil if there is no selection.
@@ -146,6 +142,8 @@ type Order struct {
 	// Var is the variable in orderasc: val(x). If it is set, Attr is empty.
 	Var  string
 	Desc bool
+	// Cursor is set in the first key if the argument after is a cursor, and not a uid.
+	Cursor string
 }
 
 // SubjectKind is the kind of a function's first argument.

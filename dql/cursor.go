@@ -23,3 +23,15 @@ func ParseAfter(text string) (uid graph.UID, cursor string, err error) {
 func (p *parser) isCursor(name string) bool {
 	return name == "cursor" && p.peekAt(2).is(")") && !p.peekAt(3).is("{") && !p.peekAt(3).is("@")
 }
+
+// attachCursor stores the cursor in the first key. pos is the position of the block or field.
+func (o *orderKeys) attachCursor(pos Pos) error {
+	switch {
+	case o.cursor == "":
+	case len(o.keys) == 0:
+		return &SyntaxError{Pos: pos, Msg: "after has a cursor, which needs the orderasc or orderdesc of the query that returned it"}
+	default:
+		o.keys[0].Cursor = o.cursor
+	}
+	return nil
+}

@@ -130,7 +130,7 @@ func (p *parser) blockArgs(b *Block) error {
 		}
 	}
 	b.Order = order.keys
-	return nil
+	return order.attachCursor(b.Pos)
 }
 
 func (p *parser) expectColon(key *token) error {
@@ -147,7 +147,7 @@ func (p *parser) blockArg(b *Block, key *token, k string, order *orderKeys) (err
 	case "orderasc", "orderdesc":
 		err = p.orderKey(order, k == "orderdesc")
 	case "first", "offset", "after":
-		err = p.pageArg(&b.Page, &b.Cursor, k)
+		err = p.pageArg(&b.Page, &order.cursor, k)
 	case "from", "to", "numpaths", "minweight", "maxweight", "maxfrontiersize", "depth":
 		if b.Path == nil {
 			return p.failAt(key, "Got invalid keyword: %s at root", key.text)
@@ -260,7 +260,10 @@ func (p *parser) pathEnd() (Arg, error) {
 }
 
 // orderKeys collects the sort keys of a block or field.
-type orderKeys struct{ keys []Order }
+type orderKeys struct {
+	keys   []Order
+	cursor string // the value of after, if that is a cursor
+}
 
 // orderKey parses the key after orderasc: or orderdesc: (docs/dql-facts.md, fact 38).
 func (p *parser) orderKey(order *orderKeys, desc bool) error {

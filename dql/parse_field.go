@@ -439,12 +439,12 @@ func (p *parser) fieldArgs(f *Field, seen map[string]bool) error {
 			return p.failAt(key, "Repeated key %q at child", key.text)
 		}
 		seen[k] = true
-		if err := p.pageArg(&f.Page, &f.Cursor, k); err != nil {
+		if err := p.pageArg(&f.Page, &order.cursor, k); err != nil {
 			return err
 		}
 	}
 	f.Order = order.keys
-	return nil
+	return order.attachCursor(f.Pos)
 }
 
 // checkField checks the combination of the parts of a field.

@@ -83,7 +83,7 @@ func (b *Block) appendText(dst []byte) []byte {
 	if b.Path != nil {
 		dst = b.Path.appendText(dst)
 	}
-	dst = appendPaging(dst, start, b.Page, b.Cursor, b.Order)
+	dst = appendPaging(dst, start, b.Page, b.Order)
 	dst = append(dst, ')')
 	if b.Filter != nil {
 		dst = append(b.Filter.appendText(append(dst, " @filter("...), true), ')')
@@ -114,7 +114,7 @@ func appendSep(dst []byte, start int) []byte {
 }
 
 // appendPaging appends the arguments first, offset, after and order. start is the index at which the arguments begin.
-func appendPaging(dst []byte, start int, page Page, cursor string, order []Order) []byte {
+func appendPaging(dst []byte, start int, page Page, order []Order) []byte {
 	if page.First != 0 {
 		dst = strconv.AppendInt(append(appendSep(dst, start), "first: "...), int64(page.First), 10)
 	}
@@ -124,8 +124,8 @@ func appendPaging(dst []byte, start int, page Page, cursor string, order []Order
 	if page.After != 0 {
 		dst = page.After.AppendText(append(appendSep(dst, start), "after: "...))
 	}
-	if cursor != "" {
-		dst = appendQuoted(append(appendSep(dst, start), "after: "...), cursor)
+	if len(order) > 0 && order[0].Cursor != "" {
+		dst = appendQuoted(append(appendSep(dst, start), "after: "...), order[0].Cursor)
 	}
 	for _, o := range order {
 		dst = appendSep(dst, start)

@@ -52,9 +52,9 @@ func appendField(dst []byte, f *Field) []byte {
 
 // appendTail appends the arguments, directives and body.
 func (f *Field) appendTail(dst []byte) []byte {
-	if f.Page != (Page{}) || f.Cursor != "" || len(f.Order) > 0 {
+	if f.Page != (Page{}) || len(f.Order) > 0 {
 		dst = append(dst, " ("...)
-		dst = append(appendPaging(dst, len(dst), f.Page, f.Cursor, f.Order), ')')
+		dst = append(appendPaging(dst, len(dst), f.Page, f.Order), ')')
 	}
 	dst = f.Facets.appendText(dst)
 	if f.FacetFilter != nil {

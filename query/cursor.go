@@ -52,13 +52,13 @@ func (r *execution) fetchCursors(c *level, src []graph.UID) error {
 
 // keepAfterCursor calls continuation with the candidates that come after the cursor in the order of the level.
 func (l *level) keepAfterCursor(r *execution, cands []graph.UID, continuation func([]graph.UID) error) error {
-	if l.Cursor == nil || len(cands) == 0 {
+	if l.Cursor() == nil || len(cands) == 0 {
 		return continuation(cands)
 	}
 	return l.readSortValues(r, l, cands, func(columns []valueColumn) error {
 		keys := make([]sortKey, len(columns))
 		for i, k := range l.Order {
-			keys[i] = sortKeyOf(k, columns[i].withLast(len(cands), l.Cursor.Values[i]), r.isCanceled)
+			keys[i] = sortKeyOf(k, columns[i].withLast(len(cands), l.Cursor().Values[i]), r.isCanceled)
 		}
 		var passed []graph.UID
 		for row, u := range cands {
@@ -66,7 +66,7 @@ func (l *level) keepAfterCursor(r *execution, cands []graph.UID, continuation fu
 			for i := 0; i < len(keys) && order == 0; i++ {
 				order = keys[i].compare(row, len(cands))
 			}
-			if order > 0 || order == 0 && u > l.Cursor.UID {
+			if order > 0 || order == 0 && u > l.Cursor().UID {
 				passed = append(passed, u)
 			}
 		}
@@ -88,7 +88,7 @@ func (c *valueColumn) withLast(n int, last *types.Value) valueColumn {
 
 // startAtCursor is like next, but skips the part of the index before the cursor.
 func (o *orderedSelection) startAtCursor() error {
-	cursor, key := o.level.Cursor, o.level.Order[0]
+	cursor, key := o.level.Cursor(), o.level.Order[0]
 	if cursor.Values[0] == nil {
 		return o.selectWithoutValue()
 	}
@@ -121,7 +121,7 @@ func (o *orderedSelection) selectWithoutValue() error {
 	if len(s.level.Order) > 1 {
 		s.need, s.cascades = needsAll, false
 	} else {
-		s.after = s.level.Cursor.UID
+		s.after = s.level.Cursor().UID
 	}
 	s.size = s.firstSize()
 	return s.next()
@@ -130,7 +130,7 @@ func (o *orderedSelection) selectWithoutValue() error {
 // equalTask returns the task for the next graph nodes with the value of the cursor.
 func (o *orderedSelection) equalTask() task.Task {
 	t := *o.equal
-	t.Page = dql.Page{After: o.level.Cursor.UID, First: o.size}
+	t.Page = dql.Page{After: o.level.Cursor().UID, First: o.size}
 	return t
 }
 

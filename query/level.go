@@ -115,7 +115,7 @@ func (r *execution) startBlock(b *blockExecution) error {
 // topNFor returns the TopN for the task of a root function. It is zero, so that the task returns all results, unless the results
 // are ordered by the predicate of the function and then paginated.
 func (l *level) topNFor(lim *limiter, fn *plan.Function) task.TopN {
-	if l.Filter != nil || l.Cascade != nil || len(l.Order) == 0 || l.Page.After != 0 || l.Cursor != nil || fn.Count || fn.Reverse {
+	if l.Filter != nil || l.Cascade != nil || len(l.Order) == 0 || l.Page.After != 0 || l.Cursor() != nil || fn.Count || fn.Reverse {
 		return task.TopN{}
 	}
 	k := l.Order[0]
@@ -195,7 +195,7 @@ func (l *level) maxSorted(lim *limiter) int {
 
 // filter removes the targets that do not satisfy the filter of the level.
 func (l *level) filter(r *execution, continuation func() error) error {
-	if l.Filter == nil && l.Cursor == nil {
+	if l.Filter == nil && l.Cursor() == nil {
 		return continuation()
 	}
 	return l.filterForPage(r, func(passed []graph.UID) error {

@@ -19,7 +19,7 @@ import (
 
 // order removes the graph nodes up to the cursor from each row of a level, and sorts the others.
 func (l *level) order(r *execution, continuation func() error) error {
-	if l.Cursor == nil {
+	if l.Cursor() == nil {
 		return l.sort(r, continuation)
 	}
 	return l.keepAfterCursor(r, l.rows.uids, func(passed []graph.UID) error {

@@ -36,7 +36,7 @@ func (s *selection) startInOrder() error {
 		}
 	}
 	s.size = max(firstPiece, pieceMargin*s.need)
-	if s.level.Cursor != nil {
+	if s.level.Cursor() != nil {
 		return o.startAtCursor()
 	}
 	return o.next()

@@ -109,7 +109,8 @@ func partialKeys(columns []*dql.Field, required [][]int) map[string]bool {
 
 // covers reports whether the column wide certainly contains all edges of the column narrow, which has the same key.
 func covers(wide, narrow *dql.Field) bool {
-	if !wide.Braces || wide.Page != (dql.Page{}) || wide.Cursor != "" || wide.Cascade == nil || len(wide.Cascade.Names) > 1 ||
+	hasCursor := len(wide.Order) > 0 && wide.Order[0].Cursor != ""
+	if !wide.Braces || hasCursor || wide.Page != (dql.Page{}) || wide.Cascade == nil || len(wide.Cascade.Names) > 1 ||
 		wide.FacetFilter != nil && !reflect.DeepEqual(wide.FacetFilter, narrow.FacetFilter) {
 		return false
 	}

@@ -82,7 +82,7 @@ func (c *Compiler) payloadNodes(r *Root, t *model.Type, block string, uids []gra
 	if err := c.selectWhere(b, Query, t, and(uidFilter(uids...), where)); err != nil {
 		return err
 	}
-	if err := c.page(&b.Page, &b.Cursor, &b.Order, t, args); err != nil {
+	if err := c.page(&b.Page, &b.Order, t, args); err != nil {
 		return fail(err)
 	}
 	l := &level{order: b.Order}

@@ -231,7 +231,7 @@ func (c *Compiler) edgeTo(f *model.Field, source *ast.Field) (*dql.Field, error)
 		return nil, err
 	}
 	d.Filter = and(typeFilter(f.Target), where, allowed) // deleted nodes have no type, but edges may still lead to them
-	if err := c.page(&d.Page, &d.Cursor, &d.Order, f.Target, args); err != nil {
+	if err := c.page(&d.Page, &d.Order, f.Target, args); err != nil {
 		return nil, err
 	}
 	return d, c.facetArguments(d, f.Target, args)

@@ -139,7 +139,7 @@ func (c *Compiler) stored(r *Root, s request.Selected, block string) error {
 		}
 	case "query":
 		r.Kind = Nodes
-		if err := c.page(&b.Page, &b.Cursor, &b.Order, t, args); err != nil {
+		if err := c.page(&b.Page, &b.Order, t, args); err != nil {
 			return err
 		}
 		filter, _ := args["filter"].(map[string]any)
@@ -281,7 +281,7 @@ func (c *Compiler) allowed(action Action, t *model.Type) (*dql.Filter, error) {
 }
 
 // page sets the order and page of a list.
-func (c *Compiler) page(p *dql.Page, cursor *string, order *[]dql.Order, t *model.Type, args map[string]any) error {
+func (c *Compiler) page(p *dql.Page, order *[]dql.Order, t *model.Type, args map[string]any) error {
 	for name, desc := range sortKeys(args["order"]) {
 		*order = append(*order, dql.Order{Attr: attr(t.Field(name)), Desc: desc})
 	}
@@ -292,10 +292,13 @@ func (c *Compiler) page(p *dql.Page, cursor *string, order *[]dql.Order, t *mode
 		p.Offset = int(max(n, 0))
 	}
 	if after, ok := args["after"].(string); ok {
-		var err error
-		p.After, *cursor, err = dql.ParseAfter(after)
-		if err != nil || after != "" && (*cursor != "") != (len(*order) > 0) {
+		uid, cursor, err := dql.ParseAfter(after)
+		if err != nil || after != "" && (cursor != "") != (len(*order) > 0) {
 			return failField("after: %q is not a position in this list: use %s from a response with the same order", after, model.CursorField)
+		}
+		p.After = uid
+		if cursor != "" {
+			(*order)[0].Cursor = cursor
 		}
 	}
 	if p.First < 0 && len(*order) > 0 {

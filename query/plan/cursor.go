@@ -60,12 +60,20 @@ func (c *Cursor) Text(order uint32) string {
 	return dql.CursorPrefix + base64.RawURLEncoding.EncodeToString(data)
 }
 
-// planCursor sets the cursor of a node whose order is planned. text may be empty.
-func (n *Node) planCursor(text string) error {
-	if text == "" {
+// Cursor returns the position in the order after which the list begins, or nil.
+func (n *Node) Cursor() *Cursor {
+	if len(n.Order) == 0 {
 		return nil
 	}
-	data, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(text, dql.CursorPrefix))
+	return n.Order[0].cursor
+}
+
+// planCursor sets the cursor of a node whose order is planned. src is the order in the document.
+func (n *Node) planCursor(src []dql.Order) error {
+	if len(src) == 0 || src[0].Cursor == "" {
+		return nil
+	}
+	data, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(src[0].Cursor, dql.CursorPrefix))
 	end := len(data) - crc32.Size
 	if err != nil || end < 0 || crc32.Update(n.OrderChecksum(), crc32.IEEETable, data[:end]) != binary.BigEndian.Uint32(data[end:]) {
 		return errCursor
@@ -79,7 +87,7 @@ func (n *Node) planCursor(text string) error {
 	case len(n.Order) == 0: // the user may read none of the sort keys
 		n.Page.After = c.UID
 	default:
-		n.Cursor = c
+		n.Order[0].cursor = c
 	}
 	return nil
 }

@@ -151,7 +151,7 @@ func (n *Node) operation() string {
 
 // describe describes how the field is executed, as far as this does not depend on the number of graph nodes.
 func (n *Node) describe() (list []string) {
-	paged := n.Page != (dql.Page{}) || n.Cursor != nil
+	paged := n.Page != (dql.Page{}) || n.Cursor() != nil
 	whole := n.Filter == nil && len(n.Order) == 0 && len(n.FacetOrder) == 0 && n.Cascade == nil
 	if cheap, costly := n.Filter.hasCheapAndCostly(); cheap && costly {
 		list = append(list, "indexed conditions are evaluated first")

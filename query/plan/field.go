@@ -65,7 +65,7 @@ func (b *Builder) planPredicate(n *Node, f *dql.Field) error {
 		}
 		return nil
 	}
-	if err := b.planLevel(n, f.Filter, f.Order, f.Page, f.Cursor, f.GroupBy); err != nil {
+	if err := b.planLevel(n, f.Filter, f.Order, f.Page, f.GroupBy); err != nil {
 		return err
 	}
 	if err := b.planFacets(n, f); err != nil {
@@ -230,7 +230,7 @@ func (b *Builder) Expanded(expand *Node, name string) (n *Node, ok bool, err err
 		return n, expand.expandTypes == nil, nil // an expand with a filter by type omits values
 	}
 	src := expand.Field
-	if err := b.planLevel(n, nil, src.Order, src.Page, src.Cursor, src.GroupBy); err != nil {
+	if err := b.planLevel(n, nil, src.Order, src.Page, src.GroupBy); err != nil {
 		return nil, false, err
 	}
 	n.Filter, n.Normalize = expand.expandTypes, src.Normalize

@@ -94,7 +94,6 @@ type Node struct {
 	Filter      *Filter
 	Order       []OrderKey
 	Page        dql.Page
-	Cursor      *Cursor // position in Order after which the list begins, or nil
 	Facets      *task.Facets
 	FacetKeys   *output.FacetKeys
 	FacetOrder  []dql.FacetOrder
@@ -129,6 +128,7 @@ type OrderKey struct {
 	KeepsAll bool
 
 	valueType types.ID // of Pred
+	cursor    *Cursor  // set in the first key; see Node.Cursor
 }
 
 // groupKey is one key of @groupby.
@@ -242,7 +242,7 @@ func (b *Builder) block(src *dql.Block) (*Block, error) {
 			b.scoreVar = g.ScoreVar
 		}
 	}
-	if err := b.planLevel(root, src.Filter, src.Order, src.Page, src.Cursor, src.GroupBy); err != nil {
+	if err := b.planLevel(root, src.Filter, src.Order, src.Page, src.GroupBy); err != nil {
 		return nil, err
 	}
 	if err := b.checkCursorField(src.Fields, src.Order); err != nil {
@@ -288,7 +288,7 @@ func (n *Node) needsOnlyUIDs() bool {
 
 // planLevel plans what a root and an edge have in common: filter, order, page and @groupby.
 func (b *Builder) planLevel(
-	n *Node, f *dql.Filter, order []dql.Order, p dql.Page, cursor string, keys []dql.GroupKey,
+	n *Node, f *dql.Filter, order []dql.Order, p dql.Page, keys []dql.GroupKey,
 ) (err error) {
 	if n.Filter, err = b.Filter(f); err != nil {
 		return err
@@ -297,7 +297,7 @@ func (b *Builder) planLevel(
 		return err
 	}
 	n.Page = p
-	if err := n.planCursor(cursor); err != nil {
+	if err := n.planCursor(order); err != nil {
 		return err
 	}
 	for _, k := range keys {
