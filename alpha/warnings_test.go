@@ -37,6 +37,7 @@ func TestWarnings(t *testing.T) {
 			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"w": [1, 2]}`)}}}, "predicate w is no list"},
 			{&api.Request{Mutations: []*api.Mutation{{SetJson: []byte(`{"n": [1]}`)}}}, ""},
 			{&api.Request{Query: `{ v as var(func: lt(n, 2)) }`, Mutations: set("_:a <owner> uid(v) .")}, "predicate owner is no list"},
+			{&api.Request{Query: `{ v as var(func: lt(n, 2)) { x as n } }`, Mutations: set("_:a <owner> uid(v) (w=val(x)) .")}, "owner is no list"},
 			{&api.Request{Query: `{ var(func: eq(n, 3)) { a as n b as math(a * 0.5) } }`, Mutations: set("uid(b) <w> val(b) .")}, "predicate w has"},
 		} {
 			c.req.CommitNow = len(c.req.Mutations) > 0

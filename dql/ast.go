@@ -225,7 +225,11 @@ type Filter struct {
 }
 
 // Cascade is @cascade or @cascade(a, b). Names contains the fields that a graph node must have; if it is empty, it must have all.
-type Cascade struct{ Names []string }
+type Cascade struct {
+	Names []string
+	// Aliases contains the aliases of further required fields, whose predicate other fields may read too. It has no syntax.
+	Aliases []string
+}
 
 // GroupKey is a key of @groupby(alias: attr@lang).
 type GroupKey struct {

@@ -118,7 +118,7 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 			return err
 		}
 		if !deletes && len(subjects) > 0 {
-			e.warnIfSeveral(q, def, 1)
+			e.warnIfSeveral(q, def, false)
 		}
 		from := len(e.edges)
 		if err := e.addAll(subjects, edge); err != nil {
@@ -133,14 +133,15 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	if n := len(subjects) * len(objects); len(e.facetVars) > 0 && n > e.b.MaxEdges { // add does not count the edges that it skips
 		return fmt.Errorf("the mutation has more than %d N-Quads after the expansion of its variables", e.b.MaxEdges)
 	}
-	if !deletes && len(subjects) > 0 && len(e.facetVars) == 0 { // a facet's variable can omit all objects but one
-		e.warnIfSeveral(q, def, len(objects))
-	}
+	from := len(e.edges)
 	for _, o := range objects {
 		edge.Object = o
 		if err := e.addAll(subjects, edge); err != nil {
 			return err
 		}
+	}
+	if added := e.edges[from:]; !deletes && len(added) > 0 {
+		e.warnIfSeveral(q, def, len(objects) > 1 && !def.List && repeatsSubject(added))
 	}
 	return nil
 }

@@ -2,8 +2,10 @@ package mutation
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/mutation/nquad"
 	"dragg/schema"
@@ -33,8 +35,8 @@ func joinVectors(quads []nquad.Quad, s schema.Snapshot) []nquad.Quad {
 	return append(out, quads[copied:]...)
 }
 
-// vectorText returns the text of the array with which quads begins. ok is false unless all its elements are numbers. The statements then
-// remain apart, and are refused.
+// vectorText returns the text of the array with which quads begins. ok is false unless all its elements are numbers with the same
+// facets. The statements then remain apart, and are refused.
 func vectorText(quads []nquad.Quad) (text string, ok bool) {
 	first := &quads[0]
 	if first.ArrayLength == 0 || len(quads) < int(first.ArrayLength) {
@@ -42,12 +44,17 @@ func vectorText(quads []nquad.Quad) (text string, ok bool) {
 	}
 	var numbers []string
 	for i, q := range quads[:first.ArrayLength] {
-		if int(q.ArrayIndex) != i || q.Subject != first.Subject || q.Predicate != first.Predicate || !isNumber(q) {
+		if int(q.ArrayIndex) != i || q.Subject != first.Subject || q.Predicate != first.Predicate || !isNumber(q) || !hasFacetsOf(&q, first) {
 			return "", false
 		}
 		numbers = append(numbers, cmp.Or(q.Digits, q.Value.Text()))
 	}
 	return "[" + strings.Join(numbers, ",") + "]", true
+}
+
+func hasFacetsOf(q, other *nquad.Quad) bool {
+	return slices.Equal(q.FacetVars, other.FacetVars) &&
+		slices.EqualFunc(q.Facets, other.Facets, func(a, b graph.Facet) bool { return a.Key == b.Key && types.Equal(a.Value, b.Value) })
 }
 
 func isNumber(q nquad.Quad) bool { return q.Value.Type() == types.Int || q.Value.Type() == types.Float }

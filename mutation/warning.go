@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"slices"
 
+	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/mutation/nquad"
 	"dragg/schema"
@@ -48,9 +49,18 @@ func lacksDigits(v types.Value, digits string) bool {
 }
 
 // warnIfSeveral adds a warning if a statement, or its JSON array, sets several objects of a predicate that holds only one.
-func (e *expansion) warnIfSeveral(q *nquad.Quad, def *schema.Predicate, objects int) {
-	if !def.List && (objects > 1 || q.ArrayIndex > 0) {
+func (e *expansion) warnIfSeveral(q *nquad.Quad, def *schema.Predicate, isSeveral bool) {
+	if !def.List && (isSeveral || q.ArrayIndex > 0) {
 		e.warn("predicate %s is no list, and keeps only the last of several objects: give it one, or change its type to [%s]",
 			def.Name.Name, def.Type)
 	}
+}
+
+// repeatsSubject reports whether several edges have the same subject.
+func repeatsSubject(edges []graph.Edge) bool {
+	subjects := make([]graph.UID, len(edges))
+	for i := range edges {
+		subjects[i] = edges[i].Subject
+	}
+	return len(distinct(subjects)) < len(edges)
 }

@@ -58,17 +58,36 @@ func (e *edgeValues) compute(field *level) *valueColumn {
 			m.columns[name] = *c
 			return
 		}
-		c := field.mathOperand(e.run, name)
-		if !c.constant {
-			c = *e.build(func(element int) (types.Value, bool) { return c.at(int(e.edge.rows.index[element])) })
-		}
-		m.columns[name] = c
+		m.columns[name] = e.operand(field, name)
 	})
 	expr := m.bind(field.Field.Math)
 	return e.build(func(element int) (types.Value, bool) {
 		x, state := m.eval(expr, element)
 		return arith.Finite(x), state == constant || state == present
 	})
+}
+
+// operand returns the values of a variable that uses no facet, for a formula at the targets. A variable from a level above has the value of
+// the graph node at which the edge begins.
+func (e *edgeValues) operand(field *level, name string) valueColumn {
+	x := &e.edge.rows
+	_, local := e.run.findVariable(field.block, name)
+	for up := e.edge.edgeAbove(); up != nil && local != nil && !local.v.IsConstant; up = up.edgeAbove() {
+		if up == local.level && e.edge.parent == e.edge.edgeAbove() {
+			c, row := e.edge.mathOperand(e.run, name), 0
+			return *e.build(func(element int) (types.Value, bool) {
+				for int(x.offsets[row+1]) <= element {
+					row++
+				}
+				return c.at(row)
+			})
+		}
+	}
+	c := field.mathOperand(e.run, name)
+	if c.constant {
+		return c
+	}
+	return *e.build(func(element int) (types.Value, bool) { return c.at(int(x.index[element])) })
 }
 
 func (e *edgeValues) build(valueAt func(element int) (types.Value, bool)) *valueColumn {

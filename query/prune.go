@@ -57,7 +57,7 @@ func (l *level) prune(lim *limiter) {
 // which is l itself or an expand below it.
 func (l *level) complete(fields *level, i int) bool {
 	for _, c := range fields.children {
-		if l.Cascade.Names != nil && !l.Cascade.Names[c.Attr.Key()] && c.Kind != dql.ExpandField {
+		if !l.Cascade.Selects(c.Node) && c.Kind != dql.ExpandField {
 			continue
 		}
 		switch {

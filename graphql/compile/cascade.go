@@ -46,7 +46,7 @@ func (c *Compiler) payloadCascades(f *ast.Field) (bool, error) {
 
 // require returns the cascade for the requested fields among wanted, so that a node need not have values in columns that the response does
 // not show. Without wanted, it applies to all requested fields, at all levels. A cascade is the same for all nodes, and for all columns
-// of a predicate. So the fields of partialKeys become part of filter.
+// of a predicate. So it names the fields of partialKeys by their alias if all nodes need them, and the others become part of filter.
 func require(o *Object, columns []*dql.Field, wanted []string, filter **dql.Filter) *dql.Cascade {
 	required := make([][]int, len(o.Variants)) // the columns of each variant
 	for i, v := range o.Variants {
@@ -75,10 +75,14 @@ func require(o *Object, columns []*dql.Field, wanted []string, filter **dql.Filt
 	for i, v := range o.Variants {
 		member := hasStoredType(v.Type)
 		for _, column := range required[i] {
-			if key := columns[column].Attr.Key(); isPartial[key] {
-				member = and(member, shows(columns[column]))
-			} else {
-				cascade.Names = append(cascade.Names, key)
+			isCommon := !slices.ContainsFunc(required, func(own []int) bool { return !slices.Contains(own, column) })
+			switch d := columns[column]; {
+			case !isPartial[d.Attr.Key()]:
+				cascade.Names = append(cascade.Names, d.Attr.Key())
+			case isCommon:
+				cascade.Aliases = append(cascade.Aliases, d.Alias)
+			default:
+				member = and(member, shows(d))
 			}
 		}
 		members = append(members, member)
@@ -110,7 +114,8 @@ func partialKeys(columns []*dql.Field, required [][]int) map[string]bool {
 // covers reports whether the column wide certainly contains all edges of the column narrow, which has the same key.
 func covers(wide, narrow *dql.Field) bool {
 	hasCursor := len(wide.Order) > 0 && wide.Order[0].Cursor != ""
-	if !wide.Braces || hasCursor || wide.Page != (dql.Page{}) || wide.Cascade == nil || len(wide.Cascade.Names) > 1 ||
+	if !wide.Braces || hasCursor || wide.Page != (dql.Page{}) || wide.Cascade == nil ||
+		len(wide.Cascade.Names)+len(wide.Cascade.Aliases) > 1 ||
 		wide.FacetFilter != nil && !reflect.DeepEqual(wide.FacetFilter, narrow.FacetFilter) {
 		return false
 	}
@@ -125,7 +130,7 @@ func shows(d *dql.Field) *dql.Filter {
 	case d.Braces:
 		where := d.Filter
 		for _, below := range d.Fields {
-			if d.Cascade != nil && slices.Contains(d.Cascade.Names, below.Attr.Key()) {
+			if d.Cascade != nil && (slices.Contains(d.Cascade.Names, below.Attr.Key()) || slices.Contains(d.Cascade.Aliases, below.Alias)) {
 				where = and(where, shows(below))
 			}
 		}

@@ -255,7 +255,7 @@ func isNode(v any) bool {
 
 // list converts the elements of an array, each with the facets at its index.
 func (r *jsonReader) list(q Quad, o *jsonObject, key string, list []any) error {
-	facets, err := r.listFacets(o, key, len(list))
+	facets, err := r.listFacets(o, key, list)
 	if err != nil {
 		return err
 	}

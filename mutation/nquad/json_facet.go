@@ -3,6 +3,7 @@ package nquad
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,8 +36,9 @@ func (r *jsonReader) readFacets(q *Quad, o *jsonObject, key string) error {
 }
 
 // listFacets returns the facets of each element of a list. The value of key|name maps indexes to facet values. Indexes beyond
-// the list are ignored.
-func (r *jsonReader) listFacets(o *jsonObject, key string, n int) ([]facetList, error) {
+// the list are ignored. A list of numbers may be a vector, whose facets have no indexes; each number gets them.
+func (r *jsonReader) listFacets(o *jsonObject, key string, list []any) ([]facetList, error) {
+	n := len(list)
 	out := make([]facetList, n)
 	for _, at := range o.facets[key] {
 		k := o.keys[at]
@@ -45,6 +47,9 @@ func (r *jsonReader) listFacets(o *jsonObject, key string, n int) ([]facetList, 
 			continue
 		}
 		byIndex, ok := o.values[k].(*jsonObject)
+		if !ok && n > 0 && !slices.ContainsFunc(list, isNoNumber) && r.addToAll(out, name, o, k) {
+			continue
+		}
 		if !ok {
 			return nil, fmt.Errorf("facets format should be of type map for scalarlist predicates, found: %v for facet: %s",
 				o.values[k], k)
@@ -70,6 +75,21 @@ func (r *jsonReader) listFacets(o *jsonObject, key string, n int) ([]facetList, 
 		sortFacets(f.values)
 	}
 	return out, nil
+}
+
+func isNoNumber(v any) bool {
+	_, ok := v.(json.Number)
+	return !ok
+}
+
+// addToAll is like addFacet, for each element of a list.
+func (r *jsonReader) addToAll(all []facetList, name string, o *jsonObject, key string) bool {
+	for i := range all {
+		if !r.addFacet(&all[i], name, o, key) {
+			return false
+		}
+	}
+	return true
 }
 
 // addFacet adds the value of key in o as the facet called name. It returns false if a facet cannot have this value.

@@ -115,7 +115,10 @@ func (n *Node) isPassword() bool {
 
 // cascade specifies the fields that a graph node must have for @cascade. If Names is nil, it must have all. A nil cascade has
 // no effect.
-type cascade struct{ Names map[string]bool }
+type cascade struct {
+	Names   map[string]bool
+	aliases []string
+}
 
 // OrderKey is one sort key.
 type OrderKey struct {
@@ -334,7 +337,7 @@ func cascadeOf(c *dql.Cascade, inherited *cascade) *cascade {
 	if c == nil {
 		return inherited
 	}
-	out := &cascade{}
+	out := &cascade{aliases: c.Aliases}
 	for _, name := range c.Names {
 		if out.Names == nil {
 			out.Names = map[string]bool{}

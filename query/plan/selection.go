@@ -18,7 +18,7 @@ func (b *Block) CanPruneEarly(n *Node) bool {
 	b.Defines(func(name string) { defined = append(defined, name) })
 	b.visitVars(func(name string, _ bool) { ok = ok && !slices.Contains(defined, name) })
 	n.Walk(func(c *Node) {
-		dropsByOrder := c != n && len(c.Order) > 0 && c.Order[0].VarName != ""
+		dropsByOrder := c != n && len(c.Order) > 0 && (c.Order[0].VarName != "" || c.Cursor() != nil)
 		ok = ok && !dropsByOrder && c.Kind != dql.ExpandField
 	})
 	return ok
@@ -26,7 +26,12 @@ func (b *Block) CanPruneEarly(n *Node) bool {
 
 // Requires reports whether the @cascade of n removes graph nodes without the field c, which is not an expand.
 func (n *Node) Requires(c *Node) bool {
-	return c.Kind == dql.PredicateField && (!c.Edges || len(c.GroupBy) == 0) && (n.Cascade.Names == nil || n.Cascade.Names[c.Attr.Key()])
+	return c.Kind == dql.PredicateField && (!c.Edges || len(c.GroupBy) == 0) && n.Cascade.Selects(c)
+}
+
+// Selects reports whether a cascade names a field, or applies to all fields.
+func (c *cascade) Selects(field *Node) bool {
+	return c.Names == nil || field.Attr != nil && c.Names[field.Attr.Key()] || field.Aliased && slices.Contains(c.aliases, field.Key)
 }
 
 // hasIndex reports whether a predicate has a complete index that accept selects.

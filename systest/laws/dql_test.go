@@ -105,6 +105,9 @@ func (w *world) cursorOfEdge() {
 	if all := children(whole); len(all) > 0 {
 		i, p := w.IntN(len(all)), w.page()
 		w.same("the page", uids(children(fmt.Sprintf("%s, after: %q", p, all[i]["cursor"]))), p.of(uids(all[i+1:])))
+		const required = `{ q(func: has(~link), %s) @cascade { uid ~link (%safter: %q, first: 9) { uid } } }`
+		w.same("the page of a cascade", uids(w.query(required, p, order, all[i]["cursor"])),
+			p.of(uids(w.query(required, whole, order, all[i]["cursor"]))))
 	}
 }
 
