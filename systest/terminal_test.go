@@ -4,6 +4,7 @@ package systest
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -142,7 +143,7 @@ func (term *terminal) try(t *testing.T, script, shown string, mustFail bool) err
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s\n%s", script, out)
 	if (err != nil) != mustFail || !isShownAs(string(out), term.localize(shown)) {
-		return fmt.Errorf("%s\ngot\n%s%v\nwant\n%s", script, out, err, shown)
+		return errors.Join(fmt.Errorf("%s\ngot\n%s\nwant\n%s", script, out, shown), err)
 	}
 	session, err := os.ReadFile(saved)
 	term.session = strings.Split(strings.TrimSuffix(string(session), "\x00"), "\x00")

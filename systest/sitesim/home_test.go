@@ -2,6 +2,7 @@ package sitesim
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -269,7 +270,7 @@ func TestSlowCommitAtFormerHome(t *testing.T) {
 		await.Until(w.T, "only the write of the new home", func() error {
 			r, err := former.query(w.Context(), &api.Request{Query: `{ q(func: has(email)) @filter(eq(email, ["ann", "bob"])) { email } }`, ReadOnly: true})
 			if got := string(r.GetJson()); got != want {
-				return fmt.Errorf("got %s, %v; want %s", got, err, want)
+				return errors.Join(fmt.Errorf("got %s, want %s", got, want), err)
 			}
 			return nil
 		})
