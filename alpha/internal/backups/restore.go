@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/shard"
 	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/audit"
 	"dragg/internal/fault"
 	"dragg/internal/retry"
@@ -300,7 +301,7 @@ func (b *restoreBatch) add(c *pb.Change) {
 		subject:   c.Uid, object: edge.Object, lang: edge.Lang,
 	}
 	if p, ok := b.schema.Predicate(id.predicate); ok && p.List {
-		id.lang, id.value = "", string(edge.Value.GetData())
+		id.lang, id.value = "", listValueID(edge.Value, p.Type)
 	}
 	old := b.edgeOf[id]
 	if old != nil && graph.EdgeOp(edge.Op) == graph.Set {
@@ -313,6 +314,20 @@ func (b *restoreBatch) add(c *pb.Change) {
 	b.edgeOf[id] = edge
 	step := b.steps[len(b.steps)-1]
 	step.Edges = append(step.Edges, edge)
+}
+
+// listValueID identifies a value in a list of the given type. A value keeps the type with which it was written, so its bytes do not
+// suffice: the int 24 has the same bytes as the text "0", but is the same value as the text "24".
+func listValueID(stored *pb.Value, listType types.ID) string {
+	id := types.ID(stored.GetType())
+	v, err := types.Decode(id, stored.GetData())
+	if err == nil {
+		v, err = types.Convert(v, listType)
+	}
+	if err != nil {
+		return string(append([]byte{byte(id)}, stored.GetData()...))
+	}
+	return string(types.AppendCanonical([]byte{byte(listType)}, v))
 }
 
 func (b *restoreBatch) take() []*pb.WriteStep {
