@@ -23,7 +23,7 @@ func (c *Compiler) fromRelated(t *model.Type, filter map[string]any) (*dql.Filte
 			if !ok || !generate.HasNestedFilter(f) || c.Permissions == nil {
 				continue
 			}
-			back, ok := wayBack(t, f)
+			back, ok := c.wayBack(t, f)
 			if !ok || !c.Permissions.MayRead(back.Name) {
 				continue
 			}
@@ -85,12 +85,12 @@ func necessaryParts(filter map[string]any) []map[string]any {
 
 // wayBack returns the edges that lead from the targets of the field f to the nodes of t. It does not rely on an inverse if @dgraph names
 // one of the predicates, because other programs may write only one side.
-func wayBack(t *model.Type, f *model.Field) (_ dql.Attr, ok bool) {
+func (c *Compiler) wayBack(t *model.Type, f *model.Field) (_ dql.Attr, ok bool) {
 	isReverse := func(o *model.Field) bool { return o.Reverse && o.Predicate == f.Predicate }
 	if f.Reverse || slices.ContainsFunc(f.Target.Fields, isReverse) {
 		return dql.Attr{Name: f.Predicate, Reverse: !f.Reverse}, true
 	}
-	if f.Inverse == nil || f.Named || f.Inverse.Named || !isUniform(t, f) || !isUniform(f.Target, f.Inverse) {
+	if f.Inverse == nil || f.Named || f.Inverse.Named || !isUniform(t, f) || !isUniform(f.Target, f.Inverse) || !c.alwaysHasInverse(f) {
 		return dql.Attr{}, false
 	}
 	return attr(f.Inverse), true
@@ -102,4 +102,16 @@ func isUniform(t *model.Type, f *model.Field) bool {
 		own := o.Field(f.Name)
 		return own == nil || own.Predicate != f.Predicate || own.Inverse == nil || own.Inverse.Predicate != f.Inverse.Predicate
 	})
+}
+
+// alwaysHasInverse reports whether each field of the schema that writes the predicate of f also writes its inverse.
+func (c *Compiler) alwaysHasInverse(f *model.Field) bool {
+	for _, t := range c.Model.Types {
+		for _, o := range t.Fields {
+			if o.Predicate == f.Predicate && !t.IsAbstract() && (o.Inverse == nil || o.Inverse.Predicate != f.Inverse.Predicate) {
+				return false
+			}
+		}
+	}
+	return true
 }

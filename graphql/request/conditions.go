@@ -139,7 +139,7 @@ func (c filterCheck) filter(t *ast.Type, v any, path string, isNegated bool) fil
 			if def.Name == "not" && !part.hasCondition && part.lost == nil {
 				part.lost = errEmptyNot
 			}
-			if c.isNested(t, def) && !part.hasCondition && part.lost == nil {
+			if c.isNested(def) && !part.hasCondition && part.lost == nil {
 				part.lost = fmt.Errorf("%s.%s has no condition", path, def.Name)
 			}
 			if def.Name == "or" {
@@ -165,10 +165,9 @@ func (c filterCheck) isFilter(t *ast.Type) bool {
 	return fields.ForName("not") != nil || fields.ForName("memberTypes") != nil
 }
 
-// isNested reports whether a field of the filter type t tests the nodes at the end of an edge.
-func (c filterCheck) isNested(t *ast.Type, def *ast.FieldDefinition) bool {
-	return c.isFilter(def.Type) && c.schema.Types[t.Name()].Fields.ForName("not") != nil &&
-		!slices.Contains([]string{"and", "or", "not"}, def.Name)
+// isNested reports whether a field of a filter tests the nodes at the end of an edge, or one member of a union.
+func (c filterCheck) isNested(def *ast.FieldDefinition) bool {
+	return c.isFilter(def.Type) && !slices.Contains([]string{"and", "or", "not"}, def.Name)
 }
 
 // isUID reports whether a field of the filter type t contains uids. An ID that "has" can name is stored, and may be any text.
