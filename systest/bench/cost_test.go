@@ -25,7 +25,7 @@ import (
 )
 
 var (
-	profiles = flag.String("profiles", "", "directory into which BenchmarkCost writes a profile of each server for each request")
+	profiles = flag.String("profiles", "", "directory into which BenchmarkCost and BenchmarkCopies write profiles of the servers")
 	settle   = flag.Duration("settle", time.Minute, "time of load after which BenchmarkCost measures the placement by the rebalancer")
 )
 

@@ -202,19 +202,25 @@ func backUpAndRestore(b *testing.B, source typedGraph) {
 	}
 }
 
-// growCluster runs a copy of a database as a cluster. It adds a replica, and moves the largest predicate to a new group.
-func growCluster(b *testing.B, bin, data string) {
+// clusterOf returns a cluster whose only Alpha has a copy of a database. all also contains a second replica, and an Alpha of a new group.
+func clusterOf(b *testing.B, bin, data string) (c *systest.Cluster, all []*systest.Node) {
 	dir := b.TempDir()
 	for _, kind := range []string{"zero", "alpha"} {
 		runCommand(b, "cp", "-a", filepath.Join(data, kind), filepath.Join(dir, kind+"1"))
 	}
 	c, err := systest.NewCluster(bin, dir, 1, 3, 2)
 	must(b, err)
-	all := c.Alphas
+	all = c.Alphas
 	for i, n := range all {
 		n.AddFlags("--memory-limit", largeMemory, "--group", fmt.Sprint(1+i/2))
 	}
 	c.Alphas = all[:1]
+	return c, all
+}
+
+// growCluster runs a copy of a database as a cluster. It adds a replica, and moves the largest predicate to a new group.
+func growCluster(b *testing.B, bin, data string) {
+	c, all := clusterOf(b, bin, data)
 	want := totalsAt(b, runCluster(b, c).Alphas[0].Dragg)
 	c.Alphas = all
 	began := time.Now()
