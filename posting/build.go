@@ -2,6 +2,7 @@ package posting
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -110,7 +111,7 @@ func (s *Store) BuildIndex(
 		b.passes = 2
 	}
 	if len(b.Tokenizers) > 0 || b.Reverse {
-		if err := b.deriveLists(ctx, b.derived(), keys.DataPrefix(inc), b.derive); err != nil {
+		if err := b.deriveLists(ctx, b.derived(), keys.DataPrefix(inc), b.deriveCurrent); err != nil {
 			return err
 		}
 	}
@@ -166,7 +167,7 @@ func (b *builder) derived() [][]byte {
 // deriveLists calls addEntries for every list whose key has the prefix source. addEntries adds the entries that it derives from the list
 // to the sorter. The sorted entries then replace all lists under the target prefixes.
 func (b *builder) deriveLists(
-	ctx context.Context, targets [][]byte, source []byte, addEntries func(*derivedSorter, []byte, List) error,
+	ctx context.Context, targets [][]byte, source []byte, addEntries func(*derivedSorter, *Iterator) error,
 ) (err error) {
 	sorted := &derivedSorter{sorter: sorter{dir: b.TempDir, maxBytes: b.MemoryBytes}}
 	defer func() { err = errors.Join(err, sorted.close()) }()
@@ -188,16 +189,13 @@ func (b *builder) report(done float64) {
 }
 
 func (b *builder) read(
-	ctx context.Context, source []byte, sorted *derivedSorter, addEntries func(*derivedSorter, []byte, List) error,
+	ctx context.Context, source []byte, sorted *derivedSorter, addEntries func(*derivedSorter, *Iterator) error,
 ) error {
 	v := b.s.View(b.ts, nil)
 	defer v.Close()
 	it := v.Scan(source, keys.PrefixEnd(source))
 	for it.Next() {
-		l, err := it.List()
-		if err == nil {
-			err = addEntries(sorted, it.Key(), l)
-		}
+		err := addEntries(sorted, it)
 		if err == nil {
 			err = ctx.Err()
 		}
@@ -211,49 +209,60 @@ func (b *builder) read(
 	return it.Close()
 }
 
-// derive adds the index or reverse entries of one graph node to the sorter.
-func (b *builder) derive(sorted *derivedSorter, key []byte, l List) error {
-	subject := keys.UID(key)
+// deriveCurrent adds the index or reverse entries of the iterator's graph node to the sorter.
+func (b *builder) deriveCurrent(sorted *derivedSorter, it *Iterator) (err error) {
+	listErr := it.EachElement(func(e record.Element) bool {
+		err = b.derive(sorted, keys.UID(it.Key()), e)
+		return err == nil
+	})
+	return cmp.Or(listErr, err)
+}
+
+// derive adds the index or reverse entries of one value or edge to the sorter.
+func (b *builder) derive(sorted *derivedSorter, subject graph.UID, e record.Element) error {
 	if b.p.Type == types.UID {
-		var innerErr error
-		l.each(func(e record.Element) bool {
-			b.key = keys.AppendReverse(b.key[:0], b.inc, graph.UID(e.ID))
-			b.added++
-			innerErr = sorted.add(b.key, uint64(subject), e.Payload)
-			return innerErr == nil
-		})
-		return innerErr
+		b.key = keys.AppendReverse(b.key[:0], b.inc, graph.UID(e.ID))
+		b.added++
+		return sorted.add(b.key, uint64(subject), e.Payload)
 	}
-	for p, err := range l.Postings() {
-		if err != nil {
-			return err
-		}
-		for _, t := range b.Tokenizers {
-			if b.tokens, err = tokensOf(b.tokens[:0], t, p.Value, p.Lang); err != nil {
-				if errors.Is(err, tok.ErrTooLarge) {
-					return fmt.Errorf("predicate %s of %s: %w", b.p.Name, subject, err)
-				}
-				continue // not indexed, because the value has an older type and cannot be converted
+	p, err := record.DecodePosting(e.ID, e.Payload)
+	if err != nil {
+		return err
+	}
+	for _, t := range b.Tokenizers {
+		if b.tokens, err = tokensOf(b.tokens[:0], t, p.Value, p.Lang); err != nil {
+			if errors.Is(err, tok.ErrTooLarge) {
+				return fmt.Errorf("predicate %s of %s: %w", b.p.Name, subject, err)
 			}
-			for _, token := range b.tokens {
-				b.key = keys.AppendIndex(b.key[:0], b.inc, t.ID(), p.Lang, token)
-				b.added++
-				if err := sorted.addUID(b.key, uint64(subject)); err != nil {
-					return err
-				}
+			continue // not indexed, because the value has an older type and cannot be converted
+		}
+		for _, token := range b.tokens {
+			b.key = keys.AppendIndex(b.key[:0], b.inc, t.ID(), p.Lang, token)
+			b.added++
+			if err := sorted.addUID(b.key, uint64(subject)); err != nil {
+				return err
 			}
 		}
 	}
 	return nil
 }
 
-// countInto returns a function that adds a graph node to the count key for the length of its list.
-func (b *builder) countInto(reverse bool) func(*derivedSorter, []byte, List) error {
-	return func(sorted *derivedSorter, key []byte, l List) error {
-		b.key = keys.AppendCount(b.key[:0], b.inc, reverse, countOf(l.Len()))
-		b.added++
-		return sorted.addUID(b.key, uint64(keys.UID(key)))
+// countInto returns a function that calls count for the list of an iterator.
+func (b *builder) countInto(reverse bool) func(*derivedSorter, *Iterator) error {
+	return func(sorted *derivedSorter, it *Iterator) error {
+		n, err := it.Len()
+		if err != nil {
+			return err
+		}
+		return b.count(sorted, reverse, it.Key(), n)
 	}
+}
+
+// count adds the graph node of a key to the count key for n, the length of its list.
+func (b *builder) count(sorted *derivedSorter, reverse bool, key []byte, n int) error {
+	b.key = keys.AppendCount(b.key[:0], b.inc, reverse, countOf(n))
+	b.added++
+	return sorted.addUID(b.key, uint64(keys.UID(key)))
 }
 
 // write writes the lists that the sorted entries form. Lists of other existing keys under the target prefixes become empty.

@@ -221,12 +221,17 @@ func (w *bulkWriter) run() (err error) {
 	defer func() { err = errors.Join(err, derived.close(), counts.close()) }()
 	err = w.writeLists(w.t.data.all(), w.t.hasSingleEdges(), func(key []byte, l List) error {
 		if len(p.Index) > 0 || p.Reverse {
-			if err := b.derive(derived, key, l); err != nil {
+			var err error
+			l.each(func(e record.Element) bool {
+				err = b.derive(derived, keys.UID(key), e)
+				return err == nil
+			})
+			if err != nil {
 				return err
 			}
 		}
 		if p.Count {
-			return b.countInto(false)(derived, key, l)
+			return b.count(derived, false, key, l.Len())
 		}
 		return nil
 	})
@@ -241,7 +246,7 @@ func (w *bulkWriter) run() (err error) {
 			return fmt.Errorf("the predicate is @unique, but several graph nodes have the same value, such as %v", l.UIDs().Slice()[:2])
 		}
 		if p.Count && keys.KindOf(key) == keys.KindReverse {
-			return b.countInto(true)(counts, key, l)
+			return b.count(counts, true, key, l.Len())
 		}
 		return nil
 	})

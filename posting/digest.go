@@ -19,8 +19,8 @@ type Digest struct {
 
 // Add adds a change.
 func (d *Digest) Add(op storage.Op) {
-	b := make([]byte, 0, 64+len(op.Key)+len(op.Value))
-	b = binary.BigEndian.AppendUint64(b, uint64(op.Ts))
+	var buf [512]byte // avoids an allocation for most changes
+	b := binary.BigEndian.AppendUint64(buf[:0], uint64(op.Ts))
 	var flags byte
 	if op.Complete {
 		flags |= 1

@@ -119,19 +119,18 @@ func (s *Store) exportSome(opts ExportOptions, from []byte, visit func(storage.O
 	r := s.engine.ReaderAt(opts.MaxTs)
 	defer r.Close()
 	it := opts.iterate(r, opts.Incarnation, from)
-	n := 0
+	list, n := newListExport(opts.restricted(visit)), 0
 	for it.Next() {
-		key := bytes.Clone(it.Key())
+		key := list.clone(it.Key())
 		if n++; n > exportStep {
 			return key, it.Close()
 		}
 		if r := opts.Nodes; r != nil && keys.KindOf(key) == keys.KindData && (keys.UID(key) < r.First || keys.UID(key) > r.Last) {
 			continue
 		}
-		floor := opts.floorOf(key)
-		base, err := exportChanges(it, key, floor, opts.restricted(visit))
+		err := list.read(it, key, opts.floorOf(key))
 		if err == nil {
-			err = s.exportBase(key, floor, base, opts.Nodes, visit)
+			err = s.exportBase(list, opts.Nodes, visit)
 		}
 		if err != nil {
 			_ = it.Close() // the error above is the cause
@@ -164,68 +163,40 @@ func (o *ExportOptions) restricted(visit func(storage.Op) error) func(storage.Op
 	}
 }
 
-// exportChanges visits the changes of a key above the floor. It returns the versions that make up the list as of the floor,
-// newest first.
-func exportChanges(
-	it storage.Iterator, key []byte, floor graph.Timestamp, visit func(storage.Op) error,
-) (base []mvcc.Version, err error) {
-	var innerErr error
-	err = it.Versions(func(ts graph.Timestamp, v storage.Version) bool {
-		switch {
-		case ts > floor && v.RolledUp: // skipped: a rollup, whose changes are visited one by one, or an incomplete index build
-		case ts > floor:
-			innerErr = visit(storage.Op{
-				Key: key, Value: bytes.Clone(v.Value), Ts: ts, Complete: v.Complete, Delete: v.Deleted,
-			})
-		case v.Deleted:
-			return false
-		default:
-			var rec record.Record
-			if rec, innerErr = record.Decode(v.Value); innerErr != nil {
-				innerErr = fmt.Errorf("key %x at %d: %w", key, ts, innerErr)
-				return false
-			}
-			base = append(base, mvcc.Version{Ts: ts, Record: rec})
-			return !rec.Complete
+// exportBase visits the complete list as of the floor, with the entries of the given graph nodes.
+func (s *Store) exportBase(l *listExport, nodes *NodeRange, visit func(storage.Op) error) error {
+	isRestricted := nodes != nil && keys.KindOf(l.key) != keys.KindData
+	if !isRestricted {
+		if rec := l.shortBase(s.cfg.SplitBytes); rec != nil {
+			return visit(storage.Op{Key: l.key, Value: rec, Ts: l.floor, Complete: true, RolledUp: true})
 		}
-		return innerErr == nil
-	})
-	if err == nil {
-		err = innerErr
 	}
-	return base, err
-}
-
-// exportBase visits the complete list of key as of the floor, with the entries of the given graph nodes.
-func (s *Store) exportBase(
-	key []byte, floor graph.Timestamp, versions []mvcc.Version, nodes *NodeRange, visit func(storage.Op) error,
-) error {
-	c, err := s.contentAt(key, floor, versions)
+	c, err := s.contentAt(l, l.key)
 	if err != nil {
 		return err
 	}
-	if nodes != nil && keys.KindOf(key) != keys.KindData {
+	if isRestricted {
 		c = c.Within(uint64(nodes.First), uint64(nodes.Last))
 	}
-	return s.visitComplete(key, floor, c, visit)
+	return s.visitComplete(l.key, l.floor, c, visit)
 }
 
-// contentAt returns the list of key as of the floor, given the result of exportChanges.
-func (s *Store) contentAt(key []byte, floor graph.Timestamp, versions []mvcc.Version) (record.Content, error) {
-	if len(versions) == 0 {
-		return record.Content{}, nil
+// contentAt returns the list that l has read, as of the floor. key is the key under which it is stored.
+func (s *Store) contentAt(l *listExport, key []byte) (record.Content, error) {
+	versions, err := l.decodeBase()
+	if err != nil || len(versions) == 0 {
+		return record.Content{}, err
 	}
 	var st *mvcc.State
-	var err error
 	if versions[len(versions)-1].Parts != nil {
-		st, _, err = s.readState(key, floor) // read again, because a concurrent rollup may join the parts
+		st, _, err = s.readState(key, l.floor) // read again, because a concurrent rollup may join the parts
 	} else {
 		st, _, err = stateOf(nil, key, versions)
 	}
 	if err != nil {
 		return record.Content{}, err
 	}
-	return st.Content(floor), nil
+	return st.Content(l.floor), nil
 }
 
 // visitComplete visits the changes that store a complete list at the floor, unless it is empty.

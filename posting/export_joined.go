@@ -77,7 +77,7 @@ func (s *Store) exportUnion(key []byte, floor graph.Timestamp, cursors []*export
 	var commits []storage.Op
 	var bases []record.Content
 	for _, c := range cursors {
-		versions, err := exportChanges(c, key, floor, func(op storage.Op) error {
+		list := newListExport(func(op storage.Op) error {
 			// Only the lists of a graph node are replaced as a whole, and each graph node is in one copy.
 			if len(cursors) > 1 && (op.Complete || op.Delete || keys.KindOf(key) == keys.KindData) {
 				return fmt.Errorf("key %x at %d cannot be joined with the same list of another part", c.key, op.Ts)
@@ -85,10 +85,10 @@ func (s *Store) exportUnion(key []byte, floor graph.Timestamp, cursors []*export
 			commits = append(commits, op)
 			return nil
 		})
-		if err != nil {
+		if err := list.read(c, key, floor); err != nil {
 			return err
 		}
-		base, err := s.contentAt(c.key, floor, versions)
+		base, err := s.contentAt(list, c.key)
 		if err != nil {
 			return err
 		}

@@ -16,6 +16,7 @@ import (
 	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
+	"dragg/posting/record"
 	"dragg/schema"
 )
 
@@ -261,6 +262,21 @@ func listText(t testing.TB, l posting.List, values bool) string {
 	return strings.Join(out, " ")
 }
 
+// elementsOf returns the results of Len and EachElement as text.
+func elementsOf(t testing.TB, it *posting.Iterator) string {
+	t.Helper()
+	n, lenErr := it.Len()
+	text := fmt.Sprint(n)
+	err := it.EachElement(func(e record.Element) bool {
+		text += fmt.Sprintf(" %d:%x", e.ID, e.Payload)
+		return true
+	})
+	if err != nil || lenErr != nil {
+		t.Fatal(err, lenErr)
+	}
+	return text
+}
+
 // check compares all lists of a predicate in a view with the model.
 func check(t testing.TB, v *posting.View, p *schema.Predicate, inc graph.Incarnation, m model) {
 	t.Helper()
@@ -276,9 +292,13 @@ func check(t testing.TB, v *posting.View, p *schema.Predicate, inc graph.Incarna
 			t.Errorf("scan is not in ascending order at %x", key)
 		}
 		last = key
+		elements := elementsOf(t, it) // before List, it need not decode the list
 		l, err := it.List()
 		if err != nil {
 			t.Fatal(err)
+		}
+		if decoded := elementsOf(t, it); elements != decoded {
+			t.Errorf("%s, key %x: got the elements %s, want %s", p.Name, key, elements, decoded)
 		}
 		values := keys.KindOf([]byte(key)) == keys.KindData && !p.IsUID()
 		got[key] = listText(t, l, values)

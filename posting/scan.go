@@ -35,8 +35,11 @@ type Iterator struct {
 	loaded     bool
 	raw        []rawVersion // versions of the current key, newest first, stored in buf
 	buf        []byte
-	newestTs   graph.Timestamp // newest version of the keys that were read from the engine
+	elements   []record.Element // buffer of readShort
+	newestTs   graph.Timestamp  // newest version of the keys that were read from the engine
 	err        error
+
+	add func(graph.Timestamp, storage.Version) bool // addVersion, because a new method value for each key would be allocated
 }
 
 // rawVersion is an encoded version of a key: buf[start:end].
@@ -185,13 +188,10 @@ func (it *Iterator) loadDiskKey(key []byte) bool {
 	it.key = append(it.key[:0], key...)
 	it.list, it.loaded = List{}, false
 	it.raw, it.buf = it.raw[:0], it.buf[:0]
-	it.err = it.it.Versions(func(ts graph.Timestamp, v storage.Version) bool {
-		start := len(it.buf)
-		it.buf = append(it.buf, v.Value...)
-		it.raw = append(it.raw, rawVersion{ts, start, len(it.buf)})
-		return !record.IsComplete(v.Value)
-	})
-	if it.err != nil {
+	if it.add == nil {
+		it.add = it.addVersion
+	}
+	if it.err = it.it.Versions(it.add); it.err != nil {
 		return false
 	}
 	if len(it.raw) == 0 {
@@ -210,6 +210,13 @@ func (it *Iterator) loadDiskKey(key []byte) bool {
 	}
 	it.advance(empty)
 	return !empty
+}
+
+func (it *Iterator) addVersion(ts graph.Timestamp, v storage.Version) (more bool) {
+	start := len(it.buf)
+	it.buf = append(it.buf, v.Value...)
+	it.raw = append(it.raw, rawVersion{ts, start, len(it.buf)})
+	return !record.IsComplete(v.Value)
 }
 
 func (it *Iterator) bytesOf(i int) []byte { return it.buf[it.raw[i].start:it.raw[i].end] }
@@ -239,6 +246,41 @@ func (it *Iterator) List() (List, error) {
 		it.list, it.err = it.decode()
 	}
 	return it.list, it.err
+}
+
+// EachElement visits the elements of the current list in order, until visit returns false. Their payloads are valid until Next. It is
+// faster than List, because it need not decode most lists.
+func (it *Iterator) EachElement(visit func(record.Element) bool) error {
+	if !it.readShort() {
+		l, err := it.List()
+		if err == nil {
+			l.each(visit)
+		}
+		return err
+	}
+	for _, e := range it.elements {
+		if !visit(e) {
+			break
+		}
+	}
+	return nil
+}
+
+// Len returns the number of elements of the current list. Like EachElement, it is faster than List.
+func (it *Iterator) Len() (int, error) {
+	if it.readShort() {
+		return len(it.elements), nil
+	}
+	l, err := it.List()
+	return l.Len(), err
+}
+
+// readShort reads the current list into it.elements, and reports whether that was possible: the list is one short record.
+func (it *Iterator) readShort() (ok bool) {
+	if !it.loaded && len(it.raw) == 1 {
+		it.elements, ok = record.AppendAdded(it.elements[:0], it.bytesOf(0))
+	}
+	return ok
 }
 
 // Key returns the current key, which is valid until Next.

@@ -77,7 +77,7 @@ func TestRestoreToAnyMoment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg := backup.Config{Store: store, Source: original, Target: original, Logger: slog.New(slog.DiscardHandler), FileBytes: 20_000}
+	cfg := backup.Config{Store: store, Source: original, Target: original, Blocks: true, Logger: slog.New(slog.DiscardHandler), FileBytes: 20_000}
 	var first uint64
 	for round := range 3 {
 		working, stop := context.WithCancel(t.Context())
@@ -182,7 +182,7 @@ func testConcurrentBackups(t *testing.T, to string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg := backup.Config{Store: store, Source: cluster, KeyFile: key, Logger: slog.New(slog.DiscardHandler), FileBytes: 500}
+	cfg := backup.Config{Store: store, Source: cluster, KeyFile: key, Blocks: true, Logger: slog.New(slog.DiscardHandler), FileBytes: 500}
 	for round := range 3 {
 		for i := range 10 {
 			commit(t, client, fmt.Sprintf(`_:x <name> "%d of round %d" .`, i, round))

@@ -39,7 +39,7 @@ func interruptAfter(c backup.Client, requests int, isExecuted bool, err error) *
 }
 
 func (t *interruptedTarget) Write(ctx context.Context, part *pb.BackupPart) error {
-	if len(part.Transactions) > 0 {
+	if len(part.Transactions)+len(part.Blocks) > 0 {
 		t.last.Store(proto.CloneOf(part))
 	}
 	if t.left.Add(-1) != -1 {
@@ -61,7 +61,7 @@ func backUpEventfulHistory(t *testing.T) (cfg backup.Config, original backup.Cli
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg = backup.Config{Store: store, Source: original, Fast: true, Logger: slog.New(slog.DiscardHandler), FileBytes: 1}
+	cfg = backup.Config{Store: store, Source: original, Fast: true, Blocks: true, Logger: slog.New(slog.DiscardHandler), FileBytes: 1}
 	backUp := func() {
 		if _, err := backup.Run(t.Context(), cfg); err != nil {
 			t.Fatal(err)
@@ -218,7 +218,7 @@ func TestBackupsLeaveNoGaps(t *testing.T) {
 		t.Fatal(err)
 	}
 	commit(t, client, `_:x <name> "Ada" .`)
-	cfg := backup.Config{Store: store, Source: cluster, Target: cluster, Fast: true, Logger: slog.New(slog.DiscardHandler)}
+	cfg := backup.Config{Store: store, Source: cluster, Target: cluster, Fast: true, Blocks: true, Logger: slog.New(slog.DiscardHandler)}
 	var moments []graph.Timestamp
 	for i, isFull := range []bool{false, false, true, false} {
 		r, err := client.NewTxn().Query(t.Context(), "{ q(func: uid(1)) { uid } }")

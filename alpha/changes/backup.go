@@ -1,7 +1,6 @@
 package changes
 
 import (
-	"bytes"
 	"context"
 	"encoding/binary"
 	"slices"
@@ -20,6 +19,7 @@ type BackupRange struct {
 	After  graph.Timestamp // end of the previous backup; 0 for all data
 	Upto   graph.Timestamp
 	Resume []byte // resume point of the last part that the client has; nil for the beginning
+	Blocks bool   // the parts of a backup of all data may have blocks instead of transactions
 }
 
 // BeginBackup returns the first part of a backup of the changes above sinceTs, or of all data if sinceTs is 0. The backup ends at the
@@ -109,17 +109,30 @@ func (s *Source) backupContents(ctx context.Context, r BackupRange, send func(*p
 		if g < firstGroup {
 			continue
 		}
-		err := s.Peers.Contents(ctx, graph.GroupID(g), r.Upto, from, func(list []*pb.Change, lastKey []byte) error {
-			part := &pb.BackupPart{Transactions: []*pb.Transaction{{CommitTs: uint64(r.Upto), Changes: list}}}
-			if lastKey != nil {
-				part.Resume = append(binary.BigEndian.AppendUint32(nil, g), bytes.Clone(lastKey)...)
-			}
-			return send(part)
-		})
-		if err != nil {
+		if err := s.backupGroup(ctx, graph.GroupID(g), r, from, send); err != nil {
 			return err
 		}
 		from = nil
 	}
 	return nil
+}
+
+// backupGroup sends the data of one group after the key from.
+func (s *Source) backupGroup(ctx context.Context, g graph.GroupID, r BackupRange, from []byte, send func(*pb.BackupPart) error) error {
+	sendList := func(list *pb.ChangeList) error {
+		part := &pb.BackupPart{Blocks: list.Blocks}
+		if len(list.Blocks) == 0 {
+			part.Transactions = []*pb.Transaction{{CommitTs: uint64(r.Upto), Changes: list.Changes}}
+		}
+		if len(list.Last) > 0 {
+			part.Resume = append(binary.BigEndian.AppendUint32(nil, uint32(g)), list.Last...)
+		}
+		return send(part)
+	}
+	if r.Blocks {
+		return s.Peers.Blocks(ctx, g, r.Upto, from, sendList)
+	}
+	return s.Peers.Contents(ctx, g, r.Upto, from, func(list []*pb.Change, lastKey []byte) error {
+		return sendList(&pb.ChangeList{Changes: list, Last: lastKey})
+	})
 }

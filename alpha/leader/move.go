@@ -30,8 +30,8 @@ func (l *Leader) receiveTablets(ctx context.Context) error {
 	limiter := rate.NewLimiter(rate.Limit(l.cfg.MoveBytesPerSecond), l.cfg.MoveBytesPerSecond)
 	cfg := move.Config{
 		Group: l.group, Destination: l.shard, Source: l.peers.NewTabletSource(), Zero: l.zero, Now: time.Now,
-		OldestSnapshot: l.shard.OldestSnapshot,
-		OnProgress:     l.updateMoveProgress, Logger: l.lg,
+		OldestSnapshot: l.shard.OldestSnapshot, IsConcurrent: true,
+		OnProgress: l.updateMoveProgress, Logger: l.lg,
 		Throttle: func(ctx context.Context, bytes int) error { return limiter.WaitN(ctx, min(bytes, limiter.Burst())) },
 	}
 	defer l.moves.reset()

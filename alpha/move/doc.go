@@ -14,5 +14,5 @@
 //
 // A move that joins two parts of a predicate has the same steps. Its source is the union of both parts in the destination group.
 //
-// Receive runs one move on one goroutine.
+// Receive runs one move on one goroutine, unless Config.IsConcurrent is set.
 package move

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
+	"golang.org/x/sync/errgroup"
 
 	"dragg/alpha/shard"
 	"dragg/graph"
@@ -49,6 +50,8 @@ type Config struct {
 	// Throttle blocks until the given number of bytes may be received.
 	Throttle func(ctx context.Context, bytes int) error
 	Now      func() time.Time
+	// IsConcurrent lets both groups compute their digests at the same time. Otherwise, Receive starts no goroutines.
+	IsConcurrent bool
 	// OnProgress receives the progress of the move.
 	OnProgress func(Progress)
 	Logger     *slog.Logger
@@ -246,12 +249,7 @@ func (m *receiver) compare(ctx context.Context, maxTs graph.Timestamp) error {
 			return err
 		}
 		part := shard.CopyRange{Predicate: incoming.Predicate, Copy: id, Since: m.comparedTs, Upto: maxTs}
-		localDigest, err := m.Destination.Digest(ctx, part)
-		if err != nil {
-			return err
-		}
-		part.IsJoinSource = m.incoming.Move.JoinAt != 0
-		remoteDigest, err := m.Source.Digest(ctx, m.incoming.From, part)
+		localDigest, remoteDigest, err := m.digests(ctx, part)
 		if err != nil {
 			return err
 		}
@@ -260,6 +258,29 @@ func (m *receiver) compare(ctx context.Context, maxTs graph.Timestamp) error {
 	}
 	m.comparedTs = maxTs
 	return nil
+}
+
+// digests returns the digests of a part of a copy in both groups.
+func (m *receiver) digests(ctx context.Context, part shard.CopyRange) (local, remote posting.Digest, err error) {
+	ofSource := part
+	ofSource.IsJoinSource = m.incoming.Move.JoinAt != 0
+	if !m.IsConcurrent {
+		if local, err = m.Destination.Digest(ctx, part); err == nil {
+			remote, err = m.Source.Digest(ctx, m.incoming.From, ofSource)
+		}
+		return local, remote, err
+	}
+	both, ctx := errgroup.WithContext(ctx)
+	both.Go(func() (err error) {
+		local, err = m.Destination.Digest(ctx, part)
+		return err
+	})
+	both.Go(func() (err error) {
+		remote, err = m.Source.Digest(ctx, m.incoming.From, ofSource)
+		return err
+	})
+	err = both.Wait()
+	return local, remote, err
 }
 
 // EncodeDigest encodes a digest as a message.

@@ -114,17 +114,32 @@ func (p *Peers) Contents(ctx context.Context, group graph.GroupID, ts graph.Time
 	if group == p.group {
 		return p.shard.ReadContents(ctx, ts, from, send)
 	}
+	return p.remoteContents(ctx, group, ts, from, false, func(list *pb.ChangeList) error { return send(list.Changes, list.Last) })
+}
+
+// Blocks is like Contents, but sends blocks; see shard.ReadBlocks. A member that runs an earlier version sends changes instead.
+func (p *Peers) Blocks(ctx context.Context, group graph.GroupID, ts graph.Timestamp, from []byte, send func(*pb.ChangeList) error) error {
+	if group == p.group {
+		return p.shard.ReadBlocks(ctx, ts, from, send)
+	}
+	return p.remoteContents(ctx, group, ts, from, true, send)
+}
+
+// remoteContents requests the data of another group.
+func (p *Peers) remoteContents(
+	ctx context.Context, group graph.GroupID, ts graph.Timestamp, from []byte, acceptsBlocks bool, send func(*pb.ChangeList) error,
+) error {
 	var sendErr error // not returned to callGroup, which might repeat the call
 	_, err := callGroup(ctx, p, group, false, func(ctx context.Context, c pb.PeerClient) (struct{}, error) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		in, err := c.Contents(ctx, &pb.ContentsRequest{Group: uint32(group), At: uint64(ts), From: from})
+		in, err := c.Contents(ctx, &pb.ContentsRequest{Group: uint32(group), At: uint64(ts), From: from, Blocks: acceptsBlocks})
 		for err == nil {
 			var list *pb.ChangeList
 			if list, err = in.Recv(); err != nil {
 				break
 			}
-			if sendErr = send(list.Changes, list.Last); sendErr != nil || list.Upto != 0 {
+			if sendErr = send(list); sendErr != nil || list.Upto != 0 {
 				return struct{}{}, nil
 			}
 			if len(list.Last) > 0 {
@@ -141,9 +156,14 @@ func (s *peerService) Contents(r *pb.ContentsRequest, out pb.Peer_ContentsServer
 	if r.Group != uint32(s.peers.group) || !s.peers.Ready() {
 		return fault.ToPeer(ErrNotReady)
 	}
-	err := s.peers.shard.ReadContents(out.Context(), graph.Timestamp(r.At), r.From, func(list []*pb.Change, last []byte) error {
-		return out.Send(&pb.ChangeList{Changes: list, Last: last})
-	})
+	var err error
+	if r.Blocks {
+		err = s.peers.shard.ReadBlocks(out.Context(), graph.Timestamp(r.At), r.From, out.Send)
+	} else {
+		err = s.peers.shard.ReadContents(out.Context(), graph.Timestamp(r.At), r.From, func(list []*pb.Change, last []byte) error {
+			return out.Send(&pb.ChangeList{Changes: list, Last: last})
+		})
+	}
 	if err != nil {
 		return fault.ToPeer(err)
 	}

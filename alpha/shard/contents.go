@@ -28,17 +28,26 @@ const (
 // key after which it begins. Predicates that were moved or dropped after the timestamp are included. An error of class
 // fault.Aborted means that the data as of that timestamp no longer exists.
 func (s *Shard) ReadContents(ctx context.Context, ts graph.Timestamp, from []byte, send ContentsSender) error {
-	return s.readContents(ctx, ts, from, func(*tablet) bool { return true }, send)
+	return s.scanContents(ctx, ts, from, func(*tablet) bool { return true }, &contentsReader{ts: ts, send: send})
 }
 
 // ReadPredicate is like ReadContents, but sends only the data of one predicate, in all its parts.
 func (s *Shard) ReadPredicate(ctx context.Context, ts graph.Timestamp, p graph.Predicate, send ContentsSender) error {
-	return s.readContents(ctx, ts, nil, func(t *tablet) bool {
+	return s.scanContents(ctx, ts, nil, func(t *tablet) bool {
 		return t.def.Name.Namespace == p.Namespace && schema.PredicateOf(t.def.Name.Name) == p.Name
-	}, send)
+	}, &contentsReader{ts: ts, send: send})
 }
 
-func (s *Shard) readContents(ctx context.Context, ts graph.Timestamp, from []byte, selects func(*tablet) bool, send ContentsSender) error {
+// listReader converts posting lists to messages, and sends them.
+type listReader interface {
+	// read adds the posting lists of predicate p.
+	read(ctx context.Context, p *schema.Predicate, it *posting.Iterator) error
+	// flush sends the current message.
+	flush(ctx context.Context) error
+}
+
+// scanContents passes the data of the selected tablets to c.
+func (s *Shard) scanContents(ctx context.Context, ts graph.Timestamp, from []byte, selects func(*tablet) bool, c listReader) error {
 	return s.withEngine(ctx, func(ctx context.Context) error {
 		if err := s.WaitTimestamp(ctx, ts); err != nil {
 			return err
@@ -50,7 +59,6 @@ func (s *Shard) readContents(ctx context.Context, ts graph.Timestamp, from []byt
 		copies := copiesAt(s.State(), ts)
 		view := s.store.View(ts, nil)
 		defer view.Close()
-		c := contentsReader{ctx: ctx, ts: ts, send: send}
 		for _, t := range copies {
 			end := keys.KindPrefix(t.incarnation(), keys.KindReverse)
 			if bytes.Compare(from, end) >= 0 || !selects(t) {
@@ -61,7 +69,7 @@ func (s *Shard) readContents(ctx context.Context, ts graph.Timestamp, from []byt
 				begin = append(bytes.Clone(from), 0)
 			}
 			it := view.Scan(begin, end)
-			err := c.read(t.def, it)
+			err := c.read(ctx, t.def, it)
 			if closed := it.Close(); err == nil {
 				err = closed
 			}
@@ -69,7 +77,7 @@ func (s *Shard) readContents(ctx context.Context, ts graph.Timestamp, from []byt
 				return err
 			}
 		}
-		return c.flush()
+		return c.flush(ctx)
 	})
 }
 
@@ -91,7 +99,6 @@ func copiesAt(st *State, ts graph.Timestamp) (out []*tablet) {
 
 // contentsReader converts posting lists to batches of limited size.
 type contentsReader struct {
-	ctx   context.Context // a reader lives no longer than the call that made it
 	ts    graph.Timestamp
 	send  ContentsSender
 	batch []*pb.Change
@@ -99,14 +106,13 @@ type contentsReader struct {
 	last  []byte
 }
 
-// read adds the posting lists of predicate p.
-func (c *contentsReader) read(p *schema.Predicate, it *posting.Iterator) error {
+func (c *contentsReader) read(ctx context.Context, p *schema.Predicate, it *posting.Iterator) error {
 	for it.Next() {
 		list, err := it.List()
 		if err != nil {
 			return err
 		}
-		if err := c.add(p, keys.UID(it.Key()), list); err != nil {
+		if err := c.add(ctx, p, keys.UID(it.Key()), list); err != nil {
 			return err
 		}
 		c.last = bytes.Clone(it.Key())
@@ -115,14 +121,14 @@ func (c *contentsReader) read(p *schema.Predicate, it *posting.Iterator) error {
 }
 
 // add adds the elements of a list.
-func (c *contentsReader) add(p *schema.Predicate, subject graph.UID, l posting.List) error {
+func (c *contentsReader) add(ctx context.Context, p *schema.Predicate, subject graph.UID, l posting.List) error {
 	add := func(e graph.Edge) error {
 		change := changeWithEdge(p, subject, c.ts, e)
 		c.batch = append(c.batch, change)
 		if c.bytes += sizeOf(change); len(c.batch) < contentsChanges && c.bytes < contentsBytes {
 			return nil
 		}
-		return c.flush()
+		return c.flush(ctx)
 	}
 	if !p.IsUID() {
 		for v, err := range l.Postings() {
@@ -147,8 +153,8 @@ func (c *contentsReader) add(p *schema.Predicate, subject graph.UID, l posting.L
 	return nil
 }
 
-func (c *contentsReader) flush() error {
-	if err := c.ctx.Err(); err != nil {
+func (c *contentsReader) flush(ctx context.Context) error {
+	if err := ctx.Err(); err != nil {
 		return err
 	}
 	err := c.send(c.batch, c.last)

@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/retry"
@@ -56,7 +57,9 @@ type Config struct {
 	BytesPerSecond int  // 0 for no limit
 	Fast           bool // do not leave most of the time to other requests
 	FileBytes      int  // size of a file before compression, approximately. Default 64 MiB
-	Logger         *slog.Logger
+	// Blocks states that Source and Target handle pb.BackupPart.Blocks, as Client does. This is several times faster.
+	Blocks bool
+	Logger *slog.Logger
 
 	// retention is the age at which backups are deleted to make room, once the source is known to own the destination; nil to keep all.
 	retention *time.Duration
@@ -161,11 +164,13 @@ type writer struct {
 	// lastFollower is the follower of the previous backup. Its position proves that the cluster has the history of that backup.
 	lastFollower string
 
-	pending []File  // files since the last resume point, which the manifest does not contain yet
-	parts   content // parts of the next file
-	total   int     // size of all parts
-	changes int
-	shown   time.Time
+	pending   []File  // files since the last resume point, which the manifest does not contain yet
+	parts     content // parts of the next file
+	size      int     // of parts; see sizeOf
+	hasBlocks bool    // one of parts has blocks
+	total     int     // size of all parts
+	changes   int
+	shown     time.Time
 }
 
 // run receives the backup. After an interruption, it continues at the last complete file.
@@ -193,8 +198,8 @@ var errUnchanged = errors.New("there are no new transactions")
 
 // receive writes the parts of the backup to files.
 func (w *writer) receive(ctx context.Context) error {
-	w.pending, w.parts = nil, w.parts[:0]
-	r := &pb.BackupRequest{Follower: w.m.Follower, After: uint64(w.m.After), Fast: w.cfg.Fast}
+	w.pending, w.parts, w.size, w.hasBlocks = nil, w.parts[:0], 0, false
+	r := &pb.BackupRequest{Follower: w.m.Follower, After: uint64(w.m.After), Fast: w.cfg.Fast, Blocks: w.cfg.Blocks}
 	if !w.m.IsFull() {
 		r.Follower = w.lastFollower
 		if err := w.discardOtherHistory(ctx); err != nil {
@@ -230,13 +235,13 @@ func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 	if err != nil {
 		return err
 	}
-	size := len(parts) - len(w.parts)
+	size := len(parts) - len(w.parts) + changeBytes*wire.CountEdges(part.Blocks)
 	if err := w.throttle(ctx, size); err != nil {
 		return err
 	}
-	w.parts = parts
+	w.parts, w.size, w.hasBlocks = parts, w.size+size, w.hasBlocks || len(part.Blocks) > 0
 	w.count(part, size)
-	if len(w.parts) >= cmp.Or(w.cfg.FileBytes, 64<<20) || len(w.pending) > 0 && len(part.Resume) > 0 {
+	if w.size >= cmp.Or(w.cfg.FileBytes, 64<<20) || len(w.pending) > 0 && len(part.Resume) > 0 {
 		return w.flush(ctx, part.Resume, progressName)
 	}
 	return nil
@@ -258,6 +263,7 @@ func (w *writer) throttle(ctx context.Context, n int) error {
 // count adds a part to the progress.
 func (w *writer) count(part *pb.BackupPart, size int) {
 	w.total += size
+	w.changes += wire.CountEdges(part.Blocks)
 	for _, t := range part.Transactions {
 		w.changes += len(t.Changes)
 	}
@@ -275,13 +281,13 @@ func (w *writer) flush(ctx context.Context, resume []byte, manifest string) erro
 	dir := w.m.directory()
 	if len(w.parts) > 0 {
 		name := fmt.Sprintf("%s/%06d-%s.changes", dir, len(w.m.Files)+len(w.pending)+1, w.id)
-		data := w.codec.encode(name, w.parts)
+		data := w.codec.encode(name, w.parts, w.hasBlocks)
 		if err := w.cfg.Store.Put(ctx, name, data); err != nil {
 			return err
 		}
 		w.pending = append(w.pending, File{name, len(data), checksum(data)})
 	}
-	w.parts = w.parts[:0]
+	w.parts, w.size, w.hasBlocks = w.parts[:0], 0, false
 	if len(resume) > 0 || manifest == manifestName {
 		w.m.Files, w.pending, w.m.Resume = append(w.m.Files, w.pending...), nil, resume
 	}

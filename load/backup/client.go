@@ -35,10 +35,14 @@ func (c Client) Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*pb
 	return fault.FromGRPC(err)
 }
 
-// Write implements Target.
+// Write implements Target. An Alpha of an earlier version ignores blocks, and then receives their content as transactions. Each reply
+// decides, because the requests of one connection may reach several Alphas.
 func (c Client) Write(ctx context.Context, part *pb.BackupPart) error {
-	_, err := c.Backups.Write(ctx, part)
-	return fault.FromGRPC(err)
+	reply, err := c.Backups.Write(ctx, part)
+	if err != nil || len(part.Blocks) == 0 || reply.HasBlocks {
+		return fault.FromGRPC(err)
+	}
+	return writeExpanded(part, func(piece *pb.BackupPart) error { return c.Write(ctx, piece) })
 }
 
 // BeginRestore implements ResumableTarget.

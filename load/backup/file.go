@@ -17,10 +17,11 @@ import (
 // A file has the magic "DRAGGB", a version (2 bytes) and a pb.BackupFile, which is compressed and then optionally encrypted. See
 // docs/format/backup.md.
 const (
-	fileMagic   = "DRAGGB"
-	fileVersion = 1
-	headerBytes = len(fileMagic) + 2
-	maxFile     = 4 << 30 // maximum size of a file after decompression
+	fileMagic     = "DRAGGB"
+	fileVersion   = 1 // of manifests, and of files without blocks
+	blocksVersion = 2 // of files with blocks, which earlier programs must refuse, because they would skip the blocks
+	headerBytes   = len(fileMagic) + 2
+	maxFile       = 4 << 30 // maximum size of a file after decompression
 )
 
 // codec encodes and decodes the files of a destination.
@@ -80,8 +81,12 @@ func openKeys(ctx context.Context, s Store, keyFile string, create bool) (*keyri
 }
 
 // encode returns the content of the file called name.
-func (c *codec) encode(name string, plain content) []byte {
-	head := binary.BigEndian.AppendUint16([]byte(fileMagic), fileVersion)
+func (c *codec) encode(name string, plain content, hasBlocks bool) []byte {
+	version := uint16(fileVersion)
+	if hasBlocks {
+		version = blocksVersion
+	}
+	head := binary.BigEndian.AppendUint16([]byte(fileMagic), version)
 	return c.keys.Seal(head, c.compress.EncodeAll(plain, nil), []byte(name))
 }
 
@@ -90,8 +95,8 @@ func (c *codec) decode(name string, b []byte) (content, error) {
 	if len(b) < headerBytes || !bytes.HasPrefix(b, []byte(fileMagic)) {
 		return nil, errors.New("this is not a backup file")
 	}
-	if v := binary.BigEndian.Uint16(b[len(fileMagic):]); v != fileVersion {
-		return nil, fmt.Errorf("format version %d is unknown, as this program knows only version %d: use a newer one", v, fileVersion)
+	if v := binary.BigEndian.Uint16(b[len(fileMagic):]); v != fileVersion && v != blocksVersion {
+		return nil, fmt.Errorf("format version %d is unknown, as this program knows only versions up to %d: use a newer one", v, blocksVersion)
 	}
 	compressed, err := c.keys.Unseal(b[headerBytes:], []byte(name))
 	if err != nil {

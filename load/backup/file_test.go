@@ -35,7 +35,7 @@ func plainCodec(tb testing.TB) *codec {
 // TestGolden reads a file with the bytes that docs/format/backup.md specifies. A change of the format needs a new version.
 func TestGolden(t *testing.T) {
 	c := plainCodec(t)
-	b := c.encode("x", encoded(t, example()))
+	b := c.encode("x", encoded(t, example()), false)
 	t.Logf("%x", b) // other versions of the compressor may write other bytes
 	golden, err := hex.DecodeString("445241474742000128b52ffd04003101000a240a190807121508071a046e616d6520014209320708091203416e6e" +
 		"1a070a016318072009a0b62648")
@@ -47,7 +47,7 @@ func TestGolden(t *testing.T) {
 			t.Errorf("%x is %v", b, f)
 		}
 	}
-	golden[7]++
+	golden[7] = blocksVersion + 1
 	if _, err := c.decode("x", golden); err == nil || !strings.Contains(err.Error(), "newer") {
 		t.Errorf("a newer version: error %v", err)
 	}
@@ -56,7 +56,7 @@ func TestGolden(t *testing.T) {
 // Decoding any bytes as a file or a manifest does not panic, and every accepted manifest can be encoded again.
 func FuzzDecode(f *testing.F) {
 	c := plainCodec(f)
-	file := c.encode("x", encoded(f, example()))
+	file := c.encode("x", encoded(f, example()), false)
 	manifest, err := (&Manifest{Version: 1, Cluster: "c", Upto: 7, Files: []File{{"1", 2, "3"}}}).encode()
 	if err != nil {
 		f.Fatal(err)

@@ -13,6 +13,9 @@ import (
 // A large backup is restored without its indexes, reverse edges and counts, which are built afterwards. A build sorts its keys and writes
 // each list once. Transactions would write a version of a list for each element, and read lists all over the disk for the counts.
 
+// maxIndexedEdges is the number of values and edges in blocks above which a backup with a single file is large.
+const maxIndexedEdges = 100_000
+
 // deferIndexes removes the indexes from the definitions in the first part of a full backup.
 func (r *restorer) deferIndexes(first *pb.BackupPart) {
 	for _, t := range first.Transactions {

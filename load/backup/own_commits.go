@@ -75,6 +75,9 @@ type stageChanges struct {
 }
 
 func (s *stageChanges) add(piece *pb.BackupPart) error {
+	if err := expand(piece); err != nil {
+		return err
+	}
 	for _, t := range piece.Transactions {
 		for _, c := range t.Schema {
 			s.hashes[s.hashOfDefinition(c)] = true

@@ -274,6 +274,9 @@ func (r *restorer) writeChain(ctx context.Context) error {
 // written concurrently.
 func (r *restorer) writeAll(ctx context.Context, parts content, m *Manifest) error {
 	return parts.each(func(part *pb.BackupPart) error {
+		if err := r.writeBlocks(ctx, part); err != nil {
+			return err
+		}
 		r.sift(part)
 		for _, t := range part.Transactions {
 			r.changes += len(t.Changes)
@@ -281,11 +284,26 @@ func (r *restorer) writeAll(ctx context.Context, parts content, m *Manifest) err
 		if part.Begin == nil && len(part.Transactions) == 0 {
 			return nil
 		}
-		if part.Begin != nil && m.IsFull() && len(m.Files) > 1 && r.cfg.Only == nil { // other sites would copy definitions without indexes
+		isLarge := len(m.Files) > 1 || r.survey.blockEdges > maxIndexedEdges
+		if part.Begin != nil && m.IsFull() && isLarge && r.cfg.Only == nil { // other sites would copy definitions without indexes
 			r.deferIndexes(part)
 		}
 		return r.write(ctx, part, part.Begin == nil && m.IsFull())
 	})
+}
+
+// writeBlocks writes the blocks of a part, which only a full backup has. A partial restore selects single changes, so writeBlocks then
+// converts the blocks to transactions of the part.
+func (r *restorer) writeBlocks(ctx context.Context, part *pb.BackupPart) error {
+	only := r.cfg.Only
+	part.Blocks = slices.DeleteFunc(part.Blocks, func(b *pb.EdgeBlock) bool {
+		return schema.IsOfSites(b.Predicate) || only != nil && !only.has(b.Namespace, b.Predicate)
+	})
+	if only != nil || len(part.Blocks) == 0 {
+		return expand(part)
+	}
+	r.changes += wire.CountEdges(part.Blocks)
+	return r.out.write(ctx, &pb.BackupPart{Blocks: part.Blocks}, true)
 }
 
 // sift removes from a part what must not be restored. The states of sites describe the old cluster.

@@ -110,7 +110,7 @@ func (w *stageWriter) write(ctx context.Context, piece *pb.BackupPart, isConcurr
 			return err
 		}
 	}
-	w.bytes += proto.Size(piece)
+	w.bytes += sizeOf(piece)
 	w.isClosed = hasDefinitions || w.bytes >= stageBytes
 	if piece.Begin != nil && w.isRecorded {
 		piece.Begin.After = max(piece.Begin.After, 1) // marks a continuation, because the target has made its checks in begin
@@ -173,6 +173,9 @@ func (w *stageWriter) finishStage(ctx context.Context) error {
 func (w *stageWriter) wait() { _ = w.writers.Wait() }
 
 func (w *stageWriter) send(ctx context.Context, piece *pb.BackupPart) error {
+	if len(piece.Blocks) > 0 && !w.cfg.Blocks {
+		return writeExpanded(piece, func(smaller *pb.BackupPart) error { return w.send(ctx, smaller) })
+	}
 	err := w.cfg.Target.Write(ctx, piece)
 	if size := proto.Size(piece); fault.ClassOf(err) == fault.Exhausted && size > 1<<20 {
 		return fmt.Errorf("writing a value of %d bytes, for which the Alphas may need a higher --limit-request-size: %w", size, err)

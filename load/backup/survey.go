@@ -33,7 +33,9 @@ type survey struct {
 	hasRuleChanges bool
 	// removedTypes contains the last commit up to the restored moment that has removed a type from a graph node.
 	removedTypes map[nodeType]uint64
-	hasUnique    bool // a definition has @unique
+	blockEdges   int          // number of values and edges in blocks
+	edges        []graph.Edge // buffer of addBlock
+	hasUnique    bool         // a definition has @unique
 	// first and last are the beginnings of the first and the last backup.
 	first, last *pb.BackupBegin
 	digest      hash.Hash // of the content of all files
@@ -97,6 +99,11 @@ func (s *survey) add(part *pb.BackupPart) error {
 	if part.Access != nil {
 		s.accesses = append(s.accesses, part.Access)
 	}
+	for _, b := range part.Blocks {
+		if err := s.addBlock(b); err != nil {
+			return err
+		}
+	}
 	for _, t := range part.Transactions {
 		for _, c := range t.Schema {
 			if err := s.addDefinition(t.CommitTs, c); err != nil {
@@ -151,12 +158,39 @@ func (s *survey) addChange(c *pb.Change) error {
 		return err
 	}
 	name := definedName{namespace: c.Namespace, predicate: c.Predicate}
-	if p := s.indexes[name]; p != nil && p.Indexed() {
-		if v, err := types.Convert(e.Value, p.Type); err == nil && len(mutation.UnfitIndexes(p, v, e.Lang)) > 0 {
+	if isUnfit(s.indexes[name], &e) {
+		s.unfit[name] = true
+	}
+	return nil
+}
+
+// addBlock is like addChange, for each value and edge of a block.
+func (s *survey) addBlock(b *pb.EdgeBlock) (err error) {
+	if s.edges, err = wire.AppendBlockEdges(s.edges[:0], b); err != nil {
+		return err
+	}
+	s.blockEdges += len(s.edges)
+	name := definedName{namespace: b.Namespace, predicate: b.Predicate}
+	p := s.indexes[name]
+	for i := range s.edges {
+		e := &s.edges[i]
+		s.uids.Add(e.Subject)
+		if e.Object != 0 {
+			s.uids.Add(e.Object)
+		} else if isUnfit(p, e) {
 			s.unfit[name] = true
 		}
 	}
 	return nil
+}
+
+// isUnfit reports whether an index of p cannot contain the value of e. p may be nil.
+func isUnfit(p *schema.Predicate, e *graph.Edge) bool {
+	if p == nil || !p.Indexed() {
+		return false
+	}
+	v, err := types.Convert(e.Value, p.Type)
+	return err == nil && len(mutation.UnfitIndexes(p, v, e.Lang)) > 0
 }
 
 // isDropped reports whether a commit precedes the last drop of a predicate or type.

@@ -58,6 +58,9 @@ func AddsElement(b []byte) bool {
 // IsComplete reports whether readers of the record b ignore older versions.
 func IsComplete(b []byte) bool { return len(b) > 1 && b[1]&FormComplete != 0 }
 
+// SetComplete makes the record b complete, in place. b must not delete elements or have stamps.
+func SetComplete(b []byte) { b[1] |= FormComplete }
+
 // Append appends a record with the given added and deleted elements. complete makes it complete.
 func Append(dst []byte, complete bool, sets *Content, dels uidset.Set) []byte {
 	form := byte(0)

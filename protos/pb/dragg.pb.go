@@ -8541,6 +8541,7 @@ type BackupRequest struct {
 	Upto          uint64                 `protobuf:"varint,3,opt,name=upto,proto3" json:"upto,omitempty"`        // end of this backup; 0 to start a backup as of now
 	Resume        []byte                 `protobuf:"bytes,4,opt,name=resume,proto3" json:"resume,omitempty"`     // BackupPart.resume of the last part that the client has; empty to begin at the start
 	Fast          bool                   `protobuf:"varint,5,opt,name=fast,proto3" json:"fast,omitempty"`        // read at full speed; otherwise, the Alpha leaves three quarters of the time to other requests
+	Blocks        bool                   `protobuf:"varint,6,opt,name=blocks,proto3" json:"blocks,omitempty"`    // the client accepts BackupPart.blocks
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8610,6 +8611,13 @@ func (x *BackupRequest) GetFast() bool {
 	return false
 }
 
+func (x *BackupRequest) GetBlocks() bool {
+	if x != nil {
+		return x.Blocks
+	}
+	return false
+}
+
 // BackupPart is a part of a backup. Only the first part has begin.
 type BackupPart struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8618,6 +8626,7 @@ type BackupPart struct {
 	Begin         *BackupBegin           `protobuf:"bytes,3,opt,name=begin,proto3" json:"begin,omitempty"`
 	Access        *Access                `protobuf:"bytes,4,opt,name=access,proto3" json:"access,omitempty"` // state of access control at the end of the backup; in the first part, but must be restored last
 	Step          *RestoreStep           `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`     // only for Write; absent if the restore cannot be continued
+	Blocks        []*EdgeBlock           `protobuf:"bytes,6,rep,name=blocks,proto3" json:"blocks,omitempty"` // data of a full backup, instead of transactions
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8687,6 +8696,90 @@ func (x *BackupPart) GetStep() *RestoreStep {
 	return nil
 }
 
+func (x *BackupPart) GetBlocks() []*EdgeBlock {
+	if x != nil {
+		return x.Blocks
+	}
+	return nil
+}
+
+// EdgeBlock has values and edges of one predicate, in the format of docs/format/backup.md.
+type EdgeBlock struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	CommitTs      uint64                 `protobuf:"varint,1,opt,name=commit_ts,json=commitTs,proto3" json:"commit_ts,omitempty"` // end of the backup
+	Namespace     uint64                 `protobuf:"varint,2,opt,name=namespace,proto3" json:"namespace,omitempty"`
+	Predicate     string                 `protobuf:"bytes,3,opt,name=predicate,proto3" json:"predicate,omitempty"`
+	Count         uint32                 `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"` // number of values and edges
+	Edges         []byte                 `protobuf:"bytes,5,opt,name=edges,proto3" json:"edges,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EdgeBlock) Reset() {
+	*x = EdgeBlock{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EdgeBlock) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EdgeBlock) ProtoMessage() {}
+
+func (x *EdgeBlock) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EdgeBlock.ProtoReflect.Descriptor instead.
+func (*EdgeBlock) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+}
+
+func (x *EdgeBlock) GetCommitTs() uint64 {
+	if x != nil {
+		return x.CommitTs
+	}
+	return 0
+}
+
+func (x *EdgeBlock) GetNamespace() uint64 {
+	if x != nil {
+		return x.Namespace
+	}
+	return 0
+}
+
+func (x *EdgeBlock) GetPredicate() string {
+	if x != nil {
+		return x.Predicate
+	}
+	return ""
+}
+
+func (x *EdgeBlock) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *EdgeBlock) GetEdges() []byte {
+	if x != nil {
+		return x.Edges
+	}
+	return nil
+}
+
 // RestoreStep lets the cluster record the progress of a restore, so that an interrupted one can continue.
 type RestoreStep struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -8701,7 +8794,7 @@ type RestoreStep struct {
 
 func (x *RestoreStep) Reset() {
 	*x = RestoreStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8713,7 +8806,7 @@ func (x *RestoreStep) String() string {
 func (*RestoreStep) ProtoMessage() {}
 
 func (x *RestoreStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8726,7 +8819,7 @@ func (x *RestoreStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreStep.ProtoReflect.Descriptor instead.
 func (*RestoreStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *RestoreStep) GetKind() RestoreStepKind {
@@ -8782,7 +8875,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8794,7 +8887,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8807,7 +8900,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -8890,7 +8983,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8902,7 +8995,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8915,7 +9008,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -8925,19 +9018,20 @@ func (x *BackupFile) GetParts() []*BackupPart {
 	return nil
 }
 
-// RestoreReply is empty, except for RESTORE_BEGIN.
+// RestoreReply is the response to Write. Its first three fields are only for RESTORE_BEGIN.
 type RestoreReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	IsRecorded    bool                   `protobuf:"varint,1,opt,name=is_recorded,json=isRecorded,proto3" json:"is_recorded,omitempty"` // the cluster records the progress
 	Stage         uint64                 `protobuf:"varint,2,opt,name=stage,proto3" json:"stage,omitempty"`                             // stage at which an interrupted restore continues
 	Since         uint64                 `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`                             // newest commit when that stage began; 0 for a new restore
+	HasBlocks     bool                   `protobuf:"varint,4,opt,name=has_blocks,json=hasBlocks,proto3" json:"has_blocks,omitempty"`    // the blocks of the part are written; earlier versions ignore them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8949,7 +9043,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8962,7 +9056,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *RestoreReply) GetIsRecorded() bool {
@@ -8986,6 +9080,13 @@ func (x *RestoreReply) GetSince() uint64 {
 	return 0
 }
 
+func (x *RestoreReply) GetHasBlocks() bool {
+	if x != nil {
+		return x.HasBlocks
+	}
+	return false
+}
+
 // SchemaChange is a change of a predicate or type. If a predicate was dropped, its data was deleted too, without a Change for
 // each value. If only its data was dropped, a second SchemaChange with its definition follows.
 type SchemaChange struct {
@@ -9004,7 +9105,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9016,7 +9117,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9029,7 +9130,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -9090,7 +9191,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9102,7 +9203,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9115,7 +9216,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -9138,7 +9239,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9150,7 +9251,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9163,7 +9264,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *JobReply) GetKind() string {
@@ -9198,14 +9299,15 @@ type ContentsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Group         uint32                 `protobuf:"varint,1,opt,name=group,proto3" json:"group,omitempty"`
 	At            uint64                 `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`
-	From          []byte                 `protobuf:"bytes,3,opt,name=from,proto3" json:"from,omitempty"` // continue after this posting list, whose key was ChangeList.last; empty to begin at the start
+	From          []byte                 `protobuf:"bytes,3,opt,name=from,proto3" json:"from,omitempty"`      // continue after this posting list, whose key was ChangeList.last; empty to begin at the start
+	Blocks        bool                   `protobuf:"varint,4,opt,name=blocks,proto3" json:"blocks,omitempty"` // the caller accepts ChangeList.blocks
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9217,7 +9319,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9230,7 +9332,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -9254,6 +9356,13 @@ func (x *ContentsRequest) GetFrom() []byte {
 	return nil
 }
 
+func (x *ContentsRequest) GetBlocks() bool {
+	if x != nil {
+		return x.Blocks
+	}
+	return false
+}
+
 // GroupChangesRequest selects the commits after the timestamp after, up to upto. If their changes exceed max_bytes, the
 // response contains only the oldest commits.
 type GroupChangesRequest struct {
@@ -9270,7 +9379,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9282,7 +9391,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9295,7 +9404,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -9347,13 +9456,14 @@ type ChangeList struct {
 	Upto          uint64                 `protobuf:"varint,2,opt,name=upto,proto3" json:"upto,omitempty"`    // only in the last part: the response contains all changes up to this timestamp
 	Last          []byte                 `protobuf:"bytes,3,opt,name=last,proto3" json:"last,omitempty"`     // only from Contents: key of the last posting list that was sent completely
 	Schema        []*SchemaChange        `protobuf:"bytes,4,rep,name=schema,proto3" json:"schema,omitempty"` // only from SchemaChanges
+	Blocks        []*EdgeBlock           `protobuf:"bytes,5,rep,name=blocks,proto3" json:"blocks,omitempty"` // only from Contents, instead of changes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9365,7 +9475,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9378,7 +9488,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -9409,6 +9519,13 @@ func (x *ChangeList) GetSchema() []*SchemaChange {
 	return nil
 }
 
+func (x *ChangeList) GetBlocks() []*EdgeBlock {
+	if x != nil {
+		return x.Blocks
+	}
+	return nil
+}
+
 // CopyRequest selects the data that Copy and Digest read, up to the timestamp upto. During a move, this is the data as of its
 // base with all later changes or, if since is set, only the changes after since. If move is 0, it is the data as of upto.
 type CopyRequest struct {
@@ -9426,7 +9543,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9438,7 +9555,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9451,7 +9568,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -9514,7 +9631,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9526,7 +9643,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9539,7 +9656,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -9572,7 +9689,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9584,7 +9701,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9597,7 +9714,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -9622,7 +9739,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9634,7 +9751,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9647,7 +9764,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -9709,7 +9826,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9721,7 +9838,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9734,7 +9851,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9764,7 +9881,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9776,7 +9893,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9789,7 +9906,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -9839,7 +9956,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9851,7 +9968,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9864,7 +9981,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -9932,7 +10049,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9944,7 +10061,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9957,7 +10074,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -9997,7 +10114,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10009,7 +10126,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10022,7 +10139,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -10172,7 +10289,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10184,7 +10301,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10197,7 +10314,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -10257,7 +10374,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10269,7 +10386,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10282,7 +10399,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -10407,7 +10524,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10419,7 +10536,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10432,7 +10549,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -10599,7 +10716,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10611,7 +10728,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10624,7 +10741,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -10647,7 +10764,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10659,7 +10776,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10672,7 +10789,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -10715,7 +10832,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10727,7 +10844,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10740,7 +10857,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10775,7 +10892,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10787,7 +10904,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10800,7 +10917,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -10829,7 +10946,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10841,7 +10958,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10854,7 +10971,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -10896,7 +11013,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10908,7 +11025,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10921,7 +11038,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -10958,7 +11075,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10970,7 +11087,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10983,7 +11100,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -11043,7 +11160,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11055,7 +11172,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11068,7 +11185,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -11171,7 +11288,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11183,7 +11300,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11196,7 +11313,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -11228,7 +11345,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11240,7 +11357,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11253,7 +11370,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -11356,7 +11473,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11368,7 +11485,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11381,7 +11498,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -11415,7 +11532,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11427,7 +11544,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11440,7 +11557,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -11538,7 +11655,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11550,7 +11667,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11563,7 +11680,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Value) GetType() uint32 {
@@ -11590,7 +11707,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11602,7 +11719,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11615,7 +11732,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Facet) GetKey() string {
@@ -11648,7 +11765,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11660,7 +11777,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11673,7 +11790,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -11745,7 +11862,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11757,7 +11874,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11770,7 +11887,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -11820,7 +11937,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11832,7 +11949,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11845,7 +11962,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -11894,7 +12011,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11906,7 +12023,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11919,7 +12036,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -12004,7 +12121,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12016,7 +12133,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12029,7 +12146,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -12076,7 +12193,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12088,7 +12205,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12101,7 +12218,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -12155,7 +12272,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12167,7 +12284,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12180,7 +12297,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -12202,7 +12319,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12214,7 +12331,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12227,7 +12344,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -12272,7 +12389,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12284,7 +12401,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12297,7 +12414,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -12359,7 +12476,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12371,7 +12488,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12384,7 +12501,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -12462,7 +12579,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12474,7 +12591,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12487,7 +12604,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -12526,7 +12643,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12538,7 +12655,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12551,7 +12668,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
 }
 
 type HomeLease struct {
@@ -12564,7 +12681,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[151]
+	mi := &file_protos_pb_dragg_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12576,7 +12693,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[151]
+	mi := &file_protos_pb_dragg_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12589,7 +12706,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -13383,20 +13500,28 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\vObjectFacet\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
-	"\x04text\x18\x03 \x01(\tR\x04text\"\x81\x01\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\"\x99\x01\n" +
 	"\rBackupRequest\x12\x1a\n" +
 	"\bfollower\x18\x01 \x01(\tR\bfollower\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12\x12\n" +
 	"\x04upto\x18\x03 \x01(\x04R\x04upto\x12\x16\n" +
 	"\x06resume\x18\x04 \x01(\fR\x06resume\x12\x12\n" +
-	"\x04fast\x18\x05 \x01(\bR\x04fast\"\xd5\x01\n" +
+	"\x04fast\x18\x05 \x01(\bR\x04fast\x12\x16\n" +
+	"\x06blocks\x18\x06 \x01(\bR\x06blocks\"\xff\x01\n" +
 	"\n" +
 	"BackupPart\x126\n" +
 	"\ftransactions\x18\x01 \x03(\v2\x12.dragg.TransactionR\ftransactions\x12\x16\n" +
 	"\x06resume\x18\x02 \x01(\fR\x06resume\x12(\n" +
 	"\x05begin\x18\x03 \x01(\v2\x12.dragg.BackupBeginR\x05begin\x12%\n" +
 	"\x06access\x18\x04 \x01(\v2\r.dragg.AccessR\x06access\x12&\n" +
-	"\x04step\x18\x05 \x01(\v2\x12.dragg.RestoreStepR\x04step\"\x91\x01\n" +
+	"\x04step\x18\x05 \x01(\v2\x12.dragg.RestoreStepR\x04step\x12(\n" +
+	"\x06blocks\x18\x06 \x03(\v2\x10.dragg.EdgeBlockR\x06blocks\"\x90\x01\n" +
+	"\tEdgeBlock\x12\x1b\n" +
+	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12\x1c\n" +
+	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
+	"\tpredicate\x18\x03 \x01(\tR\tpredicate\x12\x14\n" +
+	"\x05count\x18\x04 \x01(\rR\x05count\x12\x14\n" +
+	"\x05edges\x18\x05 \x01(\fR\x05edges\"\x91\x01\n" +
 	"\vRestoreStep\x12*\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x16.dragg.RestoreStepKindR\x04kind\x12\x16\n" +
 	"\x06moment\x18\x02 \x01(\x04R\x06moment\x12\x16\n" +
@@ -13421,12 +13546,14 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x03(\v2\x0f.dragg.FollowerR\x04jobs\"5\n" +
 	"\n" +
 	"BackupFile\x12'\n" +
-	"\x05parts\x18\x01 \x03(\v2\x11.dragg.BackupPartR\x05parts\"[\n" +
+	"\x05parts\x18\x01 \x03(\v2\x11.dragg.BackupPartR\x05parts\"z\n" +
 	"\fRestoreReply\x12\x1f\n" +
 	"\vis_recorded\x18\x01 \x01(\bR\n" +
 	"isRecorded\x12\x14\n" +
 	"\x05stage\x18\x02 \x01(\x04R\x05stage\x12\x14\n" +
-	"\x05since\x18\x03 \x01(\x04R\x05since\"\xf2\x01\n" +
+	"\x05since\x18\x03 \x01(\x04R\x05since\x12\x1d\n" +
+	"\n" +
+	"has_blocks\x18\x04 \x01(\bR\thasBlocks\"\xf2\x01\n" +
 	"\fSchemaChange\x12\x0e\n" +
 	"\x02ts\x18\x01 \x01(\x04R\x02ts\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -13447,24 +13574,26 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1d\n" +
 	"\n" +
 	"updated_ms\x18\x03 \x01(\x03R\tupdatedMs\x12\x14\n" +
-	"\x05owner\x18\x04 \x01(\x04R\x05owner\"K\n" +
+	"\x05owner\x18\x04 \x01(\x04R\x05owner\"c\n" +
 	"\x0fContentsRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x04R\x02at\x12\x12\n" +
-	"\x04from\x18\x03 \x01(\fR\x04from\"\xa0\x01\n" +
+	"\x04from\x18\x03 \x01(\fR\x04from\x12\x16\n" +
+	"\x06blocks\x18\x04 \x01(\bR\x06blocks\"\xa0\x01\n" +
 	"\x13GroupChangesRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12\x12\n" +
 	"\x04upto\x18\x03 \x01(\x04R\x04upto\x12\x1b\n" +
 	"\tmax_bytes\x18\x04 \x01(\x04R\bmaxBytes\x12\x14\n" +
 	"\x05edges\x18\x05 \x01(\bR\x05edges\x12\x16\n" +
-	"\x06writes\x18\x06 \x01(\bR\x06writes\"\x8a\x01\n" +
+	"\x06writes\x18\x06 \x01(\bR\x06writes\"\xb4\x01\n" +
 	"\n" +
 	"ChangeList\x12'\n" +
 	"\achanges\x18\x01 \x03(\v2\r.dragg.ChangeR\achanges\x12\x12\n" +
 	"\x04upto\x18\x02 \x01(\x04R\x04upto\x12\x12\n" +
 	"\x04last\x18\x03 \x01(\fR\x04last\x12+\n" +
-	"\x06schema\x18\x04 \x03(\v2\x13.dragg.SchemaChangeR\x06schema\"\xb1\x01\n" +
+	"\x06schema\x18\x04 \x03(\v2\x13.dragg.SchemaChangeR\x06schema\x12(\n" +
+	"\x06blocks\x18\x05 \x03(\v2\x10.dragg.EdgeBlockR\x06blocks\"\xb1\x01\n" +
 	"\vCopyRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -13886,7 +14015,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 164)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 165)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(TurnState)(0),                // 0: dragg.TurnState
 	(Isolation)(0),                // 1: dragg.Isolation
@@ -13997,67 +14126,68 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*ObjectFacet)(nil),           // 106: dragg.ObjectFacet
 	(*BackupRequest)(nil),         // 107: dragg.BackupRequest
 	(*BackupPart)(nil),            // 108: dragg.BackupPart
-	(*RestoreStep)(nil),           // 109: dragg.RestoreStep
-	(*BackupBegin)(nil),           // 110: dragg.BackupBegin
-	(*BackupFile)(nil),            // 111: dragg.BackupFile
-	(*RestoreReply)(nil),          // 112: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 113: dragg.SchemaChange
-	(*JobRequest)(nil),            // 114: dragg.JobRequest
-	(*JobReply)(nil),              // 115: dragg.JobReply
-	(*ContentsRequest)(nil),       // 116: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 117: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 118: dragg.ChangeList
-	(*CopyRequest)(nil),           // 119: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 120: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 121: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 122: dragg.InspectRequest
-	(*InspectReply)(nil),          // 123: dragg.InspectReply
-	(*Survey)(nil),                // 124: dragg.Survey
-	(*TaskRequest)(nil),           // 125: dragg.TaskRequest
-	(*TaskReply)(nil),             // 126: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 127: dragg.ForwardedRequest
-	(*Sender)(nil),                // 128: dragg.Sender
-	(*ForwardedReply)(nil),        // 129: dragg.ForwardedReply
-	(*Task)(nil),                  // 130: dragg.Task
-	(*TextFrequencies)(nil),       // 131: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 132: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 133: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 134: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 135: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 136: dragg.FacetSelection
-	(*FacetTree)(nil),             // 137: dragg.FacetTree
-	(*TaskResult)(nil),            // 138: dragg.TaskResult
-	(*FacetRow)(nil),              // 139: dragg.FacetRow
-	(*WriteRequest)(nil),          // 140: dragg.WriteRequest
-	(*WriteStep)(nil),             // 141: dragg.WriteStep
-	(*Edge)(nil),                  // 142: dragg.Edge
-	(*Value)(nil),                 // 143: dragg.Value
-	(*Facet)(nil),                 // 144: dragg.Facet
-	(*WriteReply)(nil),            // 145: dragg.WriteReply
-	(*LostWrite)(nil),             // 146: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 147: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 148: dragg.Greeting
-	(*PullRequest)(nil),           // 149: dragg.PullRequest
-	(*Window)(nil),                // 150: dragg.Window
-	(*SiteCopyRequest)(nil),       // 151: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 152: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 153: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 154: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 155: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 156: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 157: dragg.HomeLease
-	nil,                           // 158: dragg.Topology.HomesEntry
-	nil,                           // 159: dragg.Topology.ResolversEntry
-	nil,                           // 160: dragg.AlterReply.SeqsEntry
-	nil,                           // 161: dragg.MoveReply.SeqsEntry
-	nil,                           // 162: dragg.RemoveReply.SeqsEntry
-	nil,                           // 163: dragg.ZeroState.LeadersEntry
-	nil,                           // 164: dragg.ZeroState.LastDropsEntry
-	nil,                           // 165: dragg.ZeroState.BusyEntry
-	nil,                           // 166: dragg.CallPart.TraceEntry
-	nil,                           // 167: dragg.Task.FrequenciesEntry
-	nil,                           // 168: dragg.PullRequest.HasEntry
-	nil,                           // 169: dragg.Window.HasEntry
+	(*EdgeBlock)(nil),             // 109: dragg.EdgeBlock
+	(*RestoreStep)(nil),           // 110: dragg.RestoreStep
+	(*BackupBegin)(nil),           // 111: dragg.BackupBegin
+	(*BackupFile)(nil),            // 112: dragg.BackupFile
+	(*RestoreReply)(nil),          // 113: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 114: dragg.SchemaChange
+	(*JobRequest)(nil),            // 115: dragg.JobRequest
+	(*JobReply)(nil),              // 116: dragg.JobReply
+	(*ContentsRequest)(nil),       // 117: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 118: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 119: dragg.ChangeList
+	(*CopyRequest)(nil),           // 120: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 121: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 122: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 123: dragg.InspectRequest
+	(*InspectReply)(nil),          // 124: dragg.InspectReply
+	(*Survey)(nil),                // 125: dragg.Survey
+	(*TaskRequest)(nil),           // 126: dragg.TaskRequest
+	(*TaskReply)(nil),             // 127: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 128: dragg.ForwardedRequest
+	(*Sender)(nil),                // 129: dragg.Sender
+	(*ForwardedReply)(nil),        // 130: dragg.ForwardedReply
+	(*Task)(nil),                  // 131: dragg.Task
+	(*TextFrequencies)(nil),       // 132: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 133: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 134: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 135: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 136: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 137: dragg.FacetSelection
+	(*FacetTree)(nil),             // 138: dragg.FacetTree
+	(*TaskResult)(nil),            // 139: dragg.TaskResult
+	(*FacetRow)(nil),              // 140: dragg.FacetRow
+	(*WriteRequest)(nil),          // 141: dragg.WriteRequest
+	(*WriteStep)(nil),             // 142: dragg.WriteStep
+	(*Edge)(nil),                  // 143: dragg.Edge
+	(*Value)(nil),                 // 144: dragg.Value
+	(*Facet)(nil),                 // 145: dragg.Facet
+	(*WriteReply)(nil),            // 146: dragg.WriteReply
+	(*LostWrite)(nil),             // 147: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 148: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 149: dragg.Greeting
+	(*PullRequest)(nil),           // 150: dragg.PullRequest
+	(*Window)(nil),                // 151: dragg.Window
+	(*SiteCopyRequest)(nil),       // 152: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 153: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 154: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 155: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 156: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 157: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 158: dragg.HomeLease
+	nil,                           // 159: dragg.Topology.HomesEntry
+	nil,                           // 160: dragg.Topology.ResolversEntry
+	nil,                           // 161: dragg.AlterReply.SeqsEntry
+	nil,                           // 162: dragg.MoveReply.SeqsEntry
+	nil,                           // 163: dragg.RemoveReply.SeqsEntry
+	nil,                           // 164: dragg.ZeroState.LeadersEntry
+	nil,                           // 165: dragg.ZeroState.LastDropsEntry
+	nil,                           // 166: dragg.ZeroState.BusyEntry
+	nil,                           // 167: dragg.CallPart.TraceEntry
+	nil,                           // 168: dragg.Task.FrequenciesEntry
+	nil,                           // 169: dragg.PullRequest.HasEntry
+	nil,                           // 170: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	12,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -14090,8 +14220,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	24,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
 	25,  // 28: dragg.Topology.sites:type_name -> dragg.Site
 	26,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
-	158, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	159, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	159, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	160, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	31,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
 	32,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	33,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -14108,7 +14238,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	27,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
 	38,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	39,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	160, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	161, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	40,  // 49: dragg.Tablet.move:type_name -> dragg.Move
 	42,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	39,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -14118,7 +14248,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	45,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
 	3,   // 56: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	39,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	161, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	162, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	47,  // 59: dragg.Event.decision:type_name -> dragg.Decision
 	48,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	49,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -14129,14 +14259,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	23,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
 	39,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	46,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
-	162, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	163, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	53,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
 	39,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	37,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	59,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	60,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	53,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
-	163, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	164, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	55,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	76,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	77,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -14146,10 +14276,10 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	27,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
 	7,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
 	23,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	164, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	165, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	53,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
 	75,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	165, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	166, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	46,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
 	63,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	50,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -14163,7 +14293,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	65,  // 100: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
 	48,  // 101: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
 	27,  // 102: dragg.ShardMeta.access:type_name -> dragg.Access
-	113, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	114, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
 	23,  // 104: dragg.ShardMeta.site:type_name -> dragg.OwnSite
 	67,  // 105: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
 	67,  // 106: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
@@ -14178,164 +14308,166 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	84,  // 115: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
 	53,  // 116: dragg.Quorum.others:type_name -> dragg.Member
 	95,  // 117: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	166, // 118: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	167, // 118: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
 	104, // 119: dragg.Transaction.changes:type_name -> dragg.Change
-	113, // 120: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	114, // 120: dragg.Transaction.schema:type_name -> dragg.SchemaChange
 	105, // 121: dragg.Change.before:type_name -> dragg.Object
 	105, // 122: dragg.Change.after:type_name -> dragg.Object
-	142, // 123: dragg.Change.edge:type_name -> dragg.Edge
+	143, // 123: dragg.Change.edge:type_name -> dragg.Edge
 	106, // 124: dragg.Object.facets:type_name -> dragg.ObjectFacet
 	103, // 125: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	110, // 126: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	111, // 126: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
 	27,  // 127: dragg.BackupPart.access:type_name -> dragg.Access
-	109, // 128: dragg.BackupPart.step:type_name -> dragg.RestoreStep
-	5,   // 129: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
-	7,   // 130: dragg.BackupBegin.jobs:type_name -> dragg.Follower
-	108, // 131: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	27,  // 132: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	27,  // 133: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	104, // 134: dragg.ChangeList.changes:type_name -> dragg.Change
-	113, // 135: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	45,  // 136: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	124, // 137: dragg.InspectReply.survey:type_name -> dragg.Survey
-	130, // 138: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	130, // 139: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	138, // 140: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	128, // 141: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	135, // 142: dragg.Task.func:type_name -> dragg.TaskFunc
-	136, // 143: dragg.Task.facets:type_name -> dragg.FacetSelection
-	134, // 144: dragg.Task.edges:type_name -> dragg.TaskQuota
-	134, // 145: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	133, // 146: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	132, // 147: dragg.Task.search:type_name -> dragg.VectorSearch
-	167, // 148: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	137, // 149: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	137, // 150: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	139, // 151: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	144, // 152: dragg.FacetRow.facets:type_name -> dragg.Facet
-	141, // 153: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	142, // 154: dragg.WriteStep.edges:type_name -> dragg.Edge
-	143, // 155: dragg.Edge.value:type_name -> dragg.Value
-	144, // 156: dragg.Edge.facets:type_name -> dragg.Facet
-	143, // 157: dragg.Facet.value:type_name -> dragg.Value
-	146, // 158: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	142, // 159: dragg.LostWrite.edge:type_name -> dragg.Edge
-	24,  // 160: dragg.Greeting.topology:type_name -> dragg.Topology
-	168, // 161: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	113, // 162: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	142, // 163: dragg.Window.edges:type_name -> dragg.Edge
-	169, // 164: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	142, // 165: dragg.SiteDigest.found:type_name -> dragg.Edge
-	131, // 166: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	51,  // 167: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	82,  // 168: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	17,  // 169: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	86,  // 170: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	88,  // 171: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	22,  // 172: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	90,  // 173: dragg.Zero.State:input_type -> dragg.StateRequest
-	91,  // 174: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	16,  // 175: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	56,  // 176: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	43,  // 177: dragg.Zero.Move:input_type -> dragg.MoveStep
-	74,  // 178: dragg.Zero.Report:input_type -> dragg.GroupReport
-	54,  // 179: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	53,  // 180: dragg.Zero.JoinZero:input_type -> dragg.Member
-	55,  // 181: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	11,  // 182: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	78,  // 183: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	80,  // 184: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	85,  // 185: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	92,  // 186: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	20,  // 187: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
-	18,  // 188: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
-	18,  // 189: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
-	18,  // 190: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
-	68,  // 191: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
-	71,  // 192: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
-	94,  // 193: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	96,  // 194: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	98,  // 195: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	102, // 196: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	100, // 197: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	107, // 198: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	108, // 199: dragg.Backup.Write:input_type -> dragg.BackupPart
-	140, // 200: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	147, // 201: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	125, // 202: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	122, // 203: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	119, // 204: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	119, // 205: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	78,  // 206: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	117, // 207: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	116, // 208: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	117, // 209: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	127, // 210: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	114, // 211: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	148, // 212: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	149, // 213: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	151, // 214: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	152, // 215: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	154, // 216: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	156, // 217: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	154, // 218: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	52,  // 219: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	83,  // 220: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	21,  // 221: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	87,  // 222: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	89,  // 223: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	38,  // 224: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	58,  // 225: dragg.Zero.State:output_type -> dragg.ZeroState
-	50,  // 226: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	93,  // 227: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	57,  // 228: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	44,  // 229: dragg.Zero.Move:output_type -> dragg.MoveReply
-	93,  // 230: dragg.Zero.Report:output_type -> dragg.AckReply
-	57,  // 231: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	58,  // 232: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	93,  // 233: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	7,   // 234: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	79,  // 235: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	81,  // 236: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	93,  // 237: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	93,  // 238: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	93,  // 239: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
-	19,  // 240: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
-	19,  // 241: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
-	19,  // 242: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
-	93,  // 243: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	72,  // 244: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	94,  // 245: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	97,  // 246: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	99,  // 247: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	103, // 248: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	101, // 249: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	108, // 250: dragg.Backup.Read:output_type -> dragg.BackupPart
-	112, // 251: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	145, // 252: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	145, // 253: dragg.Peer.Close:output_type -> dragg.WriteReply
-	126, // 254: dragg.Peer.Run:output_type -> dragg.TaskReply
-	123, // 255: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	120, // 256: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	121, // 257: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	79,  // 258: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	118, // 259: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	118, // 260: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	118, // 261: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	129, // 262: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	115, // 263: dragg.Jobs.Find:output_type -> dragg.JobReply
-	148, // 264: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	150, // 265: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	150, // 266: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	153, // 267: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	155, // 268: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	157, // 269: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	155, // 270: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	219, // [219:271] is the sub-list for method output_type
-	167, // [167:219] is the sub-list for method input_type
-	167, // [167:167] is the sub-list for extension type_name
-	167, // [167:167] is the sub-list for extension extendee
-	0,   // [0:167] is the sub-list for field type_name
+	110, // 128: dragg.BackupPart.step:type_name -> dragg.RestoreStep
+	109, // 129: dragg.BackupPart.blocks:type_name -> dragg.EdgeBlock
+	5,   // 130: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
+	7,   // 131: dragg.BackupBegin.jobs:type_name -> dragg.Follower
+	108, // 132: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	27,  // 133: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	27,  // 134: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	104, // 135: dragg.ChangeList.changes:type_name -> dragg.Change
+	114, // 136: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	109, // 137: dragg.ChangeList.blocks:type_name -> dragg.EdgeBlock
+	45,  // 138: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	125, // 139: dragg.InspectReply.survey:type_name -> dragg.Survey
+	131, // 140: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	131, // 141: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	139, // 142: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	129, // 143: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	136, // 144: dragg.Task.func:type_name -> dragg.TaskFunc
+	137, // 145: dragg.Task.facets:type_name -> dragg.FacetSelection
+	135, // 146: dragg.Task.edges:type_name -> dragg.TaskQuota
+	135, // 147: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	134, // 148: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	133, // 149: dragg.Task.search:type_name -> dragg.VectorSearch
+	168, // 150: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	138, // 151: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	138, // 152: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	140, // 153: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	145, // 154: dragg.FacetRow.facets:type_name -> dragg.Facet
+	142, // 155: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	143, // 156: dragg.WriteStep.edges:type_name -> dragg.Edge
+	144, // 157: dragg.Edge.value:type_name -> dragg.Value
+	145, // 158: dragg.Edge.facets:type_name -> dragg.Facet
+	144, // 159: dragg.Facet.value:type_name -> dragg.Value
+	147, // 160: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	143, // 161: dragg.LostWrite.edge:type_name -> dragg.Edge
+	24,  // 162: dragg.Greeting.topology:type_name -> dragg.Topology
+	169, // 163: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	114, // 164: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	143, // 165: dragg.Window.edges:type_name -> dragg.Edge
+	170, // 166: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	143, // 167: dragg.SiteDigest.found:type_name -> dragg.Edge
+	132, // 168: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	51,  // 169: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	82,  // 170: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	17,  // 171: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	86,  // 172: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	88,  // 173: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	22,  // 174: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	90,  // 175: dragg.Zero.State:input_type -> dragg.StateRequest
+	91,  // 176: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	16,  // 177: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	56,  // 178: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	43,  // 179: dragg.Zero.Move:input_type -> dragg.MoveStep
+	74,  // 180: dragg.Zero.Report:input_type -> dragg.GroupReport
+	54,  // 181: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	53,  // 182: dragg.Zero.JoinZero:input_type -> dragg.Member
+	55,  // 183: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	11,  // 184: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	78,  // 185: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	80,  // 186: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	85,  // 187: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	92,  // 188: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	20,  // 189: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
+	18,  // 190: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
+	18,  // 191: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
+	18,  // 192: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
+	68,  // 193: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	71,  // 194: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	94,  // 195: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	96,  // 196: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	98,  // 197: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	102, // 198: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	100, // 199: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	107, // 200: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	108, // 201: dragg.Backup.Write:input_type -> dragg.BackupPart
+	141, // 202: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	148, // 203: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	126, // 204: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	123, // 205: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	120, // 206: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	120, // 207: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	78,  // 208: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	118, // 209: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	117, // 210: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	118, // 211: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	128, // 212: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	115, // 213: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	149, // 214: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	150, // 215: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	152, // 216: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	153, // 217: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	155, // 218: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	157, // 219: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	155, // 220: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	52,  // 221: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	83,  // 222: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	21,  // 223: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	87,  // 224: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	89,  // 225: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	38,  // 226: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	58,  // 227: dragg.Zero.State:output_type -> dragg.ZeroState
+	50,  // 228: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	93,  // 229: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	57,  // 230: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	44,  // 231: dragg.Zero.Move:output_type -> dragg.MoveReply
+	93,  // 232: dragg.Zero.Report:output_type -> dragg.AckReply
+	57,  // 233: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	58,  // 234: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	93,  // 235: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	7,   // 236: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	79,  // 237: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	81,  // 238: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	93,  // 239: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	93,  // 240: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	93,  // 241: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	19,  // 242: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
+	19,  // 243: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
+	19,  // 244: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
+	93,  // 245: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	72,  // 246: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	94,  // 247: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	97,  // 248: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	99,  // 249: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	103, // 250: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	101, // 251: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	108, // 252: dragg.Backup.Read:output_type -> dragg.BackupPart
+	113, // 253: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	146, // 254: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	146, // 255: dragg.Peer.Close:output_type -> dragg.WriteReply
+	127, // 256: dragg.Peer.Run:output_type -> dragg.TaskReply
+	124, // 257: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	121, // 258: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	122, // 259: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	79,  // 260: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	119, // 261: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	119, // 262: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	119, // 263: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	130, // 264: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	116, // 265: dragg.Jobs.Find:output_type -> dragg.JobReply
+	149, // 266: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	151, // 267: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	151, // 268: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	154, // 269: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	156, // 270: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	158, // 271: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	156, // 272: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	221, // [221:273] is the sub-list for method output_type
+	169, // [169:221] is the sub-list for method input_type
+	169, // [169:169] is the sub-list for extension type_name
+	169, // [169:169] is the sub-list for extension extendee
+	0,   // [0:169] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -14343,14 +14475,14 @@ func file_protos_pb_dragg_proto_init() {
 	if File_protos_pb_dragg_proto != nil {
 		return
 	}
-	file_protos_pb_dragg_proto_msgTypes[139].OneofWrappers = []any{}
+	file_protos_pb_dragg_proto_msgTypes[140].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   164,
+			NumMessages:   165,
 			NumExtensions: 0,
 			NumServices:   14,
 		},

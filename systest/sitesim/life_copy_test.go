@@ -57,7 +57,7 @@ type backups struct {
 
 func backupConfig(s *site, store backup.Store) backup.Config {
 	c := backup.Client{Backups: pb.NewBackupClient(s.client()), Changes: pb.NewChangeStreamClient(s.client())}
-	return backup.Config{Store: store, Source: c, Target: c, Fast: true, Logger: slog.New(slog.DiscardHandler)}
+	return backup.Config{Store: store, Source: c, Target: c, Fast: true, Blocks: true, Logger: slog.New(slog.DiscardHandler)}
 }
 
 // backUp continues the backups of the site that has some, or begins those of the selected site. The number 0 asks for a full backup.

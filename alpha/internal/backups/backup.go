@@ -27,6 +27,7 @@ func (s *Service) NewBackup(to Location, isFull bool, event audit.Event) (Job, e
 	}
 	cfg := backup.Config{
 		Store: backup.WithSpaceCheck(store, s.CheckSpace), Source: backupSource{s, event}, KeyFile: s.KeyFile, Full: isFull, Logger: s.Logger,
+		Blocks: true,
 	}
 	return func(ctx context.Context) error {
 		_, err := backup.Run(ctx, cfg)
@@ -52,7 +53,7 @@ func (s *Service) Read(ctx context.Context, r *pb.BackupRequest, event audit.Eve
 		err = send(first)
 	}
 	if err == nil {
-		interval := changes.BackupRange{After: graph.Timestamp(r.After), Upto: graph.Timestamp(r.Upto), Resume: r.Resume}
+		interval := changes.BackupRange{After: graph.Timestamp(r.After), Upto: graph.Timestamp(r.Upto), Resume: r.Resume, Blocks: r.Blocks}
 		if !r.Fast {
 			send = withPauses(ctx, send)
 		}

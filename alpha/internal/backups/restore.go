@@ -42,7 +42,7 @@ func (s *Service) NewRestore(ctx context.Context, r RestoreRequest) (Job, error)
 		return nil, fault.Wrap(fault.NotFound, err)
 	}
 	target := restoreTarget{backupSource{s, audit.Event{By: "restore"}}}
-	cfg := backup.Config{Store: store, Target: target, Only: r.Only, KeyFile: r.KeyFile, Logger: s.Logger}
+	cfg := backup.Config{Store: store, Target: target, Only: r.Only, KeyFile: r.KeyFile, Blocks: true, Logger: s.Logger}
 	if r.Series != "" { // a series belongs to one cluster
 		cfg.Cluster = b.Cluster
 	}
@@ -115,7 +115,7 @@ func (s *Service) Restore(ctx context.Context, part *pb.BackupPart) (*pb.Restore
 	case pb.RestoreStepKind_RESTORE_END:
 		return &pb.RestoreReply{}, s.endRestore(ctx, part)
 	default:
-		return &pb.RestoreReply{}, s.writePart(ctx, part)
+		return &pb.RestoreReply{HasBlocks: len(part.Blocks) > 0}, s.writePart(ctx, part)
 	}
 }
 
@@ -145,6 +145,9 @@ func (s *Service) writePart(ctx context.Context, part *pb.BackupPart) error {
 		if err := s.reserveRestored(ctx, part.Begin); err != nil {
 			return err
 		}
+	}
+	if err := writeBlocks(ctx, part.Blocks, commit); err != nil {
+		return err
 	}
 	w := restoreBatch{schema: s.Shard.State().Schema()}
 	for _, t := range part.Transactions {
@@ -195,13 +198,14 @@ func isPlainData(part *pb.BackupPart) bool {
 		_, isMerge := schema.MergedPredicate(name)
 		return isMerge || !schema.IsReserved(name) || schema.ShowsGraphQL(name) // the type that holds the GraphQL schema has such a name, too
 	}
-	if part.Access != nil || part.Begin != nil && !part.Begin.Partial {
+	isBuiltIn := func(predicate string) bool { return !isPlain(predicate) && predicate != schema.TypePredicate }
+	if part.Access != nil || part.Begin != nil && !part.Begin.Partial ||
+		slices.ContainsFunc(part.Blocks, func(b *pb.EdgeBlock) bool { return isBuiltIn(b.Predicate) }) {
 		return false
 	}
 	for _, t := range part.Transactions {
-		if slices.ContainsFunc(t.Changes, func(c *pb.Change) bool {
-			return !isPlain(c.Predicate) && c.Predicate != schema.TypePredicate
-		}) || slices.ContainsFunc(t.Schema, func(c *pb.SchemaChange) bool { return !isPlain(c.Predicate + c.Type) }) {
+		if slices.ContainsFunc(t.Changes, func(c *pb.Change) bool { return isBuiltIn(c.Predicate) }) ||
+			slices.ContainsFunc(t.Schema, func(c *pb.SchemaChange) bool { return !isPlain(c.Predicate + c.Type) }) {
 			return false
 		}
 	}
@@ -336,8 +340,25 @@ func (b *restoreBatch) take() []*pb.WriteStep {
 	return steps
 }
 
-// writeEdges commits edges as they are, without the checks and conversions of a mutation. It repeats failed attempts, because
-// writing the same edges again has no effect.
+// writeBlocks commits the edges of blocks in one step. They set each value only once.
+func writeBlocks(ctx context.Context, blocks []*pb.EdgeBlock, commit func(context.Context, [][]graph.Edge) error) (err error) {
+	var edges []graph.Edge
+	for _, b := range blocks {
+		edges = slices.Grow(edges, min(int(b.Count), len(b.Edges)/3)) // an edge has at least 3 bytes
+		if edges, err = wire.AppendBlockEdges(edges, b); err != nil {
+			return err
+		}
+	}
+	if len(edges) == 0 {
+		return nil
+	}
+	for i := range edges {
+		edges[i].Accepted = true
+	}
+	return commitRepeatedly(ctx, [][]graph.Edge{edges}, commit)
+}
+
+// writeEdges commits edges as they are, without the checks and conversions of a mutation.
 func writeEdges(ctx context.Context, steps []*pb.WriteStep, commit func(context.Context, [][]graph.Edge) error) error {
 	if len(steps) == 0 {
 		return nil
@@ -346,6 +367,11 @@ func writeEdges(ctx context.Context, steps []*pb.WriteStep, commit func(context.
 	if err != nil {
 		return err
 	}
+	return commitRepeatedly(ctx, edges, commit)
+}
+
+// commitRepeatedly repeats failed attempts to commit edges, because writing the same edges again has no effect.
+func commitRepeatedly(ctx context.Context, edges [][]graph.Edge, commit func(context.Context, [][]graph.Edge) error) error {
 	policy := retry.Policy{
 		Delay: 20 * time.Millisecond, MaxDelay: 400 * time.Millisecond, Attempts: 20,
 		If: retry.Classes(fault.Aborted, fault.Unknown, fault.Unavailable),

@@ -32,7 +32,7 @@ func RunSchedule(
 	}
 	cfg := backup.Config{
 		Store: backup.WithSpaceCheck(store, checkSpace), Source: source, Follower: f.Name, KeyFile: s.KeyFile,
-		Logger: lg.With("schedule", f.Name),
+		Blocks: true, Logger: lg.With("schedule", f.Name),
 	}
 	for {
 		if err := sleep.For(ctx, time.Until(next)); err != nil {

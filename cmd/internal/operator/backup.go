@@ -46,7 +46,7 @@ func (b *backupFlags) run(cmd *cobra.Command, flag string, fn func(context.Conte
 	}
 	return client.WithClient(cmd.Context(), &b.at, false, func(c *client.Client) error {
 		cluster := backup.Client{Backups: pb.NewBackupClient(c.Conn), Changes: pb.NewChangeStreamClient(c.Conn)}
-		b.cfg.Source, b.cfg.Target = cluster, cluster
+		b.cfg.Source, b.cfg.Target, b.cfg.Blocks = cluster, cluster, true
 		return fn(cmd.Context(), b.cfg)
 	})
 }
