@@ -29,7 +29,7 @@ func TestRestoreBuildsIndexesLast(t *testing.T) {
 		t.Fatal(err)
 	}
 	var log bytes.Buffer
-	cfg := backup.Config{Store: store, Source: original, Blocks: true, Logger: slog.New(slog.NewTextHandler(&log, nil)), FileBytes: 20_000}
+	cfg := backup.Config{Store: store, Source: original, Blocks: true, Logger: slog.New(slog.NewTextHandler(&log, nil)), FileBytes: 1}
 	for range 2 {
 		commit(t, client, "_:a <name> \"a b\"@en .\n_:a <knows> _:a .")
 		if _, err := backup.Run(t.Context(), cfg); err != nil {

@@ -33,7 +33,7 @@ func TestGoldenBlocks(t *testing.T) {
 		}
 		got += "\n"
 	}
-	if want := "name 01000409416e6e: 1>0/0\nknows 010200000306010161020978040100: 1>2/0 1>3/1 5>1/0\nknows 040100: 4>1/0\n"; got != want {
+	if want := "name 01000401416e6e: 1>0/0\nknows 010200000306010161020178040100: 1>2/0 1>3/1 5>1/0\nknows 040100: 4>1/0\n"; got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
@@ -67,7 +67,7 @@ func TestBadBlocks(t *testing.T) {
 
 // Decoding arbitrary bytes does not panic.
 func FuzzBlocks(f *testing.F) {
-	f.Add([]byte{1, 0, 4, 9, 'A', 'n', 'n', 0, 3, 0}, uint32(2))
+	f.Add([]byte{1, 0, 4, 1, 'A', 'n', 'n', 0, 3, 0}, uint32(2))
 	f.Fuzz(func(t *testing.T, data []byte, count uint32) {
 		all, err := ExpandBlocks([]*pb.EdgeBlock{{Edges: data, Count: count}})
 		if err == nil && len(all[0].Changes) != int(count) {
