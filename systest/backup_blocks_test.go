@@ -69,7 +69,9 @@ func TestBlocksEqualTransactions(t *testing.T) {
 		}
 		return changes, points
 	}
-	areEqual := func(a, b []*pb.Change) bool { return proto.Equal(&pb.ChangeList{Changes: a}, &pb.ChangeList{Changes: b}) }
+	areEqual := func(a, b []*pb.Change) bool {
+		return proto.Equal(&pb.ChangeList{Changes: a}, &pb.ChangeList{Changes: b})
+	}
 	want, _ := read(nil, false)
 	got, points := read(nil, true)
 	if !areEqual(got, want) || len(points) < 3 {
