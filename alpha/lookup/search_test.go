@@ -47,19 +47,19 @@ func (ts texts) score(lang string, terms []naiveTerm, stemsOf func(text, lang st
 	mean /= float64(max(len(stems), 1))
 	scores := map[graph.UID]float64{}
 	isScored := map[string]bool{}
-	add := func(key string, count func(list []string) int) {
+	add := func(key string, count func(u graph.UID) int) {
 		if isScored[key] {
 			return
 		}
 		isScored[key] = true
 		n := 0
-		for _, list := range stems {
-			if count(list) > 0 {
+		for u := range stems {
+			if count(u) > 0 {
 				n++
 			}
 		}
 		for u, list := range stems {
-			if c := count(list); c > 0 {
+			if c := count(u); c > 0 {
 				often, length := tok.CountOf(tok.CountLevel(c)), tok.LengthOf(tok.LengthClass(len(list)))
 				rarity := math.Log(1 + (float64(len(stems)-n)+0.5)/(float64(n)+0.5))
 				scores[u] += rarity * often * 2.2 / (often + 1.2*(0.25+0.75*length/mean))
@@ -71,31 +71,42 @@ func (ts texts) score(lang string, terms []naiveTerm, stemsOf func(text, lang st
 			continue
 		}
 		for _, stem := range t.stems {
-			add(stem, func(list []string) int { return countOf(list, stem) })
+			add(stem, func(u graph.UID) int { return countOf(stems[u], stem) })
 		}
-		if t.prefix != "" { // counts as often as the most frequent of its stems
-			add(t.prefix+"*", func(list []string) (most int) {
-				for _, s := range list {
-					if strings.HasPrefix(s, t.prefix) || slices.Contains(tok.Stems(t.prefix, lang), s) {
-						most = max(most, countOf(list, s))
-					}
-				}
-				return most
-			})
+		if t.prefix != "" {
+			add(t.prefix+"*", func(u graph.UID) int { return countPrefix(ts[u][lang], stems[u], t.prefix, lang) })
 		}
 	}
 	for _, t := range terms {
 		for u, list := range stems {
 			has := len(t.stems) > 0 && strings.Contains(" "+strings.Join(list, " ")+" ", " "+strings.Join(t.stems, " ")+" ") ||
-				t.prefix != "" && slices.ContainsFunc(list, func(s string) bool {
-					return strings.HasPrefix(s, t.prefix) || slices.Contains(tok.Stems(t.prefix, lang), s)
-				})
+				t.prefix != "" && countPrefix(ts[u][lang], list, t.prefix, lang) > 0
 			if t.isExcluded && has || !t.isExcluded && t.isPhrase && len(t.stems) > 0 && !has {
 				delete(scores, u)
 			}
 		}
 	}
 	return scores
+}
+
+// countPrefix returns how often a prefix counts in a text with the given stems: as often as the most frequent stem that begins with it. If
+// only a word does, all stems count that such a word can have.
+func countPrefix(text string, stems []string, prefix, lang string) int {
+	mostFrequent := func(selects func(stem string) bool) (most int) {
+		for _, s := range stems {
+			if selects(s) {
+				most = max(most, countOf(stems, s))
+			}
+		}
+		return most
+	}
+	own := tok.Stems(prefix, lang)
+	n := mostFrequent(func(s string) bool { return strings.HasPrefix(s, prefix) || slices.Contains(own, s) })
+	if n > 0 || !slices.ContainsFunc(strings.Fields(strings.ToLower(text)), func(w string) bool { return strings.HasPrefix(w, prefix) }) {
+		return n
+	}
+	spelling, shorter := tok.StemsOfPrefix(prefix, lang)
+	return mostFrequent(func(s string) bool { return strings.HasPrefix(s, spelling) || slices.Contains(shorter, s) })
 }
 
 func countOf(list []string, stem string) (n int) {
