@@ -62,6 +62,9 @@ func randomRows(rnd *rand.Rand, name string, nodes []graph.UID, n int) string {
 func checkRows(t *testing.T, v *posting.View, c posting.Column, isValues bool, nodes []graph.UID, after graph.UID) {
 	t.Helper()
 	text := func(l posting.List) string {
+		if c.OnlyLengths {
+			return fmt.Sprint(l.Len())
+		}
 		if c.OnlyUIDs {
 			return fmt.Sprint(l.Len(), l.UIDs().Slice())
 		}
@@ -155,6 +158,7 @@ func TestStripesAgreeWithLists(t *testing.T) {
 			}
 			v := w.store.View(ts, own)
 			c := posting.Column{Incarnation: inc, Reverse: p.IsUID() && rnd.IntN(2) == 0, OnlyUIDs: p.IsUID() && rnd.IntN(2) == 0}
+			c.OnlyLengths = rnd.IntN(3) == 0
 			checkRows(t, v, c, !p.IsUID(), nodes, graph.UID(rnd.IntN(2)*rnd.IntN(4000)))
 			v.Close()
 		}
@@ -201,6 +205,35 @@ func TestStripesBesideCommits(t *testing.T) {
 	}
 	flushed.Store(0)
 	readers.Wait()
+}
+
+// Counts need only the lengths of lists. So they stay in memory, although the edges are several times as large as that of the stripes.
+func TestLengthsOfManyEdgesFit(t *testing.T) {
+	w, lines := newTestStore(t, "friend: [uid] ."), []string{}
+	w.store = posting.NewStore(memkv.New(memkv.Config{}), posting.Config{CacheBytes: 400_000})
+	var nodes []graph.UID
+	for u := graph.UID(1024); u < 41*1024; u += 16 {
+		nodes = append(nodes, u)
+		for target := range 30 + u%7 {
+			lines = append(lines, fmt.Sprintf("set %d %d", u, 1+target))
+		}
+	}
+	w.mutate("friend", strings.Join(lines, ";"))
+	_, inc := w.pred("friend")
+	w.store.EvictCopy(inc)
+	for scan := range 2 {
+		v := w.store.View(w.nowTs, nil)
+		rows := v.Rows(posting.Column{Incarnation: inc, OnlyLengths: true}, nodes)
+		for i, u := range nodes {
+			if l, ok, err := rows.List(i); !ok || err != nil || l.Len() != int(30+u%7) {
+				t.Fatalf("%s has %d edges, %v, %v", u, l.Len(), ok, err)
+			}
+		}
+		if scan == 1 && v.CacheHits() != len(nodes) {
+			t.Errorf("the second scan finds %d of %d lists in memory", v.CacheHits(), len(nodes))
+		}
+		v.Close()
+	}
 }
 
 // A scan reads each stripe once, and leaves the cache of lists alone.

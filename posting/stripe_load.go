@@ -15,6 +15,9 @@ import (
 // loadStripes reads stripes of one column for a reader at ts. starts has their first uids in ascending order. Each processor reads a
 // share of them with one iterator.
 func (s *Store) loadStripes(c Column, starts []graph.UID, ts graph.Timestamp) (all []*stripe, err error) {
+	if s.stripes.size() < s.stripes.maxBytes/2 { // a query that finds the graph nodes of a predicate often reads their lists next
+		c.OnlyLengths = false
+	}
 	for _, first := range starts {
 		all = append(all, s.stripes.register(stripeID{c, first}))
 	}
@@ -70,6 +73,13 @@ func (r *stripeReader) readRow(x *stripe) {
 		return
 	}
 	x.from = max(x.from, it.raw[0].ts)
+	if x.id.OnlyLengths && !record.IsPart(it.bytesOf(len(it.raw)-1)) {
+		if hasElements {
+			n, _ := it.Len() // Close returns the error
+			r.builder.AddLength(row, n)
+		}
+		return
+	}
 	isLarge := len(it.buf) > maxRowBytes || record.IsPart(it.bytesOf(len(it.raw)-1))
 	if isLarge || hasElements && !r.builder.Add(row, r.elements(x.id.OnlyUIDs)) {
 		x.large.Add(row)

@@ -16,6 +16,8 @@ type Column struct {
 	Reverse bool
 	// OnlyUIDs permits lists without payloads, which take much less memory if edges have facets.
 	OnlyUIDs bool
+	// OnlyLengths permits lists of which only Len and IsEmpty may be called. Each takes five bytes, however long it is.
+	OnlyLengths bool
 }
 
 // appendKey appends the key of a graph node's list.
@@ -95,6 +97,16 @@ func newStripeCache(maxBytes int64) *stripeCache {
 func (c *stripeCache) find(id stripeID, ts graph.Timestamp) *stripe {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
+	s := c.findExactly(id, ts)
+	if s == nil && id.OnlyLengths {
+		id.OnlyLengths = false
+		return c.findExactly(id, ts)
+	}
+	return s
+}
+
+// findExactly is like find, but returns no stripe that has more than id needs. The caller holds mu.
+func (c *stripeCache) findExactly(id stripeID, ts graph.Timestamp) *stripe {
 	s := c.byID[id]
 	if s == nil || !s.isLoaded || ts < s.from {
 		return nil
@@ -164,7 +176,8 @@ func (c *stripeCache) markChanged(key []byte) {
 	id := stripeID{Column{Incarnation: keys.IncarnationOf(key), Reverse: kind == keys.KindReverse}, stripeStart(uid)}
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	for _, id.OnlyUIDs = range [...]bool{false, true} {
+	for form := range 4 {
+		id.OnlyUIDs, id.OnlyLengths = form&1 != 0, form&2 != 0
 		if s := c.byID[id]; s != nil {
 			s.markChanged(int(uid - id.first))
 		}

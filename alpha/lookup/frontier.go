@@ -42,13 +42,17 @@ func (r *runner) rows(p Tablet, reverse bool, nodes []graph.UID) frontier {
 	return r.rowsIn(posting.Column{Incarnation: p.Incarnation, Reverse: reverse}, p, nodes)
 }
 
-// rowsOf returns the frontier of a task. Its edges lack their facets unless the task needs them.
+// rowsOf returns the frontier of a task. Its lists lack their facets, or even their elements, unless the task needs them.
 func (r *runner) rowsOf(t *task.Task, p Tablet) frontier {
 	return r.rowsIn(columnOf(t, p), p, t.Frontier)
 }
 
 func columnOf(t *task.Task, p Tablet) posting.Column {
-	return posting.Column{Incarnation: p.Incarnation, Reverse: t.Reverse, OnlyUIDs: p.IsUID() && t.Facets == nil}
+	counts := t.Kind == task.Counts || t.Kind == task.Match && (t.Func.Count || t.Func.Name == task.Has)
+	return posting.Column{
+		Incarnation: p.Incarnation, Reverse: t.Reverse, OnlyUIDs: p.IsUID() && t.Facets == nil,
+		OnlyLengths: counts && t.Facets == nil && !p.Lang && len(t.Langs) == 0,
+	}
 }
 
 func (r *runner) rowsIn(c posting.Column, p Tablet, nodes []graph.UID) frontier {

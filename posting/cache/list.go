@@ -1,6 +1,7 @@
 package cache
 
 import (
+	"encoding/binary"
 	"fmt"
 	"slices"
 
@@ -34,6 +35,9 @@ func (l List) Len() int {
 		return 1
 	case l.form == formIDs:
 		return len(l.packed) / 8
+	case l.form == formLength:
+		n, _ := binary.Uvarint(l.packed)
+		return int(n)
 	case l.packed != nil:
 		return l.packed.len()
 	case l.state != nil:

@@ -52,7 +52,7 @@ type Stripe struct {
 	rows   RowSet                  // rows whose list is not empty
 	before [StripeRows / 64]uint16 // number of these rows before each word of rows
 	ends   []uint32                // for each of these rows: end in data << formBits | form
-	data   []byte                  // all forms except formPayload begin at a multiple of 8
+	data   []byte                  // formPacked and formIDs begin at a multiple of 8
 }
 
 // listForm is the form of the bytes of a List.
@@ -62,6 +62,7 @@ const (
 	formPacked  listForm = iota // see packed
 	formPayload                 // the payload of the only element, whose id is 0: a value without a language
 	formIDs                     // the ids of elements without payloads, in native byte order
+	formLength                  // only the number of elements, as a uvarint
 	formBits    = 2
 )
 
@@ -170,7 +171,7 @@ func (s *Stripe) row(row int) ([]byte, listForm) {
 	}
 	i := s.rank(row)
 	from, to, form := s.endBefore(i), int(s.ends[i]>>formBits), listForm(s.ends[i]&(1<<formBits-1))
-	if form != formPayload {
+	if form == formPacked || form == formIDs {
 		from = align(from)
 	}
 	return s.data[from:to:to], form
@@ -224,6 +225,15 @@ func (b *StripeBuilder) Add(row int, elems []record.Element) bool {
 	s.rows.Add(row)
 	s.ends = append(s.ends, uint32(len(s.data))<<formBits|uint32(form))
 	return true
+}
+
+// AddLength is like Add, but stores only the number of elements. The only valid method of such a List is Len.
+func (b *StripeBuilder) AddLength(row, n int) {
+	if s := &b.next; n > 0 {
+		s.data = binary.AppendUvarint(s.data, uint64(n))
+		s.rows.Add(row)
+		s.ends = append(s.ends, uint32(len(s.data))<<formBits|uint32(formLength))
+	}
 }
 
 func (s *Stripe) pad() { s.data = append(s.data, make([]byte, align(len(s.data))-len(s.data))...) }
