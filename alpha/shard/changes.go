@@ -43,7 +43,8 @@ func appendChange(b []byte, op storage.Op, last []byte) []byte {
 
 var errMalformedChange = errors.New("malformed change")
 
-// eachChange calls fn for each change in b, which must contain count changes. The values share memory with b; the keys do not.
+// eachChange calls fn for each change in b, which must contain count changes. The values share memory with b. A key is only valid
+// during the call.
 func eachChange(b []byte, count uint32, fn func(storage.Op) error) error {
 	var key []byte
 	for i := range count {
@@ -63,7 +64,7 @@ func eachChange(b []byte, count uint32, fn func(storage.Op) error) error {
 	return nil
 }
 
-// decodeChange decodes the first change in b. last is the key of the previous change.
+// decodeChange decodes the first change in b. last is the key of the previous change, and is overwritten.
 func decodeChange(b, last []byte) (op storage.Op, rest []byte, err error) {
 	if len(b) == 0 || b[0]&^changeFlags != 0 {
 		return op, nil, errMalformedChange
@@ -84,7 +85,7 @@ func decodeChange(b, last []byte) (op storage.Op, rest []byte, err error) {
 	if !ok || numbers[1] > uint64(len(last)) {
 		return op, nil, errMalformedChange
 	}
-	op.Key = append(append(make([]byte, 0, int(numbers[1])+len(tail)), last[:numbers[1]]...), tail...)
+	op.Key = append(last[:numbers[1]], tail...)
 	if op.Value, b, ok = cutSized(b); !ok {
 		return op, nil, errMalformedChange
 	}

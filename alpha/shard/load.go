@@ -30,6 +30,7 @@ type snapshotLoader struct {
 	persistBytes uint64 // value of Sizes.PersistBytes
 
 	engine       storage.Staging
+	held         []frame                    // frames after the last resume point, whose last list may be incomplete
 	copies       map[graph.Incarnation]bool // tablet copies that the snapshot contains
 	batch        *storage.Batch             // changes not yet written to the engine
 	size         int                        // bytes of batch
@@ -95,12 +96,9 @@ func (l *snapshotLoader) loadAll(ctx context.Context) error {
 	f, at := l.frames, l.first
 	var err error
 	for ; err == nil && (at.kind == frameData || at.kind == frameResumePoint); at, err = f.next() {
-		if at.kind == frameResumePoint {
-			err = l.addResumePoint(ctx, at)
-		} else {
-			err = l.addChanges(ctx, at)
-		}
-		if err != nil {
+		if at.kind == frameData {
+			l.held = append(l.held, at)
+		} else if err := l.addResumePoint(ctx, at); err != nil {
 			return err
 		}
 	}
@@ -109,6 +107,9 @@ func (l *snapshotLoader) loadAll(ctx context.Context) error {
 	}
 	if at.kind != frameEnd {
 		return f.formatError("unexpected frame of kind %d, want changes or the end", at.kind)
+	}
+	if err := l.storeHeld(ctx); err != nil {
+		return err
 	}
 	if err := f.checkTotals(at); err != nil {
 		return err
@@ -119,20 +120,31 @@ func (l *snapshotLoader) loadAll(ctx context.Context) error {
 	return l.flush(ctx)
 }
 
-// addChanges adds the changes of a frame to the batch.
-func (l *snapshotLoader) addChanges(ctx context.Context, f frame) error {
-	err := l.frames.eachChange(f, func(op storage.Op) error {
-		if k, err := keys.Parse(op.Key); err != nil || !l.copies[k.Incarnation] || op.Ts > l.expected.watermark {
+// storeHeld stores the held frames. They wait for the end of their last list, because a storage.Appender must not persist a part of one.
+func (l *snapshotLoader) storeHeld(ctx context.Context) error {
+	sorted, _ := l.engine.(storage.Appender)
+	store := func(op storage.Op) error {
+		k, err := keys.Parse(op.Key)
+		if err != nil || !l.copies[k.Incarnation] || op.Ts > l.expected.watermark {
 			return fmt.Errorf("key %x at %d does not belong to the snapshot: %w", op.Key, op.Ts, errors.Join(err, errMalformedChange))
 		}
+		if sorted != nil && k.Kind != keys.KindPart { // parts follow their list in the stream, but not in the order of keys
+			return sorted.Append(ctx, op)
+		}
+		op.Key = bytes.Clone(op.Key)
 		l.batch.Ops = append(l.batch.Ops, op)
-		l.size += len(op.Key) + len(op.Value)
-		return nil
-	})
-	if err != nil || l.size < loadBatchBytes {
-		return err
+		if l.size += len(op.Key) + len(op.Value); l.size < loadBatchBytes {
+			return nil
+		}
+		return l.flush(ctx)
 	}
-	return l.flush(ctx)
+	for _, f := range l.held {
+		if err := l.frames.eachChange(f, store); err != nil {
+			return err
+		}
+	}
+	l.held = nil
+	return ctx.Err()
 }
 
 func (l *snapshotLoader) flush(ctx context.Context) error {
@@ -144,6 +156,9 @@ func (l *snapshotLoader) flush(ctx context.Context) error {
 // addResumePoint checks a resume point of the stream. All lists before it are complete, so addResumePoint periodically makes the
 // received data durable.
 func (l *snapshotLoader) addResumePoint(ctx context.Context, f frame) error {
+	if err := l.storeHeld(ctx); err != nil {
+		return err
+	}
 	p, err := decodeResumePoint(f.payload)
 	if err != nil {
 		return l.frames.formatError("%w", err)
@@ -159,7 +174,7 @@ func (l *snapshotLoader) addResumePoint(ctx context.Context, f frame) error {
 	return l.persist(ctx)
 }
 
-// persist makes the data up to the last resume point durable. The engine may already contain later data.
+// persist makes the data up to the last resume point durable.
 func (l *snapshotLoader) persist(ctx context.Context) error {
 	if err := l.flush(ctx); err != nil {
 		return err

@@ -289,8 +289,9 @@ func (b *applyBatch) applyChunk(chunk *pb.TabletChunk) (any, error) {
 	case !cur.isNext(chunk), graph.Timestamp(chunk.Upto) > b.next.watermark: // nothing above the watermark is ever stored
 		return errChunkGap, nil
 	}
-	batch := &storage.Batch{UseReserve: true}
+	batch := &storage.Batch{UseReserve: true, Ops: make([]storage.Op, 0, min(int(chunk.Count), len(chunk.Changes)))}
 	err := eachChange(chunk.Changes, chunk.Count, func(op storage.Op) error {
+		op.Key = bytes.Clone(op.Key)
 		keys.SetIncarnation(op.Key, cur.incarnation())
 		batch.Ops = append(batch.Ops, op)
 		return nil

@@ -202,7 +202,7 @@ func (f *frameReader) checkTotals(end frame) error {
 	return nil
 }
 
-// eachChange calls fn for each change of a frame. The values share the frame's memory.
+// eachChange calls fn for each change of a frame. The values share the frame's memory. A key is only valid during the call.
 func (f *frameReader) eachChange(d frame, fn func(storage.Op) error) error {
 	if err := eachChange(d.payload, d.count, fn); err != nil {
 		return f.formatError("%w", err)

@@ -303,6 +303,10 @@ type failingStaging struct {
 	next storage.Staging
 }
 
+func (e failingStaging) Append(ctx context.Context, op storage.Op) error {
+	return e.next.(storage.Appender).Append(ctx, op)
+}
+
 func (e failingStaging) Persist(ctx context.Context, note []byte) error {
 	if *e.remaining--; *e.remaining < 0 {
 		return errDies

@@ -15,7 +15,7 @@
 //   - [Engine.Replace] writes the new content to a second store in a subdirectory, called a generation, and activates it by
 //     renaming a file. If it used Badger's DropAll and loaded the data in place, a crash could destroy both contents.
 //     Deleting the old versions first would also hide new versions with lower timestamps, because a deletion in Badger hides
-//     all earlier versions.
+//     all earlier versions. Sorted changes for the new generation are written as finished tables; see sortedTables.
 //
 // All methods are safe for concurrent use, but Close must be the last call. A goroutine collects garbage in the value log until
 // Close is called.

@@ -95,7 +95,8 @@ func TestEncryptedFiles(t *testing.T) {
 			err = e.Replace(t.Context(), nil, func(s storage.Staging) error {
 				b := &storage.Batch{}
 				b.SetComplete([]byte(word), []byte("value"), 1)
-				return errors.Join(s.Write(t.Context(), b), s.Persist(t.Context(), []byte(word)), stop)
+				sorted := s.(storage.Appender).Append(t.Context(), storage.Op{Key: []byte(word + "2"), Value: []byte(word), Ts: 1})
+				return errors.Join(sorted, s.Write(t.Context(), b), s.Persist(t.Context(), []byte(word)), stop)
 			})
 			if !errors.Is(err, stop) {
 				t.Fatal(err)
@@ -120,7 +121,7 @@ func TestEncryptedFiles(t *testing.T) {
 				return false
 			})
 			r.Close()
-			if string(got) != "value" || err != nil {
+			if string(got) != "value" || err != nil || !has(t, e, word+"2", 9) {
 				t.Errorf("the replaced store has the value %q, error %v", got, err)
 			}
 			if err := e.Close(); err != nil {

@@ -40,13 +40,13 @@ func Open(dir string, cfg Config) (*Engine, error) {
 	if e.currentNumber, err = currentGeneration(dir); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
-	c, err := openGeneration(generationDir(dir, e.currentNumber), e.cfg)
+	c, err := openGeneration(generationDir(dir, e.currentNumber), e.cfg, levels)
 	if err != nil {
 		return nil, err
 	}
 	e.cur.Store(c)
 	err = e.staged.open(dir, e.currentNumber, e.cfg.Logger)
-	err = errors.Join(err, removeStaleGenerations(dir, e.currentNumber, e.staged.get() != nil))
+	err = errors.Join(err, removeStaleGenerations(dir, e.currentNumber, e.staged.get().note != nil))
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open store: %w", err), c.Close())
 	}

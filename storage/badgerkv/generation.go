@@ -39,21 +39,27 @@ type generation struct {
 }
 
 // openGeneration opens the store in dir or creates it, and completes a batch that a killed process had stored partially.
-func openGeneration(dir string, cfg Config) (*generation, error) {
+func openGeneration(dir string, cfg Config, levels int) (*generation, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
 	if err := removeEmptyMemtables(dir, cfg.Logger); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
+	if err := verifyTables(dir, cfg.Keys.EngineKey()); err != nil {
+		return nil, fmt.Errorf("open store: %w", err)
+	}
+	return openVerifiedGeneration(dir, cfg, levels)
+}
+
+// openVerifiedGeneration is like openGeneration for a store that this process has verified or written. levels is the number of Badger's
+// levels.
+func openVerifiedGeneration(dir string, cfg Config, levels int) (*generation, error) {
 	memtable, err := memtableBytes(dir, cfg.memtable())
 	if err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
-	if err := verifyTables(dir, cfg.Keys.EngineKey()); err != nil {
-		return nil, fmt.Errorf("open store: %w", err)
-	}
-	db, err := badger.OpenManaged(cfg.options(dir, memtable))
+	db, err := badger.OpenManaged(cfg.options(dir, memtable).WithMaxLevels(levels))
 	if err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}

@@ -3,14 +3,13 @@ package badgerkv
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
-	"sync/atomic"
+	"math"
 
-	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/pb"
-	"github.com/dgraph-io/ristretto/v2/z"
-	"google.golang.org/protobuf/encoding/protowire"
+	"github.com/dgraph-io/badger/v4/table"
+	"github.com/dgraph-io/badger/v4/y"
 
 	"dragg/graph"
 	"dragg/storage"
@@ -18,8 +17,7 @@ import (
 
 // Ingestion writes sorted changes directly into tables, without a log and compactions.
 type Ingestion struct {
-	w       *badger.StreamWriter
-	streams atomic.Uint32
+	tables *sortedTables
 }
 
 // copyBytes is the size of the batches in which Ingest copies existing data.
@@ -29,17 +27,8 @@ const copyBytes = 4 << 20
 // other writes until Ingest returns. After an error, a crash or a power loss, the engine has the old content.
 func (e *Engine) Ingest(ctx context.Context, fill func(*Ingestion) error) error {
 	return e.Replace(ctx, nil, func(next storage.Staging) error {
-		w := next.(*staging).cur.Load().db.NewStreamWriter()
-		if err := w.PrepareIncremental(); err != nil {
-			w.Cancel()
-			return fmt.Errorf("ingest: %w", err)
-		}
-		if err := fill(&Ingestion{w: w}); err != nil {
-			w.Cancel()
+		if err := fill(&Ingestion{next.(*staging).tables}); err != nil {
 			return err
-		}
-		if err := w.Flush(); err != nil {
-			return fmt.Errorf("ingest: %w", err)
 		}
 		return e.copyTo(ctx, next)
 	})
@@ -72,52 +61,81 @@ func (e *Engine) copyTo(ctx context.Context, to storage.Engine) error {
 // IngestStream receives changes in ascending order of their keys, and for each key from the newest to the oldest. The keys of different
 // streams must not interleave.
 type IngestStream struct {
-	i      *Ingestion
-	id     uint32
-	buffer *z.Buffer
-	entry  []byte // reused by Write
+	tables     *sortedTables
+	largeValue int            // size from which Badger stores a value in its value log
+	builder    *table.Builder // of the current table; nil if there is none
+	last       []byte         // key of the previous change, followed by its version in Badger's encoding
+	isLarge    bool           // whether the newest version of that key has a large value
 }
 
-// ingestBytes is the size of the batches in which a stream passes changes to Badger.
-const ingestBytes = 1 << 20
+// maxKeyBytes is Badger's limit for the size of a key.
+const maxKeyBytes = 65000
 
 // Stream opens a stream. Streams may be used concurrently, but each only by one goroutine.
 func (i *Ingestion) Stream() *IngestStream {
-	return &IngestStream{i: i, id: i.streams.Add(1), buffer: z.NewBuffer(ingestBytes, "ingest")}
+	return &IngestStream{tables: i.tables, largeValue: int(i.tables.g.db.Opts().ValueThreshold)}
 }
 
 // Write adds a change. It does not keep the key and the value.
 func (s *IngestStream) Write(op storage.Op) error {
-	// The numbers of the fields of pb.KV. badger.KVToBuffer encodes it by reflection, which takes a twelfth of a bulk load.
-	const key, value, versionField, meta, stream = 1, 2, 4, 6, 10
-	b := protowire.AppendBytes(protowire.AppendTag(s.entry[:0], key, protowire.BytesType), op.Key)
-	b = protowire.AppendBytes(protowire.AppendTag(b, value, protowire.BytesType), op.Value)
-	b = protowire.AppendVarint(protowire.AppendTag(b, versionField, protowire.VarintType), version(&op))
-	if op.Complete {
-		b = protowire.AppendBytes(protowire.AppendTag(b, meta, protowire.BytesType), []byte{metaDiscard})
+	isNewKey, err := s.advance(&op)
+	if err != nil {
+		return err
 	}
-	s.entry = protowire.AppendVarint(protowire.AppendTag(b, stream, protowire.VarintType), uint64(s.id))
-	s.buffer.WriteSlice(s.entry)
-	if s.buffer.LenNoPadding() < ingestBytes {
-		return nil
+	if isNewKey {
+		s.isLarge = len(op.Value) >= s.largeValue
 	}
-	return s.flush()
-}
-
-func (s *IngestStream) flush() error {
-	if err := s.i.w.Write(s.buffer); err != nil {
-		return fmt.Errorf("ingest: %w", err)
+	// Only Badger can write its value log. All versions of a key take the same way, because compactions expect the newer ones in the
+	// higher levels. So a large value stays in the table if a small one has replaced it.
+	if s.isLarge {
+		op.Key, op.Value = bytes.Clone(op.Key), bytes.Clone(op.Value)
+		return s.tables.g.Write(context.Background(), &storage.Batch{Ops: []storage.Op{op}})
 	}
-	s.buffer.Reset()
+	if isNewKey && s.builder != nil && s.builder.ReachedCapacity() {
+		s.endTable()
+	}
+	if s.builder == nil {
+		if err := s.tables.g.checkWriteSpace(int(s.tables.options.TableSize), false); err != nil {
+			return err
+		}
+		s.builder = table.NewTableBuilder(s.tables.options)
+	}
+	value := y.ValueStruct{Value: op.Value}
+	switch {
+	case op.Delete:
+		value = y.ValueStruct{Meta: metaDelete}
+	case op.Complete:
+		value.Meta = metaDiscard
+	}
+	s.builder.Add(s.last, value, 0)
 	return nil
 }
 
-// Close passes the last changes to Badger and frees the memory of the stream.
-func (s *IngestStream) Close() error {
-	badger.KVToBuffer(&pb.KV{StreamId: s.id, StreamDone: true}, s.buffer)
-	err := s.flush()
-	if releaseErr := s.buffer.Release(); err == nil {
-		err = releaseErr
+// advance checks that a change follows the previous one, and makes it the last one.
+func (s *IngestStream) advance(op *storage.Op) (isNewKey bool, err error) {
+	if len(op.Key) == 0 || len(op.Key) > maxKeyBytes {
+		return false, fmt.Errorf("write store: invalid key of %d bytes", len(op.Key))
 	}
-	return err
+	order := 1
+	if s.last != nil {
+		order = bytes.Compare(op.Key, y.ParseKey(s.last))
+	}
+	if order < 0 || order == 0 && version(op) >= y.ParseTs(s.last) {
+		return false, fmt.Errorf("%w: key %x at %d", storage.ErrNotSorted, op.Key, op.Ts)
+	}
+	s.last = binary.BigEndian.AppendUint64(append(s.last[:0], op.Key...), math.MaxUint64-version(op))
+	return order > 0, nil
+}
+
+func (s *IngestStream) endTable() {
+	if s.builder != nil {
+		s.tables.add(s.builder)
+		s.builder = nil
+	}
+}
+
+// Close ends the stream and frees its memory. Engine.Ingest returns the errors of the last table.
+func (s *IngestStream) Close() error {
+	s.endTable()
+	return nil
 }

@@ -206,12 +206,14 @@ func TestKilledWhileStaging(t *testing.T) {
 
 // Staged data is deleted if its note is damaged or belongs to another generation.
 func TestDamagedStagedData(t *testing.T) {
-	golden := "44524147474b" + "0001" + "21bb808d" + "0000000000000001" + "616263"
-	if got := hex.EncodeToString(encodeStaged(1, []byte("abc"))); got != golden {
+	golden := "44524147474b" + "0002" + "f37a167b" + "0000000000000001" + "00000002" + "616263"
+	if got := hex.EncodeToString(encodeStaged(stagedData{1, 2, []byte("abc")})); got != golden {
 		t.Errorf("encoded file is %s, want %s", got, golden)
 	}
-	good := encodeStaged(1, []byte("abc"))
-	bad := map[string][]byte{"empty": {}, "cut off": good[:len(good)-1], "head": good[:8], "of another content": encodeStaged(7, []byte("abc"))}
+	good := encodeStaged(stagedData{1, 2, []byte("abc")})
+	bad := map[string][]byte{"empty": {}, "cut off": good[:len(good)-1], "head": good[:8]}
+	bad["of another content"] = encodeStaged(stagedData{7, 2, []byte("abc")})
+	bad["of version 1"], _ = hex.DecodeString("44524147474b" + "0001" + "21bb808d" + "0000000000000001" + "616263")
 	for i := range good {
 		b := slices.Clone(good)
 		b[i] ^= 1

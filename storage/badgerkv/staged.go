@@ -19,29 +19,35 @@ import (
 // stagedName is the file that marks the staged data of an incomplete Replace. It contains the note that the caller passed to
 // Persist:
 //
-//	magic "DRAGGK" │ version (2) │ CRC-32C of the rest (4) │ number of the generation (8) │ note
+//	magic "DRAGGK" │ version (2) │ CRC-32C of the rest (4) │ number of the generation (8) │ sorted tables (4) │ note
 //
 // See docs/format/snapshots.md.
 const stagedName = "kept"
 
 const (
 	stagedMagic       = "DRAGGK"
-	stagedVersion     = 1
+	stagedVersion     = 2
 	stagedHeaderBytes = len(stagedMagic) + 2 + 4
 )
+
+// stagedData describes the data of an incomplete Replace. It is immutable.
+type stagedData struct {
+	generation uint64
+	tables     uint32 // number of its sorted tables
+	note       []byte // nil if there is no staged data
+}
 
 // stagedRecord is the content of the file stagedName.
 type stagedRecord struct {
 	keys *keyring.Keyring // encrypts the file
 	mu   sync.Mutex
-	note []byte // nil if there is no staged data; guarded by mu
+	data stagedData // guarded by mu
 }
 
-// get returns the note, or nil if there is no staged data.
-func (k *stagedRecord) get() []byte {
+func (k *stagedRecord) get() stagedData {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return bytes.Clone(k.note)
+	return k.data
 }
 
 // open reads the file. Staged data is valid only if its generation directly follows the current one. Otherwise, or if the file
@@ -59,8 +65,8 @@ func (k *stagedRecord) open(dir string, current int, lg *slog.Logger) error {
 		lg.Warn("discarded unusable staged data", "file", name, "error", err)
 		return k.drop(dir)
 	}
-	n, note, err := decodeStaged(b)
-	if err == nil && n != uint64(current)+1 {
+	data, err := decodeStaged(b)
+	if err == nil && data.generation != uint64(current)+1 {
 		return k.drop(dir) // the generation has become the current one
 	}
 	if err == nil {
@@ -72,23 +78,24 @@ func (k *stagedRecord) open(dir string, current int, lg *slog.Logger) error {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.note = note
+	k.data = data
 	return nil
 }
 
-// set durably records that generation n is staged, with its note.
-func (k *stagedRecord) set(dir string, n int, note []byte) error {
-	if len(note) == 0 || len(note) > storage.MaxNoteBytes {
-		return fmt.Errorf("invalid note size of %d bytes", len(note))
+// set durably records that the data is staged.
+func (k *stagedRecord) set(dir string, data stagedData) error {
+	if len(data.note) == 0 || len(data.note) > storage.MaxNoteBytes {
+		return fmt.Errorf("invalid note size of %d bytes", len(data.note))
 	}
+	data.note = bytes.Clone(data.note)
 	if err := file.Sync(dir); err != nil { // makes the directory of the generation durable
 		return err
 	}
-	renamed, err := file.Replace(filepath.Join(dir, stagedName), k.keys.Seal(nil, encodeStaged(uint64(n), note), []byte(stagedName)))
+	renamed, err := file.Replace(filepath.Join(dir, stagedName), k.keys.Seal(nil, encodeStaged(data), []byte(stagedName)))
 	if renamed {
 		k.mu.Lock()
 		defer k.mu.Unlock()
-		k.note = bytes.Clone(note)
+		k.data = data
 	}
 	return err
 }
@@ -96,7 +103,7 @@ func (k *stagedRecord) set(dir string, n int, note []byte) error {
 // drop durably deletes the file. It must be called before the directory of the generation is deleted.
 func (k *stagedRecord) drop(dir string) error {
 	k.mu.Lock()
-	k.note = nil
+	k.data = stagedData{}
 	k.mu.Unlock()
 	err := os.Remove(filepath.Join(dir, stagedName))
 	if errors.Is(err, os.ErrNotExist) {
@@ -105,25 +112,26 @@ func (k *stagedRecord) drop(dir string) error {
 	return errors.Join(err, file.Sync(dir))
 }
 
-func encodeStaged(n uint64, note []byte) []byte {
+func encodeStaged(data stagedData) []byte {
 	b := binary.BigEndian.AppendUint16([]byte(stagedMagic), stagedVersion)
-	b = binary.BigEndian.AppendUint64(append(b, 0, 0, 0, 0), n)
-	b = append(b, note...)
+	b = binary.BigEndian.AppendUint64(append(b, 0, 0, 0, 0), data.generation)
+	b = append(binary.BigEndian.AppendUint32(b, data.tables), data.note...)
 	binary.BigEndian.PutUint32(b[stagedHeaderBytes-4:], stagedChecksum(b))
 	return b
 }
 
-func decodeStaged(b []byte) (n uint64, note []byte, err error) {
-	if len(b) <= stagedHeaderBytes+8 || string(b[:len(stagedMagic)]) != stagedMagic {
-		return 0, nil, fmt.Errorf("unknown format (%d bytes)", len(b))
+func decodeStaged(b []byte) (stagedData, error) {
+	if len(b) <= stagedHeaderBytes+8+4 || string(b[:len(stagedMagic)]) != stagedMagic {
+		return stagedData{}, fmt.Errorf("unknown format (%d bytes)", len(b))
 	}
 	if v := binary.BigEndian.Uint16(b[len(stagedMagic):]); v != stagedVersion {
-		return 0, nil, fmt.Errorf("unsupported version %d; this program reads version %d", v, stagedVersion)
+		return stagedData{}, fmt.Errorf("unsupported version %d; this program reads version %d", v, stagedVersion)
 	}
 	if stagedChecksum(b) != binary.BigEndian.Uint32(b[stagedHeaderBytes-4:]) {
-		return 0, nil, errors.New("wrong checksum")
+		return stagedData{}, errors.New("wrong checksum")
 	}
-	return binary.BigEndian.Uint64(b[stagedHeaderBytes:]), b[stagedHeaderBytes+8:], nil
+	b = b[stagedHeaderBytes:]
+	return stagedData{binary.BigEndian.Uint64(b), binary.BigEndian.Uint32(b[8:]), b[8+4:]}, nil
 }
 
 func stagedChecksum(b []byte) uint32 {

@@ -14,9 +14,25 @@ type staging struct {
 	*Engine
 	outer *Engine
 	note  []byte // nil before the first Persist; guarded by outer.mu
+	last  storage.Op // last change of Append in this Replace, without its value
 }
 
-var _ storage.Staging = (*staging)(nil)
+var (
+	_ storage.Staging  = (*staging)(nil)
+	_ storage.Appender = (*staging)(nil)
+)
+
+// Append implements [storage.Appender].
+func (f *staging) Append(ctx context.Context, op storage.Op) error {
+	order := bytes.Compare(op.Key, f.last.Key)
+	isOlder := op.Ts < f.last.Ts || op.Ts == f.last.Ts && f.last.RolledUp && !op.RolledUp
+	if order < 0 || order == 0 && !isOlder {
+		return fmt.Errorf("%w: key %x at %d", storage.ErrNotSorted, op.Key, op.Ts)
+	}
+	op.Key, op.Value = bytes.Clone(op.Key), bytes.Clone(op.Value)
+	f.last = storage.Op{Key: op.Key, Ts: op.Ts, RolledUp: op.RolledUp}
+	return f.Write(ctx, &storage.Batch{Ops: []storage.Op{op}})
+}
 
 // Persist implements [storage.Staging].
 func (f *staging) Persist(ctx context.Context, note []byte) error {
@@ -81,6 +97,7 @@ func (e *Engine) newStaging(note []byte) (*staging, error) {
 		e.mu.staged = nil
 		kept = &staging{Engine: New(e.cfg), outer: e}
 	}
+	kept.last = storage.Op{}
 	kept.mu.Lock()
 	kept.mu.full, kept.mu.failure, kept.mu.closed = e.mu.full, e.mu.failure, e.mu.closed
 	kept.mu.Unlock()
