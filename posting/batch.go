@@ -1,8 +1,10 @@
 package posting
 
 import (
+	"bytes"
 	"slices"
 
+	"dragg/graph"
 	"dragg/posting/cache"
 )
 
@@ -11,25 +13,31 @@ const MaxBatchLists = cache.MaxBatch
 
 // Batch looks up the lists of several keys in the cache together. This takes fewer locks than single lookups, and overlaps memory
 // accesses. It is faster than View.List for more than a few keys. A Batch belongs to its view and is valid until the next call of
-// View.Batch.
+// View.Batch or View.RowBatch.
 type Batch struct {
 	v     *View
 	keys  []byte
 	size  int
-	lists []cache.List // zero if the cache does not hold the list
+	lists []cache.List // zero if the list is not in memory, unless inStripe has its index
+
+	// These fields are only for View.RowBatch.
+	column   Column
+	nodes    []graph.UID
+	inStripe batchSet
+	buffer   []byte // for keys
 }
+
+// batchSet is a set of indexes in a batch.
+type batchSet [MaxBatchLists / 64]uint64
+
+func (s *batchSet) add(i int)      { s[i/64] |= 1 << (i % 64) }
+func (s *batchSet) has(i int) bool { return s[i/64]&(1<<(i%64)) != 0 }
 
 // Batch looks up the lists of up to MaxBatchLists keys. keys contains them one after the other, with size bytes each, and must
 // not change while the batch is in use. Batch returns only errors of the function that was passed to DeferReads.
 func (v *View) Batch(keys []byte, size int) (*Batch, error) {
-	if v.batch == nil {
-		v.batch = new(Batch)
-	}
-	b := v.batch
-	b.v, b.keys, b.size = v, keys, size
-	n := len(keys) / size
-	b.lists = slices.Grow(b.lists[:0], n)[:n]
-	clear(b.lists)
+	b := v.resetBatch(len(keys) / size)
+	b.keys, b.size = keys, size
 	if !v.s.cache.Enabled() || v.ownChanges.Len() > 0 { // lists that the transaction may have changed are read one by one
 		return b, nil
 	}
@@ -40,14 +48,97 @@ func (v *View) Batch(keys []byte, size int) (*Batch, error) {
 	return b, nil
 }
 
-// List returns the list of key i, like View.List.
-func (b *Batch) List(i int) (List, error) {
-	if l := &b.lists[i]; !l.IsZero() {
-		b.v.lists++
-		b.v.hits++
-		return List{stored: *l}, nil
+// resetBatch returns the batch of the view, with n lists that are not in memory.
+func (v *View) resetBatch(n int) *Batch {
+	if v.batch == nil {
+		v.batch = new(Batch)
 	}
-	return b.v.List(b.key(i))
+	b := v.batch
+	*b = Batch{v: v, lists: slices.Grow(b.lists[:0], n)[:n], buffer: b.buffer}
+	clear(b.lists)
+	return b
 }
 
-func (b *Batch) key(i int) []byte { return b.keys[i*b.size : (i+1)*b.size] }
+// minCacheBatch is the number of lists from which on it is faster to look them up together in the cache of lists.
+const minCacheBatch = 4
+
+// RowBatch is like Batch for the lists of up to MaxBatchLists graph nodes, which must not change while the batch is in use. It also finds
+// lists in stripes. If the batch has to read a list from disk, it asks [Store.Warm] to load the stripe.
+func (v *View) RowBatch(c Column, nodes []graph.UID) (*Batch, error) {
+	b := v.resetBatch(len(nodes))
+	b.column, b.nodes = c, nodes
+	if !v.s.cache.Enabled() {
+		return b, nil
+	}
+	if v.ownChanges.Len() > 0 {
+		return b, b.findUnchanged()
+	}
+	if err := v.await(); err != nil {
+		return nil, err
+	}
+	if len(nodes)-v.s.stripes.findRows(c, nodes, v.ts, b.lists, &b.inStripe) >= minCacheBatch {
+		b.findInCache()
+	}
+	return b, nil
+}
+
+// findUnchanged looks up in stripes those lists that the transaction has not changed. The others are read one by one.
+func (b *Batch) findUnchanged() error {
+	v := b.v
+	for i, uid := range b.nodes {
+		b.buffer = b.column.appendKey(b.buffer[:0], uid)
+		if at := v.ownChanges.seek(b.buffer); at < v.ownChanges.Len() && bytes.Equal(v.ownChanges.keys[at], b.buffer) {
+			continue
+		}
+		if err := v.await(); err != nil {
+			return err
+		}
+		if v.s.stripes.findRows(b.column, b.nodes[i:i+1], v.ts, b.lists[i:i+1], new(batchSet)) == 1 {
+			b.inStripe.add(i)
+		}
+	}
+	return nil
+}
+
+// findInCache looks up in the cache of lists those that no stripe has.
+func (b *Batch) findInCache() {
+	b.buffer = b.buffer[:0]
+	n := 0
+	for i, uid := range b.nodes {
+		if !b.inStripe.has(i) {
+			b.buffer = b.column.appendKey(b.buffer, uid)
+			n++
+		}
+	}
+	if n == len(b.nodes) {
+		b.v.s.cache.GetBatch(b.buffer, len(b.buffer)/n, b.v.ts, b.lists)
+		return
+	}
+	var found [MaxBatchLists]cache.List
+	b.v.s.cache.GetBatch(b.buffer, len(b.buffer)/n, b.v.ts, found[:n])
+	for i, rest := 0, found[:n]; len(rest) > 0; i++ {
+		if !b.inStripe.has(i) {
+			b.lists[i], rest = rest[0], rest[1:]
+		}
+	}
+}
+
+// List returns the list of key or graph node i, like View.List.
+func (b *Batch) List(i int) (List, error) {
+	v := b.v
+	if l := &b.lists[i]; !l.IsZero() || b.inStripe.has(i) {
+		v.lists++
+		v.hits++
+		return List{stored: *l}, nil
+	}
+	if b.nodes == nil {
+		return v.List(b.keys[i*b.size : (i+1)*b.size])
+	}
+	b.buffer = b.column.appendKey(b.buffer[:0], b.nodes[i])
+	hits := v.hits
+	l, err := v.List(b.buffer)
+	if v.hits == hits && l.ownChanges == nil {
+		v.s.stripes.recordMiss(b.column, b.nodes[i])
+	}
+	return l, err
+}

@@ -79,6 +79,7 @@ func (c *Committer) Commit(
 	}
 	if c.err == nil {
 		c.addCounts(ts)
+		c.s.stripes.recordLoad(pending, schemaOf)
 	}
 	return c.err
 }
@@ -181,7 +182,7 @@ func (c *Committer) Flush(ctx context.Context, extra ...storage.Op) error {
 	for i := range ownOps {
 		op := &ownOps[i]
 		c.s.keySets.add(op.Key)
-		c.s.stripes.markChanged(op.Key)
+		c.s.stripes.recordCommit(op)
 		c.s.vectors.add(op.Key, op.Ts, op.Value, oldest)
 		if err := c.s.cache.Apply(op.Key, op.Ts, op.Value, oldest); err != nil {
 			c.err = fmt.Errorf("key %x at %d: %w", op.Key, op.Ts, err)

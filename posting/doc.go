@@ -17,6 +17,7 @@
 //   - [View] is a snapshot of the store at a read timestamp, including a transaction's own [Pending] changes.
 //   - [List] is one list in a view.
 //   - [Rows] and [View.EachRow] read the lists of many graph nodes from stripes: dense copies of 1,024 consecutive lists.
+//     [View.RowBatch] reads those of a few from the stripes that are in memory, and [Store.Warm] loads those that it has missed.
 //   - [Deriver] converts edges into pending changes of data, reverse and index keys, and computes the conflict keys.
 //   - [Committer] stores pending changes at their commit timestamp, and derives the keys of @count, in log order.
 //   - [Store.BuildIndex] derives keys from existing data.

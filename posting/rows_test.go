@@ -58,7 +58,7 @@ func randomRows(rnd *rand.Rand, name string, nodes []graph.UID, n int) string {
 	return strings.Join(lines, ";")
 }
 
-// checkRows compares Rows and EachRow with View.List.
+// checkRows compares Rows, RowBatch and EachRow with View.List.
 func checkRows(t *testing.T, v *posting.View, c posting.Column, isValues bool, nodes []graph.UID, after graph.UID) {
 	t.Helper()
 	text := func(l posting.List) string {
@@ -71,6 +71,7 @@ func checkRows(t *testing.T, v *posting.View, c posting.Column, isValues bool, n
 		return listText(t, l, isValues)
 	}
 	var want, got []string
+	var batch *posting.Batch
 	rows := v.Rows(c, nodes)
 	for i, u := range nodes {
 		key := keys.Data(c.Incarnation, u)
@@ -83,6 +84,14 @@ func checkRows(t *testing.T, v *posting.View, c posting.Column, isValues bool, n
 			t.Fatalf("%+v of %s at %d: got %s, want %s; %v, %v", c, u, v.ReadTs(), text(dense), text(l), rowErr, err)
 		}
 		checkShortcuts(t, rows, i, l)
+		if i%50 == 0 {
+			if batch, err = v.RowBatch(c, nodes[i:min(i+50, len(nodes))]); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if sparse, err := batch.List(i % 50); err != nil || text(sparse) != text(l) {
+			t.Fatalf("%+v of %s at %d: a batch has %s, want %s; %v", c, u, v.ReadTs(), text(sparse), text(l), err)
+		}
 		if u > after && !l.IsEmpty() {
 			want = append(want, fmt.Sprint(u, text(l)))
 		}
@@ -151,6 +160,9 @@ func TestStripesAgreeWithLists(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
+			}
+			if rnd.IntN(2) == 0 {
+				warm(t, w.store)
 			}
 			ts, own := max(oldest, w.nowTs-min(w.nowTs, graph.Timestamp(rnd.IntN(2)*rnd.IntN(12)))), (*posting.Pending)(nil)
 			if rnd.IntN(3) == 0 {

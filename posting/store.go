@@ -15,7 +15,7 @@ import (
 // Config configures a Store. The zero Config is valid.
 type Config struct {
 	// CacheBytes is the maximum memory of cached lists; default 64 MiB. If it is negative, lists are not cached.
-	// The stripes of scans take up to half as much again.
+	// Stripes take up to half as much again.
 	CacheBytes int64
 	// VectorBytes is the maximum memory of the vector indexes; default half of CacheBytes.
 	VectorBytes int64
@@ -58,7 +58,7 @@ type Store struct {
 	engine storage.Engine
 	cfg    Config
 	cache  *cache.Cache
-	queue  *rollupQueue
+	queue  *workQueue[string] // keys that need a rollup
 
 	keySets *keySets
 	gaps    *gaps
@@ -82,7 +82,7 @@ func NewStore(engine storage.Engine, cfg Config) *Store {
 	s.cache = cache.New(s.cfg.CacheBytes, cacheSource{s})
 	s.vectors = newVectorIndexes(s.cfg.VectorBytes)
 	s.stripes = newStripeCache(max(s.cfg.CacheBytes/2, 0))
-	s.queue = newRollupQueue()
+	s.queue = newWorkQueue[string]()
 	s.mu.retired = make(map[graph.Incarnation]bool)
 	s.mu.builds = make(map[graph.Timestamp]int)
 	return s
@@ -115,8 +115,12 @@ func (s *Store) EvictCopy(inc graph.Incarnation) {
 	s.stripes.drop(inc)
 }
 
-// CacheStats returns the number and the size of the cached lists, and the numbers of cache hits and misses.
-func (s *Store) CacheStats() (lists int, bytes, hits, misses int64) { return s.cache.Stats() }
+// CacheStats returns the number and the size of the cached lists, and the numbers of cache hits and misses. The hits include the lists
+// that [View.RowBatch] has found in stripes.
+func (s *Store) CacheStats() (lists int, bytes, hits, misses int64) {
+	lists, bytes, hits, misses = s.cache.Stats()
+	return lists, bytes, hits + s.stripes.hits.Load(), misses
+}
 
 // StripeBytes returns the size of the stripes in memory.
 func (s *Store) StripeBytes() int64 { return s.stripes.size() }

@@ -2,6 +2,7 @@ package posting
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"dragg/graph"
@@ -18,43 +19,74 @@ func (s *Store) loadStripes(c Column, starts []graph.UID, ts graph.Timestamp) (a
 	if s.stripes.size() < s.stripes.maxBytes/2 { // a query that finds the graph nodes of a predicate often reads their lists next
 		c.OnlyLengths = false
 	}
-	for _, first := range starts {
-		all = append(all, s.stripes.register(stripeID{c, first}))
+	loads := make([]stripeLoad, len(starts))
+	for i, first := range starts {
+		loads[i] = s.stripes.register(stripeID{c, first}, ts)
+		all = append(all, loads[i].stripe)
 	}
 	ok := false
 	defer func() {
-		for _, x := range all {
-			s.stripes.finish(x, ok)
+		for _, x := range loads {
+			s.stripes.finish(x.stripe, ok)
 		}
 	}()
 	n := min(len(all), cores.Count())
-	err = cores.Each(n, func(i int) error { return s.readStripes(all[i*len(all)/n:(i+1)*len(all)/n], ts) })
+	err = cores.Each(n, func(i int) error { return (&stripeReader{ts: ts}).fill(s, loads[i*len(all)/n:(i+1)*len(all)/n]) })
 	ok = err == nil
 	return all, err
 }
 
-// readStripes fills registered stripes with the newest lists in the engine. Lists that are newer than ts are marked as changed instead.
-func (s *Store) readStripes(stripes []*stripe, ts graph.Timestamp) (err error) {
-	column, view := stripes[0].id.Column, s.View(mvcc.MaxTimestamp, nil)
+// stripeReader converts the keys of an iterator to the rows of stripes.
+type stripeReader struct {
+	it       *Iterator
+	ts       graph.Timestamp
+	maxBytes int // maximum stored size of the lists of a stripe; 0 means no limit
+	builder  cache.StripeBuilder
+	elems    []record.Element // buffer for one list
+}
+
+// fill fills registered stripes of one column, in ascending order, with the newest lists. Lists that are newer than r.ts are marked as
+// changed instead.
+func (r *stripeReader) fill(s *Store, loads []stripeLoad) (err error) {
+	view := s.View(mvcc.MaxTimestamp, nil)
 	defer view.Close()
-	r := stripeReader{it: view.Scan(column.appendKey(nil, stripes[0].id.first), column.end()), ts: ts}
-	defer func() { err = r.it.Close() }()
-	for _, x := range stripes {
-		r.it.SeekGE(column.appendKey(nil, x.id.first))
-		for r.it.err == nil && r.it.hasDiskKey && stripeStart(keys.UID(r.it.diskKey())) == x.id.first {
-			r.readRow(x)
+	r.it = nil
+	defer func() {
+		if r.it != nil {
+			err = errors.Join(r.it.Close(), err)
 		}
-		x.lists = r.builder.Finish()
+		if err != nil {
+			r.builder = cache.StripeBuilder{}
+		}
+	}()
+	for _, x := range loads {
+		if x.base != nil {
+			err = x.merge(&r.builder)
+		} else {
+			err = r.read(view, x.stripe)
+		}
+		if err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-// stripeReader converts the keys of an iterator to the rows of stripes.
-type stripeReader struct {
-	it      *Iterator
-	ts      graph.Timestamp
-	builder cache.StripeBuilder
-	elems   []record.Element // buffer for one list
+// read fills a stripe from the engine. The iterator keeps the errors of the engine.
+func (r *stripeReader) read(view *View, x *stripe) error {
+	if from := x.id.appendKey(nil, x.id.first); r.it == nil {
+		r.it = view.Scan(from, x.id.end())
+	} else {
+		r.it.SeekGE(from)
+	}
+	for bytes := 0; r.it.err == nil && r.it.hasDiskKey && stripeStart(keys.UID(r.it.diskKey())) == x.id.first; {
+		r.readRow(x)
+		if bytes += len(r.it.buf); r.maxBytes > 0 && bytes > r.maxBytes {
+			return errTooLargeToWarm
+		}
+	}
+	x.lists = r.builder.Finish()
+	return nil
 }
 
 // maxRowBytes is the stored size above which a list is not decoded, because it is probably too large for a stripe.
@@ -70,6 +102,7 @@ func (r *stripeReader) readRow(x *stripe) {
 	row := int(keys.UID(it.key) - x.id.first)
 	if it.raw[0].ts > r.ts {
 		x.markChanged(row)
+		x.hasSkipped = true
 		return
 	}
 	x.from = max(x.from, it.raw[0].ts)
@@ -81,13 +114,13 @@ func (r *stripeReader) readRow(x *stripe) {
 		return
 	}
 	isLarge := len(it.buf) > maxRowBytes || record.IsPart(it.bytesOf(len(it.raw)-1))
-	if isLarge || hasElements && !r.builder.Add(row, r.elements(x.id.OnlyUIDs)) {
+	if isLarge || hasElements && !r.builder.Add(row, x.id.reduce(r.elements())) {
 		x.large.Add(row)
 	}
 }
 
 // elements returns the elements of the iterator's current list. They are valid until the iterator moves.
-func (r *stripeReader) elements(onlyUIDs bool) []record.Element {
+func (r *stripeReader) elements() []record.Element {
 	it, isSimple := r.it, true
 	r.elems = r.elems[:0]
 	for i := len(it.raw) - 1; i >= 0 && isSimple; i-- {
@@ -104,10 +137,15 @@ func (r *stripeReader) elements(onlyUIDs bool) []record.Element {
 	case len(it.raw) > 1:
 		r.elems = lastOfEach(r.elems)
 	}
-	for i := 0; onlyUIDs && i < len(r.elems); i++ {
-		r.elems[i].Payload = nil
-	}
 	return r.elems
+}
+
+// reduce removes the payloads from the elements of a list if the column does not need them.
+func (c Column) reduce(elems []record.Element) []record.Element {
+	for i := 0; c.OnlyUIDs && i < len(elems); i++ {
+		elems[i].Payload = nil
+	}
+	return elems
 }
 
 // lastOfEach sorts elements by id, and keeps the last one with each id.

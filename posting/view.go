@@ -62,6 +62,7 @@ func (v *View) await() error {
 // Close releases the view. Its lists stay valid.
 func (v *View) Close() {
 	if b := v.batch; b != nil {
+		b.nodes = nil
 		clear(b.lists[:cap(b.lists)]) // release the memory of the lists, because v may stay unused for long
 	}
 	*v = View{batch: v.batch}

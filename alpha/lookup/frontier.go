@@ -4,36 +4,30 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting"
-	"dragg/posting/keys"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 )
 
 // Posting lists are read together in batches. The first batch has only firstBatch lists, because the caller may need no more.
-// Fewer than minBatch lists are read one by one.
-const (
-	minBatch   = 4
-	firstBatch = 32
-)
+const firstBatch = 32
 
-// largeFrontier is the number of graph nodes from which on their posting lists may be read from stripes.
+// largeFrontier is the number of graph nodes from which on the task itself may load stripes.
 const largeFrontier = 1024
 
 // frontier reads the posting lists of graph nodes in order and in batches. A runner may use only one frontier at a time.
 type frontier struct {
-	r       *runner
-	p       Tablet
-	reverse bool
-	nodes   []graph.UID
-	dense   *posting.Rows // nil for a small frontier
-	batch   *posting.Batch
-	from    int // index of the batch's first graph node in the frontier
-	to      int // index after the batch's last graph node in the frontier
+	r      *runner
+	p      Tablet
+	column posting.Column
+	nodes  []graph.UID
+	dense  *posting.Rows // nil for a small frontier
+	batch  *posting.Batch
+	from   int // index of the batch's first graph node in the frontier
+	to     int // index after the batch's last graph node in the frontier
 }
 
 // rows returns a frontier that reads the posting lists of graph nodes: their values or edges, or with reverse the edges that lead to
@@ -56,7 +50,7 @@ func columnOf(t *task.Task, p Tablet) posting.Column {
 }
 
 func (r *runner) rowsIn(c posting.Column, p Tablet, nodes []graph.UID) frontier {
-	f := frontier{r: r, p: p, reverse: c.Reverse, nodes: nodes}
+	f := frontier{r: r, p: p, column: c, nodes: nodes}
 	if len(nodes) >= largeFrontier && p.Type != types.Vector { // vectors are too large to read those that are not wanted
 		f.dense = r.view.Rows(c, nodes)
 	}
@@ -77,9 +71,6 @@ func (f *frontier) list(i int) (posting.List, error) {
 			return posting.List{}, f.failed(i, err)
 		}
 	}
-	if f.batch == nil {
-		return f.r.row(f.p, f.reverse, f.nodes[i])
-	}
 	l, err := f.batch.List(i - f.from)
 	if err != nil {
 		return posting.List{}, f.failed(i, err)
@@ -91,33 +82,14 @@ func (f *frontier) failed(i int, err error) error {
 	return fmt.Errorf("read %s of %s: %w", f.p.Name, f.nodes[i], err)
 }
 
-// loadBatch reads the posting lists of the batch that begins with the i-th graph node. If few graph nodes are left, it reads
-// nothing, and the method list reads their posting lists one by one.
-func (f *frontier) loadBatch(i int) error {
+// loadBatch looks up the posting lists of the batch that begins with the i-th graph node.
+func (f *frontier) loadBatch(i int) (err error) {
 	most := posting.MaxBatchLists
 	if f.to == 0 {
 		most = firstBatch
 	}
-	f.from, f.to, f.batch = i, min(i+most, len(f.nodes)), nil
-	if f.to-f.from < minBatch {
-		return nil
-	}
-	b := f.r.batchKeys[:0]
-	size := 0
-	for _, uid := range f.nodes[f.from:f.to] {
-		if f.reverse {
-			b = keys.AppendReverse(b, f.p.Incarnation, uid)
-		} else {
-			b = keys.AppendData(b, f.p.Incarnation, uid)
-		}
-		if size == 0 {
-			size = len(b)
-			b = slices.Grow(b, size*(f.to-f.from-1))
-		}
-	}
-	f.r.batchKeys = b
-	var err error
-	f.batch, err = f.r.view.Batch(b, size)
+	f.from, f.to = i, min(i+most, len(f.nodes))
+	f.batch, err = f.r.view.RowBatch(f.column, f.nodes[f.from:f.to])
 	return err
 }
 

@@ -64,12 +64,11 @@ func Run(ctx context.Context, m *Scratch, view *posting.View, tablets Tablets, b
 
 // runner is the state that the tasks of one batch share.
 type runner struct {
-	view      *posting.View
-	scratch   *Scratch
-	tick      ticks
-	key       []byte           // buffer for a key; posting lists do not refer to it
-	vals      []record.Posting // buffer for the values of one graph node
-	batchKeys []byte           // buffer for the keys of a batch of posting lists
+	view    *posting.View
+	scratch *Scratch
+	tick    ticks
+	key     []byte           // buffer for a key; posting lists do not refer to it
+	vals    []record.Posting // buffer for the values of one graph node
 	// returnedEdges and returnedBytes are the total sizes of the results of the previous tasks in the batch.
 	returnedEdges, returnedBytes int
 }

@@ -35,9 +35,9 @@ func (m *Scratch) Reset() {
 	m.offsets.Reset()
 	m.values.Reset()
 	m.spare = task.Result{}
-	r := runner{key: m.runner.key, batchKeys: m.runner.batchKeys, vals: m.runner.vals}
-	if cap(r.key)+cap(r.batchKeys) > keptBytes {
-		r.key, r.batchKeys = nil, nil
+	r := runner{key: m.runner.key, vals: m.runner.vals}
+	if cap(r.key) > keptBytes {
+		r.key = nil
 	}
 	if cap(r.vals) > keptValues {
 		r.vals = nil
@@ -54,7 +54,7 @@ func (m *Scratch) View(s *posting.Store, readTs graph.Timestamp, ownChanges *pos
 
 // newRunner returns the runner of a batch. The next call reuses it.
 func (m *Scratch) newRunner(view *posting.View) *runner {
-	m.runner = runner{view: view, scratch: m, key: m.runner.key[:0], batchKeys: m.runner.batchKeys[:0], vals: m.runner.vals[:0]}
+	m.runner = runner{view: view, scratch: m, key: m.runner.key[:0], vals: m.runner.vals[:0]}
 	return &m.runner
 }
 

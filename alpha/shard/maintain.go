@@ -22,8 +22,8 @@ const (
 )
 
 // Maintain runs the replica's background work until ctx ends: rollups, deletion of retired copies, index builds and loads of
-// vector indexes. Every replica builds its own indexes. While isLeader returns true, Maintain calls onBuilt for each complete build
-// that Zero has not recorded yet, and repeats failed calls. This includes builds that were complete before this replica became the
+// stripes and vector indexes. Every replica builds its own indexes. While isLeader returns true, Maintain calls onBuilt for each complete
+// build that Zero has not recorded yet, and repeats failed calls. This includes builds that were complete before this replica became the
 // leader.
 func (s *Shard) Maintain(ctx context.Context, isLeader func() bool, onBuilt OnIndexBuilt) error {
 	eg, ctx := errgroup.WithContext(ctx)
@@ -31,12 +31,23 @@ func (s *Shard) Maintain(ctx context.Context, isLeader func() bool, onBuilt OnIn
 	eg.Go(func() error { return s.runJanitor(ctx) })
 	eg.Go(func() error { return s.indexBuilder.run(ctx, isLeader, onBuilt) })
 	eg.Go(func() error { return s.loadVectors(ctx) })
+	eg.Go(func() error { return s.warm(ctx) })
 	return eg.Wait()
 }
 
 func (s *Shard) wake() {
 	signal(s.janitorWake)
 	signal(s.indexBuilder.wake)
+}
+
+// warm loads the stripes that readers and commits request.
+func (s *Shard) warm(ctx context.Context) error {
+	for s.store.AwaitWarming(ctx) {
+		if err := s.withEngine(ctx, s.store.Warm); err != nil && !errors.Is(err, errRestoreInProgress) {
+			s.lg.Warn("lists not loaded into memory", "err", err)
+		}
+	}
+	return nil
 }
 
 // loadVectors loads the vector indexes of all tablets into memory. Otherwise the first search would have to load them. Commits keep

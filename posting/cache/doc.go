@@ -7,7 +7,7 @@
 //
 // The cache is divided into shards with one lock each. [Cache.GetBatch] finds the lists of many keys and locks each shard at most once.
 //
-// A [Stripe] is a denser form for the lists of consecutive graph nodes, which package posting keeps for scans.
+// A [Stripe] is a denser form for the lists of consecutive graph nodes, which package posting keeps.
 //
 // All methods of a [Cache] may be called concurrently. Lock order: shard, then entry. No lock is held while the [Source] reads.
 package cache

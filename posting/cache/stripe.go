@@ -236,6 +236,21 @@ func (b *StripeBuilder) AddLength(row, n int) {
 	}
 }
 
+// Copy is like Add, with the list that the row has in another stripe.
+func (b *StripeBuilder) Copy(row int, from *Stripe) {
+	s := &b.next
+	data, form := from.row(row)
+	if data == nil {
+		return
+	}
+	if form == formPacked || form == formIDs {
+		s.pad()
+	}
+	s.data = append(s.data, data...)
+	s.rows.Add(row)
+	s.ends = append(s.ends, uint32(len(s.data))<<formBits|uint32(form))
+}
+
 func (s *Stripe) pad() { s.data = append(s.data, make([]byte, align(len(s.data))-len(s.data))...) }
 
 // Finish returns the stripe of the rows that were added since the last call.

@@ -36,6 +36,19 @@ func BenchmarkDeep(b *testing.B) {
 		return len(resp.Json)
 	}
 	nodes := uids(b, c, `{ q(func: has(number)) { uid } }`)
+	const sixHops = `{ var(func: uid(%[1]s)) @recurse(depth: 6) { x as friend } q(func: uid(x)) { count(uid) } }`
+	b.Run("first_after_live", func(b *testing.B) {
+		times := make([]time.Duration, 10)
+		for i := range times {
+			start := time.Now()
+			ask(fmt.Sprintf(sixHops, nodes[0]))
+			times[i] = time.Since(start)
+		}
+		first, later := times[0], slices.Sorted(slices.Values(times[1:]))[4]
+		b.ReportMetric(0, "ns/op")
+		b.ReportMetric(float64(first.Microseconds())/1000, "first-ms")
+		b.ReportMetric(float64(first)/float64(later), "first/later")
+	})
 	ask(`{ var(func: has(number)) { x as friend y as ~friend } q(func: uid(x, y)) { count(uid) } }`) // loads all lists into memory
 	for _, kind := range []struct {
 		name, text string
@@ -49,7 +62,7 @@ func BenchmarkDeep(b *testing.B) {
 			"6_hops_count", `{ var(func: uid(%[1]s)) { friend { friend { friend { friend { friend { x as friend } } } } } } q(func: uid(x)) { count(uid) } }`,
 			*deepPairs / 10,
 		},
-		{"6_hops_recurse", `{ var(func: uid(%[1]s)) @recurse(depth: 6) { x as friend } q(func: uid(x)) { count(uid) } }`, *deepPairs / 10},
+		{"6_hops_recurse", sixHops, *deepPairs / 10},
 	} {
 		b.Run(kind.name, func(b *testing.B) {
 			for b.Loop() {

@@ -145,7 +145,10 @@ func BenchmarkLarge(b *testing.B) {
 		step("shapes "+s.Name, func(b *testing.B) {
 			small().rateOf(b, s) // fills the cache
 			smallRate, smallCost := small().rateOf(b, s)
+			firstRate, _ := large.rateOf(b, s)
+			large.rateOf(b, s) // the server is still loading stripes
 			rate, cost := large.rateOf(b, s)
+			b.ReportMetric(firstRate/smallRate, "first-rate-ratio")
 			b.ReportMetric(rate, "queries/s")
 			b.ReportMetric(rate/smallRate, "rate-ratio")
 			b.ReportMetric(float64(cost.Microseconds()), "cpu-µs")
