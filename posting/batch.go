@@ -23,8 +23,9 @@ type Batch struct {
 	// These fields are only for View.RowBatch.
 	column   Column
 	nodes    []graph.UID
-	inStripe batchSet
-	buffer   []byte // for keys
+	inStripe batchSet // lists that were found in a stripe
+	inStale  batchSet // lists that a stale stripe lacks
+	buffer   []byte   // for keys
 }
 
 // batchSet is a set of indexes in a batch.
@@ -76,7 +77,7 @@ func (v *View) RowBatch(c Column, nodes []graph.UID) (*Batch, error) {
 	if err := v.await(); err != nil {
 		return nil, err
 	}
-	if len(nodes)-v.s.stripes.findRows(c, nodes, v.ts, b.lists, &b.inStripe) >= minCacheBatch {
+	if len(nodes)-v.s.stripes.findRows(b, 0, len(nodes)) >= minCacheBatch {
 		b.findInCache()
 	}
 	return b, nil
@@ -93,9 +94,7 @@ func (b *Batch) findUnchanged() error {
 		if err := v.await(); err != nil {
 			return err
 		}
-		if v.s.stripes.findRows(b.column, b.nodes[i:i+1], v.ts, b.lists[i:i+1], new(batchSet)) == 1 {
-			b.inStripe.add(i)
-		}
+		v.s.stripes.findRows(b, i, i+1)
 	}
 	return nil
 }
@@ -135,10 +134,28 @@ func (b *Batch) List(i int) (List, error) {
 		return v.List(b.keys[i*b.size : (i+1)*b.size])
 	}
 	b.buffer = b.column.appendKey(b.buffer[:0], b.nodes[i])
+	if b.inStale.has(i) && !v.s.cache.Has(b.buffer) {
+		if err := b.mergeStripe(i); err != nil {
+			return List{}, err
+		}
+		if v.s.stripes.findRows(b, i, i+1) == 1 {
+			return b.List(i)
+		}
+	}
 	hits := v.hits
 	l, err := v.List(b.buffer)
 	if v.hits == hits && l.ownChanges == nil {
 		v.s.stripes.recordMiss(b.column, b.nodes[i])
 	}
 	return l, err
+}
+
+// mergeStripe renews the stripe of graph node i from its log, if that is possible. The reader does not leave this to Store.Warm, because
+// one list of a recent load can take as long to read from the engine.
+func (b *Batch) mergeStripe(i int) (err error) {
+	first := stripeStart(b.nodes[i])
+	if c, ok := b.v.s.stripes.findMergeable(stripeID{b.column, first}, b.v.ts); ok {
+		_, err = b.v.s.loadStripes(c, []graph.UID{first}, b.v.ts)
+	}
+	return err
 }

@@ -65,36 +65,53 @@ func (c *stripeCache) find(id stripeID, ts graph.Timestamp) *stripe {
 	return nil
 }
 
-// findRows sets lists[i] to the list of nodes[i] as of ts, and adds i to found, if a stripe has this list. It returns their number.
-func (c *stripeCache) findRows(of Column, nodes []graph.UID, ts graph.Timestamp, lists []cache.List, found *batchSet) (n int) {
+// findRows looks up the graph nodes of b with the indexes in [from, to), and returns the number of lists that it has found.
+func (c *stripeCache) findRows(b *Batch, from, to int) (n int) {
 	if !c.active.Load() {
 		return 0
 	}
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	column, form := c.columns[of.whole()], of.form()
+	column, form := c.columns[b.column.whole()], b.column.form()
 	if column == nil {
 		return 0
 	}
 	var stripes [MaxBatchLists]*stripe
-	for i, uid := range nodes { // a loop of its own, so that the processor overlaps the memory accesses of the next one
-		stripes[i] = column.get(form, stripeStart(uid))
+	for i := from; i < to; i++ { // a loop of its own, so that the processor overlaps the memory accesses of the next one
+		stripes[i] = column.get(form, stripeStart(b.nodes[i]))
 	}
-	for i, s := range stripes[:len(nodes)] {
-		if s == nil || !s.isLoaded || ts < s.from {
+	for i := from; i < to; i++ {
+		s := stripes[i]
+		if s == nil || !s.isLoaded || b.v.ts < s.from {
 			continue
 		}
-		if l, ok := s.row(nodes[i]); ok {
+		if row := int(b.nodes[i] % cache.StripeRows); s.hasRow(row) {
 			s.use()
-			found.add(i)
-			lists[i] = l
+			b.inStripe.add(i)
+			b.lists[i] = s.lists.List(row)
 			n++
+		} else if s.isStale() {
+			b.inStale.add(i)
 		}
 	}
 	if n > 0 {
 		c.hits.Add(int64(n))
 	}
 	return n
+}
+
+// findMergeable returns the column of the stripe that serves readers of id, if it is stale and its log can renew it for a reader at ts.
+func (c *stripeCache) findMergeable(id stripeID, ts graph.Timestamp) (_ Column, ok bool) {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	c.logMu.Lock()
+	defer c.logMu.Unlock()
+	if column := c.columns[id.whole()]; column != nil {
+		if s := column.get(id.form(), id.first); s != nil && s.isMergeable(ts) && s.isStale() {
+			return s.id.Column, true
+		}
+	}
+	return Column{}, false
 }
 
 // column returns the stripes of a column, which it adds if necessary. The caller holds mu.
@@ -116,7 +133,7 @@ func (c *stripeCache) register(id stripeID, ts graph.Timestamp) stripeLoad {
 	byStart := &c.column(id.Column).byStart[id.form()]
 	load := stripeLoad{stripe: &stripe{id: id, log: stripeLog{isLost: id.OnlyLengths}}}
 	if old := (*byStart)[id.first]; old != nil {
-		if old.isLoaded && !old.hasSkipped && !old.log.isLost && ts >= max(old.from, old.log.newest) {
+		if old.isMergeable(ts) {
 			load.base, load.changes = old, old.log
 		}
 		load.used.Store(old.used.Load())

@@ -74,6 +74,11 @@ func (c *stripeCache) loseLog(s *stripe) {
 	s.log = stripeLog{isLost: true}
 }
 
+// isMergeable reports whether s and its log yield a stripe for a reader at ts. The caller may read the log.
+func (s *stripe) isMergeable(ts graph.Timestamp) bool {
+	return s.isLoaded && !s.hasSkipped && !s.log.isLost && ts >= max(s.from, s.log.newest)
+}
+
 // stripeLoad is a registered stripe that is not filled yet.
 type stripeLoad struct {
 	*stripe

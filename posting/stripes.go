@@ -107,13 +107,9 @@ func (s *stripe) changedRows() (rows cache.RowSet) {
 	return rows
 }
 
-// row returns the list of a graph node of the stripe. ok is false if the stripe does not have it.
-func (s *stripe) row(uid graph.UID) (l cache.List, ok bool) {
-	row := int(uid % cache.StripeRows)
-	if s.changed[row/64].Load()&(1<<(row%64)) != 0 || s.large.Has(row) {
-		return cache.List{}, false
-	}
-	return s.lists.List(row), true
+// hasRow reports whether readers may take the list of a row from s.lists.
+func (s *stripe) hasRow(row int) bool {
+	return s.changed[row/64].Load()&(1<<(row%64)) == 0 && !s.large.Has(row)
 }
 
 // isStale reports whether so many rows have changed that the stripe should be renewed.

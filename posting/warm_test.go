@@ -167,7 +167,7 @@ func TestLargeValuesAreNotWarmed(t *testing.T) {
 	}
 }
 
-// After a load of edges in random order, the first scan finds them without the engine.
+// After a load of edges in random order, the first readers find them without the engine.
 func TestLoadLeavesItsEdgesInMemory(t *testing.T) {
 	const n = 2000
 	w, e := newCountedStore(t, "friend: [uid] @reverse .", 0)
@@ -185,6 +185,9 @@ func TestLoadLeavesItsEdgesInMemory(t *testing.T) {
 	for _, reverse := range []bool{false, true} {
 		v, c := w.store.View(w.nowTs, nil), posting.Column{Incarnation: inc, Reverse: reverse, OnlyUIDs: true}
 		rows, before := v.Rows(c, nodes), e.readers.Load()
+		if err := eachOfBatches(v, c, uidsBetween(1, 1000, 100), func(graph.UID, posting.List) {}); err != nil {
+			t.Fatal(err)
+		}
 		for i := range nodes {
 			if _, ok, err := rows.List(i); !ok || err != nil {
 				t.Fatal(ok, err)
