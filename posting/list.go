@@ -70,6 +70,20 @@ func (l List) UIDs() uidset.Set {
 	return uidset.Or(uidset.AndNot(base, l.ownChanges.Deleted), l.ownChanges.Added.Set())
 }
 
+// AppendAfter appends the first n uids above after. Unlike UIDs, it does not copy a long list that has recent changes.
+func (l List) AppendAfter(dst []graph.UID, after graph.UID, n int) []graph.UID {
+	own := l.ownChanges
+	switch {
+	case own == nil:
+		return l.stored.AppendAfter(dst, after, n)
+	case own.Complete:
+		return own.Added.Set().AppendAfter(dst, after, n)
+	}
+	stored := uidset.FromSorted(l.stored.AppendAfter(nil, after, n+own.Deleted.Len()))
+	added := uidset.FromSorted(own.Added.Set().AppendAfter(nil, after, n))
+	return uidset.Or(uidset.AndNot(stored, own.Deleted), added).AppendAfter(dst, after, n)
+}
+
 // Value returns the value with the given language tag, "" for none, and reports whether it exists. The value may share the
 // memory of the list, like all values of lists, and should not be kept after the request. An error wraps record.ErrCorrupt or
 // types.ErrCorrupt.

@@ -244,6 +244,12 @@ func listText(t testing.TB, l posting.List, values bool) string {
 		if !slices.IsSorted(uids) {
 			t.Errorf("uids are not in ascending order: %v", uids)
 		}
+		for _, skipped := range []int{0, len(uids) / 3, len(uids)} {
+			after, n := append([]graph.UID{0}, uids...)[skipped], 1+len(uids)%3
+			if got, want := l.AppendAfter(nil, after, n), uids[skipped:min(skipped+n, len(uids))]; !slices.Equal(got, want) {
+				t.Errorf("the first %d uids after %s are %v, want %v", n, after, got, want)
+			}
+		}
 		for _, u := range uids {
 			facets, err := l.FacetsOf(u)
 			if err != nil {

@@ -109,7 +109,7 @@ func (r *runner) searchSingleValue(t *task.Task, p Tablet) (set uidset.Set, ok b
 	if err != nil {
 		return uidset.Set{}, false, err
 	}
-	return page(l.UIDs(), t.Page), true, nil
+	return page(neededFor(t.Page, l), t.Page), true, nil
 }
 
 // mayBeUnindexed reports whether a token is too long for an index key in some language.
@@ -140,7 +140,7 @@ func (b *builder) searchValues(
 				return candidates{}, errNoTokens
 			}
 		}
-		set, err := b.r.intersectTokens(b.p, k, lang, toks)
+		set, err := b.r.intersectTokens(b.p, k, lang, toks, b.pageIf(!k.Lossy()))
 		if err != nil {
 			return candidates{}, err
 		}

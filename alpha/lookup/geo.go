@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"dragg/graph"
 	"dragg/graph/geo"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
@@ -39,7 +40,7 @@ func (b *builder) compileGeo() (condition, error) {
 			return err == nil && matches(shape), nil
 		}),
 		search: func(ctx context.Context, budget int) (candidates, bool, error) {
-			set, err := b.r.uniteTokens(b.p, k, "", search.Tokens)
+			set, err := b.r.uniteTokens(b.p, k, "", search.Tokens, graph.Page{})
 			if err != nil {
 				return candidates{}, false, err
 			}

@@ -2,10 +2,13 @@ package lookup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
+	"dragg/graph"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/uidset"
@@ -55,38 +58,29 @@ func (r *runner) indexList(p Tablet, k tok.Tokenizer, lang, token string) (posti
 	return l, nil
 }
 
-// intersectTokens returns the graph nodes with all of the tokens, or none if there are no tokens. It starts with the shortest
-// posting list.
-func (r *runner) intersectTokens(p Tablet, k tok.Tokenizer, lang string, tokens []string) (uidset.Set, error) {
+// intersectTokens returns the graph nodes with all of the tokens, or none if there are no tokens. It may omit those that pg does not need.
+func (r *runner) intersectTokens(p Tablet, k tok.Tokenizer, lang string, tokens []string, pg graph.Page) (uidset.Set, error) {
 	if len(tokens) == 0 {
 		return uidset.Set{}, nil
 	}
 	if len(tokens) == 1 {
 		l, err := r.indexList(p, k, lang, tokens[0])
-		if err != nil {
-			return uidset.Set{}, err
-		}
-		return l.UIDs(), nil
+		return neededFor(pg, l), err
 	}
 	lists := make([]posting.List, 0, len(tokens))
-	least := 0
-	for i, token := range tokens {
+	for _, token := range tokens {
 		l, err := r.indexList(p, k, lang, token)
-		if err != nil {
+		if err != nil || l.IsEmpty() {
 			return uidset.Set{}, err
 		}
-		if l.IsEmpty() {
-			return uidset.Set{}, nil
-		}
-		if lists = append(lists, l); l.Len() < lists[least].Len() {
-			least = i
-		}
+		lists = append(lists, l)
 	}
-	set := lists[least].UIDs()
-	for i, l := range lists {
-		if i == least {
-			continue
-		}
+	slices.SortFunc(lists, func(a, b posting.List) int { return cmp.Compare(a.Len(), b.Len()) })
+	if set, ok := firstInAll(pg, lists); ok {
+		return set, nil
+	}
+	set := lists[0].UIDs()
+	for _, l := range lists[1:] {
 		if set = uidset.And(set, l.UIDs()); set.IsEmpty() {
 			break
 		}
@@ -94,16 +88,16 @@ func (r *runner) intersectTokens(p Tablet, k tok.Tokenizer, lang string, tokens 
 	return set, nil
 }
 
-// uniteTokens returns the graph nodes with at least one of the tokens.
-func (r *runner) uniteTokens(p Tablet, k tok.Tokenizer, lang string, tokens []string) (uidset.Set, error) {
+// uniteTokens returns the graph nodes with at least one of the tokens. It may omit those that pg does not need.
+func (r *runner) uniteTokens(p Tablet, k tok.Tokenizer, lang string, tokens []string, pg graph.Page) (uidset.Set, error) {
 	sets := make([]uidset.Set, 0, len(tokens))
 	for _, token := range tokens {
 		l, err := r.indexList(p, k, lang, token)
 		if err != nil {
 			return uidset.Set{}, err
 		}
-		if !l.IsEmpty() {
-			sets = append(sets, l.UIDs())
+		if set := neededFor(pg, l); !set.IsEmpty() {
+			sets = append(sets, set)
 		}
 	}
 	return merge(sets), nil
@@ -193,23 +187,25 @@ func (b *builder) keyBounds(k tok.Tokenizer, lang string, s span) (prefix, from,
 	return prefix, from, to
 }
 
-// within returns the graph nodes with tokens in a span, in one language. It subtracts the number of keys that it reads from
-// budget, and returns false if the budget is exhausted.
+// uidsPerKey is the number of uids that can be added to a union in about the time that it takes to read one index key.
+const uidsPerKey = 1024
+
+// within returns the graph nodes with tokens in a span, in one language. It subtracts its cost in keys from budget, and returns false if
+// the budget is exhausted.
 func (b *builder) within(
 	ctx context.Context, k tok.Tokenizer, lang string, s span, budget *int,
 ) (f candidates, ok bool, err error) {
 	var sure, maybe uidset.Builder
 	prefix, from, to := b.keyBounds(k, lang, s)
 	err = b.r.view.EachList(ctx, from, to, false, func(key []byte, l posting.List) bool {
-		if *budget--; *budget < 0 {
+		token, union, pg := key[len(prefix):], &sure, b.page
+		if s.testEnds && (string(token) == s.lo || !s.unbounded && string(token) == s.hi) {
+			union, pg = &maybe, graph.Page{}
+		}
+		if *budget -= 1 + min(l.Len(), pageEnd(pg))/uidsPerKey; *budget < 0 {
 			return false
 		}
-		token := key[len(prefix):]
-		if s.testEnds && (string(token) == s.lo || !s.unbounded && string(token) == s.hi) {
-			maybe.AddSet(l.UIDs())
-		} else {
-			sure.AddSet(l.UIDs())
-		}
+		union.AddSet(neededFor(pg, l))
 		return true
 	})
 	if err != nil {

@@ -82,6 +82,9 @@ func (r *runner) compile(t *task.Task, p Tablet, tags tagSet) (condition, error)
 		return condition{}, fmt.Errorf("attribute %s is not valid scalar type", p.Name)
 	}
 	b := builder{r: r, p: p, tags: tags, fn: t.Func, root: t.Root && !t.Optional, topN: t.TopN}
+	if t.Root && t.TopN.N == 0 && p.Type != types.Geo { // a search for shapes must test all that it finds in a range of tokens
+		b.page = t.Page
+	}
 	switch t.Func.Name {
 	case task.Eq:
 		return b.compileEq()
@@ -110,6 +113,16 @@ type builder struct {
 	fn   task.Func
 	root bool
 	topN task.TopN
+	// page permits a search to omit matches that are not needed for it. Candidates that must be tested are never omitted.
+	page graph.Page
+}
+
+// pageIf returns b.page for a search whose results need no test, and otherwise the page of all graph nodes.
+func (b *builder) pageIf(isExact bool) graph.Page {
+	if isExact {
+		return b.page
+	}
+	return graph.Page{}
 }
 
 // filter returns the graph nodes of the frontier src that match c.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"math"
 	"slices"
 	"strconv"
@@ -296,7 +297,10 @@ func (r *runner) rootCount(
 		})
 		return page(uidset.FromSorted(in), t.Page), err
 	}
-	sets := make([]uidset.Set, 0, len(ranges))
+	sets, pg := make([]uidset.Set, 0, len(ranges)), t.Page
+	if need := pageEnd(pg); need != math.MaxInt { // correctCounts may remove each changed graph node
+		pg = graph.Page{After: pg.After, First: need + r.countOwnChanges(t, p)}
+	}
 	for _, c := range ranges {
 		if t.Func.Name == task.Le || t.Func.Name == task.Lt {
 			c.lo = 1
@@ -304,7 +308,7 @@ func (r *runner) rootCount(
 		if !p.Exists || c.hi < c.lo {
 			continue
 		}
-		set, err := r.countKeys(ctx, t, p, c)
+		set, err := r.countKeys(ctx, t, p, c, pg)
 		if err != nil {
 			return uidset.Set{}, err
 		}
@@ -322,12 +326,8 @@ func (r *runner) correctCounts(
 	if !p.Exists {
 		return set, nil
 	}
-	prefix := keys.DataPrefix(p.Incarnation)
-	if t.Reverse {
-		prefix = keys.ReversePrefix(p.Incarnation)
-	}
 	var changed, in []graph.UID
-	for key := range r.view.OwnKeys(prefix, keys.PrefixEnd(prefix)) {
+	for key := range r.ownKeys(t, p) {
 		if err := r.tick.check(ctx); err != nil {
 			return uidset.Set{}, err
 		}
@@ -347,6 +347,22 @@ func (r *runner) correctCounts(
 	return uidset.Or(uidset.AndNot(set, uidset.FromSorted(changed)), uidset.FromSorted(in)), nil
 }
 
+// ownKeys returns the keys of the lists that t counts and that the reading transaction has changed.
+func (r *runner) ownKeys(t *task.Task, p Tablet) iter.Seq[[]byte] {
+	prefix := keys.DataPrefix(p.Incarnation)
+	if t.Reverse {
+		prefix = keys.ReversePrefix(p.Incarnation)
+	}
+	return r.view.OwnKeys(prefix, keys.PrefixEnd(prefix))
+}
+
+func (r *runner) countOwnChanges(t *task.Task, p Tablet) (n int) {
+	for range r.ownKeys(t, p) {
+		n++
+	}
+	return n
+}
+
 // Has reports whether a count is in one of the ranges.
 func (all CountRanges) Has(n int64) bool {
 	for _, c := range all {
@@ -357,9 +373,9 @@ func (all CountRanges) Has(n int64) bool {
 	return false
 }
 
-// countKeys returns the graph nodes with a count in c, according to the count index.
+// countKeys returns the graph nodes with a count in c, according to the count index. It may omit those that pg does not need.
 func (r *runner) countKeys(
-	ctx context.Context, t *task.Task, p Tablet, c countRange,
+	ctx context.Context, t *task.Task, p Tablet, c countRange, pg graph.Page,
 ) (set uidset.Set, err error) {
 	if c.lo == c.hi {
 		r.key = keys.AppendCount(r.key[:0], p.Incarnation, t.Reverse, uint32(c.lo))
@@ -367,7 +383,7 @@ func (r *runner) countKeys(
 		if err != nil {
 			return uidset.Set{}, fmt.Errorf("read count of %s: %w", p.Name, err)
 		}
-		return l.UIDs(), nil
+		return neededFor(pg, l), nil
 	}
 	var all uidset.Builder
 	to := keys.PrefixEnd(keys.CountPrefix(p.Incarnation, t.Reverse))
@@ -375,7 +391,7 @@ func (r *runner) countKeys(
 		to = keys.Count(p.Incarnation, t.Reverse, uint32(c.hi+1))
 	}
 	err = r.view.EachList(ctx, keys.Count(p.Incarnation, t.Reverse, uint32(c.lo)), to, false, func(_ []byte, l posting.List) bool {
-		all.AddSet(l.UIDs())
+		all.AddSet(neededFor(pg, l))
 		return true
 	})
 	if err != nil {

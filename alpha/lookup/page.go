@@ -1,9 +1,12 @@
 package lookup
 
 import (
+	"math"
+	"slices"
 	"sort"
 
 	"dragg/graph"
+	"dragg/posting"
 	"dragg/posting/uidset"
 )
 
@@ -65,6 +68,46 @@ func page(set uidset.Set, pg graph.Page) uidset.Set {
 		return set
 	}
 	return uidset.FromSorted(appendPage(nil, set, pg))
+}
+
+// minPageRatio is the ratio of a list to the end of a page from which on it pays to take only the beginning of the list.
+const minPageRatio = 16
+
+// neededFor returns uids of l among which are all from pg.After to the end of the page.
+func neededFor(pg graph.Page, l posting.List) uidset.Set {
+	if need := pageEnd(pg); need != math.MaxInt && need < l.Len()/minPageRatio {
+		return uidset.FromSorted(l.AppendAfter(nil, pg.After, need))
+	}
+	return l.UIDs()
+}
+
+// probeCost is the number of uids of whole lists that can be intersected in about the time that it takes to look up one uid.
+const probeCost = 16
+
+// firstInAll is like neededFor for the intersection of lists, of which the first is the shortest. It looks up growing pieces of that list
+// in the others. ok is false if matches are so rare that intersecting the whole lists is cheaper.
+func firstInAll(pg graph.Page, lists []posting.List) (set uidset.Set, ok bool) {
+	need, budget := pageEnd(pg), lists[0].Len()/probeCost
+	if need > budget/stepMargin {
+		return uidset.Set{}, false
+	}
+	var found, piece []graph.UID
+	for after, size := pg.After, stepMargin*need; size <= budget; budget, size = budget-size, 2*size {
+		piece = lists[0].AppendAfter(piece[:0], after, size)
+		for _, u := range piece {
+			if slices.ContainsFunc(lists[1:], func(l posting.List) bool { return !l.Contains(u) }) {
+				continue
+			}
+			if found = append(found, u); len(found) == need {
+				return uidset.FromSorted(found), true
+			}
+		}
+		if len(piece) < size {
+			return uidset.FromSorted(found), true
+		}
+		after = piece[size-1]
+	}
+	return uidset.Set{}, false
 }
 
 // applyPage removes the elements of a row that are not on the page. The row has the positions from start to end, and applyPage returns its

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/record"
 	"dragg/posting/uidset"
@@ -84,7 +85,7 @@ func (r *runner) trigrams(
 		begun := false
 		if len(q.Trigrams) > 0 {
 			var err error
-			if set, err = r.intersectTokens(p, k, lang, q.Trigrams); err != nil || set.IsEmpty() {
+			if set, err = r.intersectTokens(p, k, lang, q.Trigrams, graph.Page{}); err != nil || set.IsEmpty() {
 				return uidset.Set{}, err
 			}
 			begun = true
@@ -106,7 +107,7 @@ func (r *runner) trigrams(
 		}
 		return set, nil
 	case tok.QueryOr:
-		set, err := r.uniteTokens(p, k, lang, q.Trigrams)
+		set, err := r.uniteTokens(p, k, lang, q.Trigrams, graph.Page{})
 		if err != nil {
 			return uidset.Set{}, err
 		}
@@ -179,7 +180,7 @@ func (b *builder) compileMatch() (condition, error) {
 	}
 	c.search = func(ctx context.Context, _ int) (candidates, bool, error) {
 		f, err := b.byTag(ctx, k, func(lang string) (candidates, error) {
-			set, err := b.r.uniteTokens(b.p, k, lang, want)
+			set, err := b.r.uniteTokens(b.p, k, lang, want, graph.Page{})
 			return candidates{unverified: set}, err
 		})
 		return f, true, err

@@ -39,9 +39,14 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		if err != nil {
 			return task.Result{}, err
 		}
-		targets := l.UIDs()
-		if t.Func.Name == task.UIDIn {
-			targets = uidset.And(targets, wanted)
+		var targets uidset.Set
+		switch {
+		case t.Func.Name == task.UIDIn:
+			targets = uidset.And(l.UIDs(), wanted)
+		case sel.filter == nil:
+			targets = neededFor(t.Page, l)
+		default:
+			targets = l.UIDs()
 		}
 		if sel.isEmpty() {
 			res.Targets = appendPage(res.Targets, targets, t.Page)

@@ -177,7 +177,7 @@ func (s *textSearch) addStems(k tok.Tokenizer, t tok.SearchTerm, stems []string,
 		return nil
 	}
 	if t.Excluded {
-		texts, err := s.r.intersectTokens(s.p, k, s.lang, stems)
+		texts, err := s.r.intersectTokens(s.p, k, s.lang, stems, graph.Page{})
 		if err == nil && len(stems) > 1 {
 			s.excludedPhrases = append(s.excludedPhrases, stems)
 		} else if err == nil {
@@ -199,7 +199,7 @@ func (s *textSearch) addStems(k tok.Tokenizer, t tok.SearchTerm, stems []string,
 	if !t.Phrase {
 		return nil
 	}
-	texts, err := s.r.intersectTokens(s.p, k, s.lang, stems)
+	texts, err := s.r.intersectTokens(s.p, k, s.lang, stems, graph.Page{})
 	if s.isLimited {
 		texts = uidset.And(s.required, texts)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/record"
 	"dragg/posting/uidset"
@@ -76,13 +77,13 @@ func (b *builder) findWords(k tok.Tokenizer, lang string, tokens []string, all b
 	hasOthers := func(token string) bool { return len(spellings(k, token)) > 1 }
 	switch {
 	case all && !slices.ContainsFunc(tokens, hasOthers):
-		return b.r.intersectTokens(b.p, k, lang, tokens)
+		return b.r.intersectTokens(b.p, k, lang, tokens, b.page)
 	case !slices.ContainsFunc(tokens, hasOthers):
-		return b.r.uniteTokens(b.p, k, lang, tokens)
+		return b.r.uniteTokens(b.p, k, lang, tokens, b.page)
 	}
 	var found uidset.Set
 	for i, token := range tokens {
-		set, err := b.r.uniteTokens(b.p, k, lang, spellings(k, token))
+		set, err := b.r.uniteTokens(b.p, k, lang, spellings(k, token), graph.Page{})
 		switch {
 		case err != nil:
 			return set, err
@@ -186,13 +187,13 @@ func (b *builder) compileNgram() (condition, error) {
 		search: func(ctx context.Context, _ int) (candidates, bool, error) {
 			f, err := b.byTag(ctx, k, func(lang string) (candidates, error) {
 				phrases, exact := in(lang).Tokens()
-				sets := make([]uidset.Set, len(phrases))
+				sets, pg := make([]uidset.Set, len(phrases)), b.pageIf(exact)
 				for i, tokens := range phrases {
 					if err := b.r.tick.check(ctx); err != nil {
 						return candidates{}, err
 					}
 					var err error
-					if sets[i], err = b.r.intersectTokens(b.p, k, lang, tokens); err != nil {
+					if sets[i], err = b.r.intersectTokens(b.p, k, lang, tokens, pg); err != nil {
 						return candidates{}, err
 					}
 				}

@@ -61,6 +61,14 @@ func (l List) Set() uidset.Set {
 	return uidset.Set{}
 }
 
+// AppendAfter appends the first n ids above after.
+func (l List) AppendAfter(dst []graph.UID, after graph.UID, n int) []graph.UID {
+	if l.state != nil {
+		return l.state.AppendAfter(dst, l.ts, after, n)
+	}
+	return l.Set().AppendAfter(dst, after, n) // the other forms are short
+}
+
 // Find returns the payload of an element and reports whether the list contains it.
 func (l List) Find(id uint64) (payload []byte, ok bool) {
 	switch {

@@ -97,6 +97,17 @@ func pushRun(runs []run, r run) []run {
 	return append(out, r)
 }
 
+// within returns the runs with only the changes of the elements above after and up to through.
+func within(runs []run, after, through uint64) []run {
+	out := slices.Clone(runs)
+	for i := range out {
+		all := out[i].changes
+		upTo := func(id uint64) int { return sort.Search(len(all), func(j int) bool { return all[j].ID > id }) }
+		out[i].changes = all[upTo(after):upTo(through)]
+	}
+	return out
+}
+
 // visible returns the newest change of each element at or below ts, sorted by element.
 func visible(runs []run, ts graph.Timestamp) []Change {
 	var out []Change

@@ -2,7 +2,9 @@ package mvcc
 
 import (
 	"cmp"
+	"math"
 	"slices"
+	"sort"
 	"sync/atomic"
 
 	"dragg/graph"
@@ -242,19 +244,38 @@ func (s *State) Set(ts graph.Timestamp) uidset.Set {
 	return m
 }
 
+// AppendAfter appends the first n elements above after, as of ts. Unlike Set, it does not copy the other elements.
+func (s *State) AppendAfter(dst []graph.UID, ts graph.Timestamp, after graph.UID, n int) []graph.UID {
+	if len(s.runs) == 0 {
+		return s.content.Set().AppendAfter(dst, after, n)
+	}
+	for end, size := len(dst)+n, n; len(dst) < end && after < math.MaxUint64; size *= 2 { // repeats if elements were deleted
+		base, through := s.content.Set().AppendAfter(nil, after, size), graph.UID(math.MaxUint64)
+		if len(base) == size {
+			through = base[size-1]
+		}
+		changes := visible(within(s.runs, uint64(after), uint64(through)), ts)
+		dst, after = applyOps(uidset.FromSorted(base), changes).AppendAfter(dst, after, end-len(dst)), through
+	}
+	return dst
+}
+
 // Len returns the number of elements as of ts.
 func (s *State) Len(ts graph.Timestamp) int {
+	n := s.Elements
 	if ts >= s.Last {
-		return s.Elements
+		return n
 	}
-	n := s.content.Len()
-	for _, o := range visible(s.runs, ts) {
-		_, found := s.content.Get(o.ID)
-		switch {
+	first := sort.Search(len(s.runs), func(i int) bool { return s.runs[i].max > ts })
+	for _, o := range visible(s.runs[first:], MaxTimestamp) {
+		if o.ts() <= ts {
+			continue
+		}
+		switch _, found := s.Find(o.ID, ts); {
 		case found && o.deleted():
-			n--
-		case !found && !o.deleted():
 			n++
+		case !found && !o.deleted():
+			n--
 		}
 	}
 	return n

@@ -198,6 +198,22 @@ func (s Set) After(u graph.UID) iter.Seq[graph.UID] {
 	}
 }
 
+// AppendAfter appends the first n members above u to dst, or all of them if there are fewer.
+func (s Set) AppendAfter(dst []graph.UID, u graph.UID, n int) []graph.UID {
+	if s.bitmap == nil {
+		rest := s.slice[s.Rank(u):]
+		return append(dst, rest[:min(n, len(rest))]...)
+	}
+	dst = slices.Grow(dst, min(n, s.n))
+	for member := range s.After(u) {
+		if n--; n < 0 {
+			break
+		}
+		dst = append(dst, member)
+	}
+	return dst
+}
+
 func visit(it roaring64.IntPeekable64, yield func(graph.UID) bool) {
 	for it.HasNext() {
 		if !yield(graph.UID(it.Next())) {
