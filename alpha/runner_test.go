@@ -192,7 +192,7 @@ func (w *runnerWorld) subjects() map[string]runnertest.Subject {
 	forms := []runnertest.Form{runnertest.TopN, runnertest.Summary}
 	visible, ts := w.pending.WithoutSecrets(), w.start.Ts
 	return map[string]runnertest.Subject{
-		"shard":     {New: local, ReadTs: ts, Data: w.pending, Forms: append(forms, runnertest.Distinct, runnertest.Selected)},
+		"shard":     {New: local, ReadTs: ts, Data: w.pending, Forms: append(forms, runnertest.Distinct, runnertest.Selected, runnertest.Prefix)},
 		"committed": {New: committed, ReadTs: ts, Data: w.committed, Forms: forms},
 		"peers":     {New: all, ReadTs: ts, Data: w.pending, Forms: forms},
 		"read set":  {New: func() task.Runner { return recorded(all()) }, ReadTs: ts, Data: w.pending, Forms: forms},

@@ -79,8 +79,8 @@ func (l List) AppendAfter(dst []graph.UID, after graph.UID, n int) []graph.UID {
 	case own.Complete:
 		return own.Added.Set().AppendAfter(dst, after, n)
 	}
-	stored := uidset.FromSorted(l.stored.AppendAfter(nil, after, n+own.Deleted.Len()))
-	added := uidset.FromSorted(own.Added.Set().AppendAfter(nil, after, n))
+	stored := uidset.OfSlice(l.stored.AppendAfter(nil, after, n+own.Deleted.Len()))
+	added := uidset.OfSlice(own.Added.Set().AppendAfter(nil, after, n))
 	return uidset.Or(uidset.AndNot(stored, own.Deleted), added).AppendAfter(dst, after, n)
 }
 

@@ -86,15 +86,16 @@ func (c *valueColumn) withLast(n int, last *types.Value) valueColumn {
 	return out
 }
 
-// startAtCursor is like next, but skips the part of the index before the cursor.
-func (o *orderedSelection) startAtCursor() error {
-	cursor, key := o.level.Cursor(), o.level.Order[0]
-	if cursor.Values[0] == nil {
-		return o.selectWithoutValue()
+// skipToCursor makes the search skip the part of the index before the cursor, if there is one. It must have a value. With skipsEqual, it
+// also skips the graph nodes with this value that come before it.
+func (o *orderedSelection) skipToCursor(skipsEqual bool) {
+	cursor, key := o.level.Cursor(), o.order[0]
+	if cursor == nil {
+		return
 	}
 	start := cursor.Values[0].Text()
 	if v, err := types.Parse(start, cursor.Values[0].Type()); err != nil || !types.Equal(v, *cursor.Values[0]) {
-		return o.next() // no argument of a function has this value, for example that of a time after the year 9999
+		return // no argument of a function has this value, for example that of a time after the year 9999
 	}
 	end, hasEnd := endOfRange(o.search.Func, key.Desc)
 	o.isList = o.isList && o.search.Func.Name == task.Has
@@ -103,7 +104,7 @@ func (o *orderedSelection) startAtCursor() error {
 		o.search.Func = task.Func{Name: task.Between, Args: []string{end, start}}
 	case hasEnd:
 		o.search.Func = task.Func{Name: task.Between, Args: []string{start, end}}
-	case len(o.level.Order) > 1:
+	case !skipsEqual:
 		o.search.Func = task.Func{Name: rangeFrom(key.Desc, true), Args: []string{start}}
 	default:
 		// Graph nodes with the value of the cursor are in the order of their uids, so that those before it need not be read.
@@ -111,12 +112,10 @@ func (o *orderedSelection) startAtCursor() error {
 		equal.Func = task.Func{Name: task.Eq, Args: []string{start}}
 		o.equal, o.search.Func = &equal, task.Func{Name: rangeFrom(key.Desc, false), Args: []string{start}}
 	}
-	return o.next()
 }
 
 // selectWithoutValue selects a page among the graph nodes without a value for the first sort key, which come last.
-func (o *orderedSelection) selectWithoutValue() error {
-	s := o.selection
+func (s *selection) selectWithoutValue() error {
 	s.isOrdered = false
 	if len(s.level.Order) > 1 {
 		s.need, s.cascades = needsAll, false

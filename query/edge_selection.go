@@ -46,6 +46,16 @@ func longRows(frontier []graph.UID, res *task.Result, n int) (long []graph.UID) 
 	return long
 }
 
+// shortRows returns the distinct targets of the rows in a result that have fewer than n edges.
+func shortRows(res *task.Result, n int) (targets []graph.UID) {
+	for i := 1; i < len(res.Offsets); i++ {
+		if row := res.Targets[res.Offsets[i-1]:res.Offsets[i]]; len(row) < n {
+			targets = append(targets, row...)
+		}
+	}
+	return sortedSet(targets)
+}
+
 // selectEdges is like fetchEdges with push. t requests the page of firstEdges.
 func (r *execution) selectEdges(c *level, t task.Task, continuation func(*execution, *level) error) error {
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
@@ -58,21 +68,28 @@ func (r *execution) selectEdges(c *level, t task.Task, continuation func(*execut
 		r.discard(res...)
 		t.Page = dql.Page{}
 		s := &edgeSelection{goal: r.goalOf(c), run: r, level: c, edges: t}
-		if s.need == needsAll || s.isOrdered && len(long) > maxLongRows {
+		readAll := func() error {
 			return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 				c.takeEdges(&res[0])
 				return r.filterAndOrder(c, false, continuation)
 			})
+		}
+		if s.need == needsAll {
+			return readAll()
 		}
 		s.done = func() error {
 			return s.takeSelected(t.Frontier, func() error {
 				return c.order(r, func() error { return r.cutAndDescend(c, false, continuation) })
 			})
 		}
-		if s.isOrdered {
-			return s.startInOrder(t.Frontier, &res[0], size)
+		if !s.isOrdered {
+			return s.take(t.Frontier, &res[0], size)
 		}
-		return s.take(t.Frontier, &res[0], size)
+		start := func(open []graph.UID) error { return s.startInOrder(shortRows(&res[0], size), open) }
+		if len(long) > maxLongRows {
+			return s.selectTogether(long, start, readAll)
+		}
+		return start(long)
 	})
 }
 
@@ -136,18 +153,24 @@ func (s *edgeSelection) take(frontier []graph.UID, res *task.Result, size int) e
 	})
 }
 
-// startInOrder filters the short rows of a result completely, and starts a selection for each long one.
-func (s *edgeSelection) startInOrder(frontier []graph.UID, res *task.Result, size int) error {
-	var short []graph.UID
-	var rest []*selection
-	for i, u := range frontier {
-		if row := res.Targets[res.Offsets[i]:res.Offsets[i+1]]; len(row) < size {
-			short = append(short, row...)
-		} else {
-			rest = append(rest, s.selectionOf(u))
-		}
+// startInOrder filters the targets of the short rows completely, and starts a selection for the row of each graph node in open. If these
+// are too many, it filters their rows completely, too.
+func (s *edgeSelection) startInOrder(short, open []graph.UID) error {
+	if len(open) > maxLongRows {
+		t := s.edges
+		t.Frontier = open
+		return s.run.rounds.enqueue(s.level, []task.Task{t}, func(_ *level, res []task.Result) error {
+			s.run.discard(res...)
+			x := rows{targets: res[0].Targets}
+			x.distinct()
+			return s.startInOrder(merge(short, x.uids), nil)
+		})
 	}
-	return s.level.keepPassing(s.run, sortedSet(short), false, func(passed []graph.UID) error {
+	var rest []*selection
+	for _, u := range open {
+		rest = append(rest, s.selectionOf(u))
+	}
+	return s.level.keepPassing(s.run, short, false, func(passed []graph.UID) error {
 		s.selected = append(s.selected, passed...)
 		return s.finish(rest, (*selection).startInOrder)
 	})

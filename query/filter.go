@@ -154,9 +154,11 @@ func (r *execution) localRoot(fn *plan.Function) (uids []graph.UID, ascending bo
 			return fn.UIDs, true, nil
 		}
 		if len(fn.Vars) == 1 && len(fn.UIDs) == 0 {
-			if path := r.variable(fn.Vars[0]).path; path != nil {
-				return path, false, nil
+			v := r.variable(fn.Vars[0])
+			if v.path != nil {
+				return v.path, false, nil
 			}
+			return v.nodes(), true, nil
 		}
 		sets := [][]graph.UID{fn.UIDs}
 		for _, v := range fn.Vars {

@@ -79,7 +79,7 @@ func (r *execution) startBlock(b *blockExecution) error {
 		if err != nil {
 			return err
 		}
-		return r.rootFound(l, uids, ascending, false)
+		return r.localRootFound(l, uids, ascending)
 	}
 	if b.Fn.Src.SearchesVectors() || b.Fn.Name == dql.Search {
 		return r.startSearch(l)
@@ -97,6 +97,9 @@ func (r *execution) startBlock(b *blockExecution) error {
 	}
 	if b.CountsOnly() {
 		return r.countRoot(l, t)
+	}
+	if g, ok := r.topGoal(b); ok {
+		return r.selectTop(l, g, nodeSource{tasks: []task.Task{t}})
 	}
 	paged := l.Filter == nil && len(l.Order) == 0 && l.Cascade == nil
 	if paged {

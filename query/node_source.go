@@ -41,6 +41,11 @@ func isRange(name task.FuncName) bool {
 	return name == task.Le || name == task.Lt || name == task.Ge || name == task.Gt || name == task.Between
 }
 
+// searchesWords reports whether a function finds any or all of some words.
+func searchesWords(name task.FuncName) bool {
+	return name == task.AnyOfTerms || name == task.AllOfTerms || name == task.AnyOfText || name == task.AllOfText
+}
+
 // appendTasks appends the tasks for the n graph nodes after the given one, or for all of them if n is 0.
 func (s *nodeSource) appendTasks(dst []task.Task, after graph.UID, n int) []task.Task {
 	for _, t := range s.tasks {
@@ -137,6 +142,24 @@ func (l *level) keepMembers(r *execution, s *nodeSource, cands []graph.UID, cont
 		r.discard(res...)
 		return continuation(uidset.Intersect(nil, cands, merge(res[0].Targets, res[0].Set.Slice())))
 	})
+}
+
+// keepMembersOf is like keepMembers for a set, which may be long.
+func (l *level) keepMembersOf(r *execution, s *nodeSource, cands uidset.Set, continuation func([]graph.UID) error) error {
+	if len(s.tasks) == 0 || s.tasks[0].Kind != task.Edges || cands.IsEmpty() {
+		return l.keepMembers(r, s, cands.Slice(), continuation)
+	}
+	t := s.tasks[0]
+	t.Within = cands
+	return r.rounds.enqueue(l, []task.Task{t}, func(_ *level, res []task.Result) error {
+		r.discard(res...)
+		return continuation(within(res[0].Targets, cands))
+	})
+}
+
+// within returns the uids that are in set.
+func within(uids []graph.UID, set uidset.Set) []graph.UID {
+	return slices.DeleteFunc(slices.Clone(uids), func(u graph.UID) bool { return !set.Contains(u) })
 }
 
 // maxSourceArgs is the maximum number of arguments of a function that serves as a source, because each piece reads a list for each of them.

@@ -4,7 +4,7 @@ package query
 type Options struct {
 	// Profile enables Result.Profile.
 	Profile bool
-	// OnlyOutput reports that the caller does not read Result.Vars. A variable may then lack its values, if only their totals are needed.
+	// OnlyOutput reports that the caller does not read Result.Vars. A variable may then lack the values that no block needs.
 	OnlyOutput bool
 	// Distributed reports that the runner calls other nodes. The query then takes care to need few calls.
 	Distributed bool

@@ -369,9 +369,19 @@ func (l *level) orderByVariable(r *execution) {
 	k := l.Order[0]
 	v := r.variable(k.VarName)
 	s := sortKey{valueColumn: v.column(l.rows.uids), desc: k.Desc}
-	rank := ranks(len(l.rows.uids), []sortKey{s}, l.rowsNeeded(&r.limiter), r.isCanceled)
+	isDropped := func(i int) bool {
+		_, ok := s.at(i)
+		return !ok && len(v.Values) > 0
+	}
+	n, most := len(l.rows.uids), l.rowsNeeded(&r.limiter)
+	if l.rows.isSingleRow() && needsFew(most, n) {
+		first := topRows(n, []sortKey{s}, most, r.isCanceled)
+		l.rows = l.rows.pick(slices.DeleteFunc(first, func(x ranked) bool { return isDropped(int(x.row)) }))
+		return
+	}
+	rank := ranks(n, []sortKey{s}, most, r.isCanceled)
 	for i := range rank {
-		if _, ok := s.at(i); !ok && len(v.Values) > 0 {
+		if isDropped(i) {
 			rank[i] = rankDropped
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"dragg/dql"
 	"dragg/graph"
+	"dragg/query/plan"
 	"dragg/query/task"
 )
 
@@ -71,6 +72,7 @@ type selection struct {
 	goal
 	run   *execution
 	level *level
+	order []plan.OrderKey // of the level, or of its ranking
 	list  nodeSource
 	done  func(selected []graph.UID) error
 
@@ -82,7 +84,7 @@ type selection struct {
 }
 
 func (r *execution) newSelection(l *level, g goal, list nodeSource, done func([]graph.UID) error) *selection {
-	return &selection{goal: g, run: r, level: l, list: list, done: done, size: g.firstSize(), after: l.Page.After}
+	return &selection{goal: g, run: r, level: l, order: l.Order, list: list, done: done, size: g.firstSize(), after: l.Page.After}
 }
 
 // selectsRoot reports whether a selection may save work for the root of a block that a tablet cannot paginate.
@@ -101,14 +103,23 @@ func (r *execution) selectsRoot(l *level, g goal) bool {
 
 // selectRoot finds the root graph nodes of a block with a selection. t is the task of the root function.
 func (r *execution) selectRoot(l *level, g goal, t task.Task) error {
-	s := r.newSelection(l, g, nodeSource{tasks: []task.Task{t}}, func(selected []graph.UID) error {
+	return r.newRootSelection(l, g, nodeSource{tasks: []task.Task{t}}).startAtRoot()
+}
+
+func (r *execution) newRootSelection(l *level, g goal, list nodeSource) *selection {
+	return r.newSelection(l, g, list, func(selected []graph.UID) error {
 		l.rows, l.fetched = oneRow(selected, true), true
 		if err := r.reserveMemory(task.TargetBytes * len(selected)); err != nil {
 			return err
 		}
 		return l.order(r, func() error { return r.cutAndDescend(l, false, (*execution).descend) })
 	})
-	if g.isOrdered && l.Order[0].IsBoundedBy(l.block.Fn) {
+}
+
+// startAtRoot starts a selection whose list is the result of the root function.
+func (s *selection) startAtRoot() error {
+	r, l, t := s.run, s.level, s.list.tasks[0]
+	if s.isOrdered && s.order[0].IsBoundedBy(l.block.Fn) {
 		return s.startInOrder()
 	}
 	t.Page = dql.Page{After: s.after, First: s.size}
@@ -116,7 +127,7 @@ func (r *execution) selectRoot(l *level, g goal, t task.Task) error {
 		switch uids := res[0].Set.Slice(); {
 		case len(uids) < s.size:
 			return r.rootFound(l, uids, true, false)
-		case g.isOrdered:
+		case s.isOrdered:
 			return s.startInOrder()
 		default:
 			return s.take(piece{uids, uids[len(uids)-1]}, true)
@@ -201,14 +212,8 @@ func (s *selection) readsListInPieces(n int) bool {
 	if len(s.list.tasks) == 0 || s.list.tasks[0].Kind == task.Edges {
 		return true
 	}
-	switch name := s.list.tasks[0].Func.Name; name {
-	case task.Has, task.Eq:
-		return true
-	case task.AnyOfTerms, task.AllOfTerms, task.AnyOfText, task.AllOfText:
-		return s.need != needsAll && n <= maxSearchedPiece
-	default:
-		return s.need != needsAll && n <= maxSearchedPiece && isRange(name)
-	}
+	name := s.list.tasks[0].Func.Name
+	return name == task.Has || name == task.Eq || s.need != needsAll && n <= maxSearchedPiece && (searchesWords(name) || isRange(name))
 }
 
 // tryConditions passes the graph nodes of a condition to found, if they are fewer than n. This saves a large piece of the list.

@@ -207,6 +207,9 @@ type valueColumn struct {
 	constant bool
 }
 
+// maxSkipped is the number of uids from which on a binary search is faster than passing them one by one.
+const maxSkipped = 128
+
 // column returns the values of the variable for uids, which must be in ascending order.
 func (v *Var) column(uids []graph.UID) valueColumn {
 	if v.IsConstant {
@@ -221,6 +224,10 @@ func (v *Var) column(uids []graph.UID) valueColumn {
 	}
 	j := 0
 	for i, u := range uids {
+		if far := j + maxSkipped; far < len(v.UIDs) && v.UIDs[far] < u {
+			skipped, _ := slices.BinarySearch(v.UIDs[far:], u)
+			j = far + skipped
+		}
 		for j < len(v.UIDs) && v.UIDs[j] < u {
 			j++
 		}

@@ -20,7 +20,7 @@ func (n *Nodes) canSearchTop(t *task.Task) bool {
 // searchTop executes a Match task with Root and TopN. It requests more graph nodes until enough of them are visible.
 func (n *Nodes) searchTop(ctx context.Context, readTs graph.Timestamp, t *task.Task) (uidset.Set, error) {
 	wider := *t
-	wider.Limits, wider.Summary = n.replaceLimits(), 0
+	wider.Limits, wider.Summary, wider.TopN.AsPrefix = n.replaceLimits(), 0, false
 	for {
 		res, err := n.cfg.Runner.Run(ctx, readTs, []task.Task{wider})
 		if err != nil {

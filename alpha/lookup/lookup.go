@@ -140,6 +140,9 @@ func (r *runner) run(ctx context.Context, t *task.Task, p Tablet) (task.Result, 
 		if err := ctx.Err(); err != nil { // a function reads few posting lists, but long ones, so check ctx for each task
 			return task.Result{}, err
 		}
+		if set, ok, err := r.indexPrefix(ctx, t, p); ok || err != nil {
+			return task.Result{Set: set, Counts: []int64{1}}, err
+		}
 		set, err := r.match(ctx, t, p)
 		return task.Result{Set: set}, err
 	case task.Nearest:

@@ -67,7 +67,7 @@ func page(set uidset.Set, pg graph.Page) uidset.Set {
 	if first := max(pg.First, 0); pg == (graph.Page{First: first}) && (first == 0 || first >= set.Len()) {
 		return set
 	}
-	return uidset.FromSorted(appendPage(nil, set, pg))
+	return uidset.OfSlice(appendPage(nil, set, pg))
 }
 
 // minPageRatio is the ratio of a list to the end of a page from which on it pays to take only the beginning of the list.
@@ -76,7 +76,7 @@ const minPageRatio = 16
 // neededFor returns uids of l among which are all from pg.After to the end of the page.
 func neededFor(pg graph.Page, l posting.List) uidset.Set {
 	if need := pageEnd(pg); need != math.MaxInt && need < l.Len()/minPageRatio {
-		return uidset.FromSorted(l.AppendAfter(nil, pg.After, need))
+		return uidset.OfSlice(l.AppendAfter(nil, pg.After, need))
 	}
 	return l.UIDs()
 }
@@ -99,11 +99,11 @@ func firstInAll(pg graph.Page, lists []posting.List) (set uidset.Set, ok bool) {
 				continue
 			}
 			if found = append(found, u); len(found) == need {
-				return uidset.FromSorted(found), true
+				return uidset.OfSlice(found), true
 			}
 		}
 		if len(piece) < size {
-			return uidset.FromSorted(found), true
+			return uidset.OfSlice(found), true
 		}
 		after = piece[size-1]
 	}

@@ -28,7 +28,10 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		return task.Result{}, err
 	}
 	bytes := 0 // size of the facets
-	wanted := uidset.FromSorted(t.Func.UIDs)
+	wanted, selects := t.Within, !t.Within.IsEmpty()
+	if t.Func.Name == task.UIDIn {
+		wanted, selects = uidset.FromSorted(t.Func.UIDs), true
+	}
 	rows := r.rowsOf(t, p)
 	for i := 0; i < len(t.Frontier); i = len(res.Offsets) - 1 {
 		if err := r.tick.check(ctx); err != nil {
@@ -41,7 +44,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 		}
 		var targets uidset.Set
 		switch {
-		case t.Func.Name == task.UIDIn:
+		case selects:
 			targets = uidset.And(l.UIDs(), wanted)
 		case sel.filter == nil:
 			targets = neededFor(t.Page, l)
@@ -57,7 +60,7 @@ func (r *runner) readEdges(ctx context.Context, t *task.Task, p Tablet) (task.Re
 			bytes += task.FacetBytes(f)
 		}
 		res.Offsets = append(res.Offsets, uint32(len(res.Targets)))
-		if rows.dense != nil && sel.isEmpty() && t.Page == (graph.Page{}) && t.Func.Name == "" {
+		if rows.dense != nil && sel.isEmpty() && t.Page == (graph.Page{}) && !selects {
 			r.tick.countMany()
 			rows.dense.EachUIDs(i+1, func(targets []graph.UID) {
 				res.Targets = append(res.Targets, targets...)

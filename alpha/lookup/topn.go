@@ -22,7 +22,8 @@ func (b *builder) topInSpan(ctx context.Context, k tok.Tokenizer, s span) (candi
 			unverified = append(unverified, l.UIDs())
 			return true
 		}
-		set := b.firstEqual(k, l.UIDs(), n)
+		pg := b.firstEqual(k, n)
+		set := page(neededFor(pg, l), pg)
 		matches = append(matches, set)
 		n += set.Len()
 		return n < b.topN.N
@@ -30,14 +31,13 @@ func (b *builder) topInSpan(ctx context.Context, k tok.Tokenizer, s span) (candi
 	return candidates{matches: merge(matches), unverified: merge(unverified)}, err
 }
 
-// firstEqual returns the nodes in set that may be among the first N. All nodes in set have the same token, and n other nodes
-// precede the set. If the nodes in set also have the same value, and nodes with equal values are ordered by uid, only the first
-// N-n are needed.
-func (b *builder) firstEqual(k tok.Tokenizer, set uidset.Set, n int) uidset.Set {
-	if left := b.topN.N - n; b.topN.ByUID && !k.Lossy() && set.Len() > left {
-		return page(set, graph.Page{First: left})
+// firstEqual returns the page with those graph nodes of a token that may be among the first N, if n others precede them. All of them may
+// be, unless they have the same value, and equal values are ordered by uid.
+func (b *builder) firstEqual(k tok.Tokenizer, n int) graph.Page {
+	if b.topN.ByUID && !k.Lossy() {
+		return graph.Page{First: b.topN.N - n}
 	}
-	return set
+	return graph.Page{}
 }
 
 // Conditions for searching an index for the first graph nodes of a frontier, instead of reading the values of all of them.
@@ -69,7 +69,7 @@ func (r *runner) topCandidates(ctx context.Context, t *task.Task, p Tablet) (fir
 		set := uidset.And(l.UIDs(), nodes)
 		cost += 1 + min(l.Len(), len(t.Frontier))/intersectionsPerList
 		if !set.IsEmpty() {
-			set = b.firstEqual(k, set, n)
+			set = page(set, b.firstEqual(k, n))
 			sets = append(sets, set)
 			n += set.Len()
 		}

@@ -34,6 +34,8 @@ func EncodeTasks(batch []task.Task) []*pb.Task {
 		}
 		if f := &t.Func; f.Name != "" || f.Count || len(f.Args)+len(f.UIDs) > 0 {
 			out[i].Func = &pb.TaskFunc{Name: string(f.Name), Args: f.Args, Count: f.Count, Uids: fromUIDs(f.UIDs)}
+		} else if !t.Within.IsEmpty() {
+			out[i].Func = &pb.TaskFunc{Name: string(task.UIDIn), Uids: t.Within.AppendBinary(nil)}
 		}
 		for lang, counts := range t.Frequencies {
 			if out[i].Frequencies == nil {
@@ -55,7 +57,11 @@ func fromTopN(b task.TopN) *pb.TaskTopN {
 	if b == (task.TopN{}) {
 		return nil
 	}
-	return &pb.TaskTopN{N: uint64(b.N), Desc: b.Desc, ByUid: b.ByUID}
+	return &pb.TaskTopN{N: uint64(b.N), Desc: b.Desc, ByUid: b.ByUID, AsPrefix: b.AsPrefix}
+}
+
+func toTopN(m *pb.TaskTopN) task.TopN {
+	return task.TopN{N: int(m.GetN()), Desc: m.GetDesc(), ByUID: m.GetByUid(), AsPrefix: m.GetAsPrefix()}
 }
 
 func fromQuota(b task.Quota) *pb.TaskQuota {
@@ -113,7 +119,7 @@ func toTask(m *pb.Task) (task.Task, error) {
 		Predicate: graph.Predicate{Namespace: graph.Namespace(m.GetNamespace()), Name: m.GetPredicate()},
 		Func:      task.Func{Name: task.FuncName(m.GetFunc().GetName()), Args: m.GetFunc().GetArgs(), Count: m.GetFunc().GetCount()},
 		Page:      graph.Page{First: int(m.GetFirst()), Offset: int(m.GetOffset()), After: graph.UID(m.GetAfter())},
-		TopN:      task.TopN{N: int(m.GetTopN().GetN()), Desc: m.GetTopN().GetDesc(), ByUID: m.GetTopN().GetByUid()},
+		TopN:      toTopN(m.GetTopN()),
 		Optional:  m.GetOptional(), Distinct: m.GetDistinct(), IsPart: m.GetIsPart(), CountsWords: m.GetCountsWords(),
 		Limits: task.Limits{Edges: toQuota(m.GetEdges()), Bytes: toQuota(m.GetBytes())}, Summary: task.Summary(m.GetSummary()),
 	}

@@ -255,7 +255,7 @@ func (s *State) AppendAfter(dst []graph.UID, ts graph.Timestamp, after graph.UID
 			through = base[size-1]
 		}
 		changes := visible(within(s.runs, uint64(after), uint64(through)), ts)
-		dst, after = applyOps(uidset.FromSorted(base), changes).AppendAfter(dst, after, end-len(dst)), through
+		dst, after = applyOps(uidset.OfSlice(base), changes).AppendAfter(dst, after, end-len(dst)), through
 	}
 	return dst
 }

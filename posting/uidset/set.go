@@ -35,6 +35,9 @@ func FromSorted(sorted []graph.UID) Set {
 	return Set{bitmap: b, n: len(sorted)}
 }
 
+// OfSlice is like FromSorted, but never builds a bitmap. It is faster for a set that is used only once.
+func OfSlice(sorted []graph.UID) Set { return Set{slice: sorted, n: len(sorted)} }
+
 // FromUnsorted returns the set of the given uids, which may be in any order and contain duplicates. It takes ownership of the
 // slice and sorts it.
 func FromUnsorted(uids []graph.UID) Set {

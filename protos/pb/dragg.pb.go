@@ -10826,6 +10826,7 @@ type TaskTopN struct {
 	N             uint64                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"`
 	Desc          bool                   `protobuf:"varint,2,opt,name=desc,proto3" json:"desc,omitempty"`
 	ByUid         bool                   `protobuf:"varint,3,opt,name=by_uid,json=byUid,proto3" json:"by_uid,omitempty"`
+	AsPrefix      bool                   `protobuf:"varint,4,opt,name=as_prefix,json=asPrefix,proto3" json:"as_prefix,omitempty"` // older versions ignore it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10877,6 +10878,13 @@ func (x *TaskTopN) GetDesc() bool {
 func (x *TaskTopN) GetByUid() bool {
 	if x != nil {
 		return x.ByUid
+	}
+	return false
+}
+
+func (x *TaskTopN) GetAsPrefix() bool {
+	if x != nil {
+		return x.AsPrefix
 	}
 	return false
 }
@@ -13714,11 +13722,12 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x01k\x18\x01 \x01(\x04R\x01k\x12\x16\n" +
 	"\x06vector\x18\x02 \x03(\x02R\x06vector\x12\x12\n" +
 	"\x04node\x18\x03 \x01(\x04R\x04node\x12!\n" +
-	"\fmax_distance\x18\x04 \x01(\x01R\vmaxDistance\"C\n" +
+	"\fmax_distance\x18\x04 \x01(\x01R\vmaxDistance\"`\n" +
 	"\bTaskTopN\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x12\n" +
 	"\x04desc\x18\x02 \x01(\bR\x04desc\x12\x15\n" +
-	"\x06by_uid\x18\x03 \x01(\bR\x05byUid\"5\n" +
+	"\x06by_uid\x18\x03 \x01(\bR\x05byUid\x12\x1b\n" +
+	"\tas_prefix\x18\x04 \x01(\bR\basPrefix\"5\n" +
 	"\tTaskQuota\x12\x14\n" +
 	"\x05limit\x18\x01 \x01(\x04R\x05limit\x12\x12\n" +
 	"\x04used\x18\x02 \x01(\x04R\x04used\"\\\n" +

@@ -67,6 +67,8 @@ type Block struct {
 	ReachOnly bool
 	// IsFused reports that fuse reads the variable of the block, and thus the order of its graph nodes.
 	IsFused bool
+	// Top is set if other blocks need only the first graph nodes of this one in some order.
+	Top *Top
 }
 
 // Node is one field of a plan, or the root of a block.
@@ -129,6 +131,8 @@ type OrderKey struct {
 	Desc    bool
 	// KeepsAll is set in the first key if the list fills a variable. Such a list is never cut without a page.
 	KeepsAll bool
+	// IsCount is set if the key is the number of edges or values, with Reverse that of incoming edges. Only a Top has such a key.
+	IsCount, Reverse bool
 
 	valueType types.ID // of Pred
 	cursor    *Cursor  // set in the first key; see Node.Cursor
@@ -194,6 +198,7 @@ func Build(doc *dql.Document, snapshot schema.Snapshot) (*Plan, error) {
 		return nil, err
 	}
 	p.markTotals()
+	p.markTops()
 	return p, nil
 }
 

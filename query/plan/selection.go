@@ -52,9 +52,14 @@ func (k OrderKey) HasIndex(s schema.Snapshot) bool {
 	return k.VarName == "" && hasIndex(singleValued(s, k.Pred), tok.Tokenizer.Sortable)
 }
 
+// HasLossyIndex reports whether different values can have the same token in all indexes for the order of k.
+func (k OrderKey) HasLossyIndex(s schema.Snapshot) bool {
+	return !hasIndex(singleValued(s, k.Pred), func(t tok.Tokenizer) bool { return t.Sortable() && !t.Lossy() })
+}
+
 // IsBoundedBy reports whether fn is has(...) or an inequality on the predicate of k.
 func (k OrderKey) IsBoundedBy(fn *Function) bool {
-	return fn.Kind == EvaluatedByTablet && fn.Pred == k.Pred && !fn.Count && (fn.Name == "has" || fn.isRange())
+	return fn.Kind == EvaluatedByTablet && fn.Pred == k.Pred && !fn.Count && !k.IsCount && (fn.Name == "has" || fn.isRange())
 }
 
 // BoundIn returns a function for which IsBoundedBy is true and that the filter requires, or nil. It prefers an inequality at which the

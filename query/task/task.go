@@ -62,6 +62,9 @@ type Task struct {
 	// TopN permits a Match with Root to omit the graph nodes that TopN does not select, and a Values task to leave their rows
 	// empty. A runner may ignore it.
 	TopN TopN
+	// Within permits an Edges task without a page to omit the edges to other graph nodes, unless it is empty. It is like Func.UIDs, but a
+	// long set need not be copied.
+	Within uidset.Set
 	// Optional permits the runner to return no result, with nil Offsets, if the reverse edges are incomplete. Otherwise this is
 	// an error. A Match with Root tests all values instead of failing if its index is incomplete.
 	Optional bool
@@ -96,7 +99,7 @@ func SameField(a, b *Task) bool {
 }
 
 func (t *Task) readsField() bool {
-	return t.Kind <= Counts && t.Func.Name == "" && t.TopN == TopN{} && !t.Optional && !t.IsPart && t.Summary == 0
+	return t.Kind <= Counts && t.Func.Name == "" && t.Within.IsEmpty() && t.TopN == TopN{} && !t.Optional && !t.IsPart && t.Summary == 0
 }
 
 // IsRanking reports whether t is a ranking: a search for the graph nodes with the nearest vectors or the best texts.
@@ -130,6 +133,12 @@ func (t *Task) WithMaxResults(n int) Task {
 type TopN struct {
 	N           int
 	Desc, ByUID bool
+	// AsPrefix permits a Match with Root, and with has or an inequality, to return a prefix of an index, for which the runner reads no
+	// values; see Result.IsPrefixFor. For edges and lists, the order is that of their numbers.
+	//
+	// A prefix contains every match that comes before one of its graph nodes. Equal values count as in the result of N. It may contain graph
+	// nodes that do not match, and it ignores Page. If it has fewer than N graph nodes, it contains all matches.
+	AsPrefix bool
 }
 
 // Facets selects facets.
@@ -231,11 +240,15 @@ type Result struct {
 	Facets [][]graph.Facet
 	// Counts has an element for each graph node of the frontier of a Counts task. The result of a Nearest task with IsPart has a single
 	// element if any vector was compared: 1, or 0 if all of them have another length than the query.
+	// A prefix of an index has a single element, 1.
 	Counts []int64
 	Set    uidset.Set
 	// Lists is the number of posting lists that were read, and CacheHits the number of these lists that were in the cache.
 	Lists, CacheHits int
 }
+
+// IsPrefixFor reports whether r is the prefix of an index that t.TopN.AsPrefix permits.
+func (r *Result) IsPrefixFor(t *Task) bool { return t.TopN.AsPrefix && len(r.Counts) == 1 }
 
 // Spread converts offsets that cover the rows of some graph nodes to offsets that cover all graph nodes. The additional rows are
 // empty. Both lists must be in ascending order.

@@ -25,7 +25,7 @@ import (
 )
 
 var (
-	profiles = flag.String("profiles", "", "directory into which BenchmarkCost and BenchmarkCopies write profiles of the servers")
+	profiles = flag.String("profiles", "", "directory into which BenchmarkCost, BenchmarkCopies and BenchmarkGrowth write profiles of the servers")
 	settle   = flag.Duration("settle", time.Minute, "time of load after which BenchmarkCost measures the placement by the rebalancer")
 )
 

@@ -20,6 +20,7 @@ const (
 	TopN     Form = "top"
 	Distinct Form = "distinct"
 	Summary  Form = "summary"
+	Prefix   Form = "prefix"
 	Selected Form = "selected edges"
 )
 
@@ -28,6 +29,8 @@ func (d Data) check(t *task.Task, r *task.Result) (Form, error) {
 	switch {
 	case r.IsSummaryOf(t):
 		return Summary, d.checkSummary(t, r)
+	case r.IsPrefixFor(t):
+		return Prefix, d.checkPrefix(t, r.Set.Slice())
 	case t.IsRanking():
 		return Complete, d.checkRanking(t, r)
 	case t.Kind == task.Match:
@@ -76,6 +79,21 @@ func (d Data) checkMatches(t *task.Task, got []graph.UID) (Form, error) {
 	return Complete, equal("matches", got, want)
 }
 
+// checkPrefix checks that got has every match up to its last graph node, and all matches if it is short.
+func (d Data) checkPrefix(t *task.Task, got []graph.UID) error {
+	whole := *t
+	whole.Page = graph.Page{}
+	all := d.matches(&whole)
+	matches := slices.DeleteFunc(slices.Clone(got), func(u graph.UID) bool { return !slices.Contains(all, u) })
+	switch whole.TopN.N = len(matches); {
+	case len(got) < t.TopN.N:
+		return equal("matches of a short prefix", matches, all)
+	case len(matches) == 0:
+		return nil
+	}
+	return equal("prefix", matches, distinct(d.top(&whole, all)))
+}
+
 func (d Data) checkRows(t *task.Task, r *task.Result) (Form, error) {
 	if len(r.Offsets) != len(t.Frontier)+1 || r.Offsets[0] != 0 || int(r.Offsets[len(t.Frontier)]) != len(r.Targets)+len(r.Values) {
 		return "", fmt.Errorf("offsets %v for %d graph nodes and %d elements", r.Offsets, len(t.Frontier), len(r.Targets)+len(r.Values))
@@ -95,9 +113,11 @@ func (d Data) checkRows(t *task.Task, r *task.Result) (Form, error) {
 		switch {
 		case len(got) == 0 && complete > 0 && !slices.Contains(needed, u):
 			form, want = TopN, nil
-		case t.Func.Name == task.UIDIn && len(got) < complete:
+		case (t.Func.Name == task.UIDIn || !t.Within.IsEmpty()) && len(got) < complete:
 			form = Selected
-			want = slices.DeleteFunc(want, func(e element) bool { return !slices.Contains(t.Func.UIDs, e.target) && !slices.Contains(got, e) })
+			want = slices.DeleteFunc(want, func(e element) bool {
+				return !slices.Contains(t.Func.UIDs, e.target) && !t.Within.Contains(e.target) && !slices.Contains(got, e)
+			})
 		}
 		if err := equal("row of "+u.String(), got, want); err != nil {
 			return form, err

@@ -3,8 +3,8 @@
 //
 //   - A batch has one result for each task, or fails as a whole. The runner modifies neither the tasks nor earlier results.
 //   - Edges and Values have one row for each graph node of the frontier, also if it has no data. Facets.Filter applies first, then Page.
-//   - Page selects from each row, or from the result of a Match with Root. It is never a hint.
-//   - TopN, Distinct, Summary and UIDIn in Edges are hints. The runner returns either the complete result, or exactly the shorter form that
+//   - Page selects from each row, or from the result of a Match with Root. It is never a hint. Only the prefix of an index ignores it.
+//   - TopN, Distinct, Summary, Within and UIDIn in Edges are hints. The runner returns either the complete result, or exactly the form that
 //     the hint describes. A caller must accept both. It must not combine Summary with Page or TopN.
 //   - Optional changes nothing if the reverse edges exist. Otherwise it replaces the error by a result without Offsets.
 //   - Next never changes a result, whether the following batch is the announced one or not.

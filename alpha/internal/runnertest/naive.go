@@ -115,6 +115,8 @@ func (d Data) top(t *task.Task, nodes []graph.UID) []graph.UID {
 		switch row := d.stored(t, u); {
 		case len(row) == 0:
 			return 2 * maxNumber
+		case row[0].target != 0: // edges are only ranked by their number, in descending order
+			return -int64(len(row))
 		case t.TopN.Desc:
 			return -row[0].number()
 		default:

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"dragg/graph"
+	"dragg/posting/uidset"
 	"dragg/query/task"
 )
 
@@ -61,13 +62,15 @@ func (g generator) onEdges(kind task.Kind) task.Task {
 func (g generator) edges() task.Task {
 	t := g.onEdges(task.Edges)
 	t.Page, t.Facets, t.Optional = g.page(), g.facets(), t.Reverse && g.IntN(2) == 0
-	switch g.IntN(5) {
+	switch g.IntN(6) {
 	case 0:
 		t.Distinct = true
 	case 1:
 		t.Summary = task.Groups
 	case 2:
 		t.Page, t.Func = graph.Page{}, task.Func{Name: task.UIDIn, UIDs: g.nodes()}
+	case 3:
+		t.Page, t.Within = graph.Page{}, uidset.FromSorted(g.nodes())
 	}
 	return t
 }
@@ -118,6 +121,10 @@ func (g generator) match() task.Task {
 	t.Root, t.Frontier, t.Optional = true, nil, g.IntN(4) == 0
 	if isNumber && g.IntN(2) == 0 {
 		t.TopN = g.topN()
+		t.TopN.AsPrefix = g.IntN(2) == 0
+	} else if !isNumber && t.Func.Name == task.Has && g.IntN(2) == 0 {
+		t.TopN = g.topN()
+		t.TopN.AsPrefix, t.TopN.Desc = true, true
 	} else {
 		t.Page, t.Summary = g.page(), pick(g, 0, 0, task.Size)
 	}
