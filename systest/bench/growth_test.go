@@ -105,6 +105,16 @@ func serveSocial(b *testing.B, dir string, people int) socialGraph {
 	}
 	g := socialGraph{Dragg: bulkLoad{bin: bin, dir: dir}.serve(b, "--memory-limit", *growthMemory)}
 	g.clients = clients(b, g.Dragg, 8)
+	server, since := deployment{alphas: []*systest.Dragg{g.Dragg}}, time.Now()
+	used := server.processorTime(b)
+	await(b, "the server is idle", func() bool { // after a start, it reads its largest tablet once
+		if time.Since(since) < warmWindow {
+			return false
+		}
+		before := used
+		since, used = time.Now(), server.processorTime(b)
+		return used-before < warmWindow/10
+	})
 	g.world.People = uids(b, g.clients[0], `{ q(func: has(city), first: 5000) { uid } }`)
 	return g
 }

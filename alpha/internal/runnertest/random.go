@@ -46,7 +46,7 @@ func (g generator) facets() *task.Facets {
 func (g generator) number(limit int) string { return strconv.Itoa(g.IntN(limit)) }
 
 func (g generator) task() task.Task {
-	t := pick(g, g.edges, g.edges, g.values, g.values, g.counts, g.match, g.match, g.match, g.ranking)()
+	t := pick(g, g.edges, g.edges, g.values, g.values, g.counts, g.match, g.match, g.match, g.top, g.ranking)()
 	if t.Summary != 0 {
 		t.Page = graph.Page{} // see task.Task.Summary
 	}
@@ -121,12 +121,22 @@ func (g generator) match() task.Task {
 	t.Root, t.Frontier, t.Optional = true, nil, g.IntN(4) == 0
 	if isNumber && g.IntN(2) == 0 {
 		t.TopN = g.topN()
-		t.TopN.AsPrefix = g.IntN(2) == 0
-	} else if !isNumber && t.Func.Name == task.Has && g.IntN(2) == 0 {
-		t.TopN = g.topN()
-		t.TopN.AsPrefix, t.TopN.Desc = true, true
 	} else {
 		t.Page, t.Summary = g.page(), pick(g, 0, 0, task.Size)
+	}
+	return t
+}
+
+// top returns a search for the first graph nodes by their age, or by their number of edges.
+func (g generator) top() task.Task {
+	t := task.Task{Kind: task.Match, Root: true, Predicate: graph.Pred("age"), Func: task.Func{Name: task.Has}, TopN: g.topN()}
+	t.TopN.AsPrefix = g.IntN(2) == 0
+	switch g.IntN(3) {
+	case 0:
+		t.Func = task.Func{Name: pick(g, task.Ge, task.Lt), Args: []string{g.number(maxNumber)}}
+	case 1:
+		edges := g.onEdges(task.Match)
+		t.Predicate, t.Reverse, t.TopN.AsPrefix, t.TopN.Desc = edges.Predicate, edges.Reverse, true, true
 	}
 	return t
 }
