@@ -77,6 +77,7 @@ func (c *stripeCache) findRows(b *Batch, from, to int) (n int) {
 		return 0
 	}
 	var stripes [MaxBatchLists]*stripe
+	var found [MaxBatchLists]*cache.Stripe
 	for i := from; i < to; i++ { // a loop of its own, so that the processor overlaps the memory accesses of the next one
 		stripes[i] = column.get(form, stripeStart(b.nodes[i]))
 	}
@@ -88,13 +89,14 @@ func (c *stripeCache) findRows(b *Batch, from, to int) (n int) {
 		if row := int(b.nodes[i] % cache.StripeRows); s.hasRow(row) {
 			s.use()
 			b.inStripe.add(i)
-			b.lists[i] = s.lists.List(row)
+			found[i] = &s.lists
 			n++
 		} else if s.isStale() {
 			b.inStale.add(i)
 		}
 	}
 	if n > 0 {
+		cache.GetRows(found[from:to], b.nodes[from:to], b.lists[from:to])
 		c.hits.Add(int64(n))
 	}
 	return n

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"iter"
 	"math/bits"
+	"runtime"
 	"slices"
 	"unsafe"
 
@@ -76,6 +77,36 @@ func (s *Stripe) Bytes() int { return int(unsafe.Sizeof(*s)) + 4*cap(s.ends) + c
 func (s *Stripe) List(row int) List {
 	b, form := s.row(row)
 	return List{packed: b, form: form}
+}
+
+// GetRows sets lists[i] to the list of nodes[i] in stripes[i], unless that is nil. There must be at most MaxBatch of them.
+//
+// Distant rows are rarely in the processor's cache, and each step of a lookup needs the one before. So GetRows takes one step for all rows
+// at a time, in loops that are short enough for the processor to overlap their memory accesses.
+func GetRows(stripes []*Stripe, nodes []graph.UID, lists []List) {
+	var ends [MaxBatch]*uint32
+	for i, s := range stripes {
+		if row := int(nodes[i] % StripeRows); s != nil && s.rows.Has(row) {
+			ends[i] = &s.ends[s.rank(row)]
+		}
+	}
+	touched := uint32(0)
+	for _, end := range ends[:len(stripes)] {
+		if end != nil {
+			touched += *end
+		}
+	}
+	for i, s := range stripes {
+		if s != nil {
+			lists[i] = s.List(int(nodes[i] % StripeRows))
+		}
+	}
+	for i := range stripes {
+		if b := lists[i].packed; len(b) > 0 {
+			touched += uint32(b[0] + b[len(b)-1])
+		}
+	}
+	runtime.KeepAlive(touched) // otherwise the compiler removes the accesses
 }
 
 // AppendValues is a shortcut for List. For each of nodes, which must belong to the stripe, it appends the value to values, if there is
