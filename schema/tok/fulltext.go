@@ -100,31 +100,33 @@ func (p Phrases) In(text, lang string) bool {
 // language without a stemmer, words are only converted to lower case.
 func appendStems(dst []string, text, lang string) []string {
 	text = norm.NFKC.String(strings.ToValidUTF8(text, "\ufffd"))
-	analyzer := analyzerFor(lang)
-	if analyzer == nil {
-		eachWord(text, func(word string) { dst = append(dst, foldWord(word)) })
-		return dst
+	stems, ok := dst, false
+	switch analyzer := analyzerFor(lang); analyzer {
+	case nil:
+	case englishAnalyzer():
+		stems, ok = appendEnglishStems(dst, text)
+	default:
+		stems, ok = appendAnalyzed(dst, func() analysis.TokenStream { return analyzer.Analyze([]byte(text)) })
 	}
-	stream, ok := analyze(analyzer, text)
-	if !ok {
-		eachWord(text, func(word string) { dst = append(dst, foldWord(word)) })
-		return dst
+	if ok {
+		return stems
 	}
-	for _, token := range stream {
+	eachWord(text, func(word string) { dst = append(dst, foldWord(word)) })
+	return dst
+}
+
+// appendAnalyzed appends the result of an analyzer of the library. It returns false if a stemmer panics. The caller then indexes the words
+// without stemming. All replicas derive the same tokens, because a panic depends only on the text.
+func appendAnalyzed(dst []string, analyze func() analysis.TokenStream) (stems []string, ok bool) {
+	defer func() {
+		if recover() != nil {
+			stems, ok = nil, false
+		}
+	}()
+	for _, token := range analyze() {
 		if len(token.Term) > 0 {
 			dst = append(dst, string(token.Term))
 		}
 	}
-	return dst
-}
-
-// analyze runs the analyzer of the library. It returns false if a stemmer panics. The caller then indexes the words without
-// stemming. All replicas derive the same tokens, because a panic depends only on the text.
-func analyze(a analysis.Analyzer, text string) (stream analysis.TokenStream, ok bool) {
-	defer func() {
-		if recover() != nil {
-			stream, ok = nil, false
-		}
-	}()
-	return a.Analyze([]byte(text)), true
+	return dst, true
 }

@@ -62,12 +62,8 @@ func analyzerFor(lang string) analysis.Analyzer {
 
 // The analyzers are created on first use and immutable. English is separate, because it is used for all values without a tag.
 var (
-	englishAnalyzer = sync.OnceValue(func() analysis.Analyzer {
-		analyzer := named(registry.NewCache(), en.AnalyzerName).(*analysis.DefaultAnalyzer)
-		analyzer.Tokenizer = wordTokenizer{} // has the same result, but is faster
-		return analyzer
-	})
-	otherAnalyzers = sync.OnceValue(func() map[string]analysis.Analyzer {
+	englishAnalyzer = sync.OnceValue(func() analysis.Analyzer { return named(registry.NewCache(), en.AnalyzerName) })
+	otherAnalyzers  = sync.OnceValue(func() map[string]analysis.Analyzer {
 		cache := registry.NewCache()
 		all := make(map[string]analysis.Analyzer)
 		for _, name := range []string{

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/blevesearch/bleve/v2/analysis"
 	"github.com/blevesearch/segment"
 	"golang.org/x/text/unicode/norm"
 
@@ -72,23 +71,6 @@ func isPlain(text string) bool {
 
 func isAlphanumeric(c byte) bool {
 	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
-}
-
-// wordTokenizer implements analysis.Tokenizer with eachWord.
-type wordTokenizer struct{}
-
-func (wordTokenizer) Tokenize(text []byte) analysis.TokenStream {
-	words, terms := make([]analysis.Token, 0, len(text)/4+1), make([]byte, 0, len(text)) // few allocations, usually one each
-	eachWord(string(text), func(word string) {
-		start := len(terms)
-		terms = append(terms, word...)
-		words = append(words, analysis.Token{Term: terms[start:len(terms):len(terms)]})
-	})
-	stream := make(analysis.TokenStream, len(words))
-	for i := range words {
-		stream[i] = &words[i]
-	}
-	return stream
 }
 
 // trigramTokens appends all sequences of three characters, without changing their case.
