@@ -26,6 +26,9 @@ type Edge struct {
 	Op        EdgeOp
 	// Accepted is set if a cluster has committed the value before, as in a backup. It is stored even if an index cannot contain it.
 	Accepted bool
+	// NoConflict omits the conflict keys of the edge, if all edges of its graph node and predicate in the step have it. A restore sets it
+	// for graph nodes that none of its other transactions writes.
+	NoConflict bool
 	// Object is the target of a uid edge, 0 otherwise.
 	Object UID
 	// Value is the value of a scalar edge, converted to the predicate's type. It is unused if Object is set, and for DeleteAll.

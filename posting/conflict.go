@@ -34,8 +34,8 @@ const (
 	onToken
 )
 
-func newConflicts(p graph.Predicate, disabled bool) conflicts {
-	c := conflicts{disabled: disabled}
+func newConflicts(p graph.Predicate) conflicts {
+	var c conflicts
 	c.base.Reset()
 	var b [8]byte
 	name := schema.PredicateOf(p.Name)

@@ -91,7 +91,8 @@ func (d *Deriver) Add(p *schema.Predicate, inc graph.Incarnation, edges []graph.
 	if inc <= d.inc {
 		return fmt.Errorf("%w: predicate %s is added out of order", errEdge, p.Name)
 	}
-	d.p, d.inc, d.conflictKeys = p, inc, newConflicts(p.Name, p.NoConflict && !p.Unique && d.Site == 0)
+	d.p, d.inc, d.conflictKeys = p, inc, newConflicts(p.Name)
+	hasConflicts := !p.NoConflict || p.Unique || d.Site != 0
 	firstChange := len(d.out.list)
 	var history *stampReader // reads the stamps of earlier writes; created for the first write of another site
 	bySubject := func(a, b graph.Edge) int { return cmp.Compare(a.Subject, b.Subject) }
@@ -100,10 +101,11 @@ func (d *Deriver) Add(p *schema.Predicate, inc graph.Incarnation, edges []graph.
 		slices.SortStableFunc(edges, bySubject)
 	}
 	for len(edges) > 0 {
-		n := 1
-		for n < len(edges) && edges[n].Subject == edges[0].Subject {
-			n++
+		n, isExempt := 0, true
+		for ; n < len(edges) && edges[n].Subject == edges[0].Subject; n++ {
+			isExempt = isExempt && edges[n].NoConflict
 		}
+		d.conflictKeys.disabled = !hasConflicts || isExempt
 		derive := d.deriveSubject
 		if edges[0].Stamp != (graph.Stamp{}) {
 			if history == nil {

@@ -236,6 +236,18 @@ func TestConflicts(t *testing.T) {
 	}
 }
 
+func TestNoConflictNeedsAllEdgesOfANode(t *testing.T) {
+	w := newTestStore(t, "friend: [uid] .")
+	p, inc := w.pred("friend")
+	edges := w.edges(p, "set 1 5; set 2 5; set 2 6; set 3 5")
+	edges[0].NoConflict, edges[1].NoConflict = true, true
+	got, err1 := posting.Derive(w.store.View(0, nil), p, inc, edges)
+	want, err2 := posting.Derive(w.store.View(0, nil), p, inc, w.edges(p, "set 2 5; set 2 6; set 3 5"))
+	if err1 != nil || err2 != nil || !slices.Equal(got.Conflicts, want.Conflicts) || got.Pending.Len() != 3 {
+		t.Errorf("conflict keys %v, want %v; errors %v and %v", got.Conflicts, want.Conflicts, err1, err2)
+	}
+}
+
 // TestConflictKeysOutliveMoves checks that conflict keys depend on the namespace and the predicate, but not on the incarnation.
 func TestConflictKeysOutliveMoves(t *testing.T) {
 	w := newTestStore(t, "tags: [string] @index(term) @upsert .")

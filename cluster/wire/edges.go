@@ -28,7 +28,7 @@ func EncodeSteps(steps [][]graph.Edge) []*pb.WriteStep {
 func EncodeEdge(e *graph.Edge) *pb.Edge {
 	m := &pb.Edge{
 		Subject: uint64(e.Subject), Namespace: uint64(e.Predicate.Namespace), Predicate: e.Predicate.Name, Op: uint32(e.Op),
-		Object: uint64(e.Object), Lang: e.Lang, Accepted: e.Accepted,
+		Object: uint64(e.Object), Lang: e.Lang, Accepted: e.Accepted, NoConflict: e.NoConflict,
 	}
 	if e.Stamp != (graph.Stamp{}) {
 		m.StampTs, m.StampSite = uint64(e.Stamp.Ts), uint32(e.Stamp.Site)
@@ -67,6 +67,7 @@ func DecodeEdge(m *pb.Edge) (graph.Edge, error) {
 	e := graph.Edge{
 		Subject: graph.UID(m.GetSubject()), Object: graph.UID(m.GetObject()), Op: graph.EdgeOp(m.GetOp()), Lang: m.GetLang(),
 		Predicate: graph.Predicate{Namespace: graph.Namespace(m.GetNamespace()), Name: m.GetPredicate()}, Accepted: m.GetAccepted(),
+		NoConflict: m.GetNoConflict(),
 	}
 	if m.GetStampSite() > uint32(graph.MaxSite) {
 		return e, fault.New(fault.Invalid, "site %d is above the highest id, %d", m.GetStampSite(), graph.MaxSite)

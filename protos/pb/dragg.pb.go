@@ -11533,7 +11533,8 @@ type Edge struct {
 	// The deletion names a value of a list by the id under which the sender has stored it. It is meant for sites that run version 0.1.0;
 	// others receive a second deletion, with the identity of the value.
 	ByStoredId    bool `protobuf:"varint,11,opt,name=by_stored_id,json=byStoredId,proto3" json:"by_stored_id,omitempty"`
-	Accepted      bool `protobuf:"varint,12,opt,name=accepted,proto3" json:"accepted,omitempty"` // see graph.Edge
+	Accepted      bool `protobuf:"varint,12,opt,name=accepted,proto3" json:"accepted,omitempty"`                       // see graph.Edge
+	NoConflict    bool `protobuf:"varint,13,opt,name=no_conflict,json=noConflict,proto3" json:"no_conflict,omitempty"` // see graph.Edge
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11648,6 +11649,13 @@ func (x *Edge) GetByStoredId() bool {
 func (x *Edge) GetAccepted() bool {
 	if x != nil {
 		return x.Accepted
+	}
+	return false
+}
+
+func (x *Edge) GetNoConflict() bool {
+	if x != nil {
+		return x.NoConflict
 	}
 	return false
 }
@@ -13783,7 +13791,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x04keys\x18\f \x03(\x04R\x04keys\x12\x14\n" +
 	"\x05share\x18\r \x01(\x06R\x05share\".\n" +
 	"\tWriteStep\x12!\n" +
-	"\x05edges\x18\x01 \x03(\v2\v.dragg.EdgeR\x05edges\"\xda\x02\n" +
+	"\x05edges\x18\x01 \x03(\v2\v.dragg.EdgeR\x05edges\"\xfb\x02\n" +
 	"\x04Edge\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\x04R\asubject\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\x04R\tnamespace\x12\x1c\n" +
@@ -13799,7 +13807,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x01(\rR\tstampSite\x12 \n" +
 	"\fby_stored_id\x18\v \x01(\bR\n" +
 	"byStoredId\x12\x1a\n" +
-	"\baccepted\x18\f \x01(\bR\baccepted\"/\n" +
+	"\baccepted\x18\f \x01(\bR\baccepted\x12\x1f\n" +
+	"\vno_conflict\x18\r \x01(\bR\n" +
+	"noConflict\"/\n" +
 	"\x05Value\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\rR\x04type\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\"=\n" +

@@ -341,19 +341,27 @@ func (b *restoreBatch) take() []*pb.WriteStep {
 }
 
 // writeBlocks commits the edges of blocks in one step. They set each value only once.
+//
+// Only the first and the last graph node of a block have conflict keys, which cost Zero more than the rest of the commit. No other graph
+// node can continue in a concurrent request. These keys also suffice to abort a late request after its repetition has committed.
 func writeBlocks(ctx context.Context, blocks []*pb.EdgeBlock, commit func(context.Context, [][]graph.Edge) error) (err error) {
-	var edges []graph.Edge
+	count := 0
 	for _, b := range blocks {
-		edges = slices.Grow(edges, min(int(b.Count), len(b.Edges)/3)) // an edge has at least 3 bytes
+		count += min(int(b.Count), len(b.Edges)/3) // an edge has at least 3 bytes
+	}
+	edges := make([]graph.Edge, 0, count)
+	for _, b := range blocks {
+		start := len(edges)
 		if edges, err = wire.AppendBlockEdges(edges, b); err != nil {
 			return err
+		}
+		for i := start; i < len(edges); i++ {
+			e := &edges[i]
+			e.Accepted, e.NoConflict = true, e.Subject != edges[start].Subject && e.Subject != edges[len(edges)-1].Subject
 		}
 	}
 	if len(edges) == 0 {
 		return nil
-	}
-	for i := range edges {
-		edges[i].Accepted = true
 	}
 	return commitRepeatedly(ctx, [][]graph.Edge{edges}, commit)
 }
