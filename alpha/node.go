@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime"
 	"sync/atomic"
 	"time"
 
@@ -195,7 +196,7 @@ func (n *Node) openReplica() error {
 	n.shard, err = shard.Open(shard.Config{
 		Group: n.group, CacheBytes: n.cfg.MemoryBytes / 4, PendingBytes: int(n.cfg.MemoryBytes / 8),
 		Horizon: n.cfg.TxnAbortAfter, History: n.cfg.History, Logger: n.lg, CheckFreeSpace: checkSpace,
-		MaxHistory: max(n.cfg.MaxHistory, 0), HasHistorySpace: n.hasHistorySpace,
+		MaxHistory: max(n.cfg.MaxHistory, 0), HasHistorySpace: n.hasHistorySpace, Processors: runtime.GOMAXPROCS(0),
 	}, n.engine)
 	if err != nil {
 		return err

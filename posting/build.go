@@ -7,13 +7,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 
+	"golang.org/x/sync/errgroup"
 	"golang.org/x/time/rate"
 
 	"dragg/graph"
-	"dragg/graph/types"
 	"dragg/posting/keys"
 	"dragg/posting/record"
+	"dragg/posting/uidset"
 	"dragg/schema"
 	"dragg/schema/tok"
 	"dragg/storage"
@@ -34,9 +36,11 @@ type BuildOptions struct {
 	MemoryBytes int
 	// BytesPerSecond limits the writes to the engine; default 32 MiB.
 	BytesPerSecond int
-	// MaxUID is the highest uid that the data may have, from which the build estimates its progress.
+	// Workers is the number of goroutines that derive keys, and share MemoryBytes. By default, the build starts no goroutines.
+	Workers int
+	// MaxUID has no effect.
 	MaxUID graph.UID
-	// Progress, if set, is called periodically.
+	// Progress, if set, is called periodically, by one goroutine at a time.
 	Progress func(BuildProgress)
 }
 
@@ -53,6 +57,7 @@ func (b BuildOptions) withDefaults() BuildOptions {
 	if b.BytesPerSecond <= 0 {
 		b.BytesPerSecond = 32 << 20
 	}
+	b.Workers = max(b.Workers, 1)
 	if b.Progress == nil {
 		b.Progress = func(BuildProgress) {}
 	}
@@ -111,18 +116,18 @@ func (s *Store) BuildIndex(
 		b.passes = 2
 	}
 	if len(b.Tokenizers) > 0 || b.Reverse {
-		if err := b.deriveLists(ctx, b.derived(), keys.DataPrefix(inc), b.deriveCurrent); err != nil {
+		if err := b.deriveLists(ctx, b.derived(), keys.DataPrefix(inc), (*buildReader).deriveCurrent); err != nil {
 			return err
 		}
 	}
 	if b.Count {
-		err := b.deriveLists(ctx, [][]byte{keys.CountPrefix(inc, false)}, keys.DataPrefix(inc), b.countInto(false))
+		err := b.deriveLists(ctx, [][]byte{keys.CountPrefix(inc, false)}, keys.DataPrefix(inc), (*buildReader).countCurrent)
 		if err != nil {
 			return err
 		}
 	}
 	if b.Count && p.Reverse {
-		err := b.deriveLists(ctx, [][]byte{keys.CountPrefix(inc, true)}, keys.ReversePrefix(inc), b.countInto(true))
+		err := b.deriveLists(ctx, [][]byte{keys.CountPrefix(inc, true)}, keys.ReversePrefix(inc), (*buildReader).countCurrent)
 		if err != nil {
 			return err
 		}
@@ -143,12 +148,13 @@ type builder struct {
 	inc     graph.Incarnation
 	limiter *rate.Limiter
 
-	nodes, lists   int
-	pass, passes   int // current and total number of calls of deriveLists
-	added, written int // entries that this pass has added to the sorter, and written to the engine
-	key            []byte
-	tokens         []string
+	nodes          atomic.Int64
+	lists          int
+	pass, passes   int    // current and total number of calls of deriveLists
+	added, written int    // entries that this pass has added to the sorter, and written to the engine
+	record         []byte // buffer of writeList
 	batch          storage.Batch
+	writing        *errgroup.Group // stores the previous batch
 }
 
 // derived returns the prefixes of the index and reverse keys that the build creates, in ascending order.
@@ -164,114 +170,65 @@ func (b *builder) derived() [][]byte {
 	return out
 }
 
-// deriveLists calls addEntries for every list whose key has the prefix source. addEntries adds the entries that it derives from the list
-// to the sorter. The sorted entries then replace all lists under the target prefixes.
-func (b *builder) deriveLists(
-	ctx context.Context, targets [][]byte, source []byte, addEntries func(*derivedSorter, *Iterator) error,
-) (err error) {
-	sorted := &derivedSorter{sorter: sorter{dir: b.TempDir, maxBytes: b.MemoryBytes}}
-	defer func() { err = errors.Join(err, sorted.close()) }()
-	b.added, b.written = 0, 0
-	if err := b.read(ctx, source, sorted, addEntries); err != nil {
+// deriveLists calls add for every list whose key has the prefix source. add derives entries from the list. The sorted entries then replace
+// all lists under the target prefixes.
+func (b *builder) deriveLists(ctx context.Context, targets [][]byte, source []byte, add func(*buildReader, *Iterator) error) (err error) {
+	ranges, err := b.s.divideNodes(b.ts, source, b.Workers)
+	if err != nil {
 		return err
 	}
-	if err := b.write(ctx, targets, sorted); err != nil {
+	readers, sorted := make([]buildReader, len(ranges)), make([]*sorter, len(ranges))
+	defer func() {
+		for _, s := range sorted {
+			err = errors.Join(err, s.close())
+		}
+	}()
+	reading, readCtx := errgroup.WithContext(ctx)
+	for i, nodes := range ranges {
+		r := &readers[i]
+		*r = buildReader{p: b.p, inc: b.inc, tokenizers: b.Tokenizers}
+		r.sorted.dir, r.sorted.maxBytes, sorted[i] = b.TempDir, b.MemoryBytes/len(ranges), &r.sorted.sorter
+		read := func() error {
+			v := b.s.View(b.ts, nil)
+			defer v.Close()
+			return r.read(readCtx, v, source, nodes, add, func(done float64) {
+				b.nodes.Add(progressNodes)
+				if i == 0 { // the others advance at about the same speed
+					b.report(done / 2)
+				}
+			})
+		}
+		if b.Workers == 1 {
+			err = read()
+		} else {
+			reading.Go(read)
+		}
+	}
+	if err := errors.Join(err, reading.Wait()); err != nil {
 		return err
 	}
+	b.added, b.written, b.writing = 0, 0, new(errgroup.Group)
+	for i := range readers {
+		b.added += readers[i].added
+	}
+	err = b.write(ctx, targets, sorted)
 	b.pass++
-	return nil
+	return cmp.Or(b.writing.Wait(), err)
 }
 
 // report reports the progress. done is the completed part of the current pass, from 0 to 1. A pass reads in its first half and
 // writes in the second one.
 func (b *builder) report(done float64) {
-	b.Progress(BuildProgress{Nodes: b.nodes, Lists: b.lists, Done: (float64(b.pass) + min(done, 1)) / float64(b.passes)})
-}
-
-func (b *builder) read(
-	ctx context.Context, source []byte, sorted *derivedSorter, addEntries func(*derivedSorter, *Iterator) error,
-) error {
-	v := b.s.View(b.ts, nil)
-	defer v.Close()
-	it := v.Scan(source, keys.PrefixEnd(source))
-	for it.Next() {
-		err := addEntries(sorted, it)
-		if err == nil {
-			err = ctx.Err()
-		}
-		if err != nil {
-			return errors.Join(err, it.Close())
-		}
-		if b.nodes++; b.nodes%1024 == 0 {
-			b.report(float64(keys.UID(it.Key())) / float64(max(b.MaxUID, keys.UID(it.Key()))) / 2)
-		}
-	}
-	return it.Close()
-}
-
-// deriveCurrent adds the index or reverse entries of the iterator's graph node to the sorter.
-func (b *builder) deriveCurrent(sorted *derivedSorter, it *Iterator) (err error) {
-	listErr := it.EachElement(func(e record.Element) bool {
-		err = b.derive(sorted, keys.UID(it.Key()), e)
-		return err == nil
-	})
-	return cmp.Or(listErr, err)
-}
-
-// derive adds the index or reverse entries of one value or edge to the sorter.
-func (b *builder) derive(sorted *derivedSorter, subject graph.UID, e record.Element) error {
-	if b.p.Type == types.UID {
-		b.key = keys.AppendReverse(b.key[:0], b.inc, graph.UID(e.ID))
-		b.added++
-		return sorted.add(b.key, uint64(subject), e.Payload)
-	}
-	p, err := record.DecodePosting(e.ID, e.Payload)
-	if err != nil {
-		return err
-	}
-	for _, t := range b.Tokenizers {
-		if b.tokens, err = tokensOf(b.tokens[:0], t, p.Value, p.Lang); err != nil {
-			if errors.Is(err, tok.ErrTooLarge) {
-				return fmt.Errorf("predicate %s of %s: %w", b.p.Name, subject, err)
-			}
-			continue // not indexed, because the value has an older type and cannot be converted
-		}
-		for _, token := range b.tokens {
-			b.key = keys.AppendIndex(b.key[:0], b.inc, t.ID(), p.Lang, token)
-			b.added++
-			if err := sorted.addUID(b.key, uint64(subject)); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// countInto returns a function that calls count for the list of an iterator.
-func (b *builder) countInto(reverse bool) func(*derivedSorter, *Iterator) error {
-	return func(sorted *derivedSorter, it *Iterator) error {
-		n, err := it.Len()
-		if err != nil {
-			return err
-		}
-		return b.count(sorted, reverse, it.Key(), n)
-	}
-}
-
-// count adds the graph node of a key to the count key for n, the length of its list.
-func (b *builder) count(sorted *derivedSorter, reverse bool, key []byte, n int) error {
-	b.key = keys.AppendCount(b.key[:0], b.inc, reverse, countOf(n))
-	b.added++
-	return sorted.addUID(b.key, uint64(keys.UID(key)))
+	b.Progress(BuildProgress{Nodes: int(b.nodes.Load()), Lists: b.lists, Done: (float64(b.pass) + min(done, 1)) / float64(b.passes)})
 }
 
 // write writes the lists that the sorted entries form. Lists of other existing keys under the target prefixes become empty.
-func (b *builder) write(ctx context.Context, targets [][]byte, sorted *derivedSorter) error {
+func (b *builder) write(ctx context.Context, targets [][]byte, sorted []*sorter) error {
 	old := &staleKeys{s: b.s, ts: b.ts, targets: targets}
 	defer old.close()
 	var key []byte
 	var g record.Builder
-	for e, err := range sorted.all() {
+	for e, err := range mergeDerived(sorted...) {
 		if err != nil {
 			return err
 		}
@@ -310,9 +267,14 @@ func (b *builder) writeList(ctx context.Context, old *staleKeys, key []byte, g *
 		}
 	}
 	c := g.Content()
-	pieces := record.Split(&c, 0, b.s.cfg.SplitBytes)
-	writeComplete(&b.batch, &b.batch, key, pieces, b.ts)
-	b.dropParts(key, parts, pieces)
+	b.record = record.Append(b.record[:0], true, &c, uidset.Set{})
+	if len(b.record) <= b.s.cfg.SplitBytes && len(parts) == 0 { // most lists, which are encoded only once this way
+		b.batch.SetRolledUp(key, bytes.Clone(b.record), b.ts)
+	} else {
+		pieces := record.Split(&c, 0, b.s.cfg.SplitBytes)
+		writeComplete(&b.batch, &b.batch, key, pieces, b.ts)
+		b.dropParts(key, parts, pieces)
+	}
 	b.lists++
 	if b.batch.Bytes() < buildBatchBytes {
 		return nil
@@ -351,15 +313,29 @@ func (b *builder) dropParts(key []byte, parts []record.Part, pieces []record.Pie
 	}
 }
 
+// flush stores the batch. With several workers, it returns earlier, so that the next batch is filled in the meantime.
 func (b *builder) flush(ctx context.Context) error {
 	if b.batch.Len() == 0 {
 		return nil
 	}
-	if err := b.limiter.WaitN(ctx, min(b.batch.Bytes(), b.limiter.Burst())); err != nil {
+	if err := cmp.Or(b.writing.Wait(), b.limiter.WaitN(ctx, min(b.batch.Bytes(), b.limiter.Burst()))); err != nil {
 		return err
 	}
-	ops := b.batch.Ops
-	if err := b.store(ctx); err != nil {
+	batch := b.batch
+	b.batch = storage.Batch{Ops: make([]storage.Op, 0, batch.Len())}
+	if b.Workers > 1 {
+		b.writing.Go(func() error { return b.publish(ctx, &batch) })
+	} else if err := b.publish(ctx, &batch); err != nil {
+		return err
+	}
+	b.report(0.5 + float64(b.written)/float64(max(b.added, 1))/2)
+	return nil
+}
+
+// publish stores a batch, and updates the caches.
+func (b *builder) publish(ctx context.Context, batch *storage.Batch) error {
+	ops := batch.Ops
+	if err := b.store(ctx, batch); err != nil {
 		return fmt.Errorf("index build: %w", err)
 	}
 	for i := range ops {
@@ -368,20 +344,18 @@ func (b *builder) flush(ctx context.Context) error {
 		b.s.cache.Evict(ops[i].Key) // a cached list that has newer changes would lack the version that was just written
 	}
 	b.s.gaps.recordWrites(ops)
-	b.batch = storage.Batch{}
-	b.report(0.5 + float64(b.written)/float64(max(b.added, 1))/2)
 	return nil
 }
 
 // errCopyRetired reports that the tablet copy was retired during the build.
 var errCopyRetired = errors.New("posting: tablet copy was retired")
 
-// store writes the batch. If the copy was retired, it returns errCopyRetired instead, because the keys are being deleted.
-func (b *builder) store(ctx context.Context) error {
+// store writes a batch. If the copy was retired, it returns errCopyRetired instead, because the keys are being deleted.
+func (b *builder) store(ctx context.Context, batch *storage.Batch) error {
 	b.s.mu.Lock()
 	defer b.s.mu.Unlock()
 	if b.s.mu.retired[b.inc] {
 		return errCopyRetired
 	}
-	return b.s.engine.Write(ctx, &b.batch)
+	return b.s.engine.Write(ctx, batch)
 }

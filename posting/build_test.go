@@ -34,6 +34,7 @@ func TestBuildIndex(t *testing.T) {
 	}{
 		{"in memory", posting.BuildOptions{}, posting.Config{}},
 		{"spilled and split", posting.BuildOptions{MemoryBytes: 500}, posting.Config{SplitBytes: 24}},
+		{"concurrent", posting.BuildOptions{MemoryBytes: 1500, Workers: 3}, posting.Config{SplitBytes: 24}},
 		{"no cache", posting.BuildOptions{MemoryBytes: 2000}, posting.Config{CacheBytes: -1}},
 	} {
 		t.Run(c.name, func(t *testing.T) { testBuildIndex(t, c.build, c.cfg) })
@@ -96,7 +97,7 @@ func testBuildIndex(t *testing.T, opts posting.BuildOptions, cfg posting.Config)
 		failed := false
 		for i, p := range building {
 			b, done := posting.NextBuild(p)
-			b.TempDir, b.MemoryBytes = t.TempDir(), opts.MemoryBytes
+			b.TempDir, b.MemoryBytes, b.Workers = t.TempDir(), opts.MemoryBytes, opts.Workers
 			err := r.store.BuildIndex(t.Context(), ts, p, graph.Incarnation(i+1), b)
 			if err != nil && !fail {
 				t.Fatalf("%s: build %v: %v", p.Name, done, err)

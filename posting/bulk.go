@@ -215,15 +215,17 @@ type bulkWriter struct {
 // run writes the data and all derived keys in ascending order. The count keys for reverse edges are derived from the reverse lists.
 func (w *bulkWriter) run() (err error) {
 	p := w.t.predicate
-	b := &builder{p: p, inc: w.t.inc, BuildOptions: BuildOptions{Tokenizers: p.Index, Reverse: p.Reverse}}
-	derived := &derivedSorter{sorter: sorter{dir: w.tempDir, maxBytes: w.maxBytes}}
-	counts := &derivedSorter{sorter: sorter{dir: w.tempDir, maxBytes: w.maxBytes}}
-	defer func() { err = errors.Join(err, derived.close(), counts.close()) }()
+	newReader := func() *buildReader {
+		sorted := derivedSorter{sorter: sorter{dir: w.tempDir, maxBytes: w.maxBytes}}
+		return &buildReader{p: p, inc: w.t.inc, tokenizers: p.Index, sorted: sorted}
+	}
+	derived, counts := newReader(), newReader()
+	defer func() { err = errors.Join(err, derived.sorted.close(), counts.sorted.close()) }()
 	err = w.writeLists(w.t.data.all(), w.t.hasSingleEdges(), func(key []byte, l List) error {
 		if len(p.Index) > 0 || p.Reverse {
 			var err error
 			l.each(func(e record.Element) bool {
-				err = b.derive(derived, keys.UID(key), e)
+				err = derived.derive(keys.UID(key), e)
 				return err == nil
 			})
 			if err != nil {
@@ -231,7 +233,7 @@ func (w *bulkWriter) run() (err error) {
 			}
 		}
 		if p.Count {
-			return b.count(derived, false, key, l.Len())
+			return derived.count(key, l.Len())
 		}
 		return nil
 	})
@@ -241,19 +243,19 @@ func (w *bulkWriter) run() (err error) {
 	if err := w.t.data.close(); err != nil {
 		return err
 	}
-	err = w.writeLists(derived.all(), false, func(key []byte, l List) error {
+	err = w.writeLists(derived.sorted.all(), false, func(key []byte, l List) error {
 		if p.Unique && keys.KindOf(key) == keys.KindIndex && l.Len() > 1 && !w.isLossy(key) {
 			return fmt.Errorf("the predicate is @unique, but several graph nodes have the same value, such as %v", l.UIDs().Slice()[:2])
 		}
 		if p.Count && keys.KindOf(key) == keys.KindReverse {
-			return b.count(counts, true, key, l.Len())
+			return counts.count(key, l.Len())
 		}
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	return w.writeLists(counts.all(), false, func([]byte, List) error { return nil })
+	return w.writeLists(counts.sorted.all(), false, func([]byte, List) error { return nil })
 }
 
 // isLossy reports whether different values can have the same index key.

@@ -68,6 +68,7 @@ func (c *Committer) Commit(
 		pred  *schema.Predicate
 		known bool
 	)
+	c.batch.Ops = slices.Grow(c.batch.Ops, pending.Len())
 	for key, rec := range pending.All() {
 		if k := keys.IncarnationOf(key); !known || k != inc {
 			inc, pred, known = k, schemaOf(k), true

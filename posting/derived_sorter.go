@@ -58,19 +58,32 @@ func (s *derivedSorter) endGroup(g *uidGroup) error {
 	return err
 }
 
+// finish sorts the entries in memory, after the last one was added.
+func (s *derivedSorter) finish() error {
+	for i := range s.groups {
+		if err := s.endGroup(&s.groups[i]); err != nil {
+			return err
+		}
+	}
+	s.groups = nil
+	s.sort()
+	return nil
+}
+
 // all visits the entries in order, like sorter.all, with one entry for each uid. A uid that was added repeatedly is visited once.
 func (s *derivedSorter) all() iter.Seq2[indexEntry, error] {
+	if err := s.finish(); err != nil {
+		return func(yield func(indexEntry, error) bool) { yield(indexEntry{}, err) }
+	}
+	return mergeDerived(&s.sorter)
+}
+
+// mergeDerived is like derivedSorter.all for several finished sorters. The ranges of their uids must not overlap.
+func mergeDerived(sorters ...*sorter) iter.Seq2[indexEntry, error] {
 	return func(yield func(indexEntry, error) bool) {
-		for i := range s.groups {
-			if err := s.endGroup(&s.groups[i]); err != nil {
-				yield(indexEntry{}, err)
-				return
-			}
-		}
-		s.groups = nil
 		var key []byte
 		last := uint64(0)
-		for e, err := range s.sorter.all() {
+		for e, err := range mergeRuns(sorters...) {
 			if err != nil || keys.KindOf(e.key) == keys.KindReverse {
 				if !yield(e, err) {
 					return

@@ -165,17 +165,25 @@ func (o *ExportOptions) restricted(visit func(storage.Op) error) func(storage.Op
 
 // exportBase visits the complete list as of the floor, with the entries of the given graph nodes.
 func (s *Store) exportBase(l *listExport, nodes *NodeRange, visit func(storage.Op) error) error {
-	isRestricted := nodes != nil && keys.KindOf(l.key) != keys.KindData
-	if !isRestricted {
+	if nodes == nil || keys.KindOf(l.key) == keys.KindData {
 		if rec := l.shortBase(s.cfg.SplitBytes); rec != nil {
 			return visit(storage.Op{Key: l.key, Value: rec, Ts: l.floor, Complete: true, RolledUp: true})
 		}
+		nodes = nil
+	}
+	return s.exportDecodedBase(l, nodes, visit)
+}
+
+// exportDecodedBase is the slow way of exportBase. It is a separate function, because its variables are allocated on the heap.
+func (s *Store) exportDecodedBase(l *listExport, nodes *NodeRange, visit func(storage.Op) error) error {
+	if len(l.base) == 0 {
+		return nil
 	}
 	c, err := s.contentAt(l, l.key)
 	if err != nil {
 		return err
 	}
-	if isRestricted {
+	if nodes != nil {
 		c = c.Within(uint64(nodes.First), uint64(nodes.Last))
 	}
 	return s.visitComplete(l.key, l.floor, c, visit)

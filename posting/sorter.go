@@ -259,14 +259,19 @@ func (s *sorter) close() error {
 
 // all visits the entries in order. Keys and payloads are valid until the next entry.
 func (s *sorter) all() iter.Seq2[indexEntry, error] {
+	s.sort()
+	return mergeRuns(s)
+}
+
+// mergeRuns is like sorter.all for the entries of several sorters, after their method sort was called.
+func mergeRuns(sorters ...*sorter) iter.Seq2[indexEntry, error] {
 	return func(yield func(indexEntry, error) bool) {
-		s.sort()
 		h := runHeap{}
-		if len(s.entries) > 0 {
-			h = append(h, &runReader{s: s, entries: s.entries, run: len(s.files)})
-		}
-		for i, f := range s.files {
-			h = append(h, &runReader{r: bufio.NewReaderSize(cipher.StreamReader{S: s.stream(i), R: f}, 1<<16), run: i})
+		for _, s := range sorters {
+			for i, f := range s.files {
+				h = append(h, &runReader{r: bufio.NewReaderSize(cipher.StreamReader{S: s.stream(i), R: f}, 1<<16), run: len(h)})
+			}
+			h = append(h, &runReader{s: s, entries: s.entries, run: len(h)})
 		}
 		live := h[:0]
 		for _, r := range h {

@@ -22,6 +22,19 @@ type indexBuilder struct {
 	shard   *Shard
 	running atomic.Pointer[IndexBuild] // the current build; nil if there is none
 	wake    chan struct{}              // capacity 1; receives a value if there may be new work
+	load    float64                    // recent load of clients; only used by run
+}
+
+// maxBuildWorkers limits the goroutines of an index build, which divide its memory.
+const maxBuildWorkers = 8
+
+// workers returns the number of goroutines for a build. A busy replica leaves three quarters of its processors to the clients.
+func (b *indexBuilder) workers() int {
+	n := b.shard.cfg.Processors
+	if b.load > 0.25 {
+		n /= 4
+	}
+	return min(n, maxBuildWorkers)
 }
 
 // IndexBuild is an index build of this replica.
@@ -57,7 +70,11 @@ func (b *indexBuilder) run(ctx context.Context, isLeader func() bool, onBuilt On
 	ticker := time.NewTicker(maintenanceInterval)
 	defer ticker.Stop()
 	reported := map[*pb.TabletSet]bool{} // tablets whose build was reported to Zero, and whose new definition has not arrived yet
+	var sample loadSample
 	for {
+		if time.Since(sample.at) >= maintenanceInterval/2 {
+			b.load, sample = s.clients.loadSince(sample)
+		}
 		worked := false
 		step := func(t *tablet, work func(context.Context, *tablet) error) error {
 			if t == nil {
@@ -142,7 +159,7 @@ func (b *indexBuilder) buildNext(ctx context.Context, t *tablet) error {
 		if err := s.WaitTimestamp(ctx, o.ts); err != nil {
 			return err
 		}
-		opts.MaxUID = s.State().FirstUnleasedUID()
+		opts.Workers = b.workers()
 		opts.Progress = b.trackProgress(t, names)
 		defer b.running.Store(nil)
 		if err := s.store.BuildIndex(ctx, o.ts, def, t.incarnation(), opts); err != nil {

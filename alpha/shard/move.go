@@ -84,15 +84,15 @@ type CopyRange struct {
 // Copy sends a part of a moving tablet in chunks. The source group can send everything, the destination group only the part
 // that it has received.
 func (s *Shard) Copy(ctx context.Context, part CopyRange, send func(*pb.CopyChunk) error) error {
-	chunk := &pb.CopyChunk{}
+	chunk, pacer := &pb.CopyChunk{}, s.pacerOf(part.Since)
 	var last []byte
 	err := s.exportTablet(ctx, part, func(op storage.Op) error {
 		if len(chunk.Changes) >= s.cfg.Sizes.ChunkBytes {
 			chunk.Next = bytes.Clone(keys.ListKey(op.Key))
-			if err := send(chunk); err != nil {
+			if err := pacer.pause(ctx, func() error { return send(chunk) }); err != nil {
 				return err
 			}
-			chunk, last = &pb.CopyChunk{}, nil
+			chunk, last = &pb.CopyChunk{Changes: make([]byte, 0, s.cfg.Sizes.ChunkBytes*9/8)}, nil
 		}
 		chunk.Changes = appendChange(chunk.Changes, op, last)
 		chunk.Count++
@@ -107,11 +107,25 @@ func (s *Shard) Copy(ctx context.Context, part CopyRange, send func(*pb.CopyChun
 
 // Digest returns the digest of a part of a moving tablet, as stored on this replica.
 func (s *Shard) Digest(ctx context.Context, part CopyRange) (d posting.Digest, err error) {
+	pacer, size := s.pacerOf(part.Since), 0
 	err = s.exportTablet(ctx, part, func(op storage.Op) error {
 		d.Add(op)
-		return nil
+		if size += len(op.Key) + len(op.Value); size < s.cfg.Sizes.ChunkBytes {
+			return nil
+		}
+		size = 0
+		return pacer.pause(ctx, nil)
 	})
 	return d, err
+}
+
+// pacerOf returns the pacer for the round of a move that begins at since. Later rounds do not pause, because they must overtake the
+// writers.
+func (s *Shard) pacerOf(since graph.Timestamp) *pacer {
+	if since != 0 {
+		return nil
+	}
+	return s.newPacer()
 }
 
 // DigestAt returns the digest of a predicate's lists as of ts. It is the same on every replica of the group. An error of class
@@ -265,8 +279,11 @@ func (s *Writer) ProposeChunk(ctx context.Context, chunk *pb.TabletChunk) error 
 	if err := s.CheckFreeSpace(int64(len(chunk.Changes))); err != nil {
 		return err
 	}
-	_, err := s.propose(ctx, &pb.GroupEntry{Chunk: chunk})
-	return err
+	pacer := s.pacerOf(graph.Timestamp(chunk.Since))
+	if _, err := s.propose(ctx, &pb.GroupEntry{Chunk: chunk}); err != nil {
+		return err
+	}
+	return pacer.pause(ctx, nil)
 }
 
 var errChunkGap = fault.New(fault.Aborted, "tablet chunk does not follow the previous one")

@@ -239,6 +239,8 @@ func (s *Shard) derive(r *PrewriteRequest, ready func() error) (*posting.Pending
 		return nil, WriteSet{}, err
 	}
 	defer s.gate.leave()
+	s.clients.begun.Add(1)
+	defer s.clients.ended.Add(1)
 	ownChanges, state, err := s.readerState(startTs)
 	if err != nil {
 		return nil, WriteSet{}, err

@@ -48,6 +48,8 @@ func (r Reader) Run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 		return nil, err
 	}
 	defer s.horizon.leave(readTs)
+	s.clients.begun.Add(1)
+	defer s.clients.ended.Add(1)
 	ownChanges, state := (*posting.Pending)(nil), s.State()
 	if r.readOwnWrites {
 		var err error

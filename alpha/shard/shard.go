@@ -33,8 +33,11 @@ type Config struct {
 	MaxHistory time.Duration
 	// HasHistorySpace reports whether the disk has space for the changes that only followers need. Default: always.
 	HasHistorySpace func() bool
-	Sizes           Sizes
-	Logger          *slog.Logger
+	// Processors is the number of processors that the replica may use. By default, an index build uses one goroutine, and copies do not
+	// pause for clients.
+	Processors int
+	Sizes      Sizes
+	Logger     *slog.Logger
 }
 
 // Shard is the replicated state of a group on this replica. Each of its parts has its own lock.
@@ -51,6 +54,7 @@ type Shard struct {
 	record   recorder
 	captures captureSet
 	horizon  horizon
+	clients  clientCalls
 	// gate admits users of the engine outside of Apply. It is closed while Restore replaces the engine's contents.
 	gate gate
 

@@ -158,7 +158,7 @@ func (f *frameReader) next() (frame, error) {
 		return frame{}, f.brokenError("frame is damaged: invalid length of %d bytes", length)
 	}
 	binary.BigEndian.PutUint32(head[13:], 0)
-	buf := bytes.NewBuffer(make([]byte, 0, frameHeader+min(length, 2*frameBytes)))
+	buf := bytes.NewBuffer(make([]byte, 0, frameHeader+min(length, 4*frameBytes)+bytes.MinRead))
 	buf.Write(head[:])
 	// The length may be damaged, so the buffer grows with the received bytes.
 	if n, err := io.CopyN(buf, f.r, int64(length)); err != nil {

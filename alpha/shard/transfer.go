@@ -26,7 +26,7 @@ func (s *Shard) writeCapture(ctx context.Context, c *capture, point []byte, w io
 		return err
 	}
 	id := captureIDOf(desc, record)
-	f := newFrameWriter(w)
+	f := newFrameWriter(&pacedWriter{ctx, w, s.newPacer()})
 	if err := f.writeFrame(frameHead, 0, desc); err != nil {
 		return err
 	}
@@ -48,6 +48,21 @@ func (s *Shard) writeCapture(ctx context.Context, c *capture, point []byte, w io
 		return err
 	}
 	return f.writeEnd()
+}
+
+// pacedWriter pauses before each write.
+type pacedWriter struct {
+	ctx   context.Context
+	w     io.Writer
+	pacer *pacer
+}
+
+func (w *pacedWriter) Write(b []byte) (n int, err error) {
+	err = w.pacer.pause(w.ctx, func() (err error) {
+		n, err = w.w.Write(b)
+		return err
+	})
+	return n, err
 }
 
 // writeLists writes the posting lists after the resume point start, and further resume points between them.
