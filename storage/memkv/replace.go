@@ -13,7 +13,7 @@ import (
 type staging struct {
 	*Engine
 	outer *Engine
-	note  []byte // nil before the first Persist; guarded by outer.mu
+	note  []byte     // nil before the first Persist; guarded by outer.mu
 	last  storage.Op // last change of Append in this Replace, without its value
 }
 

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -63,8 +64,7 @@ func BenchmarkCopies(b *testing.B) {
 	runCluster(b, c)
 	c.Alphas = all
 	step("replica", []*systest.Dragg{all[0].Dragg, all[1].Dragg}, func() time.Duration {
-		must(b, all[1].Run())
-		await(b, "the new replica is a voter", func() bool { return all[1].Healthy(b.Context()) && voters(b, c) == 2 })
+		addReplica(b, c, all[1])
 		return 0
 	})
 	must(b, all[2].Run())
@@ -78,6 +78,55 @@ func BenchmarkCopies(b *testing.B) {
 			b.Errorf("%s has %s, want %s", n.Name, got, want)
 		}
 	}
+}
+
+// BenchmarkClientsDuringCopies measures the share of their throughput that 8 clients keep during a backup, the transfer to a new replica,
+// and a move, all with the default rates. The social graph has a fifth of the size in BenchmarkCopies.
+func BenchmarkClientsDuringCopies(b *testing.B) {
+	bin, err := systest.Binary(2)
+	must(b, err)
+	people, dir := *copiesPeople/5, filepath.Join(b.TempDir(), "data")
+	schema, data := writeSocial(b, people)
+	runCommand(b, bin, "bulk", "--data", dir, "-s", schema, "-f", data)
+	c, all := clusterOf(b, bin, dir)
+	runCluster(b, c)
+	c.Alphas = all
+	cs := clients(b, all[0].Dragg, 8)
+	ask := askShape(Shapes()[1], surveyOf(b, cs[0], people))
+	const window = 200 * time.Millisecond
+	step := func(name string, run func()) {
+		runTimed(b, cs, 5*window, ask) // warms up
+		before := float64(len(runTimed(b, cs, 10*window, ask))) / (10 * window).Seconds()
+		var isDone atomic.Bool
+		var asking sync.WaitGroup
+		calls, began := 0, time.Now()
+		asking.Go(func() {
+			for !isDone.Load() {
+				calls += len(runTimed(b, cs, window, ask))
+			}
+		})
+		func() {
+			defer asking.Wait()
+			defer isDone.Store(true)
+			run()
+		}()
+		b.ReportMetric(time.Since(began).Seconds(), name+"-s")
+		b.ReportMetric(float64(calls)/time.Since(began).Seconds()/before, name+"-share")
+	}
+	b.ReportMetric(0, "ns/op")
+	step("backup", func() {
+		runCommand(b, bin, "backup", "--alpha", all[0].GRPC(), "--to", filepath.Join(b.TempDir(), "backup"))
+	})
+	step("replica", func() { addReplica(b, c, all[1]) })
+	must(b, all[2].Run())
+	must(b, c.Await(b.Context()))
+	step("move", func() { moveAway(b, c, "knows") })
+}
+
+// addReplica starts the second Alpha of the first group, and waits until it has all data.
+func addReplica(b *testing.B, c *systest.Cluster, n *systest.Node) {
+	must(b, n.Run())
+	await(b, "the new replica is a voter", func() bool { return n.Healthy(b.Context()) && voters(b, c) == 2 })
 }
 
 // socialTotalsAt returns a result that depends on most of a social graph.

@@ -227,8 +227,7 @@ func growCluster(b *testing.B, bin, data string) {
 	want := totalsAt(b, runCluster(b, c).Alphas[0].Dragg)
 	c.Alphas = all
 	began := time.Now()
-	must(b, all[1].Run())
-	await(b, "the new replica is a voter", func() bool { return all[1].Healthy(b.Context()) && voters(b, c) == 2 })
+	addReplica(b, c, all[1])
 	b.ReportMetric(time.Since(began).Seconds(), "replica-s")
 	must(b, all[2].Run())
 	must(b, c.Await(b.Context()))
