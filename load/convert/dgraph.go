@@ -310,10 +310,12 @@ func dgraphNode(
 				return err
 			}
 		}
+		byIndex := map[string]map[string]json.RawMessage{}
 		for i, raw := range all {
 			q := nquad.Quad{Subject: subject, Predicate: p.Name, Lang: lang}
 			facets := fields
 			if typ == types.UID {
+				clear(byIndex)
 				facets = nil // a new map, because Unmarshal would keep the keys of fields
 				if err := json.Unmarshal(raw, &facets); err != nil {
 					return err
@@ -334,7 +336,7 @@ func dgraphNode(
 				}
 			}
 			var err error
-			if q.Facets, err = dgraphFacets(facets, key+"|", i); err != nil {
+			if q.Facets, err = dgraphFacets(facets, byIndex, key+"|", i); err != nil {
 				return err
 			}
 			if err := write(&q); err != nil {
@@ -346,8 +348,10 @@ func dgraphNode(
 }
 
 // dgraphFacets returns the facets of element i. For a list of values, a response has an object for each facet, with the indexes of the
-// elements as keys.
-func dgraphFacets(fields map[string]json.RawMessage, prefix string, i int) (facets []graph.Facet, err error) {
+// elements as keys. byIndex keeps these objects for the next elements, so that each is decoded once.
+func dgraphFacets(
+	fields map[string]json.RawMessage, byIndex map[string]map[string]json.RawMessage, prefix string, i int,
+) (facets []graph.Facet, err error) {
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		name, ok := strings.CutPrefix(key, prefix)
 		if !ok {
@@ -355,11 +359,14 @@ func dgraphFacets(fields map[string]json.RawMessage, prefix string, i int) (face
 		}
 		raw := fields[key]
 		if raw[0] == '{' {
-			var byIndex map[string]json.RawMessage
-			if err := json.Unmarshal(raw, &byIndex); err != nil {
-				return nil, err
+			object, isDecoded := byIndex[key]
+			if !isDecoded {
+				if err := json.Unmarshal(raw, &object); err != nil {
+					return nil, err
+				}
+				byIndex[key] = object
 			}
-			if raw = byIndex[fmt.Sprint(i)]; raw == nil {
+			if raw = object[fmt.Sprint(i)]; raw == nil {
 				continue
 			}
 		}
