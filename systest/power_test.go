@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
@@ -53,6 +54,11 @@ func TestPowerLoss(t *testing.T) {
 				t.Fatalf("round %d: %v", round, err)
 			}
 		}
+		if seed.Long() {
+			if err := p.losePowerDuringSnapshot(); err != nil {
+				t.Fatal(err)
+			}
+		}
 	})
 }
 
@@ -83,6 +89,7 @@ type powerTest struct {
 	fs      *diskfault.Volatile
 	disk    *diskfault.Disk // shared by all nodes
 	rng     *rand.Rand
+	cluster *Cluster
 	nodes   []*Node
 	alphas  []*Node
 	batches *batches
@@ -116,7 +123,7 @@ func newPowerTest(t *testing.T, replicas int) *powerTest {
 		n.args = []string{"up", "--data", n.Data, "--bind", "127.0.0.1", "--port-offset", strconv.Itoa(n.offset)}
 		c.Zeros = nil
 	}
-	p.nodes, p.alphas = c.Nodes(), c.Alphas
+	p.cluster, p.nodes, p.alphas = c, c.Nodes(), c.Alphas
 	for _, n := range p.nodes {
 		n.start = p.disk.Start
 	}
@@ -153,15 +160,30 @@ func (p *powerTest) losePower(round int) error {
 		stops = append(stops, func() { <-building })
 	}
 	p.batches.awaitMore(p.T, 10+p.rng.IntN(100))
-	ranges := 0
-	if round%2 == 1 {
-		var err error
+	ranges, err := p.cutPower(round%2 == 1, stops...)
+	if err != nil {
+		return err
+	}
+	start, before := time.Now(), p.batches.counts()
+	if err := p.restart(); err != nil {
+		return err
+	}
+	elapsed := time.Since(start)
+	err = p.verify(p.alphas[round%len(p.alphas)])
+	p.Logf("round %d: %d batches acknowledged, %d unknown, of which %d exist; %d unsynced ranges written; ready after %v", round,
+		before[present], before[completeOrAbsent], p.batches.counts()[present]-before[present], ranges, elapsed.Round(time.Millisecond))
+	return err
+}
+
+// cutPower ends all nodes by a power loss, calls stops, and restores the power. With writeSome, some ranges of unsynced data survive.
+func (p *powerTest) cutPower(writeSome bool, stops ...func()) (ranges int, err error) {
+	if writeSome {
 		if ranges, err = p.fs.WriteSome(); err != nil {
-			return err
+			return 0, err
 		}
 	}
 	if err := p.fs.CutPower(); err != nil {
-		return err
+		return 0, err
 	}
 	for _, n := range p.nodes {
 		if n.Kill() != nil { // the process has ended because its disk fails
@@ -171,18 +193,37 @@ func (p *powerTest) losePower(round int) error {
 	for _, stop := range stops {
 		stop()
 	}
-	if err := p.fs.RestorePower(); err != nil {
+	return ranges, p.fs.RestorePower()
+}
+
+// losePowerDuringSnapshot simulates a power loss when a lagging replica has persisted a part of a Raft snapshot, and another one when it
+// has all of it. The replica must then have the same data as the others.
+func (p *powerTest) losePowerDuringSnapshot() error {
+	ctx, late := guarded(p.T), p.alphas[2]
+	if err := late.Kill(); err != nil {
 		return err
 	}
-	start, before := time.Now(), p.batches.counts()
-	if err := p.restart(); err != nil {
+	longTexts(ctx, p.T, connect(p.T, p.alphas[0].Dragg), 100<<20)
+	if err := late.Run(); err != nil {
 		return err
 	}
-	elapsed := time.Since(start)
-	err := p.verify(p.alphas[round%len(p.alphas)])
-	p.Logf("round %d: %d batches acknowledged, %d unknown, of which %d exist; %d unsynced ranges written; ready after %v", round,
-		before[present], before[completeOrAbsent], p.batches.counts()[present]-before[present], ranges, elapsed.Round(time.Millisecond))
-	return err
+	restores := func() int { return strings.Count(late.Log(), "restored a snapshot from another replica") }
+	await.Until(p, "a persisted part of the snapshot", func() bool {
+		_, err := os.Stat(filepath.Join(late.Data, "p", "kept"))
+		return err == nil || restores() > 0
+	})
+	for round := range 2 {
+		p.Logf("power loss after %d complete snapshots", restores())
+		if _, err := p.cutPower(round == 0); err != nil {
+			return err
+		}
+		if err := p.restart(); err != nil {
+			return err
+		}
+		await.Until(p, "the snapshot", func() bool { return restores() > 0 })
+	}
+	sameReplicas(ctx, p.T, p.cluster)
+	return p.verify(late)
 }
 
 // restart starts every node and waits until all Alphas are ready.

@@ -283,6 +283,28 @@ func peakRSS(b *testing.B, pid int) float64 {
 	return memoryMiB(b, pid, "VmHWM:")
 }
 
+// reportAnonymous samples the anonymous memory of a process, which is what --memory-limit limits. The returned function reports the peak.
+func reportAnonymous(b *testing.B, name string, pid int) (report func()) {
+	ctx, stop := context.WithCancel(b.Context())
+	var sampling sync.WaitGroup
+	peakKiB := 0
+	sampling.Go(func() {
+		for tick := time.Tick(100 * time.Millisecond); ctx.Err() == nil; <-tick {
+			text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid)) // a process that has ended has no memory
+			_, rest, _ := strings.Cut(string(text), "RssAnon:")
+			kib := 0
+			if _, err := fmt.Sscan(rest, &kib); err == nil {
+				peakKiB = max(peakKiB, kib)
+			}
+		}
+	})
+	return func() {
+		stop()
+		sampling.Wait()
+		b.ReportMetric(float64(peakKiB>>10), name+"-anon-MiB")
+	}
+}
+
 func memoryMiB(b *testing.B, pid int, field string) float64 {
 	b.Helper()
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))

@@ -64,7 +64,8 @@ func BenchmarkCopies(b *testing.B) {
 	runCluster(b, c)
 	c.Alphas = all
 	step("replica", []*systest.Dragg{all[0].Dragg, all[1].Dragg}, func() time.Duration {
-		addReplica(b, c, all[1])
+		must(b, all[1].Run())
+		awaitReplica(b, c, all[1])
 		return 0
 	})
 	must(b, all[2].Run())
@@ -117,15 +118,17 @@ func BenchmarkClientsDuringCopies(b *testing.B) {
 	step("backup", func() {
 		runCommand(b, bin, "backup", "--alpha", all[0].GRPC(), "--to", filepath.Join(b.TempDir(), "backup"))
 	})
-	step("replica", func() { addReplica(b, c, all[1]) })
+	step("replica", func() {
+		must(b, all[1].Run())
+		awaitReplica(b, c, all[1])
+	})
 	must(b, all[2].Run())
 	must(b, c.Await(b.Context()))
 	step("move", func() { moveAway(b, c, "knows") })
 }
 
-// addReplica starts the second Alpha of the first group, and waits until it has all data.
-func addReplica(b *testing.B, c *systest.Cluster, n *systest.Node) {
-	must(b, n.Run())
+// awaitReplica waits until the second Alpha of the first group has all data.
+func awaitReplica(b *testing.B, c *systest.Cluster, n *systest.Node) {
 	await(b, "the new replica is a voter", func() bool { return n.Healthy(b.Context()) && voters(b, c) == 2 })
 }
 

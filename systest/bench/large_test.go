@@ -143,6 +143,7 @@ func BenchmarkLarge(b *testing.B) {
 	}
 	for _, s := range Shapes() {
 		step("shapes "+s.Name, func(b *testing.B) {
+			defer reportAnonymous(b, "server", large.PID())()
 			small().rateOf(b, s) // fills the cache
 			smallRate, smallCost := small().rateOf(b, s)
 			firstRate, _ := large.rateOf(b, s)
@@ -153,14 +154,13 @@ func BenchmarkLarge(b *testing.B) {
 			b.ReportMetric(rate/smallRate, "rate-ratio")
 			b.ReportMetric(float64(cost.Microseconds()), "cpu-µs")
 			b.ReportMetric(float64(smallCost.Microseconds()), "small-cpu-µs")
-			b.ReportMetric(peakRSS(b, large.PID()), "peak-MiB")
 		})
 	}
 	step("live", func(b *testing.B) {
+		defer reportAnonymous(b, "server", large.PID())()
 		smallRate, rate := small().liveRate(b), large.liveRate(b)
 		b.ReportMetric(rate, "quads/s")
 		b.ReportMetric(rate/smallRate, "rate-ratio")
-		b.ReportMetric(peakRSS(b, large.PID()), "peak-MiB")
 	})
 	step("restart", func(b *testing.B) {
 		must(b, large.Kill())
@@ -189,6 +189,8 @@ func totalsAt(b *testing.B, d *systest.Dragg) string {
 
 func backUpAndRestore(b *testing.B, source typedGraph) {
 	backup, target := filepath.Join(b.TempDir(), "backup"), start(b, "--memory-limit", largeMemory)
+	defer reportAnonymous(b, "source", source.PID())()
+	defer reportAnonymous(b, "target", target.PID())()
 	for _, args := range [][]string{
 		{"backup", "--alpha", source.GRPC(), "--to", backup, "--fast"},
 		{"restore", "--alpha", target.GRPC(), "--from", backup},
@@ -199,7 +201,6 @@ func backUpAndRestore(b *testing.B, source typedGraph) {
 	}
 	b.ReportMetric(diskMiB(b, backup), "backup-MiB")
 	b.ReportMetric(diskMiB(b, target.Data), "restored-MiB")
-	b.ReportMetric(peakRSS(b, target.PID()), "target-peak-MiB")
 	if got, want := totalsAt(b, target), totalsAt(b, source.Dragg); got != want {
 		b.Errorf("the restored database has %s, want %s", got, want)
 	}
@@ -227,13 +228,16 @@ func growCluster(b *testing.B, bin, data string) {
 	want := totalsAt(b, runCluster(b, c).Alphas[0].Dragg)
 	c.Alphas = all
 	began := time.Now()
-	addReplica(b, c, all[1])
+	defer reportAnonymous(b, "source", all[0].PID())()
+	must(b, all[1].Run())
+	defer reportAnonymous(b, "replica", all[1].PID())()
+	awaitReplica(b, c, all[1])
 	b.ReportMetric(time.Since(began).Seconds(), "replica-s")
 	must(b, all[2].Run())
+	defer reportAnonymous(b, "destination", all[2].PID())()
 	must(b, c.Await(b.Context()))
 	b.ReportMetric(moveAway(b, c, "knows").Seconds(), "move-s")
 	for _, n := range all {
-		b.ReportMetric(peakRSS(b, n.PID()), n.Name+"-peak-MiB")
 		if got := totalsAt(b, n.Dragg); got != want {
 			b.Errorf("%s has %s, want %s", n.Name, got, want)
 		}
