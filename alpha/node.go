@@ -197,6 +197,7 @@ func (n *Node) openReplica() error {
 		Group: n.group, CacheBytes: n.cfg.MemoryBytes / 4, PendingBytes: int(n.cfg.MemoryBytes / 8),
 		Horizon: n.cfg.TxnAbortAfter, History: n.cfg.History, Logger: n.lg, CheckFreeSpace: checkSpace,
 		MaxHistory: max(n.cfg.MaxHistory, 0), HasHistorySpace: n.hasHistorySpace, Processors: runtime.GOMAXPROCS(0),
+		FlushLog: func() error { return n.raft.Flush() }, // the group exists before the first checkpoint
 	}, n.engine)
 	if err != nil {
 		return err

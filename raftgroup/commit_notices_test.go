@@ -16,7 +16,8 @@ func TestMessagesOfAnEntry(t *testing.T) {
 		for i, isLazy := range []bool{false, true} {
 			time.Sleep(10*tickInterval + tickInterval/7) // not at the moment of a heartbeat
 			before := c.appendMessages.Load()
-			if _, err := leader.proposeCommand(t.Context(), firstOf(uint64(i)), nil, isLazy); err != nil {
+			kind := []proposalKind{usualProposal, lazyProposal}[i]
+			if _, err := leader.proposeCommand(t.Context(), firstOf(uint64(i)), nil, kind); err != nil {
 				t.Fatal(err)
 			}
 			time.Sleep(2 * heartbeatTicks * tickInterval)

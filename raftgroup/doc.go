@@ -17,7 +17,8 @@
 //
 // An entry is written and synced before it is acknowledged or applied. Votes and append responses are sent after the sync too.
 // A leader sends entries before its own sync, because its disk counts for only one voter; so all disks write in parallel. The
-// commit of a membership change is synced before the change takes effect.
+// commit of a membership change is synced before the change takes effect. The only exception is ProposeRepeatable in a group with
+// one member.
 //
 // A checkpoint has three steps: the machine makes its state durable, the log records the checkpoint and syncs, and older log
 // segments are deleted. After a crash between two steps, entries are replayed that are already durable. The applier skips them.

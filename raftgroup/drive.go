@@ -14,7 +14,7 @@ import (
 func (g *Group) drive(ctx context.Context) error {
 	ticker := time.NewTicker(g.cfg.TickInterval)
 	defer ticker.Stop()
-	if err := g.drainReady(); err != nil { // executes the entries that were committed before the start, including membership changes
+	if err := g.drainReady(false); err != nil { // executes the entries that were committed before the start, including membership changes
 		return err
 	}
 	if g.stepper.isSoleVoter() {
@@ -22,10 +22,11 @@ func (g *Group) drive(ctx context.Context) error {
 			return err
 		}
 	}
-	for {
-		if err := g.drainReady(); err != nil {
+	for isRepeatable := false; ; {
+		if err := g.drainReady(isRepeatable); err != nil {
 			return err
 		}
+		isRepeatable = false
 		propose := g.propose
 		if g.queue.full() {
 			propose = nil // accept no proposals until the machine has applied enough entries
@@ -34,9 +35,12 @@ func (g *Group) drive(ctx context.Context) error {
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-ticker.C:
+			if err := g.Flush(); err != nil {
+				return err
+			}
 			g.tick()
 		case p := <-propose:
-			g.proposeBatch(p)
+			isRepeatable = g.proposeBatch(p)
 		case <-g.inbox.notEmpty:
 			if err := g.receive(); err != nil {
 				return err
@@ -51,25 +55,27 @@ func (g *Group) drive(ctx context.Context) error {
 // maxBatchBytes limits the size of the proposals that are written to the disk together.
 const maxBatchBytes = 8 << 20
 
-// proposeBatch proposes p. It includes the proposals that arrive shortly after p, so that the disk syncs once for all of them.
-func (g *Group) proposeBatch(p proposal) {
+// proposeBatch proposes p. It includes the proposals that arrive shortly after p, so that the disk syncs once for all of them. It reports
+// whether all of them are repeatable.
+func (g *Group) proposeBatch(p proposal) (isRepeatable bool) {
 	bytes := 0
 	batch := g.collector.Collect(p, func(p proposal) bool {
 		bytes += len(p.cmd)
 		return bytes >= maxBatchBytes
 	})
 	propose := g.stepper.proposeLazy
-	if slices.ContainsFunc(batch, func(p proposal) bool { return !p.isLazy }) {
+	if slices.ContainsFunc(batch, func(p proposal) bool { return p.kind != lazyProposal }) {
 		propose = g.stepper.propose
 	}
 	err := propose(entriesOf(g.proposals.node, batch))
 	if err == nil {
 		g.proposals.recordAppended(batch, g.stepper.view.term)
-		return
+		return !slices.ContainsFunc(batch, func(p proposal) bool { return p.kind != repeatableProposal })
 	}
 	for _, p := range batch {
 		g.proposals.complete(p.seq, outcome{err: err})
 	}
+	return false
 }
 
 // receive passes the messages from other members to the stepper.
@@ -93,9 +99,10 @@ func (g *Group) receive() error {
 	return nil
 }
 
-func (g *Group) drainReady() error {
+// drainReady executes all work of the stepper. isRepeatable reports that only repeatable proposals have caused it.
+func (g *Group) drainReady(isRepeatable bool) error {
 	for g.stepper.hasWork() {
-		if err := g.processReady(); err != nil {
+		if err := g.processReady(isRepeatable); err != nil {
 			return err
 		}
 	}
@@ -104,8 +111,16 @@ func (g *Group) drainReady() error {
 
 // processReady executes one batch of work from the stepper: it sends messages and writes to the log, in the order that
 // durability requires.
-func (g *Group) processReady() error {
+func (g *Group) processReady(isRepeatable bool) error {
 	w := g.stepper.next()
+	if isRepeatable && g.stepper.concernsNobodyElse(w) {
+		g.log.Defer(w.rd.HardState, w.rd.Entries)
+		commits, err := g.stepper.stored(w)
+		if len(commits) > 0 {
+			g.queue.put(commits...)
+		}
+		return err
+	}
 	g.send(w.sendFirst)
 	commits, err := g.store(w)
 	if err != nil {

@@ -266,16 +266,33 @@ func (g *Group) Propose(ctx context.Context, cmd []byte) (any, error) {
 // ProposeWithContinuation is like Propose, but the goroutine that applies the command passes the result to a continuation. The
 // continuation may complete the proposal later, with another value. This avoids waking another goroutine in between.
 func (g *Group) ProposeWithContinuation(ctx context.Context, cmd []byte, continuation Continuation) (any, error) {
-	return g.proposeCommand(ctx, cmd, continuation, false)
+	return g.proposeCommand(ctx, cmd, continuation, usualProposal)
 }
 
 // ProposeLazy is like ProposeWithContinuation, but followers may apply the command only with the next entry, heartbeat or ReadIndex. This
 // saves messages. The command is as durable as any other.
 func (g *Group) ProposeLazy(ctx context.Context, cmd []byte, continuation Continuation) (any, error) {
-	return g.proposeCommand(ctx, cmd, continuation, true)
+	return g.proposeCommand(ctx, cmd, continuation, lazyProposal)
 }
 
-func (g *Group) proposeCommand(ctx context.Context, cmd []byte, continuation Continuation, isLazy bool) (_ any, err error) {
+// ProposeRepeatable is like Propose, for a command that the caller gets again after a crash. In a group with one member, the command is
+// applied at once, and synced with the next usual command or tick. A crash can therefore remove it from the end of the log.
+//
+// The caller must call Flush before it lets the source forget the command. The machine must call Flush between capturing its state and
+// making it durable; otherwise it would skip the commands that get the same indexes after a crash.
+func (g *Group) ProposeRepeatable(ctx context.Context, cmd []byte) (any, error) {
+	return g.proposeCommand(ctx, cmd, nil, repeatableProposal)
+}
+
+// Flush makes all applied commands durable; see ProposeRepeatable.
+func (g *Group) Flush() error {
+	if err := g.log.Flush(); err != nil {
+		return fmt.Errorf("writing the Raft log: %w", err)
+	}
+	return nil
+}
+
+func (g *Group) proposeCommand(ctx context.Context, cmd []byte, continuation Continuation, kind proposalKind) (_ any, err error) {
 	defer func() {
 		if err != nil {
 			g.instruments.failedProposals.Add(1)
@@ -288,7 +305,7 @@ func (g *Group) proposeCommand(ctx context.Context, cmd []byte, continuation Con
 	if err != nil {
 		return nil, err
 	}
-	p.isLazy = isLazy
+	p.kind = kind
 	select {
 	case g.propose <- p:
 	case <-ctx.Done():

@@ -29,11 +29,20 @@ type outcome struct {
 
 // proposal is a command that Raft must append to the log.
 type proposal struct {
-	cmd    []byte
-	seq    uint64
-	state  *proposalWaiter
-	isLazy bool // see Group.ProposeLazy
+	cmd   []byte
+	seq   uint64
+	state *proposalWaiter
+	kind  proposalKind
 }
+
+// proposalKind says which method of Group has made a proposal.
+type proposalKind uint8
+
+const (
+	usualProposal proposalKind = iota
+	lazyProposal
+	repeatableProposal
+)
 
 // Continuation receives the result of a proposal from the goroutine that applies commands, which it must not block. If it
 // returns false, the proposer receives this result. If it returns true, the proposer waits until the continuation has called

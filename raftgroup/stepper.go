@@ -257,6 +257,13 @@ func (s *stepper) next() memberWork {
 	return w
 }
 
+// concernsNobodyElse reports whether w only appends and commits commands in a group with one member.
+func (s *stepper) concernsNobodyElse(w memberWork) bool {
+	hard := w.rd.HardState
+	return s.isSoleMember() && s.view.leading && w.rd.SoftState == nil && (hard == nil || hard.GetTerm() == s.view.term) &&
+		len(w.sendFirst)+len(w.sendSynced) == 0 && w.checkpoint == nil && !w.sync && !slices.ContainsFunc(w.rd.Entries, isChange)
+}
+
 // isChange reports whether an entry changes the members of the group. The commit index of such an entry is synced before the
 // change takes effect and before messages are sent. Otherwise, after a crash the member could have an older configuration,
 // whose other members may no longer exist.

@@ -204,10 +204,12 @@ func (p *powerTest) losePowerDuringSnapshot() error {
 		return err
 	}
 	longTexts(ctx, p.T, connect(p.T, p.alphas[0].Dragg), 100<<20)
+	const message = "restored a snapshot from another replica"
+	earlier := strings.Count(late.Log(), message)
+	restores := func() int { return strings.Count(late.Log(), message) - earlier }
 	if err := late.Run(); err != nil {
 		return err
 	}
-	restores := func() int { return strings.Count(late.Log(), "restored a snapshot from another replica") }
 	await.Until(p, "a persisted part of the snapshot", func() bool {
 		_, err := os.Stat(filepath.Join(late.Data, "p", "kept"))
 		return err == nil || restores() > 0

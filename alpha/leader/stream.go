@@ -57,8 +57,8 @@ func (l *Leader) wasBehind(ctx context.Context, sinceSeq uint64) bool {
 	return l.shard.State().Seq() > sinceSeq
 }
 
-// acknowledge reports to Zero the last applied event, so that Zero can delete the events up to it. Applied events are in the
-// group's log.
+// acknowledge reports to Zero the last applied event, so that Zero can delete the events up to it. It first makes these
+// events durable in the group's log.
 func (l *Leader) acknowledge(ctx context.Context) error {
 	ticker := time.NewTicker(ackInterval)
 	defer ticker.Stop()
@@ -72,6 +72,9 @@ func (l *Leader) acknowledge(ctx context.Context) error {
 		seq := l.shard.State().Seq()
 		if seq == acknowledged {
 			continue
+		}
+		if err := l.raft.Flush(); err != nil {
+			return err
 		}
 		if err := l.zero.Acknowledge(ctx, &pb.StreamAck{Group: uint32(l.group), Seq: seq, Leader: l.id.Node}); err != nil {
 			continue // the next acknowledgement covers these events, too

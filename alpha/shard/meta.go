@@ -50,7 +50,8 @@ const (
 
 // recorder writes the replica's record.
 type recorder struct {
-	engine storage.Engine
+	engine   storage.Engine
+	flushLog func() error // value of Config.FlushLog
 
 	// mu is held from the capture of the state until the record is durable, and while a Raft snapshot replaces the state.
 	mu       sync.Mutex
@@ -89,6 +90,11 @@ func (r *recorder) write(newCapture func() *capture) (*capture, error) {
 	c := newCapture()
 	if bytes.Equal(r.hash, c.fingerprint()) {
 		return c, nil
+	}
+	if r.flushLog != nil { // the record must not contain entries that a crash can remove from the log
+		if err := r.flushLog(); err != nil {
+			return nil, err
+		}
 	}
 	record, err := c.record()
 	if err != nil {

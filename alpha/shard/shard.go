@@ -33,6 +33,9 @@ type Config struct {
 	MaxHistory time.Duration
 	// HasHistorySpace reports whether the disk has space for the changes that only followers need. Default: always.
 	HasHistorySpace func() bool
+	// FlushLog makes all applied entries durable in the Raft log. If it is set, Zero's decisions may be applied before they are synced;
+	// see raftgroup.Group.ProposeRepeatable.
+	FlushLog func() error
 	// Processors is the number of processors that the replica may use. By default, an index build uses one goroutine, and copies do not
 	// pause for clients.
 	Processors int
@@ -127,7 +130,7 @@ func Open(cfg Config, engine storage.Engine) (*Shard, error) {
 	s := &Shard{
 		cfg: cfg, lg: cfg.Logger, engine: engine, stopped: make(chan struct{}), janitorWake: make(chan struct{}, 1),
 		state:   publishedState{demand: make(chan struct{}, 1), readers: make(chan struct{}, 1), changed: make(chan struct{})},
-		pending: pendingTxns{maxBytes: cfg.PendingBytes}, record: recorder{engine: engine}, captures: captureSet{sending: map[*capture]bool{}},
+		pending: pendingTxns{maxBytes: cfg.PendingBytes}, record: recorder{engine: engine, flushLog: cfg.FlushLog}, captures: captureSet{sending: map[*capture]bool{}},
 	}
 	s.store = posting.NewStore(engine, posting.Config{
 		CacheBytes: cfg.CacheBytes, SplitBytes: cfg.Sizes.ListBytes, Logger: cfg.Logger,

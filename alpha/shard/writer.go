@@ -2,6 +2,7 @@ package shard
 
 import (
 	"context"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -20,6 +21,17 @@ type Proposer interface {
 // lazyProposer is a Proposer that needs fewer messages for a command that followers do not need soon.
 type lazyProposer interface {
 	ProposeLazy(ctx context.Context, cmd []byte, continuation func(result any, complete func(result any)) bool) (any, error)
+}
+
+// repeatableProposer is a Proposer that need not sync a command which Zero sends again after a crash.
+type repeatableProposer interface {
+	ProposeRepeatable(ctx context.Context, cmd []byte) (any, error)
+}
+
+// hasOnlyDecisions reports whether an entry has decisions and a watermark from Zero, and nothing else. Zero has synced them, and keeps them
+// until the group confirms them.
+func hasOnlyDecisions(e *pb.GroupEntry) bool {
+	return e.Stream != nil && !slices.ContainsFunc(e.Stream.Events, func(e *pb.Event) bool { return e.Decision == nil })
 }
 
 // Writer is a shard together with the Raft group that replicates its writes. The group applies its log to the shard, so the shard exists
@@ -48,7 +60,12 @@ func (s *Writer) proposeWithContinuation(
 	if p, ok := s.proposer.(lazyProposer); ok && e.Prewrite != nil { // a follower needs it only with the decision, or after ReadIndex
 		propose = p.ProposeLazy
 	}
-	res, err := propose(ctx, cmd, continuation)
+	var res any
+	if p, ok := s.proposer.(repeatableProposer); ok && s.cfg.FlushLog != nil && hasOnlyDecisions(e) {
+		res, err = p.ProposeRepeatable(ctx, cmd)
+	} else {
+		res, err = propose(ctx, cmd, continuation)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -76,6 +76,8 @@ type Log struct {
 
 	mu        sync.Mutex
 	postponed *raftpb.HardState // hard state that the next write must include; nil if there is none; guarded by mu
+	deferred  []*raftpb.Entry   // entries that the next write must include; see Defer; guarded by mu
+	err       error             // why deferred entries were not written; guarded by mu
 }
 
 // ReadIdentity returns the owner of the log in dir. exists is false if there is no log.
@@ -268,11 +270,23 @@ func (l *Log) Save(hardState *raftpb.HardState, entries []*raftpb.Entry) error {
 	if hardState == nil && len(entries) == 0 {
 		return nil
 	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.save(hardState, entries)
+}
+
+// save is like Save. The caller holds mu.
+func (l *Log) save(hardState *raftpb.HardState, entries []*raftpb.Entry) (err error) {
+	if l.err != nil {
+		return l.err // the log would have a gap
+	}
+	if len(l.deferred) > 0 {
+		entries, l.deferred = append(l.deferred, entries...), nil
+		defer func() { l.err = err }()
+	}
 	if hardState == nil {
 		hardState = &raftpb.HardState{}
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
 	if raft.IsEmptyHardState(hardState) && l.postponed != nil {
 		hardState = l.postponed
 	}
@@ -289,8 +303,36 @@ func (l *Log) Save(hardState *raftpb.HardState, entries []*raftpb.Entry) error {
 	return l.wal.Save(hardState, sealEntries(l.keys, l.group, entries))
 }
 
-// savePostponed writes the postponed hard state, if there is one. The caller holds mu.
+// Defer is like Save, but keeps its arguments in memory until the next write or Flush. A crash loses them. The entries must continue the
+// log, and the hard state may differ from the previous one only in the commit index.
+func (l *Log) Defer(hardState *raftpb.HardState, entries []*raftpb.Entry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.deferred = append(l.deferred, entries...)
+	if !raft.IsEmptyHardState(hardState) {
+		l.postponed = proto.CloneOf(hardState)
+	}
+}
+
+// Flush makes the deferred entries durable, if there are any.
+func (l *Log) Flush() error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.flush()
+}
+
+func (l *Log) flush() error {
+	if len(l.deferred) == 0 {
+		return l.err
+	}
+	return l.save(nil, nil)
+}
+
+// savePostponed writes the deferred entries and the postponed hard state. The caller holds mu.
 func (l *Log) savePostponed() error {
+	if err := l.flush(); err != nil {
+		return err
+	}
 	hard := l.postponed
 	if l.postponed = nil; hard == nil {
 		return nil
@@ -379,8 +421,15 @@ func (l *Log) deleteBelow(index uint64) error {
 	return nil
 }
 
-// Close syncs and closes the log.
-func (l *Log) Close() error { return l.wal.Close() }
+// Close syncs and closes the log. It discards deferred entries.
+func (l *Log) Close() error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.deferred) > 0 {
+		l.deferred, l.err = nil, errors.New("the Raft log is closed")
+	}
+	return l.wal.Close()
+}
 
 func record(m Checkpoint) *walpb.Snapshot {
 	return &walpb.Snapshot{Index: &m.Index, Term: &m.Term, ConfState: m.ConfState}
