@@ -76,8 +76,13 @@ type Log struct {
 
 	mu        sync.Mutex
 	postponed *raftpb.HardState // hard state that the next write must include; nil if there is none; guarded by mu
-	deferred  []*raftpb.Entry   // entries that the next write must include; see Defer; guarded by mu
-	err       error             // why deferred entries were not written; guarded by mu
+	deferred  *deferral         // a pointer, so that Log stays comparable; guarded by mu
+}
+
+// deferral has the entries of Defer that the next write must include.
+type deferral struct {
+	entries []*raftpb.Entry
+	err     error // why earlier ones were not written
 }
 
 // ReadIdentity returns the owner of the log in dir. exists is false if there is no log.
@@ -127,7 +132,7 @@ func Create(dir string, id Identity, keys *keyring.Keyring, checkpoint Checkpoin
 	if err != nil {
 		return nil, nil, fmt.Errorf("creating the log in %s: %w", dir, err)
 	}
-	l := &Log{wal: w, dir: dir, group: id.Group, keys: keys}
+	l := &Log{wal: w, dir: dir, group: id.Group, keys: keys, deferred: new(deferral)}
 	st, err := l.Initialize(checkpoint)
 	if err != nil {
 		return nil, nil, errors.Join(err, l.Close())
@@ -247,7 +252,7 @@ func opened(w *wal.WAL, dir string, id Identity, keys *keyring.Keyring, meta []b
 			return nil, nil, errors.Join(err, w.Close())
 		}
 	}
-	return &Log{wal: w, dir: dir, group: id.Group, keys: keys}, st, nil
+	return &Log{wal: w, dir: dir, group: id.Group, keys: keys, deferred: new(deferral)}, st, nil
 }
 
 // newestCheckpoint returns the newest valid checkpoint. A checkpoint is valid if the commit index on disk is not lower. begun is
@@ -277,12 +282,12 @@ func (l *Log) Save(hardState *raftpb.HardState, entries []*raftpb.Entry) error {
 
 // save is like Save. The caller holds mu.
 func (l *Log) save(hardState *raftpb.HardState, entries []*raftpb.Entry) (err error) {
-	if l.err != nil {
-		return l.err // the log would have a gap
+	if l.deferred.err != nil {
+		return l.deferred.err // the log would have a gap
 	}
-	if len(l.deferred) > 0 {
-		entries, l.deferred = append(l.deferred, entries...), nil
-		defer func() { l.err = err }()
+	if len(l.deferred.entries) > 0 {
+		entries, l.deferred.entries = append(l.deferred.entries, entries...), nil
+		defer func() { l.deferred.err = err }()
 	}
 	if hardState == nil {
 		hardState = &raftpb.HardState{}
@@ -308,7 +313,7 @@ func (l *Log) save(hardState *raftpb.HardState, entries []*raftpb.Entry) (err er
 func (l *Log) Defer(hardState *raftpb.HardState, entries []*raftpb.Entry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.deferred = append(l.deferred, entries...)
+	l.deferred.entries = append(l.deferred.entries, entries...)
 	if !raft.IsEmptyHardState(hardState) {
 		l.postponed = proto.CloneOf(hardState)
 	}
@@ -322,8 +327,8 @@ func (l *Log) Flush() error {
 }
 
 func (l *Log) flush() error {
-	if len(l.deferred) == 0 {
-		return l.err
+	if len(l.deferred.entries) == 0 {
+		return l.deferred.err
 	}
 	return l.save(nil, nil)
 }
@@ -425,8 +430,8 @@ func (l *Log) deleteBelow(index uint64) error {
 func (l *Log) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.deferred) > 0 {
-		l.deferred, l.err = nil, errors.New("the Raft log is closed")
+	if len(l.deferred.entries) > 0 {
+		l.deferred.entries, l.deferred.err = nil, errors.New("the Raft log is closed")
 	}
 	return l.wal.Close()
 }
