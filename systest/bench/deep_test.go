@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -41,7 +42,7 @@ func BenchmarkDeep(b *testing.B) {
 		times := make([]time.Duration, 10)
 		for i := range times {
 			start := time.Now()
-			ask(fmt.Sprintf(sixHops, nodes[0]))
+			ask(fmt.Sprintf(sixHops, strings.Join(nodes[:10], ", "))) // a single graph node may have no edges
 			times[i] = time.Since(start)
 		}
 		first, later := times[0], slices.Sorted(slices.Values(times[1:]))[4]
