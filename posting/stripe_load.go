@@ -74,7 +74,8 @@ func (r *stripeReader) fill(s *Store, loads []stripeLoad) (err error) {
 
 // read fills a stripe from the engine. The iterator keeps the errors of the engine.
 func (r *stripeReader) read(view *View, x *stripe) error {
-	if from := x.id.appendKey(nil, x.id.first); r.it == nil {
+	from := x.id.appendKey(nil, x.id.first)
+	if r.it == nil {
 		r.it = view.Scan(from, x.id.end())
 	} else {
 		r.it.SeekGE(from)

@@ -33,7 +33,7 @@ const (
 	// missesPerEviction is the number of misses for each stripe that is loaded although memory is full. A load takes as long as about
 	// thirty misses, so data that is far larger than memory becomes about a tenth more expensive to read.
 	missesPerEviction = 256
-	// maxWarmBytes is the stored size above which the lists of a stripe are too large to read those that nobody has asked for.
+	// maxWarmBytes limits the stored size of a stripe that Warm loads. A larger one costs too much, because readers may need only one list.
 	maxWarmBytes = 1 << 20
 	// pauseMisses is the number of misses in a column that request nothing after a stripe was too large or could not be read.
 	pauseMisses = 4096

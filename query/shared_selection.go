@@ -48,7 +48,8 @@ func (s *edgeSelection) selectTogether(nodes []graph.UID, selectRest func([]grap
 func (x *sharedSelection) readPrefix(n int, continuation func(prefix *task.Result, isWhole bool) error) error {
 	t := x.index.searchFor(n)
 	return x.run.rounds.enqueue(x.level, []task.Task{t}, func(_ *level, res []task.Result) error {
-		if x.run.discard(res...); !res[0].IsPrefixFor(&t) {
+		x.run.discard(res...)
+		if !res[0].IsPrefixFor(&t) {
 			return x.leave()
 		}
 		return continuation(&res[0], res[0].Set.Len() < n)
@@ -59,7 +60,8 @@ func (x *sharedSelection) readPrefix(n int, continuation func(prefix *task.Resul
 func (x *sharedSelection) takePrefix(prefix *task.Result, isWhole bool) error {
 	t := x.edges
 	t.Frontier, t.Within = x.openNodes(), uidset.AndNot(prefix.Set, x.tested)
-	if x.tested = prefix.Set; t.Within.IsEmpty() {
+	x.tested = prefix.Set
+	if t.Within.IsEmpty() {
 		return x.leave()
 	}
 	return x.run.rounds.enqueue(x.level, []task.Task{t}, func(_ *level, res []task.Result) error {

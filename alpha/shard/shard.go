@@ -130,7 +130,8 @@ func Open(cfg Config, engine storage.Engine) (*Shard, error) {
 	s := &Shard{
 		cfg: cfg, lg: cfg.Logger, engine: engine, stopped: make(chan struct{}), janitorWake: make(chan struct{}, 1),
 		state:   publishedState{demand: make(chan struct{}, 1), readers: make(chan struct{}, 1), changed: make(chan struct{})},
-		pending: pendingTxns{maxBytes: cfg.PendingBytes}, record: recorder{engine: engine, flushLog: cfg.FlushLog}, captures: captureSet{sending: map[*capture]bool{}},
+		pending: pendingTxns{maxBytes: cfg.PendingBytes}, record: recorder{engine: engine, flushLog: cfg.FlushLog},
+		captures: captureSet{sending: map[*capture]bool{}},
 	}
 	s.store = posting.NewStore(engine, posting.Config{
 		CacheBytes: cfg.CacheBytes, SplitBytes: cfg.Sizes.ListBytes, Logger: cfg.Logger,

@@ -260,7 +260,8 @@ func (b *StripeBuilder) Add(row int, elems []record.Element) bool {
 
 // AddLength is like Add, but stores only the number of elements. The only valid method of such a List is Len.
 func (b *StripeBuilder) AddLength(row, n int) {
-	if s := &b.next; n > 0 {
+	s := &b.next
+	if n > 0 {
 		s.data = binary.AppendUvarint(s.data, uint64(n))
 		s.rows.Add(row)
 		s.ends = append(s.ends, uint32(len(s.data))<<formBits|uint32(formLength))

@@ -14,24 +14,25 @@ type knownStem struct {
 	stems []string // none for a stop word
 }
 
-// knownStems caches the stems of recent words by their hash, because a few thousand words make up most texts, and the stemmer takes most
-// of the time of a full-text index. It needs at most 5 MiB.
-var (
-	knownStems     [1 << 15]atomic.Pointer[knownStem]
-	knownStemsSeed = maphash.MakeSeed()
-)
+// english is the analyzer for English. It remembers the stems of recent words, because a few thousand words make up most texts, and the
+// stemmer takes most of the time of a full-text index. It needs at most 5 MiB, and is safe for concurrent use.
+type english struct {
+	*analysis.DefaultAnalyzer
+	seed  maphash.Seed
+	known [1 << 15]atomic.Pointer[knownStem] // by the hash of the word
+}
 
-// maxKnownWord is the maximum size of a word in knownStems, in bytes.
+// maxKnownWord is the maximum size of a word in english.known, in bytes.
 const maxKnownWord = 24
 
-// appendEnglishStems is like appendAnalyzed with the English analyzer, whose filters treat each word by itself.
-func appendEnglishStems(dst []string, text string) (stems []string, ok bool) {
+// appendStems is like appendAnalyzed. The filters for English treat each word by itself, so a word always has the same stem.
+func (e *english) appendStems(dst []string, text string) (stems []string, ok bool) {
 	ok = true
 	eachWord(text, func(word string) {
-		slot := &knownStems[maphash.String(knownStemsSeed, word)%uint64(len(knownStems))]
+		slot := &e.known[maphash.String(e.seed, word)%uint64(len(e.known))]
 		known := slot.Load()
 		if known == nil || known.word != word {
-			stems, isStemmed := appendAnalyzed(nil, func() analysis.TokenStream { return filterEnglish(word) })
+			stems, isStemmed := appendAnalyzed(nil, func() analysis.TokenStream { return e.filter(word) })
 			known, ok = &knownStem{strings.Clone(word), stems}, ok && isStemmed
 			if isStemmed && len(word) <= maxKnownWord {
 				slot.Store(known)
@@ -42,10 +43,10 @@ func appendEnglishStems(dst []string, text string) (stems []string, ok bool) {
 	return dst, ok
 }
 
-// filterEnglish applies the filters of the English analyzer to a word.
-func filterEnglish(word string) analysis.TokenStream {
+// filter applies the filters of the analyzer to a word.
+func (e *english) filter(word string) analysis.TokenStream {
 	stream := analysis.TokenStream{{Term: []byte(word)}}
-	for _, f := range englishAnalyzer().(*analysis.DefaultAnalyzer).TokenFilters {
+	for _, f := range e.TokenFilters {
 		stream = f.Filter(stream)
 	}
 	return stream

@@ -101,10 +101,10 @@ func (p Phrases) In(text, lang string) bool {
 func appendStems(dst []string, text, lang string) []string {
 	text = norm.NFKC.String(strings.ToValidUTF8(text, "\ufffd"))
 	stems, ok := dst, false
-	switch analyzer := analyzerFor(lang); analyzer {
+	switch analyzer := analyzerFor(lang).(type) {
 	case nil:
-	case englishAnalyzer():
-		stems, ok = appendEnglishStems(dst, text)
+	case *english:
+		stems, ok = analyzer.appendStems(dst, text)
 	default:
 		stems, ok = appendAnalyzed(dst, func() analysis.TokenStream { return analyzer.Analyze([]byte(text)) })
 	}

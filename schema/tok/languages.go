@@ -1,6 +1,7 @@
 package tok
 
 import (
+	"hash/maphash"
 	"strings"
 	"sync"
 
@@ -60,10 +61,13 @@ func analyzerFor(lang string) analysis.Analyzer {
 	return otherAnalyzers()[base]
 }
 
-// The analyzers are created on first use and immutable. English is separate, because it is used for all values without a tag.
+// The analyzers are created on first use, and their results never change. English is separate, because it is used for all values without
+// a tag.
 var (
-	englishAnalyzer = sync.OnceValue(func() analysis.Analyzer { return named(registry.NewCache(), en.AnalyzerName) })
-	otherAnalyzers  = sync.OnceValue(func() map[string]analysis.Analyzer {
+	englishAnalyzer = sync.OnceValue(func() analysis.Analyzer {
+		return &english{DefaultAnalyzer: named(registry.NewCache(), en.AnalyzerName).(*analysis.DefaultAnalyzer), seed: maphash.MakeSeed()}
+	})
+	otherAnalyzers = sync.OnceValue(func() map[string]analysis.Analyzer {
 		cache := registry.NewCache()
 		all := make(map[string]analysis.Analyzer)
 		for _, name := range []string{

@@ -17,6 +17,7 @@ import (
 
 // Ingestion writes sorted changes directly into tables, without a log and compactions.
 type Ingestion struct {
+	ctx    context.Context // of Engine.Ingest
 	tables *sortedTables
 }
 
@@ -27,7 +28,7 @@ const copyBytes = 4 << 20
 // other writes until Ingest returns. After an error, a crash or a power loss, the engine has the old content.
 func (e *Engine) Ingest(ctx context.Context, fill func(*Ingestion) error) error {
 	return e.Replace(ctx, nil, func(next storage.Staging) error {
-		if err := fill(&Ingestion{next.(*staging).tables}); err != nil {
+		if err := fill(&Ingestion{ctx, next.(*staging).tables}); err != nil {
 			return err
 		}
 		return e.copyTo(ctx, next)
@@ -61,6 +62,7 @@ func (e *Engine) copyTo(ctx context.Context, to storage.Engine) error {
 // IngestStream receives changes in ascending order of their keys, and for each key from the newest to the oldest. The keys of different
 // streams must not interleave.
 type IngestStream struct {
+	ctx        context.Context // of Engine.Ingest or Engine.Replace
 	tables     *sortedTables
 	largeValue int            // size from which Badger stores a value in its value log
 	builder    *table.Builder // of the current table; nil if there is none
@@ -73,7 +75,7 @@ const maxKeyBytes = 65000
 
 // Stream opens a stream. Streams may be used concurrently, but each only by one goroutine.
 func (i *Ingestion) Stream() *IngestStream {
-	return &IngestStream{tables: i.tables, largeValue: int(i.tables.g.db.Opts().ValueThreshold)}
+	return &IngestStream{ctx: i.ctx, tables: i.tables, largeValue: int(i.tables.g.db.Opts().ValueThreshold)}
 }
 
 // Write adds a change. It does not keep the key and the value.
@@ -89,7 +91,7 @@ func (s *IngestStream) Write(op storage.Op) error {
 	// higher levels. So a large value stays in the table if a small one has replaced it.
 	if s.isLarge {
 		op.Key, op.Value = bytes.Clone(op.Key), bytes.Clone(op.Value)
-		return s.tables.g.Write(context.Background(), &storage.Batch{Ops: []storage.Op{op}})
+		return s.tables.g.Write(s.ctx, &storage.Batch{Ops: []storage.Op{op}})
 	}
 	if isNewKey && s.builder != nil && s.builder.ReachedCapacity() {
 		s.endTable()

@@ -74,7 +74,7 @@ func (e *Engine) Replace(ctx context.Context, note []byte, fill func(storage.Sta
 	e.replaceMu.Lock()
 	defer e.replaceMu.Unlock()
 	n := e.currentNumber + 1
-	next, err := e.openNext(n, note)
+	next, err := e.openNext(ctx, n, note)
 	if err != nil {
 		return fmt.Errorf("replace store: %w", err)
 	}
@@ -105,7 +105,7 @@ func (e *Engine) Replace(ctx context.Context, note []byte, fill func(storage.Sta
 }
 
 // openNext opens the next generation: the staged one if note matches, or an empty one if note is nil.
-func (e *Engine) openNext(n int, note []byte) (*staging, error) {
+func (e *Engine) openNext(ctx context.Context, n int, note []byte) (*staging, error) {
 	if note == nil || !bytes.Equal(note, e.staged.get().note) {
 		if err := e.discardNext(); err != nil {
 			return nil, err
@@ -114,7 +114,7 @@ func (e *Engine) openNext(n int, note []byte) (*staging, error) {
 			return nil, storage.ErrNotStaged
 		}
 	}
-	f, err := e.openStaging(n, e.staged.get().tables)
+	f, err := e.openStaging(ctx, n, e.staged.get().tables)
 	if err != nil && note != nil {
 		return nil, errors.Join(storage.ErrNotStaged, err, e.discardNext())
 	}
@@ -122,7 +122,7 @@ func (e *Engine) openNext(n int, note []byte) (*staging, error) {
 }
 
 // openStaging opens generation n, which has the given number of sorted tables.
-func (e *Engine) openStaging(n int, count uint32) (*staging, error) {
+func (e *Engine) openStaging(ctx context.Context, n int, count uint32) (*staging, error) {
 	c, err := openGeneration(generationDir(e.dir, n), e.cfg, levels-1)
 	if err != nil {
 		return nil, err
@@ -131,7 +131,7 @@ func (e *Engine) openStaging(n int, count uint32) (*staging, error) {
 	if err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
-	f := &staging{Engine: &Engine{dir: c.dir, cfg: e.cfg}, outer: e, number: n, tables: tables, appended: (&Ingestion{tables}).Stream()}
+	f := &staging{Engine: &Engine{dir: c.dir, cfg: e.cfg}, outer: e, number: n, tables: tables, appended: (&Ingestion{ctx, tables}).Stream()}
 	f.cur.Store(c)
 	return f, nil
 }
