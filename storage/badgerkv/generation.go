@@ -43,7 +43,7 @@ func openGeneration(dir string, cfg Config, levels int) (*generation, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
-	if err := removeEmptyMemtables(dir, cfg.Logger); err != nil {
+	if err := removeEmptyLogs(dir, cfg.Logger); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
 	if err := verifyTables(dir, cfg.Keys.EngineKey()); err != nil {

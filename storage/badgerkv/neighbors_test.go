@@ -26,7 +26,7 @@ func TestNeighborsStay(t *testing.T) {
 	neighbors.Plant(t, root, "p1/content-1/MANIFEST", "p[1]/content-1.copy/MANIFEST", "p[1]/content-2/MANIFEST", "p[1]/notes.txt")
 	empty := filepath.Join(root, "p1", "00001.mem")
 	err = errors.Join(os.WriteFile(empty, nil, 0o600), os.Mkdir(generationDir(dir, 1), 0o700))
-	if err := errors.Join(err, removeEmptyMemtables(dir, slog.New(slog.DiscardHandler)), removeStaleGenerations(dir, 2, false)); err != nil {
+	if err := errors.Join(err, removeEmptyLogs(dir, slog.New(slog.DiscardHandler)), removeStaleGenerations(dir, 2, false)); err != nil {
 		t.Fatal(err)
 	}
 	entries, err := os.ReadDir(dir)

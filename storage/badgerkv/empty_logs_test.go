@@ -11,8 +11,14 @@ import (
 	"dragg/storage"
 )
 
-// A store with an empty memtable file opens and contains the earlier writes.
-func TestOpensWithAnEmptyMemtable(t *testing.T) {
+// A store with an empty file of a killed process opens and contains the earlier writes.
+func TestOpensWithAnEmptyFile(t *testing.T) {
+	for _, name := range []string{"00099.mem", "000001.vlog", "000099.vlog", "000099.sst", "DISCARD"} {
+		t.Run(name, func(t *testing.T) { testOpensWithEmpty(t, name) })
+	}
+}
+
+func testOpensWithEmpty(t *testing.T, name string) {
 	dir := t.TempDir()
 	e, err := Open(dir, Config{})
 	if err != nil {
@@ -26,7 +32,7 @@ func TestOpensWithAnEmptyMemtable(t *testing.T) {
 	if err := e.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "00099.mem"), nil, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if e, err = Open(dir, Config{}); err != nil {
