@@ -56,8 +56,9 @@ func appendVector(dst []byte, v []float32, format byte) []byte {
 // finite reports whether all components are finite numbers. Arithmetic may produce others, which are neither stored nor
 // returned.
 func finite(v []float32) bool {
+	const exponent = 0xff << 23 // all of its bits are set in infinite numbers and NaN
 	for _, f := range v {
-		if math.IsNaN(float64(f)) || math.IsInf(float64(f), 0) {
+		if math.Float32bits(f)&exponent == exponent {
 			return false
 		}
 	}
