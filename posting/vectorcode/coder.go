@@ -24,8 +24,6 @@ type Coder struct {
 	// scale makes the lengths of typical vectors 1, so that products of 32-bit numbers neither overflow nor vanish.
 	scale  float64
 	center []float32 // mean of the sample, scaled and rotated
-	// centerSquare is the square of the length of the center.
-	centerSquare float64
 }
 
 // Vectors that are much longer than the others may be errors.
@@ -65,7 +63,6 @@ func NewCoder(metric schema.Metric, sample [][]float32) *Coder {
 		c.center[i] = float32(x / n * c.scale)
 	}
 	c.rotation.rotate(c.center, make([]float32, len(c.center)))
-	c.centerSquare = dot(c.center, c.center)
 	return c
 }
 
@@ -93,48 +90,55 @@ func (c *Coder) Dims() int { return c.dims }
 // Words returns the length of a code in 64-bit words.
 func (c *Coder) Words() int { return c.groups*groupWords + 1 }
 
-// rotated returns the scaled and rotated vector, and its difference from the center.
-func (c *Coder) rotated(v []float32) (all, rest []float32) {
-	f := inverse(length(v))
+// Rotate sets p to the scaled and rotated vector v, which has Dims components.
+func (c *Coder) Rotate(p *Point, v []float32) {
+	before := length(v)
+	f := inverse(before)
 	switch c.metric {
 	case schema.Euclidean:
 		f = min(c.scale, maxLength*f)
 	case schema.DotProduct:
 		f = min(c.scale, maxLength*maxLength*f)
 	}
-	buf := make([]float32, 2*len(c.center))
-	all, rest = buf[:len(c.center)], buf[len(c.center):]
+	if n := len(c.center); len(p.v) != n {
+		p.v, p.buf = make([]float32, n), make([]float32, n)
+	}
 	for i, x := range v {
-		all[i] = float32(f * float64(x))
+		p.v[i] = float32(f * float64(x))
 	}
-	c.rotation.rotate(all, rest)
-	for i, x := range all {
-		rest[i] = x - c.center[i]
-	}
-	return all, rest
+	clear(p.v[len(v):])
+	c.rotation.rotate(p.v, p.buf)
+	p.length = float32(f * before)
 }
 
-// AppendCode appends the code of v.
+// AppendCode appends the code of v, relative to the center of the sample.
 func (c *Coder) AppendCode(dst []uint64, v []float32) []uint64 {
-	all, rest := c.rotated(v)
+	var p Point
+	c.Rotate(&p, v)
+	return appendCode(dst, c.metric, p.v, c.center)
+}
+
+// appendCode appends the code of a rotated vector relative to a center.
+func appendCode(dst []uint64, metric schema.Metric, v, center []float32) []uint64 {
 	first := len(dst)
 	dst = append(dst, 0)
-	var sum, square float64
-	for len(rest) > 0 {
-		word := uint64(0)
-		for i, x := range rest[:64] {
-			word |= signBit(x) << i
+	var sum, squares float64
+	for at := 0; at < len(v); at += 64 {
+		a, b, word := (*[64]float32)(v[at:]), (*[64]float32)(center[at:]), uint64(0)
+		for i := 63; i >= 0; i-- {
+			x := a[i] - b[i]
+			word = word<<1 | signBit(x)
 			sum += math.Abs(float64(x))
-			square += float64(x) * float64(x)
+			squares += float64(x) * float64(x)
 		}
-		dst, rest = append(dst, word), rest[64:]
+		dst = append(dst, word)
 	}
-	addend, factor := square, 0.0
-	if c.metric == schema.DotProduct {
-		addend = -2 * dot(all, c.center)
+	addend, factor := squares, 0.0
+	if metric == schema.DotProduct {
+		addend = -2 * dot(v, center)
 	}
 	if sum > 0 {
-		factor = square / sum
+		factor = squares / sum
 	}
 	dst[first] = pair(addend, factor)
 	return dst

@@ -3,7 +3,6 @@ package vectorcode
 import (
 	"cmp"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"testing"
 
@@ -47,11 +46,11 @@ func TestEstimates(t *testing.T) {
 			codes = c.AppendCode(codes, v)
 		}
 		const queries = 20
-		sum, below, excluded, estimates := 0.0, 0, 0, make([]float32, len(vectors))
+		sum, below, estimates := 0.0, 0, make([]float32, len(vectors))
 		for range queries {
 			v := maker.Vector(rng)
 			q := c.Query(v)
-			q.LowerBounds(codes, estimates)
+			q.Estimates(codes, estimates)
 			order, nearest := make([]int, len(vectors)), 0
 			for i := range vectors {
 				order[i] = i
@@ -59,11 +58,7 @@ func TestEstimates(t *testing.T) {
 				if d < distance(dot(v, vectors[nearest])) {
 					nearest = i
 				}
-				code, bound := codes[i*c.Words():(i+1)*c.Words()], estimates[i]
-				if estimates[i] = q.Estimate(code); estimates[i] < bound {
-					excluded++
-				}
-				if q.MinDistance(code, estimates[i]) > d {
+				if q.MinDistance(codes[i*c.Words():], estimates[i]) > d {
 					below++
 				}
 				estimate := float64(estimates[i]) / 2
@@ -78,9 +73,9 @@ func TestEstimates(t *testing.T) {
 			}
 		}
 		n := float64(queries * len(vectors))
-		if math.Abs(sum/n) > 0.005 || float64(below)/n > 0.01 || float64(excluded)/n > 0.08 {
-			t.Errorf("metric %d: the estimates are wrong by %.4f on average, %.4f of the distances are below the minimum, and %.4f of the "+
-				"estimates below their bounds", metric, sum/n, float64(below)/n, float64(excluded)/n)
+		if math.Abs(sum/n) > 0.005 || float64(below)/n > 0.01 {
+			t.Errorf("metric %d: the estimates are wrong by %.4f on average, and %.4f of the distances are below the minimum",
+				metric, sum/n, float64(below)/n)
 		}
 	}
 }
@@ -102,19 +97,4 @@ func TestFarCodes(t *testing.T) {
 	if c.Query([]float32{1e5, 1e5}) != nil {
 		t.Error("there are estimates for a long vector")
 	}
-}
-
-func BenchmarkLowerBounds(b *testing.B) {
-	maker, rng := embeddings.NewMaker(10, 1), rand.New(rand.NewPCG(1, 1))
-	v := maker.Vector(rng)
-	c := NewCoder(schema.Euclidean, [][]float32{v, maker.Vector(rng)})
-	q, out := c.Query(v), make([]float32, 2000)
-	var codes []uint64
-	for range out {
-		codes = c.AppendCode(codes, maker.Vector(rng))
-	}
-	for b.Loop() {
-		q.LowerBounds(codes, out)
-	}
-	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/float64(len(out)), "ns/vector")
 }

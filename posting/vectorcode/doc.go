@@ -5,5 +5,10 @@
 // the vectors that may be among the nearest. The method is RaBitQ (Gao and Long, "RaBitQ: Quantizing High-Dimensional Vectors with a
 // Theoretical Error Bound for Approximate Nearest Neighbor Search", SIGMOD 2024).
 //
-// A Coder may be used concurrently, a [Query] too. Codes are never stored: they depend on the Coder.
+// [Coder.Train] finds the [Centers] of clusters. Codes that are relative to the center of their cluster are more precise, and a search can
+// skip the clusters that are far from the query.
+//
+// Comparisons with centers use AVX2 if the processor has it. The results differ from those of other processors only by rounding.
+//
+// A Coder, Centers and a [Query] may be used concurrently. Codes are never stored: they depend on the Coder.
 package vectorcode

@@ -3,6 +3,7 @@ package vectorcode
 import (
 	"math"
 	"math/bits"
+	"slices"
 
 	"dragg/schema"
 )
@@ -10,12 +11,11 @@ import (
 // Query estimates distances from one vector. It keeps the sign of each component, and whether the component is large. A large one counts
 // as three times a small one.
 type Query struct {
-	coder  *Coder
-	groups []queryGroup
-	// The estimate for a code is addend + far + factor·(slope·sum + shift), where sum adds the sizes of the components whose signs differ.
-	far, slope, shift float32
-	// firstSlope and firstShift replace slope and shift in LowerBounds, which uses only the first group.
-	firstSlope, firstShift float32
+	coder   *Coder
+	rotated []float32
+	groups  []queryGroup
+	// The estimate for a code is weight·addend + far + factor·(slope·sum + shift). sum adds the sizes of the components whose signs differ.
+	weight, far, slope, shift float32
 	// maxError is the probable maximum error of an estimate for a code with factor 1.
 	maxError float32
 }
@@ -29,9 +29,6 @@ const (
 	minLarge = 0.996
 	// deviations is the number of standard deviations in maxError.
 	deviations = 2.5
-	// boundDeviations is the same for LowerBounds. It can be smaller, because the nearest vectors are mostly much nearer than the limit
-	// with which a search compares the bounds.
-	boundDeviations = 1.5
 	// maxEuclideanQuery is the maximum length of a scaled query for Euclidean distances. For a longer one, its square would hide the
 	// differences between the estimates, which have 32 bits.
 	maxEuclideanQuery = 1e4
@@ -43,56 +40,59 @@ func (c *Coder) Query(v []float32) *Query {
 	if length(v)*c.scale > maxQuery[c.metric] {
 		return nil
 	}
-	all, rest := c.rotated(v)
-	square := dot(rest, rest)
-	far := square
-	if c.metric == schema.DotProduct {
-		far = 2*c.centerSquare - 2*dot(all, c.center)
-	}
-	q := &Query{coder: c, groups: make([]queryGroup, c.groups), far: float32(far)}
-	threshold := minLarge * math.Sqrt(square/float64(len(rest)))
-	product, sizes, squares, firstSizes := 0.0, 0.0, 0.0, 0.0
-	for i, x := range rest {
-		if i == groupBits {
-			firstSizes = sizes
-		}
-		g, word, size := &q.groups[i/groupBits], i/64%groupWords, 1.0
-		if math.Abs(float64(x)) > threshold {
-			size = 3
-			g.large[word] |= 1 << (i % 64)
-		}
-		g.signs[word] |= signBit(x) << (i % 64)
-		product, sizes, squares = product+size*math.Abs(float64(x)), sizes+size, squares+size*size
-	}
-	if product == 0 {
-		return q
-	}
-	unit := square / product // so that the product of the vector and its approximation is the square of the vector's length
-	q.slope, q.shift = float32(4*unit), float32(-2*unit*sizes)
-	// The signs of a random vector preserve 2/π of its squared length. The approximation of the query preserves the fraction kept.
-	kept := product * product / (square * squares)
-	q.maxError = float32(deviations * 2 * math.Sqrt(square*(1/kept-2/math.Pi)))
-	// The first group is a sample of the components, so its estimate differs from that of all groups. LowerBounds
-	// subtracts the largest likely difference.
-	groups := float64(c.groups)
-	maxDifference := boundDeviations * 2 * math.Sqrt(square/kept*(groups-1))
-	q.firstSlope, q.firstShift = float32(4*unit*groups), float32(-2*unit*firstSizes*groups-maxDifference)
+	var p Point
+	c.Rotate(&p, v)
+	q := new(Query)
+	q.set(c, c.metric, p.v, c.center)
 	return q
 }
 
-// LowerBounds writes probable lower bounds of the estimates for consecutive codes to out. It uses only the first group of each code, and
-// is several times as fast as Estimate.
-func (q *Query) LowerBounds(codes []uint64, out []float32) {
-	words, g := q.coder.Words(), &q.groups[0]
-	for i := range out {
-		c := (*[1 + groupWords]uint64)(codes[i*words:])
-		d0, d1, d2 := c[1]^g.signs[0], c[2]^g.signs[1], c[3]^g.signs[2]
-		differing := bits.OnesCount64(d0) + bits.OnesCount64(d1) + bits.OnesCount64(d2)
-		large := bits.OnesCount64(d0&g.large[0]) + bits.OnesCount64(d1&g.large[1]) + bits.OnesCount64(d2&g.large[2])
-		addend, factor := unpair(c[0])
-		out[i] = addend + q.far + factor*(q.firstSlope*float32(differing+2*large)+q.firstShift)
+// set makes q the query for a rotated vector, and for the codes of a metric and a center.
+func (q *Query) set(c *Coder, metric schema.Metric, v, center []float32) {
+	*q = Query{coder: c, rotated: v, groups: slices.Grow(q.groups[:0], c.groups)[:c.groups], weight: 1}
+	if metric == schema.DotProduct {
+		q.weight = projection(v, center) // the addend is the exact product with the center, so only the rest of v needs an estimate
 	}
+	rest := float64(square(v, center, q.weight))
+	if metric != schema.DotProduct {
+		q.far = float32(rest)
+	}
+	sum := float64(quantize(v, center, q.weight, float32(minLarge*math.Sqrt(rest/float64(len(v)))), q.groups))
+	if sum == 0 || rest == 0 {
+		return
+	}
+	large := 0
+	for i := range q.groups {
+		large += q.groups[i].countLarge()
+	}
+	sizes, squares := float64(len(v)+2*large), float64(len(v)+8*large)
+	unit := rest / sum // so that the product of the vector and its approximation is the square of the vector's length
+	q.slope, q.shift = float32(4*unit), float32(-2*unit*sizes)
+	// The signs of a random vector preserve 2/π of its squared length. The approximation of the query preserves the fraction kept.
+	kept := min(1, sum*sum/(rest*squares))
+	q.maxError = float32(deviations * 2 * math.Sqrt(rest*(1/kept-2/math.Pi)))
 }
+
+// projection returns the multiple of center that is nearest to v. It returns 0 for a center that is too short to have a direction.
+func projection(v, center []float32) float32 {
+	const minSquare = 1e-12
+	if s := product(center, center); s > minSquare {
+		return product(v, center) / s
+	}
+	return 0
+}
+
+func (g *queryGroup) countLarge() int {
+	return bits.OnesCount64(g.large[0]) + bits.OnesCount64(g.large[1]) + bits.OnesCount64(g.large[2])
+}
+
+// Estimates writes the estimates for consecutive codes to out. It can be several times as fast as calls of Estimate.
+func (q *Query) Estimates(codes []uint64, out []float32) {
+	estimates(q, codes[:len(out)*q.coder.Words()], out)
+}
+
+// LowerBounds writes lower bounds of the estimates for consecutive codes to out. It equals Estimates.
+func (q *Query) LowerBounds(codes []uint64, out []float32) { q.Estimates(codes, out) }
 
 // Estimate returns the estimate for a code. A smaller estimate means a nearer vector.
 func (q *Query) Estimate(code []uint64) float32 {
@@ -106,7 +106,8 @@ func (q *Query) Estimate(code []uint64) float32 {
 		differing += bits.OnesCount64(d0) + bits.OnesCount64(d1) + bits.OnesCount64(d2)
 		large += bits.OnesCount64(d0&g.large[0]) + bits.OnesCount64(d1&g.large[1]) + bits.OnesCount64(d2&g.large[2])
 	}
-	return addend + q.far + factor*(q.slope*float32(differing+2*large)+q.shift)
+	// The conversions forbid fused operations, so that the result equals that of Estimates.
+	return float32(q.weight*addend) + q.far + float32(factor*(float32(q.slope*float32(differing+2*large))+q.shift))
 }
 
 // MinDistance returns a distance below which the vector of a code is very unlikely to be. estimate is the result of Estimate for this

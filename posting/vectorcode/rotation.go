@@ -34,25 +34,9 @@ func newRotation(n int) *rotation {
 // rotate rotates v in place. buf has the same length.
 func (r *rotation) rotate(v, buf []float32) {
 	for round := range rotationRounds {
-		for i, sign := range r.signs[round] {
-			buf[i] = v[i] * sign
-		}
-		for i := 0; i < len(buf); i += block {
-			hadamard((*[block]float32)(buf[i:]))
-		}
+		mix(buf, v, r.signs[round])
 		for i, at := range r.order[round] {
 			v[i] = buf[at]
-		}
-	}
-}
-
-func hadamard(v *[block]float32) {
-	for h := 1; h < block; h *= 2 {
-		for i := 0; i < block; i += 2 * h {
-			for j := i; j < i+h; j++ {
-				a, b := v[j&(block-1)], v[(j+h)&(block-1)]
-				v[j&(block-1)], v[(j+h)&(block-1)] = a+b, a-b
-			}
 		}
 	}
 }
