@@ -2,122 +2,138 @@ package posting
 
 import (
 	"slices"
-	"sort"
 	"sync"
 
 	"dragg/graph"
+	"dragg/posting/mvcc"
 )
 
-// maxBlockRows is the number of rows above which a block is split.
-const maxBlockRows = 2048
+// maxBlockRows is the maximum number of rows of a block. It limits the time for which a search delays a commit.
+const maxBlockRows = 1024
 
-// vectorBlock holds the codes of the vectors in a range of graph nodes, including old versions that readers may need. A row is one
-// version of a vector. Rows are in ascending order of graph nodes and timestamps.
+// vectorSpan is the time in which readers see a version of a vector: from its commit, up to but without the next one.
+type vectorSpan struct{ from, until graph.Timestamp }
+
+// noEnd is the end of the span of a current version.
+const noEnd = mvcc.MaxTimestamp + 1
+
+// vectorBlock holds codes of one cluster, including old versions that readers may need. A row is one version of a vector. Rows have no
+// order, except that those with a span come first. All readers of the index see the other rows.
+//
+// Only the holder of vectorIndex.mu changes a block, so it reads without the lock of the block.
 type vectorBlock struct {
-	first graph.UID // start of the range
+	id      blockID
+	cluster *vectorCluster
+	words   int // length of a code
 
 	mu    sync.RWMutex
-	nodes []graph.UID       // guarded by mu, as are all fields below
-	from  []graph.Timestamp // commit timestamp; 0 for a version that was loaded from disk
-	found []bool            // false if the commit has deleted the vector
+	nodes []graph.UID // guarded by mu, as are all fields below
 	codes []uint64
-	// checkAt is the number of rows at which the block is next pruned or split.
-	checkAt int
+	spans []vectorSpan
+	// pruneAt is the number of spans at which a commit next prunes the block.
+	pruneAt int
 }
 
-// add adds a version, or replaces the one with the same timestamp. If found is false, the version is a deletion, and code can be any
-// code.
-func (b *vectorBlock) add(node graph.UID, ts graph.Timestamp, found bool, code []uint64) {
-	i := sort.Search(len(b.nodes), func(i int) bool { return b.nodes[i] > node || b.nodes[i] == node && b.from[i] >= ts })
-	if i < len(b.nodes) && b.nodes[i] == node && b.from[i] == ts {
-		b.found[i] = found
-		copy(b.codes[i*len(code):], code)
-		return
-	}
-	b.nodes, b.from, b.found = slices.Insert(b.nodes, i, node), slices.Insert(b.from, i, ts), slices.Insert(b.found, i, found)
-	b.codes = slices.Insert(b.codes, i*len(code), code...)
+func (b *vectorBlock) bytes() int64 {
+	const overhead = 160
+	return int64(overhead + 8*(cap(b.nodes)+cap(b.codes)+2*cap(b.spans)))
 }
 
-// isVisible reports whether row i is the version that a reader at ts sees, and not a deletion.
+func (b *vectorBlock) code(i int) []uint64 { return b.codes[i*b.words : (i+1)*b.words] }
+
+// isVisible reports whether a reader at ts sees row i.
 func (b *vectorBlock) isVisible(i int, ts graph.Timestamp) bool {
-	return b.found[i] && b.from[i] <= ts && !b.isReplaced(i, ts)
+	return i >= len(b.spans) || b.spans[i].from <= ts && ts < b.spans[i].until
 }
 
-// isReplaced reports whether a reader at ts sees a later version than row i.
-func (b *vectorBlock) isReplaced(i int, ts graph.Timestamp) bool {
-	return i+1 < len(b.nodes) && b.nodes[i+1] == b.nodes[i] && b.from[i+1] <= ts
-}
-
-// copyRows returns a block with those rows of [i, j) that readers at or above oldest need.
-func (b *vectorBlock) copyRows(i, j int, oldest graph.Timestamp) *vectorBlock {
-	words := len(b.codes) / max(1, len(b.nodes))
-	keep := func(i int) bool { return !b.isReplaced(i, oldest) && (b.found[i] || b.from[i] > oldest) }
-	n := 0
-	for k := i; k < j; k++ {
-		if keep(k) {
-			n++
+// current returns the row with the current version of a graph node, which must exist, and its commit timestamp. The timestamp is 0 if all
+// readers see the row.
+func (b *vectorBlock) current(node graph.UID) (row int, from graph.Timestamp) {
+	for {
+		row += slices.Index(b.nodes[row:], node)
+		if row >= len(b.spans) {
+			return row, 0
 		}
-	}
-	c := &vectorBlock{
-		first: b.first, nodes: make([]graph.UID, 0, n), from: make([]graph.Timestamp, 0, n), found: make([]bool, 0, n),
-		codes: make([]uint64, 0, n*words),
-	}
-	for k := i; k < j; k++ {
-		if keep(k) {
-			c.nodes, c.from, c.found = append(c.nodes, b.nodes[k]), append(c.from, b.from[k]), append(c.found, b.found[k])
-			c.codes = append(c.codes, b.codes[k*words:(k+1)*words]...)
+		if b.spans[row].until == noEnd {
+			return row, b.spans[row].from
 		}
+		row++
 	}
-	c.checkAt = min(maxBlockRows, len(c.nodes)+len(c.nodes)/4+1)
-	return c
 }
 
-// split returns blocks that replace b: without the versions that no reader at or above oldest needs, and in two halves if there are many
-// rows. It does not change b, which searches may be using.
-func (b *vectorBlock) split(oldest graph.Timestamp) []*vectorBlock {
-	c := b.copyRows(0, len(b.nodes), oldest)
-	if len(c.nodes) < maxBlockRows*3/4 {
-		return []*vectorBlock{c}
+// add adds the current version of a graph node.
+func (b *vectorBlock) add(node graph.UID, from graph.Timestamp, code []uint64) {
+	if len(b.nodes) == cap(b.nodes) {
+		b.resize()
 	}
-	middle := len(c.nodes) / 2
-	for middle < len(c.nodes) && c.nodes[middle] == c.nodes[middle-1] {
-		middle++
+	b.nodes, b.codes = append(b.nodes, node), append(b.codes, code...)
+	if from > 0 {
+		b.span(len(b.nodes) - 1).from = from
 	}
-	if middle == len(c.nodes) {
-		c.checkAt = 2 * len(c.nodes) // most rows are versions of one graph node
-		return []*vectorBlock{c}
-	}
-	low, high := c.copyRows(0, middle, 0), c.copyRows(middle, len(c.nodes), 0)
-	high.first = c.nodes[middle]
-	return []*vectorBlock{low, high}
 }
 
-// VectorCandidate is a graph node whose vector may be among the nearest.
-type VectorCandidate struct {
-	Node graph.UID
-	// MinDistance is a distance below which the vector is very unlikely to be.
-	MinDistance float64
-	estimate    float32
+// wantedCap returns a capacity for an eighth more rows. The doubling of append would waste too much memory.
+func (b *vectorBlock) wantedCap() int { return min(maxBlockRows, len(b.nodes)+len(b.nodes)/8+8) }
+
+func (b *vectorBlock) resize() {
+	n := b.wantedCap()
+	b.nodes, b.codes = append(make([]graph.UID, 0, n), b.nodes...), append(make([]uint64, 0, n*b.words), b.codes...)
 }
 
-// isAfter reports whether c is farther than d, or as far and has a larger uid.
-func (c *VectorCandidate) isAfter(d *VectorCandidate) bool {
-	return c.estimate > d.estimate || c.estimate == d.estimate && c.Node > d.Node
+// span returns the span of row i. If the row has none, it gets one, and moves to another position.
+func (b *vectorBlock) span(i int) *vectorSpan {
+	if i >= len(b.spans) {
+		b.swap(i, len(b.spans))
+		i, b.spans = len(b.spans), append(b.spans, vectorSpan{until: noEnd})
+	}
+	return &b.spans[i]
 }
 
-// candidates is a heap with the farthest candidate at the top.
-type candidates []VectorCandidate
-
-func (h candidates) Len() int           { return len(h) }
-func (h candidates) Less(i, j int) bool { return h[i].isAfter(&h[j]) }
-func (h candidates) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
-
-// Push implements heap.Interface.
-func (h *candidates) Push(x any) { *h = append(*h, x.(VectorCandidate)) }
-
-// Pop implements heap.Interface.
-func (h *candidates) Pop() any {
-	last := (*h)[len(*h)-1]
-	*h = (*h)[:len(*h)-1]
+// dropSpan removes the span of row i, and returns the new position of the row.
+func (b *vectorBlock) dropSpan(i int) int {
+	last := len(b.spans) - 1
+	b.swap(i, last)
+	b.spans[i], b.spans = b.spans[last], b.spans[:last]
 	return last
+}
+
+func (b *vectorBlock) swap(i, j int) {
+	b.nodes[i], b.nodes[j] = b.nodes[j], b.nodes[i]
+	first, second := b.code(i), b.code(j)
+	for k := range first {
+		first[k], second[k] = second[k], first[k]
+	}
+}
+
+func (b *vectorBlock) remove(i int) {
+	if i < len(b.spans) {
+		i = b.dropSpan(i)
+	}
+	last := len(b.nodes) - 1
+	b.swap(i, last)
+	b.nodes, b.codes = b.nodes[:last], b.codes[:last*b.words]
+	if cap(b.nodes) > last+last/4+16 {
+		b.resize()
+	}
+}
+
+// prune removes the rows and spans that readers at or above oldest do not need. It returns the lowest timestamp whose readers see the same
+// rows as before.
+func (b *vectorBlock) prune(oldest graph.Timestamp) (since graph.Timestamp) {
+	for i := len(b.spans) - 1; i >= 0; i-- {
+		switch s := b.spans[i]; {
+		case s.until <= oldest:
+			since = max(since, s.until)
+			b.remove(i)
+		case s.until == noEnd && s.from <= oldest:
+			since = max(since, s.from)
+			b.dropSpan(i)
+		}
+	}
+	b.spans = append([]vectorSpan(nil), b.spans...)
+	if cap(b.nodes) > b.wantedCap() {
+		b.resize()
+	}
+	b.pruneAt = 2*len(b.spans) + len(b.nodes)/4 + 16
+	return since
 }

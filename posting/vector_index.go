@@ -1,11 +1,8 @@
 package posting
 
 import (
-	"container/heap"
 	"math"
-	"runtime"
 	"slices"
-	"sort"
 	"sync"
 	"sync/atomic"
 
@@ -16,73 +13,234 @@ import (
 // vectorIndex holds short codes of the vectors of a tablet copy in memory, from which searches estimate distances. Each replica derives
 // its own index from the stored vectors.
 //
-// Commits add versions, and searches read the ones of their timestamp. Both use the same blocks, and each block has its own lock.
+// The codes are in the blocks of clusters. Commits add versions, and searches read the ones of their timestamp. Both use the same blocks,
+// and each block has its own lock. The mutexes are locked in this order: moveMu, mu, and that of one block or page.
 type vectorIndex struct {
 	coder *vectorcode.Coder
 
 	loading chan struct{} // a semaphore for the goroutine that loads the vectors
 	next    graph.UID     // the load continues at this graph node; guarded by loading
 	loaded  atomic.Bool
-	// loadedRows is the number of rows at the end of the load; written before loaded is set.
-	loadedRows int
-	// successor is an index that replaces this one as soon as it is loaded, and predecessor is the one that this index has replaced.
-	// Searches at timestamps below since use the predecessor. Commits add their vectors to all of these indexes. Both may be nil.
-	successor, predecessor atomic.Pointer[vectorIndex]
+	// isClustering is set while a goroutine checks or replaces the clusters.
+	isClustering atomic.Bool
 
 	since atomic.Uint64 // the lowest timestamp that searches may have
+	bytes atomic.Int64  // written under mu
 	// hasOtherLengths is set if there are vectors whose length differs from that of the coder. They have no codes.
 	hasOtherLengths atomic.Bool
-	// isOutdated is set if a commit has added a vector with another length, for example after the other vectors were deleted. The next
-	// search replaces the index.
+	// isOutdated is set if the coder no longer fits, for example because the vectors were replaced by longer ones. The next search replaces
+	// the index.
 	isOutdated atomic.Bool
 	// tooLarge is set if the codes exceed the memory limit. There are no blocks then.
 	tooLarge atomic.Bool
+	// isCramped is set while the index needs new clusters, and lacks the memory for them.
+	isCramped atomic.Bool
 
-	mu     sync.Mutex                     // held by commits and loads while they add versions
-	blocks atomic.Pointer[[]*vectorBlock] // ascending; the slice is immutable; written under mu
+	// moveMu is held by searches, and exclusively while codes move to new clusters, so that a search sees each code once. Commits do not
+	// need it.
+	moveMu sync.RWMutex
+	// clusterings are in the order of their age. New codes go to the last one. The slice is immutable, and written under mu.
+	clusterings atomic.Pointer[[]*clustering]
+
+	mu        sync.Mutex // guards the fields below, and serializes all changes of blocks and clusters
+	directory vectorDirectory
+	blocks    map[blockID]*vectorBlock
+	lastBlock blockID
+	commits   vectorCommits
+	point     vectorcode.Point // buffer of add
 }
 
+// vectorCommits is the state of a vector index that follows the commits.
+type vectorCommits struct {
+	count  int             // number of changed vectors
+	newest graph.Timestamp // highest commit timestamp
+	// pruneTs is the timestamp up to which versions are pruned. It is an earlier value of the oldest reader, because a search that begins just
+	// below the current value would have to read all vectors. It stays 0 during the load, which must not add a vector that was deleted.
+	pruneTs, nextPruneTs graph.Timestamp
+}
+
+// commitsPerPruneTs is the number of changed vectors after which pruneTs advances.
+const commitsPerPruneTs = 256
+
 func newVectorIndex(coder *vectorcode.Coder) *vectorIndex {
-	x := &vectorIndex{coder: coder, loading: make(chan struct{}, 1)}
-	x.blocks.Store(&[]*vectorBlock{{checkAt: maxBlockRows}})
+	x := &vectorIndex{coder: coder, loading: make(chan struct{}, 1), blocks: map[blockID]*vectorBlock{}}
+	x.directory.clear()
+	x.clusterings.Store(new([]*clustering))
+	x.addClustering(coder.OneCenter(coder))
 	return x
 }
 
-// add adds the vector that a graph node has from ts on, or its deletion if v is nil. It keeps the versions that searches at or above
-// oldest need. isLarger is true if the number of blocks has increased.
-func (x *vectorIndex) add(node graph.UID, ts graph.Timestamp, v []float32, oldest graph.Timestamp) (isLarger bool) {
-	code := make([]uint64, 0, x.coder.Words())
-	if len(v) == x.coder.Dims() {
-		code = x.coder.AppendCode(code, v)
-	} else {
-		code = x.coder.AppendFar(code)
-		if v != nil {
-			x.hasOtherLengths.Store(true)
-			x.isOutdated.Store(x.isOutdated.Load() || ts > 0)
-		}
+// newest returns the clustering that receives new codes, or nil if the index was cleared.
+func (x *vectorIndex) newest() *clustering {
+	if all := *x.clusterings.Load(); len(all) > 0 {
+		return all[len(all)-1]
 	}
+	return nil
+}
+
+// load adds a vector that was read from disk.
+func (x *vectorIndex) load(node graph.UID, v []float32) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	blocks := *x.blocks.Load()
-	i := sort.Search(len(blocks), func(i int) bool { return blocks[i].first > node }) - 1
-	b := blocks[i]
+	if _, isListed := x.directory.find(node); isListed {
+		x.raiseSince(x.commits.newest) // a commit was faster, so the version before it is missing
+		return
+	}
+	x.add(node, 0, v)
+}
+
+// commit adds the vector that a graph node has from ts on, or its deletion if v is nil. It keeps the versions that searches at or above
+// oldest need.
+func (x *vectorIndex) commit(node graph.UID, ts graph.Timestamp, v []float32, oldest graph.Timestamp) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.commits.count++
+	x.commits.newest = max(x.commits.newest, ts)
+	if x.commits.count%commitsPerPruneTs == 0 {
+		x.advancePruneTs(oldest)
+	}
+	if id, _ := x.directory.find(node); id >= firstBlockID {
+		b := x.blocks[id]
+		row, from := b.current(node)
+		if from > ts {
+			return // a replay
+		}
+		b.cluster.addRows(-1)
+		x.change(b, func() { b.span(row).until = ts })
+	}
+	x.add(node, ts, v)
+}
+
+func (x *vectorIndex) advancePruneTs(oldest graph.Timestamp) {
+	if x.loaded.Load() {
+		x.commits.pruneTs, x.commits.nextPruneTs = min(x.commits.nextPruneTs, oldest), oldest
+	}
+}
+
+// add adds the vector of a graph node that has no current code.
+func (x *vectorIndex) add(node graph.UID, ts graph.Timestamp, v []float32) {
+	switch g := x.newest(); {
+	case g == nil:
+	case v == nil:
+		x.list(node, noVector, ts)
+	case len(v) != x.coder.Dims():
+		x.hasOtherLengths.Store(true)
+		if ts > 0 {
+			x.isOutdated.Store(true)
+		}
+		x.list(node, noCode, ts)
+	default:
+		x.coder.Rotate(&x.point, v)
+		c := &g.clusters[g.centers.Nearest(&x.point)]
+		var buf [16]uint64
+		code := c.appendCode(buf[:0], &x.point)
+		spread := vectorcode.Spread(code)
+		if ts == 0 {
+			c.spread = max(c.spread, spread)
+		} else if spread > c.spread {
+			g.outside++
+		}
+		x.list(node, x.place(c, node, ts, code, x.point.Length()), ts)
+	}
+}
+
+// place adds a current version to a cluster, and returns its block.
+func (x *vectorIndex) place(c *vectorCluster, node graph.UID, from graph.Timestamp, code []uint64, length float32) blockID {
+	blocks := c.loadBlocks()
+	if len(blocks) == 0 || len(blocks[len(blocks)-1].nodes) == maxBlockRows {
+		blocks = append(slices.Clip(blocks), x.newBlock(c))
+		grown := blocks // only this copy escapes to the heap
+		c.blocks.Store(&grown)
+	}
+	c.addRows(1)
+	c.longest.Store(max(c.longest.Load(), math.Float32bits(length)))
+	b := blocks[len(blocks)-1]
+	x.change(b, func() { b.add(node, from, code) })
+	return b.id
+}
+
+func (x *vectorIndex) newBlock(c *vectorCluster) *vectorBlock {
+	for x.lastBlock < firstBlockID || x.blocks[x.lastBlock] != nil {
+		x.lastBlock++
+	}
+	b := &vectorBlock{id: x.lastBlock, cluster: c, words: x.coder.Words()}
+	x.blocks[b.id] = b
+	x.bytes.Add(b.bytes())
+	return b
+}
+
+// change calls edit with the lock of a block. It then prunes the block if that is due, and removes it if it is empty.
+func (x *vectorIndex) change(b *vectorBlock, edit func()) {
+	before := b.bytes()
 	b.mu.Lock()
-	b.add(node, ts, v != nil, code)
-	rows := len(b.nodes)
+	edit()
+	if len(b.spans) >= b.pruneAt {
+		x.raiseSince(b.prune(x.commits.pruneTs))
+	}
 	b.mu.Unlock()
-	if rows < b.checkAt {
-		return false
+	if len(b.nodes) > 0 {
+		x.bytes.Add(b.bytes() - before)
+		return
 	}
-	if !x.loaded.Load() {
-		oldest = 0 // keep deletions, because the load may still add the deleted vector
+	rest := slices.DeleteFunc(slices.Clone(b.cluster.loadBlocks()), func(other *vectorBlock) bool { return other == b })
+	b.cluster.blocks.Store(&rest)
+	delete(x.blocks, b.id)
+	x.bytes.Add(-before)
+}
+
+// list enters the block of a graph node in the directory.
+func (x *vectorIndex) list(node graph.UID, id blockID, ts graph.Timestamp) {
+	x.changeDirectory(func() graph.Timestamp { return x.directory.set(node, id, ts, x.commits.pruneTs) })
+}
+
+// changeDirectory calls edit, which returns the lowest timestamp that the directory still serves.
+func (x *vectorIndex) changeDirectory(edit func() graph.Timestamp) {
+	before := x.directory.bytes
+	x.raiseSince(edit())
+	x.bytes.Add(x.directory.bytes - before)
+}
+
+// raiseSince refuses searches below ts. The caller holds mu.
+func (x *vectorIndex) raiseSince(ts graph.Timestamp) {
+	if uint64(ts) > x.since.Load() {
+		x.since.Store(uint64(ts))
 	}
-	if oldest > graph.Timestamp(x.since.Load()) {
-		x.since.Store(uint64(oldest))
+}
+
+// prune removes old versions where commits have left many, and the earlier clusterings that are then empty.
+func (x *vectorIndex) prune(oldest graph.Timestamp) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.advancePruneTs(oldest)
+	x.pruneAll()
+}
+
+// dropOldVersions is like prune, but also removes versions that readers still need. Those readers must then read all vectors.
+func (x *vectorIndex) dropOldVersions() {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.loaded.Load() {
+		x.commits.pruneTs = x.commits.newest
+		x.pruneAll()
 	}
-	parts := b.split(oldest)
-	blocks = slices.Replace(slices.Clone(blocks), i, i+1, parts...)
-	x.blocks.Store(&blocks)
-	return len(parts) > 1
+}
+
+func (x *vectorIndex) pruneAll() {
+	x.changeDirectory(func() graph.Timestamp { return x.directory.prune(x.commits.pruneTs) })
+	for _, b := range x.blocks {
+		if 8*len(b.spans) > len(b.nodes) {
+			x.change(b, func() { b.pruneAt = 0 })
+		}
+	}
+	var kept []*clustering
+	for _, g := range *x.clusterings.Load() {
+		if g == x.newest() || !g.isEmpty() {
+			kept = append(kept, g)
+		} else {
+			x.bytes.Add(-g.bytes())
+		}
+	}
+	x.clusterings.Store(&kept)
 }
 
 // clear removes all codes because they exceed the memory limit.
@@ -90,47 +248,35 @@ func (x *vectorIndex) clear() {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.tooLarge.Store(true)
-	x.blocks.Store(&[]*vectorBlock{{checkAt: maxBlockRows}})
-}
-
-// rows returns the number of rows for which the index has memory.
-func (x *vectorIndex) rows() (n int) {
-	for _, b := range *x.blocks.Load() {
-		b.mu.RLock()
-		n += cap(b.nodes)
-		b.mu.RUnlock()
-	}
-	return n
-}
-
-func (x *vectorIndex) bytes() int64 { return int64(x.rows()) * int64(8*x.coder.Words()+17) }
-
-// hasGrown reports whether the index has many times the rows that it had after the load. The center of its codes was computed from the
-// vectors of that time, and may no longer fit.
-func (x *vectorIndex) hasGrown() bool {
-	const factor = 8
-	return x.rows() > factor*x.loadedRows
+	x.directory.clear()
+	x.clusterings.Store(new([]*clustering))
+	clear(x.blocks)
+	x.bytes.Store(0)
 }
 
 // Vectors is the vector index of a tablet copy as of a timestamp. It does not contain the changes of a transaction.
 type Vectors struct {
-	ts     graph.Timestamp
-	index  *vectorIndex
-	blocks []*vectorBlock
+	ts      graph.Timestamp
+	index   *vectorIndex
+	pages   []*directoryPage
+	scanned int
 }
 
 // at returns the index for readers at ts, or nil if it has no versions for them.
 func (x *vectorIndex) at(ts graph.Timestamp) *Vectors {
-	v := &Vectors{ts: ts, index: x, blocks: *x.blocks.Load()}
-	switch old := x.predecessor.Load(); {
-	case x.tooLarge.Load():
+	x.mu.Lock() // pages that were pruned must come with their value of since
+	v := &Vectors{ts: ts, index: x, pages: *x.directory.pages.Load()}
+	x.mu.Unlock()
+	if !v.IsComplete() {
 		return nil
-	case ts >= graph.Timestamp(x.since.Load()):
-		return v
-	case old != nil:
-		return old.at(ts)
 	}
-	return nil
+	return v
+}
+
+// IsComplete reports whether the index still has all codes of the snapshot. If not, earlier calls of Nearest may have missed neighbors.
+// That happens only to snapshots below Config.OldestReader, or if the codes outgrow their memory.
+func (v *Vectors) IsComplete() bool {
+	return !v.index.tooLarge.Load() && v.ts >= graph.Timestamp(v.index.since.Load())
 }
 
 // Coder returns the coder that makes queries for Nearest.
@@ -140,161 +286,4 @@ func (v *Vectors) Coder() *vectorcode.Coder { return v.index.coder }
 func (v *Vectors) HasOtherLengths() bool { return v.index.hasOtherLengths.Load() }
 
 // Nodes returns the graph nodes that have a vector, in ascending order.
-func (v *Vectors) Nodes() []graph.UID {
-	nodes := make([]graph.UID, 0, len(v.blocks)*maxBlockRows/2)
-	for _, b := range v.blocks {
-		b.mu.RLock()
-		for i, u := range b.nodes {
-			if b.isVisible(i, v.ts) {
-				nodes = append(nodes, u)
-			}
-		}
-		b.mu.RUnlock()
-	}
-	return nodes
-}
-
-// A search uses another processor for every blocksPerWorker blocks, up to maxWorkers.
-const (
-	blocksPerWorker = 16
-	maxWorkers      = 4
-)
-
-// Nearest returns up to n graph nodes whose vectors are probably the nearest, the nearest first. If among is not nil, it contains the
-// graph nodes to search, in ascending order.
-func (v *Vectors) Nearest(q *vectorcode.Query, among []graph.UID, n int) []VectorCandidate {
-	workers := make([]vectorScan, min(runtime.GOMAXPROCS(0), maxWorkers, 1+len(v.blocks)/blocksPerWorker))
-	noLimit := float32(math.Inf(1))
-	var mu sync.Mutex
-	next, limit := 0, noLimit // next block to search, and the lowest limit of all workers; guarded by mu
-	run := func(s *vectorScan) {
-		*s = vectorScan{q: q, ts: v.ts, among: among, n: n, words: v.index.coder.Words(), maxEstimate: noLimit}
-		for {
-			mu.Lock()
-			limit = min(limit, s.limit())
-			i := next
-			s.maxEstimate, next = limit, next+1
-			mu.Unlock()
-			if i >= len(v.blocks) {
-				return
-			}
-			s.search(v.blocks[i])
-		}
-	}
-	var others sync.WaitGroup
-	for i := range workers[1:] {
-		others.Go(func() { run(&workers[i+1]) })
-	}
-	run(&workers[0])
-	others.Wait()
-	var all candidates
-	for i := range workers {
-		all = append(all, workers[i].best...)
-	}
-	sort.Sort(sort.Reverse(all))
-	return all[:min(n, len(all))]
-}
-
-// vectorScan collects the n nearest candidates of several blocks.
-type vectorScan struct {
-	q           *vectorcode.Query
-	ts          graph.Timestamp
-	among       []graph.UID // nil for all
-	n           int
-	words       int
-	best        candidates
-	maxEstimate float32 // limit that other workers have found
-	// rows and codes are the result of gather: positions of rows in the block, and their codes.
-	rows   []int
-	codes  []uint64
-	bounds []float32 // buffer of search
-}
-
-// gatherFactor is the ratio of rows to graph nodes above which copying the codes of these nodes is faster than comparing all codes.
-const gatherFactor = 8
-
-func (s *vectorScan) search(b *vectorBlock) {
-	b.mu.RLock()
-	defer b.mu.RUnlock()
-	if len(b.nodes) == 0 {
-		return
-	}
-	codes, among, isGathered := b.codes, s.among, false
-	if among != nil {
-		i, _ := slices.BinarySearch(among, b.nodes[0])
-		j, found := slices.BinarySearch(among, b.nodes[len(b.nodes)-1])
-		if found {
-			j++
-		}
-		among = among[i:j]
-		if isGathered = len(among) < len(b.nodes)/gatherFactor; isGathered {
-			s.gather(b, among)
-			codes = s.codes
-		}
-	}
-	n := len(codes) / s.words
-	s.bounds = slices.Grow(s.bounds[:0], n)[:n]
-	s.q.LowerBounds(codes, s.bounds)
-	limit := s.limit()
-	for i, bound := range s.bounds {
-		if bound > limit {
-			continue
-		}
-		if isGathered {
-			i = s.rows[i]
-		} else if s.among != nil {
-			for len(among) > 0 && among[0] < b.nodes[i] {
-				among = among[1:]
-			}
-			if len(among) == 0 {
-				return
-			}
-			if among[0] != b.nodes[i] {
-				continue
-			}
-		}
-		if b.isVisible(i, s.ts) {
-			s.add(b, i)
-			limit = s.limit()
-		}
-	}
-}
-
-// gather copies the codes of the given graph nodes.
-func (s *vectorScan) gather(b *vectorBlock, among []graph.UID) {
-	s.rows, s.codes = s.rows[:0], s.codes[:0]
-	i := 0
-	for _, u := range among {
-		for i < len(b.nodes) && b.nodes[i] < u {
-			i++
-		}
-		for ; i < len(b.nodes) && b.nodes[i] == u; i++ {
-			s.rows, s.codes = append(s.rows, i), append(s.codes, b.codes[i*s.words:(i+1)*s.words]...)
-		}
-	}
-}
-
-// limit returns the estimate above which a vector is no candidate.
-func (s *vectorScan) limit() float32 {
-	if len(s.best) < s.n {
-		return s.maxEstimate
-	}
-	return min(s.maxEstimate, s.best[0].estimate)
-}
-
-func (s *vectorScan) add(b *vectorBlock, i int) {
-	code := b.codes[i*s.words : (i+1)*s.words]
-	estimate := s.q.Estimate(code)
-	if estimate > s.limit() {
-		return
-	}
-	c := VectorCandidate{Node: b.nodes[i], MinDistance: s.q.MinDistance(code, estimate), estimate: estimate}
-	if len(s.best) < s.n {
-		heap.Push(&s.best, c)
-		return
-	}
-	if s.best[0].isAfter(&c) {
-		s.best[0] = c
-		heap.Fix(&s.best, 0)
-	}
-}
+func (v *Vectors) Nodes() []graph.UID { return nodesAt(v.pages, v.ts) }

@@ -23,8 +23,7 @@ const (
 	maxSampledVectors = 1024
 )
 
-// vectorIndexes holds the vector indexes of the tablet copies. The mutexes are locked in this order: vectorIndexes, vectorIndex,
-// vectorBlock.
+// vectorIndexes holds the vector indexes of the tablet copies.
 type vectorIndexes struct {
 	active   atomic.Bool // set once the first index is created; until then, commits skip the lookup
 	maxBytes int64
@@ -69,15 +68,26 @@ func (all *vectorIndexes) dropAll() {
 	clear(all.byCopy)
 }
 
-// checkSize clears x if all indexes together exceed the memory limit.
-func (all *vectorIndexes) checkSize(x *vectorIndex) {
+// freeBytes returns the memory that the indexes may still take. It is negative if they exceed the limit.
+func (all *vectorIndexes) freeBytes() int64 {
 	all.mu.RLock()
 	defer all.mu.RUnlock()
-	total := int64(0)
-	for _, other := range all.byCopy {
-		total += other.bytes()
+	free := all.maxBytes
+	for _, x := range all.byCopy {
+		free -= x.bytes.Load()
 	}
-	if total > all.maxBytes {
+	return free
+}
+
+// checkSize shrinks x if all indexes together exceed the memory limit. It first drops the old versions, so that one old reader does not
+// slow down all searches. If that frees so little that the next commits would have to repeat it, checkSize clears x.
+func (all *vectorIndexes) checkSize(x *vectorIndex) {
+	const minFreeShare = 32
+	if all.freeBytes() >= 0 {
+		return
+	}
+	x.dropOldVersions()
+	if all.freeBytes() < x.bytes.Load()/minFreeShare {
 		x.clear()
 	}
 }
@@ -105,13 +115,10 @@ func (all *vectorIndexes) add(key []byte, ts graph.Timestamp, rec []byte, oldest
 	if v == nil && !r.Complete && !r.Deleted.Contains(graph.UID(record.LangValueID(""))) {
 		return // the commit has not changed the vector
 	}
-	if old := x.predecessor.Load(); old != nil {
-		x = old
-	}
-	for ; x != nil; x = x.successor.Load() {
-		if isLarger := x.add(keys.UID(key), ts, v, oldest); isLarger {
-			all.checkSize(x)
-		}
+	before := x.bytes.Load()
+	x.commit(keys.UID(key), ts, v, oldest)
+	if x.bytes.Load() > before {
+		all.checkSize(x)
 	}
 }
 
@@ -127,32 +134,38 @@ func (l List) vector() ([]float32, error) {
 	return v.Vector(), nil
 }
 
-// LoadVectors creates the vector index of a tablet copy if it does not exist, so that the first search is fast. If the tablet has grown
-// a lot, it replaces the index by one whose center fits the vectors better.
+// LoadVectors creates the vector index of a tablet copy if it does not exist, so that the first search is fast. It then divides the codes
+// into clusters, or replaces clusters that no longer fit the vectors, while searches and commits continue. Call it periodically: without
+// it, searches scan all codes.
 func (s *Store) LoadVectors(ctx context.Context, inc graph.Incarnation, metric schema.Metric) error {
 	x, err := s.vectorIndex(ctx, inc, metric)
 	if err != nil || x == nil {
 		return err
 	}
-	if s.oldest() >= graph.Timestamp(x.since.Load()) {
-		x.predecessor.Store(nil)
-	}
-	if !x.hasGrown() {
+	if !x.isClustering.CompareAndSwap(false, true) {
 		return nil
 	}
-	sample, err := s.sampleVectors(ctx, inc)
-	if err != nil || len(sample) < minSampledVectors {
-		return err
+	defer x.isClustering.Store(false)
+	err = s.recluster(ctx, inc, x)
+	x.prune(s.oldest())
+	return err
+}
+
+// Reasons for slow searches, which CheckVectorMemory returns.
+var (
+	errNoMemoryForCodes    = errors.New("the codes do not fit in memory, so each search reads all vectors")
+	errNoMemoryForClusters = errors.New("new clusters do not fit in memory, so searches scan more codes")
+)
+
+// CheckVectorMemory returns an error if the searches in a tablet copy are slow because of Config.VectorBytes.
+func (s *Store) CheckVectorMemory(inc graph.Incarnation) error {
+	switch x := s.vectors.find(inc); {
+	case x == nil:
+	case x.tooLarge.Load():
+		return errNoMemoryForCodes
+	case x.isCramped.Load():
+		return errNoMemoryForClusters
 	}
-	next := newVectorIndex(vectorcode.NewCoder(metric, sample))
-	x.successor.Store(next) // commits add their vectors to both, also if they have found x before it is replaced
-	if err := s.fillVectorIndex(ctx, inc, next); err != nil {
-		x.successor.Store(nil)
-		return err
-	}
-	x.predecessor.Store(nil)
-	next.predecessor.Store(x)
-	s.vectors.replace(inc, x, next)
 	return nil
 }
 
@@ -204,18 +217,18 @@ func (s *Store) fillVectorIndex(ctx context.Context, inc graph.Incarnation, x *v
 	}
 	newest, err := s.eachVector(ctx, inc, x.next, func(node graph.UID, v []float32) bool {
 		x.next = node + 1
-		return !x.add(node, 0, v, 0) || x.bytes() <= s.vectors.maxBytes
+		x.load(node, v)
+		s.vectors.checkSize(x)
+		return !x.tooLarge.Load()
 	})
-	x.since.Store(max(x.since.Load(), uint64(newest)))
+	x.mu.Lock()
+	x.raiseSince(newest)
+	x.mu.Unlock()
 	if err != nil {
 		return err
 	}
-	if x.bytes() > s.vectors.maxBytes {
-		x.clear() // the load has stopped early
-	}
-	x.loadedRows = x.rows()
+	x.markFitted(0)
 	x.loaded.Store(true)
-	s.vectors.checkSize(x)
 	return nil
 }
 

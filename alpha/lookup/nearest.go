@@ -3,7 +3,6 @@ package lookup
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"dragg/graph"
 	"dragg/posting"
@@ -34,6 +33,7 @@ func (r *runner) nearest(ctx context.Context, t *task.Task, p Tablet) (task.Resu
 	s := newVectorSearch(p.Vector.Metric(), t.Search, query)
 	ok, err := r.compareCandidates(ctx, t, p, s)
 	if err == nil && !ok {
+		s = newVectorSearch(p.Vector.Metric(), t.Search, query)
 		err = r.compareAll(ctx, t, p, s)
 	}
 	if err != nil {
@@ -54,18 +54,20 @@ func (r *runner) compareAll(ctx context.Context, t *task.Task, p Tablet, s *vect
 const (
 	// maxListedVectors is the size of a frontier up to which all of its vectors are compared.
 	maxListedVectors = 500
-	// A search for k neighbors first reads up to max(minCandidates, candidatesPerNeighbor*k) vectors. If these do not suffice, it
-	// reads up to moreCandidates times as many.
+	// A search for k neighbors first requests max(minCandidates, candidatesPerNeighbor*k) candidates. While these do not suffice, it
+	// requests moreCandidates times as many.
 	minCandidates         = 400
 	candidatesPerNeighbor = 8
 	moreCandidates        = 8
-	// For so many neighbors that it could read more than maxVectorCandidates vectors, all vectors are compared, which needs less memory.
+	// A search that needs more than maxVectorCandidates candidates compares all vectors instead, which needs less memory.
 	maxVectorCandidates = 400_000
+	// If the estimates are imprecise, a large share of all vectors could be among the nearest. A search that has read moreCandidates times
+	// its first candidates therefore ends when it has read readFactor times as many vectors as up to its last new neighbor.
+	readFactor = 3
 )
 
 // compareCandidates adds the vectors that the vector index finds, and those that the transaction has changed. It stops when the remaining
-// vectors are probably too far away, and so finds more than 99 of 100 neighbors. ok is false if the index cannot be used. s then has no
-// neighbors.
+// vectors are probably too far away, and so finds more than 99 of 100 neighbors. ok is false if the index cannot be used.
 func (r *runner) compareCandidates(ctx context.Context, t *task.Task, p Tablet, s *vectorSearch) (ok bool, err error) {
 	n := max(minCandidates, candidatesPerNeighbor*s.k)
 	if n > maxVectorCandidates/moreCandidates || !t.Root && len(t.Frontier) <= maxListedVectors {
@@ -93,48 +95,71 @@ func (r *runner) compareCandidates(ctx context.Context, t *task.Task, p Tablet, 
 	if err := r.compareListed(ctx, t, p, s, changed); err != nil {
 		return false, err
 	}
-	found := vectors.Nearest(query, among, n)
-	more, err := r.compareNext(ctx, t, p, s, found, own)
-	if err == nil && more && len(found) == n {
-		compared := slices.Clone(own)
-		for _, c := range found {
-			compared = append(compared, c.Node)
-		}
-		slices.Sort(compared)
-		_, err = r.compareNext(ctx, t, p, s, vectors.Nearest(query, among, moreCandidates*n), compared)
+	c := candidateReader{runner: r, task: t, tablet: p, search: s, minReads: moreCandidates * n, compared: map[graph.UID]bool{}}
+	for _, u := range changed {
+		c.compared[u] = true
 	}
-	return err == nil && (s.hasSameLength || !vectors.HasOtherLengths()), err
-}
-
-// compareNext adds the vectors of candidates, the nearest first, except those that were compared before. more is false if the next
-// candidate is too far away.
-func (r *runner) compareNext(
-	ctx context.Context, t *task.Task, p Tablet, s *vectorSearch, found []posting.VectorCandidate, compared []graph.UID,
-) (more bool, err error) {
-	nodes := make([]graph.UID, len(found))
-	for i, c := range found {
-		nodes[i] = c.Node
-	}
-	rows := r.rows(p, false, nodes)
-	for i, c := range found {
-		if _, ok := slices.BinarySearch(compared, c.Node); ok {
-			continue
-		}
-		if c.MinDistance > s.limit() {
-			return false, nil
-		}
-		if err := r.tick.check(ctx); err != nil {
-			return false, err
-		}
-		l, err := rows.list(i)
+	for ; n <= maxVectorCandidates; n *= moreCandidates {
+		found := vectors.Nearest(query, among, n)
+		more, err := c.compare(ctx, found)
 		if err != nil {
 			return false, err
 		}
-		if err := r.compareList(t, p, s, c.Node, l); err != nil {
-			return false, err
+		if !more || len(found) < n {
+			return vectors.IsComplete() && (s.hasSameLength || !vectors.HasOtherLengths()), nil
 		}
 	}
-	return true, nil
+	return false, nil
+}
+
+// candidateReader adds the vectors of candidates to a search.
+type candidateReader struct {
+	*runner
+	task     *task.Task
+	tablet   Tablet
+	search   *vectorSearch
+	minReads int
+	compared map[graph.UID]bool
+	// useful is the number of compared vectors up to the last one that has become a neighbor.
+	useful int
+}
+
+// compare adds the vectors of candidates that may be near enough, except those that were compared before. more reports whether there may be
+// neighbors after the last candidate.
+func (c *candidateReader) compare(ctx context.Context, found []posting.VectorCandidate) (more bool, err error) {
+	for _, candidate := range found {
+		limit := c.search.limit()
+		if candidate.MinDistance > limit || c.compared[candidate.Node] {
+			continue
+		}
+		if len(c.compared) >= max(c.minReads, readFactor*c.useful) {
+			return false, nil
+		}
+		if err := c.tick.check(ctx); err != nil {
+			return false, err
+		}
+		l, err := c.row(c.tablet, false, candidate.Node)
+		if err != nil {
+			return false, err
+		}
+		before := len(c.search.best)
+		if err := c.compareList(c.task, c.tablet, c.search, candidate.Node, l); err != nil {
+			return false, err
+		}
+		c.compared[candidate.Node] = true
+		if len(c.search.best) > before || c.search.limit() < limit {
+			c.useful = len(c.compared)
+		}
+	}
+	// The errors of the estimates differ, so the last candidate alone does not show that later ones are too far away.
+	near := 0
+	last := found[len(found)-len(found)/moreCandidates:]
+	for _, candidate := range last {
+		if candidate.MinDistance <= c.search.limit() {
+			near++
+		}
+	}
+	return near > len(last)/moreCandidates, nil
 }
 
 // vectors returns the vector index of a tablet, or nil if there is none for this view. own contains the graph nodes whose vectors the

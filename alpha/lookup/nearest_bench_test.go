@@ -26,6 +26,7 @@ var million = flag.Bool("million", false, "benchmark searches among a million ve
 // vectorStore contains n vectors like those of texts.
 type vectorStore struct {
 	*testStore
+	metric  string // also the name of the predicate
 	maker   *embeddings.Maker
 	rng     *rand.Rand
 	vectors [][]float32 // vectors of the graph nodes, starting with uid 1
@@ -37,23 +38,37 @@ func newVectorStore(t testing.TB, n int) *vectorStore {
 	w.store = posting.NewStore(memkv.New(memkv.Config{}), posting.Config{
 		CacheBytes: 4 << 30, OldestReader: func() graph.Timestamp { return w.oldest() },
 	})
-	for len(w.vectors) < n {
-		var nodes []graph.UID
-		for range min(1000, n-len(w.vectors)) {
-			w.vectors = append(w.vectors, nil)
-			nodes = append(nodes, graph.UID(len(w.vectors)))
-		}
-		w.replace(nodes)
-	}
+	w.metric = "cosine"
+	w.grow(n, w.maker.Vector)
 	return w
 }
 
+// grow adds vectors from the source until there are n.
+func (w *vectorStore) grow(n int, source func(*rand.Rand) []float32) {
+	before := len(w.vectors)
+	w.vectors = append(w.vectors, make([][]float32, n-before)...)
+	for nodes := range slices.Chunk(upTo(n)[before:], 1000) {
+		w.replaceBy(nodes, source)
+	}
+}
+
+// maintain does the background work of an Alpha.
+func (w *vectorStore) maintain() {
+	def, _ := w.schema.Predicate(graph.Pred(w.metric))
+	if err := w.store.LoadVectors(w.t.Context(), w.incs[def.Name], def.Vector.Metric()); err != nil {
+		w.t.Fatal(err)
+	}
+}
+
 // replace gives graph nodes new vectors in one commit.
-func (w *vectorStore) replace(nodes []graph.UID) {
-	def, _ := w.schema.Predicate(graph.Pred("cosine"))
+func (w *vectorStore) replace(nodes []graph.UID) { w.replaceBy(nodes, w.maker.Vector) }
+
+// replaceBy is like replace, with vectors from the source.
+func (w *vectorStore) replaceBy(nodes []graph.UID, source func(*rand.Rand) []float32) {
+	def, _ := w.schema.Predicate(graph.Pred(w.metric))
 	edges := make([]graph.Edge, len(nodes))
 	for i, u := range nodes {
-		v := w.maker.Vector(w.rng)
+		v := source(w.rng)
 		w.vectors[u-1] = v
 		edges[i] = graph.Edge{Subject: u, Predicate: def.Name, Value: types.OfVector(v)}
 	}
@@ -89,7 +104,7 @@ func (w *vectorStore) search(query []float32, among []graph.UID) (nodes []graph.
 	w.mu.Unlock()
 	defer view.Close()
 	k := task.Task{
-		Kind: task.Nearest, Predicate: graph.Pred("cosine"), Root: among == nil, Frontier: among,
+		Kind: task.Nearest, Predicate: graph.Pred(w.metric), Root: among == nil, Frontier: among,
 		Search: &task.VectorSearch{K: 10, MaxDistance: math.Inf(1), Vector: query},
 	}
 	res, err := Run(context.Background(), new(Scratch), view, w, []task.Task{k})
@@ -143,6 +158,9 @@ func BenchmarkNearest(b *testing.B) {
 	used := processorTime()
 	w.search(w.maker.Vector(w.rng), nil)
 	loaded := float64(n) / (processorTime() - used).Seconds()
+	used = processorTime()
+	w.maintain()
+	clustered := float64(n) / (processorTime() - used).Seconds()
 	for _, step := range []int{1, 10, 100} {
 		b.Run(fmt.Sprintf("part=%d", step), func(b *testing.B) {
 			among := w.everyNth(step)
@@ -187,6 +205,7 @@ func BenchmarkNearest(b *testing.B) {
 			b.ReportMetric(recall, "recall")
 			b.ReportMetric(float64(read), "read")
 			b.ReportMetric(loaded, "loaded/cpu-s")
+			b.ReportMetric(clustered, "clustered/cpu-s")
 		})
 	}
 }

@@ -164,7 +164,7 @@ func (w *testStore) exactNeighbors(own *posting.Pending, k task.Task) []graph.UI
 // replaces all of them.
 func TestNearestOfTexts(t *testing.T) {
 	w := newVectorStore(t, 10_000)
-	w.search(w.vectors[0], nil) // creates the vector index
+	w.maintain()
 	for _, round := range []string{"at first", "after all were replaced"} {
 		for _, part := range []int{1, 10, 100} {
 			recall, read := w.measure(50, part)

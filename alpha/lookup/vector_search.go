@@ -80,11 +80,16 @@ func (s *vectorSearch) distance(v []float32) float64 {
 		}
 		return math.Sqrt(sum)
 	case schema.Cosine:
-		length := s.queryLength * math.Sqrt(dot(v, v))
+		square, product := 0.0, 0.0 // in one loop, because each addition waits for the one before
+		for i, x := range v {
+			square += float64(x) * float64(x)
+			product += float64(x) * float64(s.query[i])
+		}
+		length := s.queryLength * math.Sqrt(square)
 		if length == 0 {
 			return 1 // a vector of zeros has no direction
 		}
-		return 1 - dot(v, s.query)/length
+		return 1 - product/length
 	default:
 		return -dot(v, s.query)
 	}

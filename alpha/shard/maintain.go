@@ -18,7 +18,7 @@ import (
 const (
 	janitorInterval     = 100 * time.Millisecond
 	maintenanceInterval = time.Second
-	vectorInterval      = 10 * time.Second // between two rounds that load missing vector indexes into memory and replace outgrown ones
+	vectorInterval      = 10 * time.Second // between two rounds that load missing vector indexes into memory and renew their clusters
 )
 
 // Maintain runs the replica's background work until ctx ends: rollups, deletion of retired copies, index builds and loads of
@@ -50,27 +50,31 @@ func (s *Shard) warm(ctx context.Context) error {
 	return nil
 }
 
-// loadVectors loads the vector indexes of all tablets into memory. Otherwise the first search would have to load them. Commits keep
-// them up to date.
+// loadVectors loads the vector indexes of all tablets into memory, and renews their clusters. Otherwise the first search would have to load
+// them. Commits keep them up to date. If the vectors change so fast that each round renews the clusters, the rounds take at most half of
+// the time.
 func (s *Shard) loadVectors(ctx context.Context) error {
-	ticker := time.NewTicker(vectorInterval)
-	defer ticker.Stop()
+	var shortages map[graph.Incarnation]error // of the last round, so that each is logged once
 	for {
+		began, current := time.Now(), map[graph.Incarnation]error{}
 		for _, t := range s.State().tablets {
 			if t.def.Vector == nil {
 				continue
 			}
-			err := s.withEngine(ctx, func(ctx context.Context) error {
-				return s.store.LoadVectors(ctx, t.incarnation(), t.def.Vector.Metric())
-			})
+			inc := t.incarnation()
+			err := s.withEngine(ctx, func(ctx context.Context) error { return s.store.LoadVectors(ctx, inc, t.def.Vector.Metric()) })
 			if err != nil && ctx.Err() == nil && !errors.Is(err, errRestoreInProgress) {
 				s.lg.Warn("vectors not loaded, retrying", "predicate", t.def.Name.String(), "err", err)
 			}
+			if current[inc] = s.store.CheckVectorMemory(inc); current[inc] != nil && !errors.Is(current[inc], shortages[inc]) {
+				s.lg.Warn("vector searches are slow; restart with a higher --memory-limit", "predicate", t.def.Name.String(), "err", current[inc])
+			}
 		}
+		shortages = current
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-ticker.C:
+		case <-time.After(max(vectorInterval, time.Since(began))):
 		}
 	}
 }
