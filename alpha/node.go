@@ -343,6 +343,11 @@ func (n *Node) TabletCopy(p graph.Predicate) (*schema.Predicate, graph.Incarnati
 	return n.shard.State().Copy(p)
 }
 
+// Restore writes a part of a backup, without checking permissions. It is for programs that run the node themselves.
+func (n *Node) Restore(ctx context.Context, part *pb.BackupPart) error {
+	return n.backups.Write(ctx, part)
+}
+
 // Schema returns the current schema.
 func (n *Node) Schema() schema.Snapshot { return n.shard.State().Schema() }
 

@@ -1,4 +1,4 @@
-// Package bulk loads files into a new database, before it serves clients.
+// Package bulk loads files or a backup into a new database, before it serves clients.
 //
 // A Zero and an Alpha run in this process without open ports, so that predicates, types and uids are created as usual. The loader of
 // package live reads the files. Instead of transactions, a posting.BulkLoader receives the edges. At the end the nodes stop, and the
@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"dragg/alpha"
-	"dragg/graph"
+	"dragg/embedded/nodes"
 	"dragg/load/live"
 	"dragg/posting"
 	"dragg/schema"
@@ -85,10 +85,9 @@ func Run(ctx context.Context, cfg Config) (err error) {
 
 // input is what the lists are written with, after the files were read.
 type input struct {
-	quads  int64
-	ts     graph.Timestamp // the first of posting.MaxBulkVersions timestamps
-	groups []copies
-	rules  string // definitions of the types with @unique
+	destination
+	quads int64
+	rules string // definitions of the types with @unique
 }
 
 // read runs the nodes while it reads the files.
@@ -106,21 +105,33 @@ func read(ctx context.Context, cfg Config, loader *posting.BulkLoader) (in input
 	if in.rules, err = c.removeRules(ctx); err != nil {
 		return in, err
 	}
-	for _, a := range cfg.MoreGroups {
-		a.MemoryBytes = min(a.MemoryBytes, emptyAlphaBytes)
-		if err := n.AddGroup(ctx, a); err != nil {
-			return in, err
-		}
-	}
-	if in.groups, err = place(ctx, n, divide(loader.Sizes(), len(n.Alphas))); err != nil {
-		return in, err
-	}
-	in.ts, err = c.timestamps(ctx, n.Alphas)
+	in.destination, err = c.prepareGroups(ctx, cfg, n)
 	return in, err
 }
 
-// emptyAlphaBytes is the memory limit of an Alpha that only receives empty tablets.
-const emptyAlphaBytes = 128 << 20
+// startNodes starts the Zero and the first Alpha. The caller must call Stop, also after an error.
+func startNodes(ctx context.Context, cfg Config) (*nodes.Nodes, error) {
+	var addresses []string
+	for _, a := range cfg.MoreGroups {
+		addresses = append(addresses, a.Address)
+	}
+	cfg.Zero.RebalanceInterval = -1 // a tablet must stay where its lists are written
+	return nodes.Start(ctx, cfg.Zero, cfg.Alpha, addresses...)
+}
+
+// restartNodes is like startNodes for all nodes, after their lists are written.
+func restartNodes(ctx context.Context, cfg Config) (*nodes.Nodes, error) {
+	cfg.Zero.Metrics, cfg.Alpha.Metrics = nil, nil // these registries contain the metrics of the first start, and refuse them again
+	n, err := startNodes(ctx, cfg)
+	for _, a := range cfg.MoreGroups {
+		if err != nil {
+			break
+		}
+		a.MemoryBytes, a.Metrics = a.MemoryBytes/int64(len(cfg.MoreGroups)), nil
+		err = n.AddGroup(ctx, a)
+	}
+	return n, err
+}
 
 // write writes lists into the tables of a stopped Alpha.
 func write(ctx context.Context, a alpha.Config, loader *posting.BulkLoader, w posting.BulkWrite) (err error) {

@@ -17,6 +17,30 @@ import (
 	"dragg/zero"
 )
 
+// destination says where the lists are written.
+type destination struct {
+	ts     graph.Timestamp // the first of posting.MaxBulkVersions timestamps
+	groups []copies
+}
+
+// emptyAlphaBytes is the memory limit of an Alpha that only receives empty tablets.
+const emptyAlphaBytes = 128 << 20
+
+// prepareGroups starts the further groups, and divides the tablets among them. The loader must have all edges.
+func (c *client) prepareGroups(ctx context.Context, cfg Config, n *nodes.Nodes) (to destination, err error) {
+	for _, a := range cfg.MoreGroups {
+		a.MemoryBytes = min(a.MemoryBytes, emptyAlphaBytes)
+		if err := n.AddGroup(ctx, a); err != nil {
+			return to, err
+		}
+	}
+	if to.groups, err = place(ctx, n, divide(c.loader.Sizes(), len(n.Alphas))); err != nil {
+		return to, err
+	}
+	to.ts, err = c.timestamps(ctx, n.Alphas)
+	return to, err
+}
+
 // divide returns the predicates of each of n groups, so that the groups have about the same size. The first one has the reserved
 // predicates.
 func divide(sizes map[graph.Predicate]int64, n int) [][]graph.Predicate {

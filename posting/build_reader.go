@@ -23,7 +23,8 @@ type buildReader struct {
 	inc        graph.Incarnation
 	tokenizers []tok.Tokenizer
 	sorted     derivedSorter
-	added      int // number of entries
+	added      int  // number of entries
+	omitsLong  bool // a value that is too long for an index is no error
 
 	// The state of deriveCurrent, because a new closure for each list would be allocated.
 	visit   func(record.Element) bool
@@ -109,10 +110,10 @@ func (r *buildReader) derive(subject graph.UID, e record.Element) error {
 	}
 	for _, t := range r.tokenizers {
 		if r.tokens, err = tokensOf(r.tokens[:0], t, p.Value, p.Lang); err != nil {
-			if errors.Is(err, tok.ErrTooLarge) {
+			if errors.Is(err, tok.ErrTooLarge) && !r.omitsLong {
 				return fmt.Errorf("predicate %s of %s: %w", r.p.Name, subject, err)
 			}
-			continue // not indexed, because the value has an older type and cannot be converted
+			continue // not indexed, for example because the value has an older type and cannot be converted
 		}
 		for _, token := range r.tokens {
 			r.key = keys.AppendIndex(r.key[:0], r.inc, t.ID(), p.Lang, token)

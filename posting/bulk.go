@@ -101,7 +101,7 @@ func (t *bulkTablet) encode(e *graph.Edge) (id uint64) {
 		}
 		t.payload = record.AppendValue(t.payload, e.Lang, e.Value, facets)
 		if t.predicate.List {
-			return types.Fingerprint(e.Value)
+			return Identity(t.predicate, e.Value)
 		}
 		return record.LangValueID(e.Lang)
 	}
@@ -169,6 +169,9 @@ type BulkWrite struct {
 	Copies   map[graph.Predicate]graph.Incarnation
 	Open     func() Stream
 	Progress func(p *schema.Predicate, edges int64)
+	// IsAccepted states that a cluster has stored the values before, so they are not refused. They may then violate @unique, and an index
+	// omits the values that are too long for it.
+	IsAccepted bool
 }
 
 // WriteCopies is like Write for some of the tablets.
@@ -187,7 +190,7 @@ func (l *BulkLoader) WriteCopies(ctx context.Context, to BulkWrite) error {
 		eg.Go(func() error {
 			w := &bulkWriter{
 				ctx: ctx, t: t, ts: to.Ts, inc: to.Copies[t.predicate.Name], out: to.Open(), tempDir: l.tempDir,
-				maxBytes: int(l.maxBytes) / (2 * to.Workers),
+				maxBytes: int(l.maxBytes) / (2 * to.Workers), isAccepted: to.IsAccepted,
 			}
 			if err := errors.Join(w.run(), w.out.Close()); err != nil {
 				return fmt.Errorf("predicate %s: %w", t.predicate.Name, err)
@@ -207,7 +210,8 @@ type bulkWriter struct {
 	inc        graph.Incarnation // of the written keys; the sorted ones have t.inc
 	out        Stream
 	tempDir    string
-	maxBytes   int // bytes in memory for each sorter of derived entries
+	maxBytes   int  // bytes in memory for each sorter of derived entries
+	isAccepted bool // see BulkWrite
 	lists      int
 	key, value []byte // buffers of write
 }
@@ -217,7 +221,7 @@ func (w *bulkWriter) run() (err error) {
 	p := w.t.predicate
 	newReader := func() *buildReader {
 		sorted := derivedSorter{sorter: sorter{dir: w.tempDir, maxBytes: w.maxBytes}}
-		return &buildReader{p: p, inc: w.t.inc, tokenizers: p.Index, sorted: sorted}
+		return &buildReader{p: p, inc: w.t.inc, tokenizers: p.Index, sorted: sorted, omitsLong: w.isAccepted}
 	}
 	derived, counts := newReader(), newReader()
 	defer func() { err = errors.Join(err, derived.sorted.close(), counts.sorted.close()) }()
@@ -244,7 +248,7 @@ func (w *bulkWriter) run() (err error) {
 		return err
 	}
 	err = w.writeLists(derived.sorted.all(), false, func(key []byte, l List) error {
-		if p.Unique && keys.KindOf(key) == keys.KindIndex && l.Len() > 1 && !w.isLossy(key) {
+		if p.Unique && !w.isAccepted && keys.KindOf(key) == keys.KindIndex && l.Len() > 1 && !w.isLossy(key) {
 			return fmt.Errorf("the predicate is @unique, but several graph nodes have the same value, such as %v", l.UIDs().Slice()[:2])
 		}
 		if p.Count && keys.KindOf(key) == keys.KindReverse {

@@ -95,6 +95,7 @@ func TestConstraintsOnEveryPath(t *testing.T) {
 		"live":                    inOneDatabase(constraintTest.throughLive),
 		"bulk":                    func(*testing.T) func(constraintTest) { return constraintTest.throughBulk },
 		"full restore":            inOneDatabase(constraintTest.throughFullRestore),
+		"restore of a directory":  inOneDatabase(constraintTest.throughRestoredDirectory),
 		"restore of a predicate":  inOneDatabase(constraintTest.throughRestoredPredicate),
 		"restore of types":        inOneDatabase(constraintTest.throughRestoredTypes),
 		"restore of a definition": inOneDatabase(constraintTest.throughRestoredDefinition),
@@ -335,6 +336,13 @@ func (c constraintTest) throughFullRestore() {
 	restored.wantEnforced()
 }
 
+func (c constraintTest) throughRestoredDirectory() {
+	c.prepare()
+	c.run("backup", "--to", "backup")
+	c.run("restore", "--from", "backup", "--data", "restored")
+	c.at(start(c.T, "--data", filepath.Join(c.dir, "restored"))).wantEnforced()
+}
+
 func (c constraintTest) throughRestoredPredicate() {
 	c.prepare()
 	c.run("backup", "--to", "backup")
@@ -471,6 +479,9 @@ func withSites(t *testing.T) func(constraintTest) {
 		t.Errorf("the restore does not warn of duplicates:\n%s", out)
 	}
 	_, err = restored.try("schema", "--violations")
+	c.wantError(err, "violations: 3")
+	c.run("restore", "--from", "backup", "--data", "restored")
+	_, err = c.at(start(t, "--data", filepath.Join(c.dir, "restored"))).try("schema", "--violations")
 	c.wantError(err, "violations: 3")
 
 	return func(c constraintTest) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"os/exec"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -108,8 +109,9 @@ func testReleasedData(c *releasedCluster, checkpoint bool) {
 	}
 
 	if withBackup {
-		restored := restoreReleased(c, backups)
-		compareKinds(restored, "after the restore", slices.DeleteFunc(kinds, func(k storedKind) bool { return !k.inBackup }), before)
+		kinds = slices.DeleteFunc(kinds, func(k storedKind) bool { return !k.inBackup })
+		compareKinds(restoreReleased(c, backups), "after the restore", kinds, before)
+		compareKinds(restoreReleasedDirectory(c, backups), "after the restore into a directory", kinds, before)
 	}
 }
 
@@ -171,14 +173,36 @@ func (c *releasedCluster) expect(query, want string) {
 
 // restoreReleased restores the backups of a release into a new cluster of the current program.
 func restoreReleased(old *releasedCluster, backups string) *releasedCluster {
+	c := newSuccessor(old, old.t.TempDir(), 1)
+	c.start()
+	c.command(append([]string{"restore", "--from", backups, "--alpha", c.Alphas[0].GRPC()}, old.keyArgs...)...)
+	return c
+}
+
+// restoreReleasedDirectory is like restoreReleased, but fills the directories of two groups before they start. An earlier restore into the
+// same place was killed.
+func restoreReleasedDirectory(old *releasedCluster, backups string) *releasedCluster {
+	dir := old.t.TempDir()
+	if err := os.MkdirAll(filepath.Join(dir, "unfinished-restore", "nodes", "alpha1", "p", "CURRENT"), 0o700); err != nil {
+		old.t.Fatal(err)
+	}
+	c := newSuccessor(old, dir, 2)
+	c.command(append([]string{"restore", "--from", backups, "--data", dir, "--groups", "2"}, old.keyArgs...)...)
+	for _, n := range c.Nodes() {
+		n.args = append(n.args, old.keyArgs...)
+	}
+	c.start()
+	return c
+}
+
+// newSuccessor prepares a cluster of the current program for the backups of a release.
+func newSuccessor(old *releasedCluster, dir string, groups int) *releasedCluster {
 	c := &releasedCluster{t: old.t, release: old.release, tokens: map[string]string{}}
 	var err error
-	if c.Cluster, err = NewCluster(currentProgram(c.t), c.t.TempDir(), 1, 1, 1); err != nil {
+	if c.Cluster, err = NewCluster(currentProgram(c.t), dir, 1, groups, 1); err != nil {
 		c.t.Fatal(err)
 	}
 	endCluster(c.t, c.Cluster)
-	c.start()
-	c.command(append([]string{"restore", "--from", backups, "--alpha", c.Alphas[0].GRPC()}, old.keyArgs...)...)
 	return c
 }
 

@@ -43,6 +43,13 @@ type ResumableTarget interface {
 	Backup(ctx context.Context, r *pb.BackupRequest, onPart func(*pb.BackupPart) error) error
 }
 
+// BulkTarget is a Target that collects the data of a full backup, and then writes it at once with its indexes.
+type BulkTarget interface {
+	Target
+	// EndFull is called after all parts of the full backup were written, and before those of incremental backups.
+	EndFull(ctx context.Context) error
+}
+
 // Config has the settings of a backup or restore.
 type Config struct {
 	Store    Store

@@ -263,11 +263,23 @@ func (r *restorer) writeChain(ctx context.Context) error {
 			r.cfg.Logger.Info("restore in progress", "file", m.Files[i].Name, "values", r.changes)
 		}
 		r.out.nextSection()
-		if err := r.buildIndexes(ctx); err != nil {
+		if err := r.endBackup(ctx, m); err != nil {
 			return err
 		}
 	}
 	return r.defineTypes(ctx)
+}
+
+// endBackup lets the target build what it has deferred while it received the data of m.
+func (r *restorer) endBackup(ctx context.Context, m *Manifest) error {
+	target, isBulk := r.cfg.Target.(BulkTarget)
+	if !isBulk || !m.IsFull() {
+		return r.buildIndexes(ctx)
+	}
+	if err := r.out.finishStage(ctx); err != nil {
+		return err
+	}
+	return target.EndFull(ctx)
 }
 
 // writeAll writes the parts of a file in their order. In a full backup, each value occurs only once, so the parts after the first one are
@@ -285,8 +297,9 @@ func (r *restorer) writeAll(ctx context.Context, parts content, m *Manifest) err
 			return nil
 		}
 		isLarge := len(m.Files) > 1 || r.survey.blockEdges > maxIndexedEdges
-		if part.Begin != nil && m.IsFull() && isLarge && r.cfg.Only == nil { // other sites would copy definitions without indexes
-			r.deferIndexes(part)
+		_, isBulk := r.cfg.Target.(BulkTarget)
+		if part.Begin != nil && m.IsFull() && isLarge && !isBulk && r.cfg.Only == nil {
+			r.deferIndexes(part) // not for a selection, because other sites would copy the definitions without indexes
 		}
 		return r.write(ctx, part, part.Begin == nil && m.IsFull())
 	})

@@ -26,8 +26,9 @@ type effort struct {
 	processor time.Duration // of the servers and the command together
 }
 
-// BenchmarkCopies measures the four ways to copy a database, relative to the bulk load of its text: a full backup, a restore, a new
-// replica, and a move of the largest predicate. Each has a ratio of the elapsed times, and one of the processor times.
+// BenchmarkCopies measures the ways to copy a database, relative to the bulk load of its text: a full backup, a restore into
+// a running database and into a directory, a new replica, and a move of the largest predicate. Each has a ratio of the elapsed times, and
+// one of the processor times.
 func BenchmarkCopies(b *testing.B) {
 	bin, err := systest.Binary(2)
 	must(b, err)
@@ -55,6 +56,13 @@ func BenchmarkCopies(b *testing.B) {
 	want := socialTotalsAt(b, source)
 	if got := socialTotalsAt(b, target); got != want {
 		b.Errorf("the restored database has %s, want %s", got, want)
+	}
+	must(b, target.Kill())
+	restored := bulkLoad{bin: bin, dir: filepath.Join(b.TempDir(), "restored")}
+	step("restore-data", nil, command("restore", "--data", restored.dir, "--from", backup, "--memory-limit", largeMemory))
+	target = restored.serve(b, "--memory-limit", largeMemory)
+	if got := socialTotalsAt(b, target); got != want {
+		b.Errorf("the restored directory has %s, want %s", got, want)
 	}
 	must(b, target.Kill())
 	_, err = source.Stop()

@@ -5,9 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
-	"runtime"
-	"strconv"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -16,7 +13,6 @@ import (
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/serve"
 	"dragg/load/live"
-	"dragg/zero"
 )
 
 // Bulk returns the command that loads data into a new database.
@@ -37,8 +33,8 @@ func Bulk() *cobra.Command {
 			if err := errors.Join(f.Check(), a.Check(&f.Security)); err != nil {
 				return err
 			}
-			if groups < 1 || groups > maxBulkGroups {
-				return fmt.Errorf("--groups %d: use 1 to %d", groups, maxBulkGroups)
+			if err := serve.CheckBulkGroups(groups); err != nil {
+				return err
 			}
 			if entries, err := os.ReadDir(f.Data); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
@@ -59,7 +55,8 @@ func Bulk() *cobra.Command {
 				return err
 			}
 			cfg.Logger = lg
-			load := bulkConfig(f, a, cfg, groups, serve.LimitMemory(cmd.Context(), f.Memory))
+			load := serve.BulkConfig(f, a, groups, serve.LimitMemory(cmd.Context(), f.Memory), lg)
+			load.Live = cfg
 			lock, err := serve.LockDir("--data", load.Alpha.Dir)
 			if err != nil {
 				return err
@@ -96,26 +93,4 @@ func Bulk() *cobra.Command {
 	f.Log.Add(flags)
 	flags.Lookup("log-level").DefValue, f.Log.Level = "warn", "warn" // the load prints its own progress
 	return cli.Configurable(cmd)
-}
-
-const maxBulkGroups = 100
-
-// bulkConfig returns the settings of a load. The nodes have the directories and addresses that dragg up gives them.
-func bulkConfig(f *serve.Flags, a *serve.AlphaFlags, files live.Config, groups int, memory int64) bulk.Config {
-	dir := func(kind string, i int) string {
-		if groups > 1 {
-			kind += strconv.Itoa(i + 1)
-		}
-		return filepath.Join(f.Data, kind)
-	}
-	c := bulk.Config{
-		Live: files, Zero: f.Zero(zero.DefaultConfig(), dir("zero", 0), files.Logger), Alpha: a.Config(f, dir("alpha", 0), memory, files.Logger),
-		Workers: runtime.GOMAXPROCS(0),
-	}
-	for i := 1; i < groups; i++ {
-		more := a.Config(f, dir("alpha", i), memory, files.Logger)
-		more.Address = f.LocalAddress(cli.AlphaNodePort + i)
-		c.MoreGroups = append(c.MoreGroups, more)
-	}
-	return c
 }

@@ -33,15 +33,21 @@ func (b *backupFlags) add(cmd *cobra.Command, flag, use string) {
 	b.log.Add(f)
 }
 
-// run calls fn with the backup.Config that the flags describe.
-func (b *backupFlags) run(cmd *cobra.Command, flag string, fn func(context.Context, backup.Config) error) (err error) {
+// open sets the store and the logger of b.cfg. flag is the name of the flag for the store.
+func (b *backupFlags) open(cmd *cobra.Command, flag string) (err error) {
 	if b.store == "" {
 		return fmt.Errorf("specify --%s with a directory, or s3://BUCKET/PATH", flag)
 	}
 	if b.cfg.Store, err = backup.OpenStore(b.store); err != nil {
 		return fmt.Errorf("--%s: %w", flag, err)
 	}
-	if b.cfg.Logger, err = b.log.Logger(cmd.ErrOrStderr()); err != nil {
+	b.cfg.Logger, err = b.log.Logger(cmd.ErrOrStderr())
+	return err
+}
+
+// run calls fn with the backup.Config that the flags describe.
+func (b *backupFlags) run(cmd *cobra.Command, flag string, fn func(context.Context, backup.Config) error) error {
+	if err := b.open(cmd, flag); err != nil {
 		return err
 	}
 	return client.WithClient(cmd.Context(), &b.at, false, func(c *client.Client) error {
@@ -188,59 +194,5 @@ func checkBackup() *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&keyFile, "encryption-key", "", "file with the key of an encrypted backup")
-	return cli.Configurable(cmd)
-}
-
-// Restore returns the command that restores a backup.
-func Restore() *cobra.Command {
-	b, at, only, into := &backupFlags{}, "", &backup.Selection{}, uint64(0)
-	cmd := &cobra.Command{
-		Use: "restore", Short: "Restore a backup", Args: cobra.NoArgs,
-		Long: "Restore the data of any moment between the first and the last backup into a new cluster.\n\n" +
-			"It may have another number of groups. " +
-			"Start the new cluster without --access. It has the users and groups of the backup afterwards.\n" +
-			"An interrupted restore continues when you run the command again, unless clients have written meanwhile.",
-		Example: "  dragg restore --from /backup/shop\n  dragg restore --from s3://backups/shop --at 2026-12-01T09:59:30Z\n" +
-			"  dragg restore --from /backup/shop --at 10m --predicates name,age     # into the running cluster\n" +
-			"  dragg restore --from /backup/shop --namespace 3 --into-namespace 7",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			var ts graph.Timestamp
-			if at != "" {
-				var err error
-				if ts, err = graph.ParseTimestamp(at, time.Now()); err != nil {
-					return fmt.Errorf("--at: %w", err)
-				}
-			}
-			isPartial := len(only.Predicates) > 0 || cmd.Flags().Changed("namespace")
-			if !isPartial && cmd.Flags().Changed("into-namespace") {
-				return errors.New("--into-namespace needs the data to write there: specify --namespace or --predicates")
-			}
-			if isPartial {
-				if only.Into = only.Namespace; cmd.Flags().Changed("into-namespace") {
-					only.Into = graph.Namespace(into)
-				}
-				b.cfg.Only = only
-			}
-			return b.run(cmd, "from", func(ctx context.Context, cfg backup.Config) error {
-				restored, err := backup.RestoreAndReport(ctx, cfg, ts)
-				if err != nil {
-					return err
-				}
-				text := fmt.Sprintf("The data as of %s is restored.\n", timeOf(restored.At))
-				if cfg.Only == nil {
-					text += describeJobs(restored)
-				}
-				_, err = fmt.Fprint(cmd.OutOrStdout(), text)
-				return err
-			})
-		},
-	}
-	b.add(cmd, "from", "directory of the backups")
-	cmd.Flags().StringVar(&b.cfg.Cluster, "cluster-id", "", "cluster whose backups are restored, if the directory has those of several")
-	cmd.Flags().StringSliceVar(&only.Predicates, "predicates", nil, "restore only these predicates, into a cluster that lacks them")
-	cmd.Flags().Uint64Var((*uint64)(&only.Namespace), "namespace", 0, "restore only this namespace, without its users and groups")
-	cmd.Flags().Uint64Var(&into, "into-namespace", 0, "existing namespace to which the data of --namespace is written; default: the same")
-	cmd.Flags().StringVar(&at, "at", "",
-		"moment to restore: a time such as 2026-12-01T10:00:00Z, a duration before now such as 10m, or a commit_ts; default: the newest backup")
 	return cli.Configurable(cmd)
 }

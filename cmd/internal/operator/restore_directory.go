@@ -1,0 +1,148 @@
+package operator
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/pflag"
+
+	"dragg/alpha"
+	"dragg/bulk"
+	"dragg/cmd/internal/cli"
+	"dragg/cmd/internal/serve"
+	"dragg/graph"
+	"dragg/internal/file"
+	"dragg/load/backup"
+)
+
+// directoryFlags are the flags of a restore into a new data directory.
+type directoryFlags struct {
+	dir     string
+	groups  int
+	memory  cli.Size
+	keyFile string
+}
+
+// onlyWithData contains the flags that have no meaning for a running cluster.
+var onlyWithData = []string{"groups", "memory-limit", "data-encryption-key"}
+
+func (d *directoryFlags) add(f *pflag.FlagSet) {
+	f.StringVarP(&d.dir, "data", "d", "", "new data directory to restore into, several times faster than a running cluster")
+	f.IntVar(&d.groups, "groups", 1, "with --data: number of groups, among which the predicates are divided by size")
+	f.Var(&d.memory, "memory-limit", "with --data: memory limit of the process, such as 2GiB; 0 for 70 % of the container's or machine's memory")
+	f.StringVar(&d.keyFile, "data-encryption-key", "", "with --data: file with the key that encrypts the directory; default: --encryption-key")
+	for _, name := range []string{"data", "groups", "memory-limit"} { // variables such as DRAGG_DATA belong to a server
+		f.Lookup(name).Annotations = map[string][]string{cli.EnvKey: {"restore-" + name}}
+	}
+}
+
+// check returns an error if the flags do not fit together.
+func (d *directoryFlags) check(f *pflag.FlagSet, isPartial bool) error {
+	switch i := slices.IndexFunc(onlyWithData, f.Changed); {
+	case d.dir == "" && i >= 0:
+		return fmt.Errorf("--%s describes a new data directory: specify it with --data", onlyWithData[i])
+	case d.dir != "" && isPartial:
+		return errors.New("--data restores everything: to restore only --predicates or a --namespace, start a database and omit --data")
+	}
+	return serve.CheckBulkGroups(d.groups)
+}
+
+// unfinishedDir is the subdirectory in which the nodes are filled. They move up when they are complete, so that no server can start with a
+// part of the data.
+const unfinishedDir = "unfinished-restore"
+
+// restore restores backups into the directory.
+func (d *directoryFlags) restore(ctx context.Context, from backup.Config, ts graph.Timestamp) (_ backup.Restored, err error) {
+	f, a, defaults := &serve.Flags{}, &serve.AlphaFlags{}, pflag.NewFlagSet("", pflag.ContinueOnError)
+	f.Add(defaults, "data")
+	a.Add(defaults)
+	f.Data, f.Memory, f.KeyFile = d.dir, d.memory, cmp.Or(d.keyFile, from.KeyFile)
+	if err := errors.Join(f.Check(), a.Check(&f.Security)); err != nil {
+		return backup.Restored{}, err
+	}
+	lock, err := d.claim()
+	if err != nil {
+		return backup.Restored{}, err
+	}
+	work := filepath.Join(d.dir, unfinishedDir)
+	defer func() { err = errors.Join(err, lock.Release(), os.RemoveAll(work)) }()
+	f.Data = filepath.Join(work, "nodes")
+	if err := os.RemoveAll(f.Data); err != nil { // the remains of a restore that was killed
+		return backup.Restored{}, err
+	}
+	cfg := serve.BulkConfig(f, a, d.groups, serve.LimitMemory(ctx, f.Memory), slog.New(warningsOnly{from.Logger.Handler()}))
+	cfg.TempDir = filepath.Join(f.Data, "sort")
+	if err := os.MkdirAll(cfg.TempDir, 0o700); err != nil {
+		return backup.Restored{}, err
+	}
+	restored, err := bulk.Restore(ctx, cfg, from, ts)
+	if err != nil {
+		return backup.Restored{}, err
+	}
+	return restored, d.moveUp(cfg)
+}
+
+// claim locks the directory, unless it has anything but an unfinished restore.
+func (d *directoryFlags) claim() (serve.DirLock, error) {
+	entries, err := os.ReadDir(d.dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return serve.DirLock{}, fmt.Errorf("--data: %w", err)
+	}
+	for _, e := range entries {
+		if e.Name() != unfinishedDir && e.Name() != "lost+found" { // a new volume has lost+found
+			return serve.DirLock{}, fmt.Errorf("--data: %s is not empty, it has %s: specify a new directory", d.dir, e.Name())
+		}
+	}
+	return serve.LockDir("--data", filepath.Join(d.dir, unfinishedDir))
+}
+
+// moveUp moves the complete nodes to their places. The Zero is the last one, because Alphas refuse to start with a new Zero.
+func (d *directoryFlags) moveUp(cfg bulk.Config) error {
+	var dirs []string
+	for _, a := range append([]alpha.Config{cfg.Alpha}, cfg.MoreGroups...) {
+		dirs = append(dirs, a.Dir)
+	}
+	for _, dir := range append(dirs, cfg.Zero.Dir) {
+		if err := os.Rename(dir, filepath.Join(d.dir, filepath.Base(dir))); err != nil {
+			return err
+		}
+	}
+	return errors.Join(file.Sync(d.dir), file.Sync(filepath.Dir(filepath.Clean(d.dir))))
+}
+
+// startCommand returns the command that starts the restored database.
+func (d *directoryFlags) startCommand(backupKey string) string {
+	command := "dragg up --data " + quoteForShell(d.dir)
+	if d.groups > 1 {
+		command += fmt.Sprint(" --groups ", d.groups)
+	}
+	if key := cmp.Or(d.keyFile, backupKey); key != "" {
+		command += " --encryption-key " + quoteForShell(key)
+	}
+	return command
+}
+
+// warningsOnly hides the ordinary messages of nodes that run only for a restore, except at the level debug.
+type warningsOnly struct{ slog.Handler }
+
+// Enabled implements slog.Handler.
+func (h warningsOnly) Enabled(ctx context.Context, level slog.Level) bool {
+	return h.Handler.Enabled(ctx, level) && (level >= slog.LevelWarn || h.Handler.Enabled(ctx, slog.LevelDebug))
+}
+
+// WithAttrs implements slog.Handler.
+func (h warningsOnly) WithAttrs(attrs []slog.Attr) slog.Handler {
+	return warningsOnly{h.Handler.WithAttrs(attrs)}
+}
+
+// WithGroup implements slog.Handler.
+func (h warningsOnly) WithGroup(name string) slog.Handler {
+	return warningsOnly{h.Handler.WithGroup(name)}
+}
