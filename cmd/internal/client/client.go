@@ -63,6 +63,7 @@ func Dial(address string, secure *tls.Config, opts ...grpc.DialOption) (*grpc.Cl
 		name, opts = "servers:///", append(opts, grpc.WithResolvers(servers))
 	}
 	conn, err := grpc.NewClient(name, append(opts, grpc.WithTransportCredentials(transport),
+		grpc.WithDisableServiceConfig(), // otherwise gRPC waits for a TXT record from DNS, even for localhost
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: time.Second},
 			MinConnectTimeout: ReachTimeout,
