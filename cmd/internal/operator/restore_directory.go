@@ -36,7 +36,7 @@ var onlyWithData = []string{"groups", "memory-limit", "data-encryption-key"}
 func (d *directoryFlags) add(f *pflag.FlagSet) {
 	f.StringVarP(&d.dir, "data", "d", "", "new data directory to restore into, several times faster than a running cluster")
 	f.IntVar(&d.groups, "groups", 1, "with --data: number of groups, among which the predicates are divided by size")
-	f.Var(&d.memory, "memory-limit", "with --data: memory limit of the process, such as 2GiB; 0 for 70 % of the container's or machine's memory")
+	f.Var(&d.memory, "memory-limit", "with --data: memory limit, such as 2GiB; 0 for 70 % of the container's or machine's memory")
 	f.StringVar(&d.keyFile, "data-encryption-key", "", "with --data: file with the key that encrypts the directory; default: --encryption-key")
 	for _, name := range []string{"data", "groups", "memory-limit"} { // variables such as DRAGG_DATA belong to a server
 		f.Lookup(name).Annotations = map[string][]string{cli.EnvKey: {"restore-" + name}}
