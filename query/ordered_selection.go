@@ -44,6 +44,7 @@ func (s *selection) newOrdered() *orderedSelection {
 	o.search = task.Task{Kind: task.Match, Root: true, Predicate: key.Pred, Reverse: key.Reverse, Func: task.Func{Name: task.Has}}
 	s.size = max(firstPiece, pieceMargin*s.need)
 	if key.IsCount {
+		s.size = 2 * s.need     // the lists with the largest counts are long
 		o.search.Page.First = 1 // only a prefix is useful
 		return o
 	}

@@ -52,14 +52,7 @@ func appendPage(dst []graph.UID, set uidset.Set, pg graph.Page) []graph.UID {
 	if lo == 0 && hi == set.Len() {
 		return set.AppendTo(dst)
 	}
-	left := hi - lo
-	for u := range set.After(set.At(lo) - 1) {
-		dst = append(dst, u)
-		if left--; left == 0 {
-			break
-		}
-	}
-	return dst
+	return set.AppendAfter(dst, set.At(lo)-1, hi-lo)
 }
 
 // page returns the uids of set that are on the page.

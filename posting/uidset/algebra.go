@@ -16,6 +16,8 @@ func And(a, b Set) Set {
 		return Set{}
 	case a.bitmap != nil && b.bitmap != nil:
 		return ofBitmap(roaring64.And(a.bitmap, b.bitmap))
+	case b.bitmap != nil && a.n > maxSlice && b.Rank(a.Max()) < searchCost*a.n:
+		return FromSorted(mergeWith(a.slice, b))
 	case b.bitmap != nil:
 		return FromSorted(filterBy(a.slice, b.bitmap, true))
 	case a.bitmap != nil: // b is a slice, although it is larger than the bitmap a, because b is sparse
@@ -81,6 +83,19 @@ func Or(sets ...Set) Set {
 		}
 	}
 	return ofBitmap(acc)
+}
+
+// searchCost is the number of members of a bitmap that can be passed in about the time that it takes to search for one.
+const searchCost = 16
+
+// mergeWith returns the uids that are in b. It passes all members of b up to the last uid.
+func mergeWith(sorted []graph.UID, b Set) (out []graph.UID) {
+	r := b.Reader()
+	r.Through(sorted[len(sorted)-1], func(members []graph.UID) {
+		n := gallop(sorted, members[len(members)-1])
+		out, sorted = Intersect(out, sorted[:min(n+1, len(sorted))], members), sorted[n:]
+	})
+	return out
 }
 
 // filterBy returns the uids that are in b if want is true, and the other uids if want is false.

@@ -207,7 +207,10 @@ func (s Set) AppendAfter(dst []graph.UID, u graph.UID, n int) []graph.UID {
 		rest := s.slice[s.Rank(u):]
 		return append(dst, rest[:min(n, len(rest))]...)
 	}
-	dst = slices.Grow(dst, min(n, s.n))
+	n = min(n, s.n)
+	if dst = slices.Grow(dst, n); u < s.Min() { // this iterator is faster, but cannot skip
+		return dst[:len(dst)+s.bitmap.ManyIterator().NextMany(raw(dst[len(dst):len(dst)+n]))]
+	}
 	for member := range s.After(u) {
 		if n--; n < 0 {
 			break

@@ -283,3 +283,26 @@ func BenchmarkDecode(b *testing.B) {
 		}
 	}
 }
+
+// Slices and bitmaps of the same uids have the same pages and intersections.
+func TestSlicesAgreeWithBitmaps(t *testing.T) {
+	rnd := seed.Rand(t)
+	random := func() (uids []graph.UID) {
+		for u, gap := graph.UID(1+rnd.IntN(2)<<32), 1+rnd.IntN(100); len(uids) < 3000; u += graph.UID(1 + rnd.IntN(gap)) {
+			uids = append(uids, u)
+		}
+		return uids[:1+rnd.IntN(len(uids))]
+	}
+	for range 200 {
+		a, b := random(), random()
+		if got, want := And(OfSlice(a), FromSorted(b)).Slice(), Intersect(nil, a, b); !slices.Equal(got, want) {
+			t.Fatalf("the intersection has %d uids, want %d", len(got), len(want))
+		}
+		skipped, n := rnd.IntN(2)*rnd.IntN(len(a)), rnd.IntN(2*len(a))
+		for _, s := range []Set{OfSlice(a), FromSorted(a)} {
+			if got, want := s.AppendAfter([]graph.UID{7}, a[skipped]-1, n)[1:], a[skipped:min(skipped+n, len(a))]; !slices.Equal(got, want) {
+				t.Fatalf("%d uids after the first %d: got %d, want %d", n, skipped, len(got), len(want))
+			}
+		}
+	}
+}

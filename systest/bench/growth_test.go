@@ -126,7 +126,7 @@ func (g socialGraph) measurePages(b *testing.B, s pageShape, size string) (rate 
 		return len(runTimed(b, g.clients[:s.clients], window, func(c *systest.Client, _, _ int) error { return ask(c, 0, rand.IntN(1<<30)) }))
 	}
 	run(warmWindow)
-	run(warmWindow) // the first query alone may take longer than a window
+	run(3 * warmWindow) // the first query alone may take longer than a window
 	if *profiles != "" {
 		ctx, stop := context.WithCancel(b.Context())
 		var fetches sync.WaitGroup
