@@ -52,6 +52,7 @@ func (v *Vectors) Nearest(q *vectorcode.Query, among []graph.UID, n int) []Vecto
 		return nil
 	}
 	s := &vectorScan{query: q, ts: v.ts, filter: newNodeFilter(among), n: n, limit: float32(math.Inf(1))}
+	s.best = make([]VectorCandidate, 0, 2*min(n, maxBlockRows))
 	v.index.moveMu.RLock()
 	defer v.index.moveMu.RUnlock()
 	for _, g := range slices.Backward(*v.index.clusterings.Load()) {

@@ -67,7 +67,7 @@ const (
 )
 
 // compareCandidates adds the vectors that the vector index finds, and those that the transaction has changed. It stops when the remaining
-// vectors are probably too far away, and so finds more than 99 of 100 neighbors. ok is false if the index cannot be used.
+// vectors are probably too far away, and so finds about 99 of 100 neighbors. ok is false if the index cannot be used.
 func (r *runner) compareCandidates(ctx context.Context, t *task.Task, p Tablet, s *vectorSearch) (ok bool, err error) {
 	n := max(minCandidates, candidatesPerNeighbor*s.k)
 	if n > maxVectorCandidates/moreCandidates || !t.Root && len(t.Frontier) <= maxListedVectors {

@@ -1,6 +1,7 @@
 package lookup
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -29,7 +30,9 @@ type vectorStore struct {
 	metric  string // also the name of the predicate
 	maker   *embeddings.Maker
 	rng     *rand.Rand
-	vectors [][]float32 // vectors of the graph nodes, starting with uid 1
+	vectors [][]float32     // vectors of the graph nodes, starting with uid 1
+	k       int             // number of neighbors of a search
+	readTs  graph.Timestamp // snapshot of searches, or 0 for the newest
 	mu      sync.Mutex
 }
 
@@ -38,7 +41,7 @@ func newVectorStore(t testing.TB, n int) *vectorStore {
 	w.store = posting.NewStore(memkv.New(memkv.Config{}), posting.Config{
 		CacheBytes: 4 << 30, OldestReader: func() graph.Timestamp { return w.oldest() },
 	})
-	w.metric = "cosine"
+	w.metric, w.k = "cosine", 10
 	w.grow(n, w.maker.Vector)
 	return w
 }
@@ -63,14 +66,17 @@ func (w *vectorStore) maintain() {
 // replace gives graph nodes new vectors in one commit.
 func (w *vectorStore) replace(nodes []graph.UID) { w.replaceBy(nodes, w.maker.Vector) }
 
-// replaceBy is like replace, with vectors from the source.
+// replaceBy is like replace, with vectors from the source. If the source returns nil, the vector is deleted.
 func (w *vectorStore) replaceBy(nodes []graph.UID, source func(*rand.Rand) []float32) {
 	def, _ := w.schema.Predicate(graph.Pred(w.metric))
 	edges := make([]graph.Edge, len(nodes))
 	for i, u := range nodes {
 		v := source(w.rng)
 		w.vectors[u-1] = v
-		edges[i] = graph.Edge{Subject: u, Predicate: def.Name, Value: types.OfVector(v)}
+		edges[i] = graph.Edge{Subject: u, Predicate: def.Name, Op: graph.DeleteAll}
+		if v != nil {
+			edges[i].Op, edges[i].Value = graph.Set, types.OfVector(v)
+		}
 	}
 	view := w.store.View(w.ts, nil)
 	defer view.Close()
@@ -97,15 +103,15 @@ func (w *vectorStore) oldest() graph.Timestamp {
 	return max(w.ts, 100) - 100
 }
 
-// search returns the 10 nearest and the number of vectors that were read.
+// search returns the k nearest and the number of vectors that were read.
 func (w *vectorStore) search(query []float32, among []graph.UID) (nodes []graph.UID, read int) {
 	w.mu.Lock()
-	view := w.store.View(w.ts, nil)
+	view := w.store.View(cmp.Or(w.readTs, w.ts), nil)
 	w.mu.Unlock()
 	defer view.Close()
 	k := task.Task{
 		Kind: task.Nearest, Predicate: graph.Pred(w.metric), Root: among == nil, Frontier: among,
-		Search: &task.VectorSearch{K: 10, MaxDistance: math.Inf(1), Vector: query},
+		Search: &task.VectorSearch{K: w.k, MaxDistance: math.Inf(1), Vector: query},
 	}
 	res, err := Run(context.Background(), new(Scratch), view, w, []task.Task{k})
 	if err != nil {

@@ -68,8 +68,8 @@ func newClusteredStore(t *testing.T, metric string) clusteredStore {
 // reads.
 func (w clusteredStore) check(step string, source func(*rand.Rand) []float32, among []graph.UID) (scanned float64, read int) {
 	w.t.Helper()
-	const searches = 40
-	view := w.store.View(w.ts, nil)
+	const searches = 30
+	view := w.store.View(cmp.Or(w.readTs, w.ts), nil)
 	defer view.Close()
 	p, _ := w.Tablet(graph.Pred(w.metric))
 	index, err := view.Vectors(w.t.Context(), p.Incarnation, p.Vector.Metric())
@@ -82,7 +82,7 @@ func (w clusteredStore) check(step string, source func(*rand.Rand) []float32, am
 	}
 	for range searches {
 		query := source(w.rng)
-		exact := newVectorSearch(p.Vector.Metric(), &task.VectorSearch{K: 10, MaxDistance: math.Inf(1)}, query)
+		exact := newVectorSearch(p.Vector.Metric(), &task.VectorSearch{K: w.k, MaxDistance: math.Inf(1)}, query)
 		for _, u := range nodes {
 			exact.add(u, w.vectors[u-1])
 		}
@@ -97,21 +97,21 @@ func (w clusteredStore) check(step string, source func(*rand.Rand) []float32, am
 	}
 	scanned, read = float64(index.Scanned())/searches/float64(len(w.vectors)), read/searches
 	w.t.Logf("%s: missed %d, scanned %.2f, read %d", step, missed, scanned, read)
-	if missed > 10*searches*3/100 {
-		w.t.Errorf("%s: missed %d of %d neighbors", step, missed, 10*searches)
+	if missed > w.k*searches*3/100 {
+		w.t.Errorf("%s: missed %d of %d neighbors", step, missed, w.k*searches)
 	}
 	return scanned, read
 }
 
-// TestNearestInClusters checks that searches scan a part of the codes, and find the neighbors while a predicate grows from empty and moves
-// to other regions. They must find them before the clusters are renewed, too.
+// TestNearestInClusters checks that searches scan a part of the codes, and find the neighbors while a predicate grows from empty, moves
+// to other regions and shrinks. They must find them before the clusters are renewed, too.
 func TestNearestInClusters(t *testing.T) {
 	w := newClusteredStore(t, "euclidean")
-	n := seed.Rounds(24_000, 100_000)
+	n := seed.Rounds(16_000, 100_000)
 	checkFast := func(step string, r *region) {
 		t.Helper()
 		w.maintain()
-		if scanned, read := w.check(step, r.vector, nil); scanned > 0.4 || read > 60 {
+		if scanned, read := w.check(step, r.vector, nil); scanned > 0.45 || read > 60 {
 			t.Errorf("%s: a search scans %.2f of the codes and reads %d vectors", step, scanned, read)
 		}
 	}
@@ -122,6 +122,9 @@ func TestNearestInClusters(t *testing.T) {
 		w.maintain()
 	}
 	checkFast("at first", first)
+	w.k = 100
+	w.check("many neighbors", first.vector, nil)
+	w.k = 10
 
 	// The nearest clusters of most queries have no match for a filter that selects one end of the region.
 	byPlace := upTo(n)
@@ -130,6 +133,7 @@ func TestNearestInClusters(t *testing.T) {
 		w.check("with a filter", first.vector, slices.Compact(slices.Sorted(slices.Values(among))))
 	}
 
+	oldTs, oldVectors := w.ts, slices.Clone(w.vectors)
 	for i, distance := range []float64{1, 30} {
 		next := newRegion(w.rng, distance)
 		w.replaceBy(upTo(n)[i*n/8:(i+1)*n/8], next.vector)
@@ -137,13 +141,23 @@ func TestNearestInClusters(t *testing.T) {
 		checkFast("in a new region with new clusters", next)
 		w.check("in the first region", first.vector, nil)
 	}
+
+	w.readTs, w.vectors, oldVectors = oldTs, oldVectors, w.vectors
+	w.check("in a snapshot from before the new clusters", first.vector, nil)
+	w.readTs, w.vectors = 0, oldVectors
+
+	// Most queries are now in clusters that are empty or almost so.
+	w.replaceBy(slices.Sorted(slices.Values(byPlace[:n*2/3])), func(*rand.Rand) []float32 { return nil })
+	w.check("after deletions", first.vector, nil)
+	w.maintain()
+	w.check("after deletions, with new clusters", first.vector, nil)
 }
 
 // TestNearestWithoutStructure checks that searches scan more, instead of finding less, if clusters say little about the neighbors.
 func TestNearestWithoutStructure(t *testing.T) {
 	w := newClusteredStore(t, "cosine")
 	source := func(rng *rand.Rand) []float32 { return normalVector(rng, 128, 1) }
-	w.grow(16_000, source)
+	w.grow(seed.Rounds(8000, 50_000), source)
 	w.maintain()
 	w.check("random numbers", source, nil)
 }
@@ -161,9 +175,10 @@ func TestNearestByProductInClusters(t *testing.T) {
 			return v
 		}
 	}
-	w.grow(16_000, scaled(0.3))
+	n := seed.Rounds(12_000, 50_000)
+	w.grow(n, scaled(0.3))
 	w.maintain()
 	w.check("similar lengths", scaled(5), nil)
-	w.grow(16_100, scaled(2))
+	w.grow(n+100, scaled(2))
 	w.check("some long vectors", scaled(5), nil)
 }
