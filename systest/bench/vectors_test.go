@@ -34,10 +34,12 @@ var (
 	faissPython  = flag.String("faiss", "", "Python with the package faiss-cpu, to compare BenchmarkVectors with its HNSW index")
 )
 
-// Each search has a new query, so that most of the vectors that it reads are not cached. The first ones are compared with an exact search.
+// Each search has a new query, so that it reads other vectors. The searches that warm up the server are not measured. The first measured
+// ones are compared with an exact search.
 const (
+	warmingSearches = 1000
 	vectorSearches  = 500
-	checkedSearches = 100
+	checkedSearches = 200
 )
 
 // BenchmarkVectors measures searches for the ten nearest of -vectors vectors like those of texts, by one client of a server with 2 GiB.
@@ -180,6 +182,10 @@ func (s *vectorSet) shareFound(found [][]int) float64 {
 // measure reports the figures of the searches, and returns their median time and the share of the neighbors that they have found.
 func (s *vectorSet) measure(b *testing.B, d *systest.Dragg, c *systest.Client) (ms, share float64) {
 	b.Helper()
+	for range warmingSearches {
+		_, err := searchVector(b, c, s.maker.Vector(s.rng))
+		must(b, err)
+	}
 	var found [][]int
 	var times []time.Duration
 	before := cpuTime(b, d) - processorTime(b)
