@@ -157,7 +157,10 @@ func TestClustersDuringCommits(t *testing.T) {
 	m := newVectorModel(t, 0)
 	m.write(1, nodes, 0, 0)
 	m.maintain()
-	first := m.index().newest()
+	first, rounds := m.index().newest(), seed.Rounds(150, 1500)
+	if testing.Short() {
+		rounds = 50
+	}
 	ctx, stop := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -165,7 +168,7 @@ func TestClustersDuringCommits(t *testing.T) {
 	commits := make(chan struct{}, 1)
 	running.Go(func() {
 		defer close(commits)
-		for i := 0; i < seed.Rounds(150, 1500) && ctx.Err() == nil; i++ {
+		for i := 0; i < rounds && ctx.Err() == nil; i++ {
 			m.write(1+m.rng.IntN(nodes), 100, float32(i/30*4), 0.1)
 			commits <- struct{}{}
 		}
@@ -194,6 +197,9 @@ func TestClustersDuringCommits(t *testing.T) {
 
 // TestClustersAfterInterruption cancels the clustering at later and later steps, and commits in between.
 func TestClustersAfterInterruption(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	m := newVectorModel(t, 0)
 	m.write(1, 5000, 0, 0)
 	if _, err := m.store.vectorIndex(t.Context(), modelCopy, schema.Euclidean); err != nil {
@@ -238,6 +244,9 @@ func (c watchedContext) Err() error {
 // TestClustersKeepToMemory checks that an index keeps its clusters and reports it if new ones could exceed the limit. With one more byte,
 // it gets them, and stays within the limit while the codes move.
 func TestClustersKeepToMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	const nodes = 6000
 	m := newVectorModel(t, 0)
 	m.write(1, nodes, 0, 0)
@@ -266,6 +275,9 @@ func TestClustersKeepToMemory(t *testing.T) {
 // TestOldVersionsYieldToMemory checks that the versions for an old reader are dropped if they would exceed the limit, and that the index
 // is cleared only if the current codes do.
 func TestOldVersionsYieldToMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	const nodes = 2000
 	m := newVectorModel(t, 130*nodes)
 	m.write(1, nodes, 0, 0)
@@ -289,6 +301,9 @@ func TestOldVersionsYieldToMemory(t *testing.T) {
 }
 
 func TestDeletedVectorsFreeMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds in one goroutine")
+	}
 	const nodes = 6000
 	m := newVectorModel(t, 0)
 	m.write(1, nodes, 0, 0)
