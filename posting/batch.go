@@ -143,9 +143,9 @@ func (b *Batch) List(i int) (List, error) {
 		}
 	}
 	hits := v.hits
-	l, err := v.List(b.buffer)
+	l, err := v.list(b.buffer)
 	if v.hits == hits && l.ownChanges == nil {
-		v.s.stripes.recordMiss(b.column, b.nodes[i])
+		v.s.stripes.recordMiss(b.column, b.nodes[i], l.Len())
 	}
 	return l, err
 }

@@ -15,7 +15,7 @@ import (
 // Config configures a Store. The zero Config is valid.
 type Config struct {
 	// CacheBytes is the maximum memory of cached lists; default 64 MiB. If it is negative, lists are not cached.
-	// Stripes take up to half as much again.
+	// Stripes take up to half as much again, and can borrow three quarters of it.
 	CacheBytes int64
 	// VectorBytes is the maximum memory of the vector indexes; default half of CacheBytes.
 	VectorBytes int64
@@ -81,7 +81,7 @@ func NewStore(engine storage.Engine, cfg Config) *Store {
 	s := &Store{engine: engine, cfg: cfg.withDefaults(), keySets: newKeySets(), gaps: newGaps()}
 	s.cache = cache.New(s.cfg.CacheBytes, cacheSource{s})
 	s.vectors = newVectorIndexes(s.cfg.VectorBytes)
-	s.stripes = newStripeCache(max(s.cfg.CacheBytes/2, 0))
+	s.stripes = newStripeCache(max(s.cfg.CacheBytes/2, 0), s.cache)
 	s.queue = newWorkQueue[string]()
 	s.mu.retired = make(map[graph.Incarnation]bool)
 	s.mu.builds = make(map[graph.Timestamp]int)

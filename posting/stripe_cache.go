@@ -16,8 +16,10 @@ import (
 // A stripe is registered before its lists are read from the engine, and a commit marks its rows after it has written to the engine. So a
 // stripe either contains a commit, or has its mark before a reader of the commit may start.
 type stripeCache struct {
-	active   atomic.Bool // set once the first column is added; until then, commits and readers skip the lookup
-	maxBytes int64
+	active   atomic.Bool  // set once the first column is added; until then, commits and readers skip the lookup
+	ownBytes int64        // memory that the stripes may always use
+	lender   *cache.Cache // lends them more; see stripe_loan.go
+	missed   missedStripes
 	requests *workQueue[stripeRequest]
 
 	mu      sync.RWMutex
@@ -44,8 +46,11 @@ func (c *columnStripes) get(form int, first graph.UID) *stripe {
 	return c.byStart[form&^formOnlyLengths][first]
 }
 
-func newStripeCache(maxBytes int64) *stripeCache {
-	return &stripeCache{maxBytes: maxBytes, columns: map[Column]*columnStripes{}, requests: newWorkQueue[stripeRequest]()}
+func newStripeCache(ownBytes int64, lender *cache.Cache) *stripeCache {
+	return &stripeCache{
+		ownBytes: ownBytes, lender: lender, missed: make(missedStripes, 1+2*ownBytes/minGhostBytes),
+		columns: map[Column]*columnStripes{}, requests: newWorkQueue[stripeRequest](),
+	}
 }
 
 // find returns a stripe that is useful to a scan at ts, or nil.
@@ -173,7 +178,7 @@ func (c *stripeCache) isRegistered(s *stripe) bool {
 // shrink evicts stripes in random order, first those that were not used recently. If it evicted the oldest ones, a repeated scan that is
 // slightly larger than the cache would find nothing in it. The caller holds mu.
 func (c *stripeCache) shrink() {
-	for c.usedBytes() > c.maxBytes && len(c.loaded) > 0 {
+	for c.usedBytes() > c.limit() && len(c.loaded) > 0 {
 		if s := c.loaded[rand.IntN(len(c.loaded))]; !s.used.Swap(false) {
 			c.remove(s)
 		}

@@ -16,7 +16,7 @@ import (
 // loadStripes reads stripes of one column for a reader at ts. starts has their first uids in ascending order. Each processor reads a
 // share of them with one iterator.
 func (s *Store) loadStripes(c Column, starts []graph.UID, ts graph.Timestamp) (all []*stripe, err error) {
-	if s.stripes.size() < s.stripes.maxBytes/2 { // a query that finds the graph nodes of a predicate often reads their lists next
+	if s.stripes.size() < s.stripes.ownBytes/2 { // a query that finds the graph nodes of a predicate often reads their lists next
 		c.OnlyLengths = false
 	}
 	loads := make([]stripeLoad, len(starts))

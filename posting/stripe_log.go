@@ -7,6 +7,7 @@ import (
 	"dragg/graph"
 	"dragg/posting/cache"
 	"dragg/posting/record"
+	"dragg/posting/uidset"
 	"dragg/storage"
 )
 
@@ -61,7 +62,7 @@ func (c *stripeCache) appendLog(s *stripe, row int, op *storage.Op) {
 		stripeBytes = s.bytes()
 	}
 	switch {
-	case all > c.maxBytes/4 || c.bytes+all > c.maxBytes || l.bytes() > stripeBytes+spareLogBytes:
+	case all > c.limit()/4 || c.bytes+all > c.limit() || l.bytes() > stripeBytes+spareLogBytes:
 		c.loseLog(s)
 	case l.bytes() > max(minMergeBytes, stripeBytes/2):
 		c.requests.add(stripeRequest{s.id, afterChanges})
@@ -100,10 +101,19 @@ func (x *stripeLoad) merge(b *cache.StripeBuilder) error {
 	}
 	x.large, x.from = x.base.large, max(x.base.from, x.changes.newest)
 	var elems []record.Element
+	var added, ids []graph.UID
 	for row, link := range &first {
 		if link == 0 || x.large.Has(row) {
 			b.Copy(row, &x.base.lists)
 			continue
+		}
+		if old, ok := x.base.lists.IDs(row); ok {
+			if added, ok = x.appendAddedIDs(added[:0], &elems, link, next); ok {
+				if ids = uidset.Union(ids[:0], old, added); !b.AddIDs(row, ids) {
+					x.large.Add(row)
+				}
+				continue
+			}
 		}
 		elems = elems[:0]
 		x.base.lists.List(row).Each(func(e record.Element) bool {
@@ -127,6 +137,25 @@ func (x *stripeLoad) merge(b *cache.StripeBuilder) error {
 	}
 	x.lists = b.Finish()
 	return nil
+}
+
+// appendAddedIDs is a shortcut for the changes of a load. It appends the ids that the chain of changes from link on adds, in ascending
+// order. ok is false if a change does anything else, or has a payload that the stripe needs. buffer is for the elements of one change.
+func (x *stripeLoad) appendAddedIDs(ids []graph.UID, buffer *[]record.Element, link int32, next []int32) (_ []graph.UID, ok bool) {
+	for ; link != 0; link = next[link-1] {
+		rec := x.changes.record(link - 1)
+		if *buffer, ok = record.AppendAdded((*buffer)[:0], rec); !ok || record.IsComplete(rec) {
+			return ids, false
+		}
+		for _, e := range *buffer {
+			if len(e.Payload) > 0 && !x.id.OnlyUIDs {
+				return ids, false
+			}
+			ids = append(ids, graph.UID(e.ID))
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids), true
 }
 
 // appendChange applies the record of a commit to elements, of which the last with each id counts.

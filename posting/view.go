@@ -85,6 +85,16 @@ func (v *View) OwnKeys(from, to []byte) iter.Seq[[]byte] {
 // List returns the list of key, which may be empty. It does not keep key. An error wraps record.ErrCorrupt, or comes from the engine or
 // from the function passed to DeferReads.
 func (v *View) List(key []byte) (List, error) {
+	hits := v.hits
+	l, err := v.list(key)
+	if v.hits == hits && l.ownChanges == nil {
+		v.s.stripes.repay(l.Len())
+	}
+	return l, err
+}
+
+// list is like List, but leaves it to the caller to record a miss.
+func (v *View) list(key []byte) (List, error) {
 	v.lists++
 	ownChanges, err := v.ownChanges.record(key)
 	if err != nil {

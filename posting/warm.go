@@ -44,13 +44,15 @@ const (
 // errTooLargeToWarm reports that the lists of a stripe exceed maxWarmBytes.
 var errTooLargeToWarm = errors.New("posting: the lists of the stripe are too large")
 
-// recordMiss records that a reader had to read the list of a graph node from disk.
-func (c *stripeCache) recordMiss(of Column, uid graph.UID) {
-	if c.maxBytes == 0 {
+// recordMiss records that a reader had to read the list of a graph node from disk, which has the given number of elements.
+func (c *stripeCache) recordMiss(of Column, uid graph.UID, elements int) {
+	if c.ownBytes == 0 {
 		return
 	}
 	r := stripeRequest{stripeID{of, stripeStart(uid)}, afterMiss}
-	n := c.addColumn(of).misses.Add(1)
+	column := c.addColumn(of)
+	n := column.misses.Add(1)
+	c.adjustLoan(column, r.id, elements)
 	if n%missesPerEviction == 0 {
 		r.cause = afterSampledMiss
 	}
@@ -75,7 +77,7 @@ func (c *stripeCache) addColumn(of Column) *columnStripes {
 // recordLoad requests the stripes of the edges that a large commit changes. A load writes a version for nearly every edge, and the engine
 // is slow to read them all. But at the beginning of the load, a stripe is read quickly, and its log then keeps it up to date.
 func (c *stripeCache) recordLoad(pending *Pending, schemaOf func(graph.Incarnation) *schema.Predicate) {
-	if pending.Len() < minLoadKeys || c.size() >= c.maxBytes/2 {
+	if pending.Len() < minLoadKeys || c.size() >= c.ownBytes/2 {
 		return
 	}
 	var last stripeID
@@ -111,13 +113,13 @@ func (c *stripeCache) isDue(r stripeRequest) bool {
 	s, used := column.get(r.id.form(), r.id.first), c.usedBytes()
 	switch {
 	case r.cause == afterLoad:
-		return s == nil && used < c.maxBytes/2
+		return s == nil && used < c.ownBytes/2
 	case r.cause == afterChanges:
-		return s != nil && s.isLoaded && (s.used.Load() || used < c.maxBytes/2)
-	case s != nil && (!s.isLoaded || !s.isStale()):
-		return false
+		return s != nil && s.isLoaded && (s.used.Load() || used < c.ownBytes/2)
+	case s != nil:
+		return s.isLoaded && s.isStale() // its successor needs hardly more memory
 	}
-	return r.cause == afterSampledMiss || used < c.maxBytes/8*7
+	return r.cause == afterSampledMiss || !c.isFull()
 }
 
 // AwaitWarming waits until Warm may have work. It returns false if ctx ends first.
@@ -162,7 +164,7 @@ func (s *Store) warm(r *stripeReader, id stripeID) error {
 	if err := r.fill(s, []stripeLoad{x}); err != nil {
 		return err
 	}
-	if ok = x.bytes() <= s.stripes.maxBytes/8; !ok {
+	if ok = x.bytes() <= s.stripes.ownBytes/8; !ok {
 		return errTooLargeToWarm
 	}
 	return nil

@@ -150,8 +150,8 @@ func TestFullStripesChangeSlowly(t *testing.T) {
 	if misses, _ := read(5*1024, 1000); misses > 0 {
 		t.Errorf("%d misses in five stripes that are read all the time", misses)
 	}
-	if bytes := w.store.StripeBytes(); bytes > cacheBytes/2 {
-		t.Errorf("the stripes have %d bytes", bytes)
+	if _, lists, _, _ := w.store.CacheStats(); lists+w.store.StripeBytes() > cacheBytes/2*3 {
+		t.Errorf("lists have %d bytes and stripes %d", lists, w.store.StripeBytes())
 	}
 }
 
@@ -270,4 +270,22 @@ func TestWarmingBesideCommits(t *testing.T) {
 	}
 	flushed.Store(0)
 	readers.Wait()
+}
+
+// Lists that only grow are merged by a shortcut. They agree with the engine, also when they become too long for a stripe.
+func TestGrowingListsAgreeWithLists(t *testing.T) {
+	w, _ := newCountedStore(t, "friend: [uid] .", 0)
+	rnd, nodes := rand.New(rand.NewPCG(seed.Of(t), 0)), uidsBetween(1, 200, 1)
+	_, inc := w.pred("friend")
+	for range 12 {
+		edges := make([]graph.Edge, 2000)
+		for i := range edges {
+			edges[i] = graph.Edge{Subject: nodes[rnd.IntN(1+rnd.IntN(1+rnd.IntN(len(nodes))))], Object: graph.UID(1 + rnd.IntN(20_000))}
+		}
+		w.commitEdges(t, "friend", edges)
+		warm(t, w.store)
+		v := w.store.View(w.nowTs, nil)
+		checkRows(t, v, posting.Column{Incarnation: inc, OnlyUIDs: true}, false, nodes, 0)
+		v.Close()
+	}
 }

@@ -30,7 +30,8 @@ const maxQueued = 4096
 // lock and one write to memory. Packed lists are evicted by segment, except those that were used recently.
 type Cache struct {
 	seed     maphash.Seed
-	maxBytes int64 // negative if the cache holds no lists
+	maxBytes int64        // negative if the cache holds no lists
+	lent     atomic.Int64 // part of maxBytes that the cache must not use
 	bytes    atomic.Int64
 	source   Source
 	shards   []cacheShard
@@ -417,7 +418,7 @@ func (sh *cacheShard) remove(e *entry) {
 
 // shrink evicts lists, shard by shard, until the cache is within its limit. Lists that were not used recently go first.
 func (c *Cache) shrink() {
-	for tries := 0; c.bytes.Load() > c.maxBytes && tries < 2*len(c.shards); tries++ {
+	for tries := 0; c.bytes.Load() > c.limit() && tries < 2*len(c.shards); tries++ {
 		sh := c.shardOf(uint64(c.next.Add(1)))
 		sh.mu.Lock()
 		before := sh.reportedBytes

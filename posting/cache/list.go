@@ -52,7 +52,7 @@ func (l List) Set() uidset.Set {
 	case l.form == formPayload:
 		return uidset.FromSorted([]graph.UID{0})
 	case l.form == formIDs:
-		return uidset.FromSorted(l.ids())
+		return uidset.OfSlice(l.ids())
 	case l.packed != nil:
 		return l.packed.set()
 	case l.state != nil:

@@ -232,7 +232,7 @@ func (b *StripeBuilder) Add(row int, elems []record.Element) bool {
 	for i := range elems {
 		payloadBytes += len(elems[i].Payload)
 	}
-	if len(elems) > maxPackedIDs || payloadBytes > maxPackedBytes {
+	if !b.hasRoom(len(elems), payloadBytes) {
 		return false
 	}
 	s, form := &b.next, formPacked
@@ -256,6 +256,36 @@ func (b *StripeBuilder) Add(row int, elems []record.Element) bool {
 	s.rows.Add(row)
 	s.ends = append(s.ends, uint32(len(s.data))<<formBits|uint32(form))
 	return true
+}
+
+// AddIDs is like Add for elements without payloads.
+func (b *StripeBuilder) AddIDs(row int, ids []graph.UID) bool {
+	if !b.hasRoom(len(ids), 0) {
+		return false
+	}
+	if len(ids) > 0 {
+		s := &b.next
+		s.pad()
+		s.data = append(s.data, unsafe.Slice((*byte)(unsafe.Pointer(&ids[0])), 8*len(ids))...)
+		s.rows.Add(row)
+		s.ends = append(s.ends, uint32(len(s.data))<<formBits|uint32(formIDs))
+	}
+	return true
+}
+
+// A stripe takes lists of up to maxLongIDs edges until it has longListBytes. Most graphs have a few such lists, and after a load they have
+// so many versions that the engine needs longer for them than for all others.
+const (
+	maxLongIDs    = 2048
+	longListBytes = 512 << 10
+)
+
+// hasRoom reports whether the stripe can take a list with the given number of elements.
+func (b *StripeBuilder) hasRoom(elements, payloadBytes int) bool {
+	if elements <= maxPackedIDs {
+		return payloadBytes <= maxPackedBytes
+	}
+	return payloadBytes == 0 && elements <= maxLongIDs && len(b.next.data) < longListBytes
 }
 
 // AddLength is like Add, but stores only the number of elements. The only valid method of such a List is Len.

@@ -5,11 +5,16 @@ package bench
 import (
 	"bufio"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"math/rand/v2"
+	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -104,6 +109,36 @@ func (g typedGraph) rateOf(b *testing.B, s Shape) (rate float64, cost time.Durat
 	return rate, cost
 }
 
+// warmUp repeats a shape until the server has stopped loading stripes for it, but at most for a minute. It returns the duration.
+func (g typedGraph) warmUp(b *testing.B, s Shape) time.Duration {
+	began := time.Now()
+	for before := g.stripeBytes(b); ; {
+		g.rateOf(b, s)
+		now := g.stripeBytes(b)
+		if now-before <= now/500 || time.Since(began) > time.Minute {
+			return time.Since(began)
+		}
+		before = now
+	}
+}
+
+// stripeBytes returns the memory of the server's stripes.
+func (g typedGraph) stripeBytes(b *testing.B) float64 {
+	request, err := http.NewRequestWithContext(b.Context(), http.MethodGet, g.HTTP()+"/metrics", nil)
+	must(b, err)
+	response, err := http.DefaultClient.Do(request)
+	must(b, err)
+	text, err := io.ReadAll(response.Body)
+	must(b, errors.Join(err, response.Body.Close()))
+	match := regexp.MustCompile(`(?m)^dragg_posting_stripes_bytes\S* (\S+)$`).FindSubmatch(text)
+	if match == nil {
+		b.Fatalf("the metrics lack the memory of the stripes: %.200s", text)
+	}
+	bytes, err := strconv.ParseFloat(string(match[1]), 64)
+	must(b, err)
+	return bytes
+}
+
 // liveRate loads 20,000 further people with dragg live. They know random people of the graph.
 func (g typedGraph) liveRate(b *testing.B) float64 {
 	var text strings.Builder
@@ -147,7 +182,7 @@ func BenchmarkLarge(b *testing.B) {
 			small().rateOf(b, s) // fills the cache
 			smallRate, smallCost := small().rateOf(b, s)
 			firstRate, _ := large.rateOf(b, s)
-			large.rateOf(b, s) // the server is still loading stripes
+			b.ReportMetric(large.warmUp(b, s).Seconds(), "warm-up-s")
 			rate, cost := large.rateOf(b, s)
 			b.ReportMetric(firstRate/smallRate, "first-rate-ratio")
 			b.ReportMetric(rate, "queries/s")
