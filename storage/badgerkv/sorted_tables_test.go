@@ -153,3 +153,32 @@ func TestDamagedSortedTable(t *testing.T) {
 		})
 	}
 }
+
+// If the disk becomes full while a table is written, the engine keeps its content, records no progress, and can be replaced later.
+func TestFullDiskDuringSortedTable(t *testing.T) {
+	if _, err := os.Stat("/dev/full"); err != nil {
+		t.Skip("this system has no device that is always full")
+	}
+	for _, persists := range []bool{false, true} {
+		dir := t.TempDir()
+		e := openIn(t, dir, smallConfig())
+		set(t, e, "old", 1)
+		old := history(t, e)
+		fill := func(next storage.Staging) error {
+			err := next.(storage.Appender).Append(t.Context(), storage.Op{Key: []byte("new"), Value: []byte("value"), Ts: 1})
+			if err != nil || !persists {
+				return err
+			}
+			return next.Persist(t.Context(), []byte("note"))
+		}
+		err := e.Replace(t.Context(), nil, func(next storage.Staging) error {
+			return errors.Join(os.Symlink("/dev/full", next.(*staging).tables.name(1)), fill(next))
+		})
+		if !errors.Is(err, storage.ErrFull) || !slices.Equal(history(t, e), old) || e.StagedNote() != nil || len(folders(t, dir)) > 0 {
+			t.Errorf("error %v, want ErrFull; content %v, note %q, directories %v", err, history(t, e), e.StagedNote(), folders(t, dir))
+		}
+		if err := e.Replace(t.Context(), nil, fill); err != nil || slices.Equal(history(t, e), old) {
+			t.Errorf("the second attempt: content %v, error %v", history(t, e), err)
+		}
+	}
+}
