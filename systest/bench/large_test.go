@@ -226,18 +226,22 @@ func backUpAndRestore(b *testing.B, source typedGraph) {
 	backup, target := filepath.Join(b.TempDir(), "backup"), start(b, "--memory-limit", largeMemory)
 	defer reportAnonymous(b, "source", source.PID())()
 	defer reportAnonymous(b, "target", target.PID())()
-	for _, args := range [][]string{
-		{"backup", "--alpha", source.GRPC(), "--to", backup, "--fast"},
-		{"restore", "--alpha", target.GRPC(), "--from", backup},
-	} {
+	run := func(name string, args ...string) {
 		elapsed, state := runCommand(b, source.Bin, args...)
-		b.ReportMetric(elapsed.Seconds(), args[0]+"-s")
-		b.ReportMetric(float64(state.SysUsage().(*syscall.Rusage).Maxrss>>10), args[0]+"-peak-MiB")
+		b.ReportMetric(elapsed.Seconds(), name+"-s")
+		b.ReportMetric(float64(state.SysUsage().(*syscall.Rusage).Maxrss>>10), name+"-peak-MiB")
 	}
+	directory := bulkLoad{bin: source.Bin, dir: filepath.Join(b.TempDir(), "restored")}
+	run("backup", "backup", "--alpha", source.GRPC(), "--to", backup, "--fast")
+	run("restore-data", "restore", "--data", directory.dir, "--from", backup, "--memory-limit", largeMemory)
+	run("restore", "restore", "--alpha", target.GRPC(), "--from", backup)
 	b.ReportMetric(diskMiB(b, backup), "backup-MiB")
 	b.ReportMetric(diskMiB(b, target.Data), "restored-MiB")
-	if got, want := totalsAt(b, target), totalsAt(b, source.Dragg); got != want {
-		b.Errorf("the restored database has %s, want %s", got, want)
+	want := totalsAt(b, source.Dragg)
+	for _, restored := range []*systest.Dragg{target, directory.serve(b, "--memory-limit", largeMemory)} {
+		if got := totalsAt(b, restored); got != want {
+			b.Errorf("the database in %s has %s, want %s", restored.Data, got, want)
+		}
 	}
 }
 
