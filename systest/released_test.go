@@ -183,7 +183,7 @@ func restoreReleased(old *releasedCluster, backups string) *releasedCluster {
 // same place was killed.
 func restoreReleasedDirectory(old *releasedCluster, backups string) *releasedCluster {
 	dir := old.t.TempDir()
-	if err := os.MkdirAll(filepath.Join(dir, "unfinished-restore", "nodes", "alpha1", "p", "CURRENT"), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, "unfinished-load", "nodes", "alpha1", "p", "CURRENT"), 0o700); err != nil {
 		old.t.Fatal(err)
 	}
 	c := newSuccessor(old, dir, 2)

@@ -3,6 +3,7 @@ package systest
 import (
 	"fmt"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -101,6 +102,7 @@ func TestRefusedRestoresIntoDirectory(t *testing.T) {
 	dir := t.TempDir()
 	for want, args := range map[string][]string{
 		"specify it with --data":  {"--groups", "2"},
+		"--data is empty":         {"--data", ""},
 		"omit --data":             {"--data", dir, "--predicates", "name"},
 		"is not empty, it has ":   {"--data", filepath.Dir(dir)},
 		"--groups 0: use 1 to 10": {"--data", dir, "--groups", "0"},
@@ -108,5 +110,24 @@ func TestRefusedRestoresIntoDirectory(t *testing.T) {
 		if _, err := runDragg(t, append([]string{"restore", "--from", dir}, args...)...); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v: error %v, want %q", args, err, want)
 		}
+	}
+}
+
+// A server that started in the directory of a running or killed load would have no data.
+func TestServersRefuseUnfinishedDirectory(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, "unfinished-load"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for _, args := range [][]string{
+		{"up", "--data", dir}, {"up", "--data", dir, "--groups", "2"}, {"bulk", "--data", dir},
+		{"zero", "--data", filepath.Join(dir, "zero")}, {"alpha", "--data", filepath.Join(dir, "alpha1") + "/"},
+	} {
+		if _, err := runDragg(t, args...); !strings.Contains(fmt.Sprint(err), "has not finished filling "+dir) {
+			t.Errorf("%v: error %v", args, err)
+		}
+	}
+	if entries, err := os.ReadDir(dir); len(entries) != 1 {
+		t.Errorf("the directory has %v, error %v", entries, err)
 	}
 }

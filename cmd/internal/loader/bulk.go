@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -67,10 +68,11 @@ func Bulk() *cobra.Command {
 				return err
 			}
 			defer func() { err = errors.Join(err, stop()) }()
-			if load.TempDir, err = os.MkdirTemp(f.Data, "bulk-"); err != nil { // has none of the user's files, so it can be deleted
+			load.TempDir = filepath.Join(f.Data, serve.UnfinishedDir)
+			if err := os.Mkdir(load.TempDir, 0o700); err != nil { // a new directory has none of the user's files, so it can be deleted
 				return err
 			}
-			err = bulk.Run(cmd.Context(), load)
+			err = errors.Join(bulk.Run(cmd.Context(), load), serve.RemoveUnfinished(f.Data))
 			if cfg.DryRun {
 				return err
 			}
@@ -80,7 +82,7 @@ func Bulk() *cobra.Command {
 			if groups > 1 {
 				fmt.Fprintf(cmd.ErrOrStderr(), "to run all groups on this machine: dragg up --data %s --groups %d\n", f.Data, groups)
 			}
-			return os.RemoveAll(load.TempDir)
+			return nil
 		},
 	}
 	flags := cmd.Flags()

@@ -27,18 +27,21 @@ type directoryFlags struct {
 	dir     string
 	groups  int
 	memory  cli.Size
+	reserve cli.Size
 	keyFile string
 }
 
 // onlyWithData contains the flags that have no meaning for a running cluster.
-var onlyWithData = []string{"groups", "memory-limit", "data-encryption-key"}
+var onlyWithData = []string{"groups", "memory-limit", "disk-reserve", "data-encryption-key"}
 
 func (d *directoryFlags) add(f *pflag.FlagSet) {
 	f.StringVarP(&d.dir, "data", "d", "", "new data directory to restore into, several times faster than a running cluster")
 	f.IntVar(&d.groups, "groups", 1, "with --data: number of groups, among which the predicates are divided by size")
 	f.Var(&d.memory, "memory-limit", "with --data: memory limit, such as 2GiB; 0 for 70 % of the container's or machine's memory")
+	d.reserve = cli.Size(alpha.DefaultConfig().DiskReserveBytes)
+	f.Var(&d.reserve, "disk-reserve", "with --data: free disk space below which the restore fails")
 	f.StringVar(&d.keyFile, "data-encryption-key", "", "with --data: file with the key that encrypts the directory; default: --encryption-key")
-	for _, name := range []string{"data", "groups", "memory-limit"} { // variables such as DRAGG_DATA belong to a server
+	for _, name := range []string{"data", "groups", "memory-limit", "disk-reserve"} { // variables such as DRAGG_DATA belong to a server
 		f.Lookup(name).Annotations = map[string][]string{cli.EnvKey: {"restore-" + name}}
 	}
 }
@@ -46,6 +49,8 @@ func (d *directoryFlags) add(f *pflag.FlagSet) {
 // check returns an error if the flags do not fit together.
 func (d *directoryFlags) check(f *pflag.FlagSet, isPartial bool) error {
 	switch i := slices.IndexFunc(onlyWithData, f.Changed); {
+	case d.dir == "" && f.Changed("data"):
+		return errors.New("--data is empty: name a new directory, or omit the flag to restore into a running cluster")
 	case d.dir == "" && i >= 0:
 		return fmt.Errorf("--%s describes a new data directory: specify it with --data", onlyWithData[i])
 	case d.dir != "" && isPartial:
@@ -54,26 +59,20 @@ func (d *directoryFlags) check(f *pflag.FlagSet, isPartial bool) error {
 	return serve.CheckBulkGroups(d.groups)
 }
 
-// unfinishedDir is the subdirectory in which the nodes are filled. They move up when they are complete, so that no server can start with a
-// part of the data.
-const unfinishedDir = "unfinished-restore"
-
-// restore restores backups into the directory.
+// restore restores backups into the directory. It fills the nodes in a subdirectory, so that it can remove them after a failure.
 func (d *directoryFlags) restore(ctx context.Context, from backup.Config, ts graph.Timestamp) (_ backup.Restored, err error) {
 	f, a, defaults := &serve.Flags{}, &serve.AlphaFlags{}, pflag.NewFlagSet("", pflag.ContinueOnError)
 	f.Add(defaults, "data")
 	a.Add(defaults)
-	f.Data, f.Memory, f.KeyFile = d.dir, d.memory, cmp.Or(d.keyFile, from.KeyFile)
-	if err := errors.Join(f.Check(), a.Check(&f.Security)); err != nil {
+	f.Data, f.Memory, f.KeyFile = filepath.Join(d.dir, serve.UnfinishedDir, "nodes"), d.memory, cmp.Or(d.keyFile, from.KeyFile)
+	if err := errors.Join(defaults.Set("disk-reserve", d.reserve.String()), f.Check(), a.Check(&f.Security), d.checkEmpty()); err != nil {
 		return backup.Restored{}, err
 	}
-	lock, err := d.claim()
+	lock, err := serve.LockDir("--data", filepath.Dir(f.Data))
 	if err != nil {
 		return backup.Restored{}, err
 	}
-	work := filepath.Join(d.dir, unfinishedDir)
-	defer func() { err = errors.Join(err, lock.Release(), os.RemoveAll(work)) }()
-	f.Data = filepath.Join(work, "nodes")
+	defer func() { err = errors.Join(err, lock.Release(), serve.RemoveUnfinished(d.dir)) }()
 	if err := os.RemoveAll(f.Data); err != nil { // the remains of a restore that was killed
 		return backup.Restored{}, err
 	}
@@ -89,22 +88,25 @@ func (d *directoryFlags) restore(ctx context.Context, from backup.Config, ts gra
 	return restored, d.moveUp(cfg)
 }
 
-// claim locks the directory, unless it has anything but an unfinished restore.
-func (d *directoryFlags) claim() (serve.DirLock, error) {
+// checkEmpty returns an error if the directory has anything but an unfinished restore.
+func (d *directoryFlags) checkEmpty() error {
 	entries, err := os.ReadDir(d.dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return serve.DirLock{}, fmt.Errorf("--data: %w", err)
+		return fmt.Errorf("--data: %w", err)
 	}
 	for _, e := range entries {
-		if e.Name() != unfinishedDir && e.Name() != "lost+found" { // a new volume has lost+found
-			return serve.DirLock{}, fmt.Errorf("--data: %s is not empty, it has %s: specify a new directory", d.dir, e.Name())
+		if e.Name() != serve.UnfinishedDir && e.Name() != "lost+found" { // a new volume has lost+found
+			return fmt.Errorf("--data: %s is not empty, it has %s: specify a new directory", d.dir, e.Name())
 		}
 	}
-	return serve.LockDir("--data", filepath.Join(d.dir, unfinishedDir))
+	return nil
 }
 
 // moveUp moves the complete nodes to their places. The Zero is the last one, because Alphas refuse to start with a new Zero.
 func (d *directoryFlags) moveUp(cfg bulk.Config) error {
+	if err := d.checkEmpty(); err != nil { // a server of an earlier version does not wait for a restore
+		return err
+	}
 	var dirs []string
 	for _, a := range append([]alpha.Config{cfg.Alpha}, cfg.MoreGroups...) {
 		dirs = append(dirs, a.Dir)
@@ -114,7 +116,7 @@ func (d *directoryFlags) moveUp(cfg bulk.Config) error {
 			return err
 		}
 	}
-	return errors.Join(file.Sync(d.dir), file.Sync(filepath.Dir(filepath.Clean(d.dir))))
+	return file.Sync(d.dir)
 }
 
 // startCommand returns the command that starts the restored database.

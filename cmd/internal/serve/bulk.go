@@ -1,14 +1,17 @@
 package serve
 
 import (
+	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"runtime"
 	"strconv"
 
 	"dragg/bulk"
 	"dragg/cmd/internal/cli"
+	"dragg/internal/file"
 	"dragg/zero"
 )
 
@@ -20,6 +23,26 @@ func CheckBulkGroups(groups int) error {
 		return fmt.Errorf("--groups %d: use 1 to %d", groups, maxBulkGroups)
 	}
 	return nil
+}
+
+// UnfinishedDir is the subdirectory of a data directory in which a bulk load or a restore works. No server starts while it exists, because
+// the server would seem to have lost the data.
+const UnfinishedDir = "unfinished-load"
+
+// checkFinished returns an error if dir, or the directory above that of a single node, has an UnfinishedDir.
+func checkFinished(dir string) error {
+	for _, data := range []string{dir, filepath.Dir(filepath.Clean(dir))} {
+		if Contains(data, UnfinishedDir) {
+			return fmt.Errorf("--data: dragg bulk or dragg restore has not finished filling %s: wait for it. If it was killed, delete %[1]s "+
+				"and repeat it", data)
+		}
+	}
+	return nil
+}
+
+// RemoveUnfinished durably removes the UnfinishedDir of a data directory.
+func RemoveUnfinished(data string) error {
+	return errors.Join(os.RemoveAll(filepath.Join(data, UnfinishedDir)), file.Sync(data), file.Sync(filepath.Dir(filepath.Clean(data))))
 }
 
 // BulkConfig returns the settings for filling a new database in f.Data. The nodes have the directories and addresses that dragg up gives

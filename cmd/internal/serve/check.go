@@ -21,7 +21,7 @@ const minMemoryBytes = 48 << 20
 // Check returns an error if one of the flags that all servers share is invalid.
 func (f *Flags) Check() error {
 	_, badCollector := telemetry.ReadSettings(f.collector, os.Getenv)
-	problems := []error{checkSystem(), f.Security.check(), badCollector}
+	problems := []error{checkSystem(), f.Security.check(), badCollector, checkFinished(f.Data)}
 	if f.ownAddress != "" {
 		problems = append(problems, checkAddresses("my", f.ownAddress))
 	}
