@@ -23,6 +23,7 @@ type route struct {
 	repeatsLevel bool
 	last         *api.TxnContext // from the last response
 	mayWrite     bool            // whether a request had a mutation that can have an effect
+	hasMutated   bool            // whether a request had any mutation
 }
 
 // neverTrue is the condition of a mutation that has no effect. Its query must define the variable v.
@@ -31,6 +32,7 @@ const neverTrue = "@if(gt(len(v), 1000))"
 // Query implements api.DgraphClient.
 func (r *route) Query(ctx context.Context, req *api.Request, opts ...grpc.CallOption) (*api.Response, error) {
 	r.mayWrite = r.mayWrite || slices.ContainsFunc(req.Mutations, func(m *api.Mutation) bool { return m.Cond != neverTrue })
+	r.hasMutated = r.hasMutated || len(req.Mutations) > 0
 	ctx = r.prepare(ctx)
 	resp, err := r.DgraphClient.Query(ctx, req, opts...)
 	if err == nil {
@@ -63,8 +65,12 @@ func (r *route) prepare(ctx context.Context) context.Context {
 
 // checkAbort records the abort of a transaction without writes as an unexpected error. Only the text distinguishes it from a snapshot that
 // is no longer readable, which has the same code.
+//
+// A mutation needs the turn of its transaction, even if it has no effect. The turn is lost if the leader of the Zeros changes meanwhile.
 func (r *route) checkAbort(err error) {
-	if text := status.Convert(err).Message(); !r.mayWrite && strings.Contains(text, dgo.ErrAborted.Error()) {
+	text := status.Convert(err).Message()
+	hasLostTurn := r.hasMutated && strings.Contains(text, "the leader of the Zeros has changed")
+	if !r.mayWrite && !hasLostTurn && strings.Contains(text, dgo.ErrAborted.Error()) {
 		r.client.Errors.addUnexpected("a transaction without writes was aborted: " + text)
 	}
 }

@@ -48,6 +48,7 @@ func TestRouteNamesTheLevel(t *testing.T) {
 // An abort is unexpected if the transaction cannot have written. A snapshot that is too old is no such abort.
 func TestAbortWithoutWritesIsUnexpected(t *testing.T) {
 	conflict := status.Error(codes.Aborted, "conflict: "+dgo.ErrAborted.Error())
+	failover := status.Error(codes.Aborted, dgo.ErrAborted.Error()+" (the leader of the Zeros has changed)")
 	for _, c := range []struct {
 		mutations []*api.Mutation
 		err       error
@@ -56,6 +57,8 @@ func TestAbortWithoutWritesIsUnexpected(t *testing.T) {
 		{nil, conflict, 1},
 		{[]*api.Mutation{{Cond: neverTrue}}, conflict, 1},
 		{[]*api.Mutation{{}}, conflict, 0},
+		{nil, failover, 1},
+		{[]*api.Mutation{{Cond: neverTrue}}, failover, 0},
 		{nil, status.Error(codes.Aborted, "the snapshot at 1 is too old to be read"), 0},
 	} {
 		r := &route{DgraphClient: &fakeAlpha{err: c.err}, client: &Client{Errors: NewErrors()}}
