@@ -81,18 +81,22 @@ func wantedClusters(n int) int {
 // does either.
 const misfitShare = 32
 
-// fits reports whether the centers still fit the vectors. Recall does not depend on that, but the time of a search does. commits is
-// vectorCommits.count.
+// fits reports whether the centers still fit the vectors. Otherwise, searches are slower. commits is vectorCommits.count.
 func (g *clustering) fits(commits int) bool {
 	if commits-g.fittedCommits > g.fittedRows || g.rows < g.fittedRows/2 || len(g.clusters) == 1 && wantedClusters(g.rows) > 1 {
 		return false
 	}
-	crowded := 0
+	crowded, strays, fittedStrays := 0, 0, 0
 	for i := range g.clusters {
 		c := &g.clusters[i]
-		crowded += max(0, c.rows-2*c.fittedRows-g.fittedRows/len(g.clusters))
+		if i < g.centers.Regular() {
+			crowded += max(0, c.rows-2*c.fittedRows-g.fittedRows/len(g.clusters))
+		} else {
+			strays, fittedStrays = strays+c.rows, fittedStrays+c.fittedRows
+		}
 	}
-	return max(crowded, g.outside) <= g.rows/misfitShare
+	newStrays := strays - max(fittedStrays, int(g.centers.StrayShare()*float32(g.rows)))
+	return max(crowded, g.outside, newStrays) <= g.rows/misfitShare
 }
 
 // addClustering adds an empty clustering, which receives all new codes.

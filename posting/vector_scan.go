@@ -13,7 +13,8 @@ import (
 )
 
 // A search scans the clusters in the order of their distance, until the last ones have contributed hardly any of its best candidates. So it
-// scans few clusters if the neighbors are close together, and all of them if the vectors have no structure or the centers do not fit.
+// scans few clusters if the neighbors are close together, and all of them if the vectors have no structure or the centers do not fit. It
+// always scans the strays, which are far from all centers.
 const (
 	// minScannedClusters is the minimum number of clusters. Here and below, clusters count only if they have a match for the filter.
 	minScannedClusters = 16
@@ -106,9 +107,7 @@ func (s *vectorScan) searchClusters(g *clustering) {
 		}
 		blocks = blocks[:0]
 		for end := min(next+missing, len(order)); next < end; next++ {
-			for _, b := range g.clusters[order[next]].loadBlocks() {
-				blocks = append(blocks, rankedBlock{vectorBlock: b, rank: int32(next)})
-			}
+			blocks = g.clusters[order[next]].appendBlocks(blocks, next)
 		}
 		s.searchBlocks(blocks)
 		for _, b := range blocks {
@@ -117,6 +116,19 @@ func (s *vectorScan) searchClusters(g *clustering) {
 			}
 		}
 	}
+	blocks = blocks[:0]
+	for i := len(order); i < len(g.clusters); i++ { // the strays are last, because few of them are then near enough to be candidates
+		blocks = g.clusters[i].appendBlocks(blocks, i)
+	}
+	s.searchBlocks(blocks)
+}
+
+// appendBlocks appends the blocks of a cluster that has the given position in the order of a search.
+func (c *vectorCluster) appendBlocks(dst []rankedBlock, rank int) []rankedBlock {
+	for _, b := range c.loadBlocks() {
+		dst = append(dst, rankedBlock{vectorBlock: b, rank: int32(rank)})
+	}
+	return dst
 }
 
 // missingClusters returns the number of clusters that the search must still scan, as far as it knows.

@@ -182,3 +182,34 @@ func TestNearestByProductInClusters(t *testing.T) {
 	w.grow(n+100, scaled(2))
 	w.check("some long vectors", scaled(5), nil)
 }
+
+// TestNearestOutsideClusters checks that searches find vectors that are far from all groups of vectors, although the queries are only
+// roughly like them. Some were there when the clusters were found, and the others are too few to cause new clusters.
+func TestNearestOutsideClusters(t *testing.T) {
+	const dims, alone = 128, 60
+	for _, spread := range []float64{0.2, 0.8} {
+		w := newClusteredStore(t, "cosine")
+		var groups [][]float32
+		for range 30 {
+			groups = append(groups, normalVector(w.rng, dims, 1))
+		}
+		near := func(others [][]float32, deviation float64) func(*rand.Rand) []float32 {
+			return func(rng *rand.Rand) []float32 {
+				v := normalVector(rng, dims, deviation)
+				for i, x := range others[rng.IntN(len(others))] {
+					v[i] += x
+				}
+				return v
+			}
+		}
+		anywhere := func(rng *rand.Rand) []float32 { return normalVector(rng, dims, 1) }
+		n := seed.Rounds(16_000, 50_000)
+		w.grow(alone, anywhere)
+		w.grow(n, near(groups, spread))
+		w.maintain()
+		w.grow(n+alone, anywhere)
+		w.k = 1
+		w.check("old vectors on their own", near(w.vectors[:alone], 1.3), nil)
+		w.check("new vectors on their own", near(w.vectors[n:], 1.3), nil)
+	}
+}

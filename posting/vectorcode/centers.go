@@ -9,6 +9,9 @@ import (
 
 // Centers are the centers of clusters. The code of a vector describes its difference from the center of its cluster. That difference is
 // shorter than the one from a common center, so the estimates are more precise. Centers are immutable.
+//
+// A vector that is far from all centers is a stray. Its nearest center is a matter of chance, so a search for a similar vector would not
+// scan that cluster. So the strays have a few wide clusters of their own, which follow the regular ones. Every search must scan them.
 type Centers struct {
 	coder   *Coder
 	all     []float32 // the centers one after the other, scaled and rotated
@@ -16,6 +19,9 @@ type Centers struct {
 	// codes describe the centers relative to their mean, for Nearest.
 	codes []uint64
 	mean  []float32
+	// reach is the squared distance from the nearest center above which a vector is a stray. strayShare is the share of the strays in a
+	// sample.
+	reach, strayShare float32
 }
 
 func newCenters(coder *Coder, all []float32) *Centers {
@@ -49,6 +55,12 @@ func (c *Coder) OneCenter(other *Coder) *Centers {
 	return newCenters(c, center)
 }
 
+// StrayShare returns the share of the strays among the vectors of the training.
+func (c *Centers) StrayShare() float32 { return c.strayShare }
+
+// Regular returns the number of centers without those for strays.
+func (c *Centers) Regular() int { return len(c.codes) / c.coder.Words() }
+
 // Len returns the number of centers.
 func (c *Centers) Len() int { return len(c.squares) }
 
@@ -71,14 +83,30 @@ type Point struct {
 // Length returns the length of the scaled vector.
 func (p *Point) Length() float32 { return p.length }
 
-// Nearest returns the index of the center that is nearest to p, or rarely that of one that is almost as near.
+// Nearest returns the index of the center that is nearest to p, or rarely that of one that is almost as near. For a stray, it returns the
+// nearest center for strays.
 func (c *Centers) Nearest(p *Point) int {
 	if c.Len() == 1 || p.length > 2*maxLength { // the squares of a longer vector overflow
-		return 0
+		return c.Len() - 1
 	}
+	best, least := c.nearest(p)
+	if least <= c.reach {
+		return best
+	}
+	least = float32(math.Inf(1))
+	for i := c.Regular(); i < c.Len(); i++ {
+		if d := square(p.v, c.at(i), 1); d < least {
+			best, least = i, d
+		}
+	}
+	return best
+}
+
+// nearest returns the index of the nearest regular center, and its squared distance from p.
+func (c *Centers) nearest(p *Point) (int, float32) {
 	q, words := &p.query, c.coder.Words()
 	q.set(c.coder, schema.Euclidean, p.v, c.mean)
-	p.estimates = slices.Grow(p.estimates[:0], c.Len())[:c.Len()]
+	p.estimates = slices.Grow(p.estimates[:0], c.Regular())[:c.Regular()]
 	q.Estimates(c.codes, p.estimates)
 	best, lowest := 0, p.estimates[0]
 	for i, estimate := range p.estimates {
@@ -95,7 +123,7 @@ func (c *Centers) Nearest(p *Point) int {
 			best, least = i, d
 		}
 	}
-	return best
+	return best, least
 }
 
 // centerErrorShare is the share of the maximum error of an estimate that Nearest allows for.
@@ -111,14 +139,14 @@ func (c *Centers) Query(dst *Query, i int, q *Query) {
 	dst.set(c.coder, c.coder.metric, q.rotated, c.at(i))
 }
 
-// Order returns the indexes of the centers, beginning with the clusters that most likely contain the neighbors of q. longest returns the
-// largest Point.Length in a cluster.
+// Order returns the indexes of the centers, beginning with the clusters that most likely contain the neighbors of q. It omits the
+// strays. longest returns the largest Point.Length in a cluster.
 func (c *Centers) Order(q *Query, longest func(i int) float32) []int {
 	if c.coder.metric != schema.DotProduct {
 		return c.sorted(func(i int) float32 { return square(q.rotated, c.at(i), 1) })
 	}
 	// The largest products are those with long vectors, or with vectors in the direction of the query. So two orders alternate.
-	products, toUnit := make([]float32, c.Len()), float32(inverse(length(q.rotated)))
+	products, toUnit := make([]float32, c.Regular()), float32(inverse(length(q.rotated)))
 	for i := range products {
 		products[i] = toUnit * product(q.rotated, c.at(i))
 	}
@@ -137,9 +165,9 @@ func (c *Centers) Order(q *Query, longest func(i int) float32) []int {
 	return order
 }
 
-// sorted returns the indexes of the centers in ascending order of a score.
+// sorted returns the indexes of the regular centers in ascending order of a score.
 func (c *Centers) sorted(score func(i int) float32) []int {
-	keys := make([]uint64, c.Len()) // sorting plain numbers is several times as fast as sorting with a function
+	keys := make([]uint64, c.Regular()) // sorting plain numbers is several times as fast as sorting with a function
 	for i := range keys {
 		bits := math.Float32bits(score(i))
 		keys[i] = uint64(bits^(uint32(int32(bits)>>31)|1<<31))<<32 | uint64(i)

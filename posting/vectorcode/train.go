@@ -3,6 +3,7 @@ package vectorcode
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"dragg/schema"
 )
@@ -14,23 +15,44 @@ const maxTrainedLength = 1e6
 // Sampler calls visit with about n vectors, which it chooses at random. Each call chooses other vectors.
 type Sampler func(n int, visit func(v []float32)) error
 
-// Train returns up to n centers for the vectors of sample, or nil if there are no suitable vectors. The method is k-means with a new sample
-// in each round, so that it keeps no vectors in memory.
+// Train returns up to n centers for the vectors of sample, and a few more for strays. It returns nil if there are no suitable vectors.
 func (c *Coder) Train(n int, sample Sampler) (*Centers, error) {
 	var p Point
-	each := func(n int, visit func()) error {
+	each := func(n int, visit func(*Point)) error {
 		return sample(n, func(v []float32) {
 			if len(v) != c.dims {
 				return
 			}
 			c.Rotate(&p, v)
 			if c.metric != schema.DotProduct || p.length <= maxTrainedLength {
-				visit()
+				visit(&p)
 			}
 		})
 	}
+	centers, err := c.kMeans(n, each)
+	if err != nil || centers == nil {
+		return nil, err
+	}
+	wide, err := c.kMeans(min(maxWideCenters, 1+n/4), each)
+	if err != nil || wide == nil {
+		return nil, err
+	}
+	var squares []float32 // of a new sample, because the centers are nearer to the vectors that have formed them
+	err = each(reachSample, func(p *Point) {
+		_, least := centers.nearest(p)
+		squares = append(squares, least)
+	})
+	if err != nil || len(squares) == 0 {
+		return nil, err
+	}
+	centers.addStrays(wide, squares)
+	return centers, nil
+}
+
+// kMeans returns up to n centers, or nil if there are no vectors. Each round takes a new sample, so that no vectors stay in memory.
+func (c *Coder) kMeans(n int, each func(n int, visit func(*Point)) error) (*Centers, error) {
 	first := make([]float32, 0, n*len(c.center))
-	err := each(n, func() {
+	err := each(n, func(p *Point) {
 		if len(first) < cap(first) {
 			first = append(first, p.v...)
 		}
@@ -42,7 +64,7 @@ func (c *Coder) Train(n int, sample Sampler) (*Centers, error) {
 	rounds := []int{6, 8, 10, 12, 24} // sampled vectors for each center
 	for i, size := range rounds {
 		r := newRound(centers)
-		if err := each(size*n, func() { r.add(centers.Nearest(&p), p.v) }); err != nil {
+		if err := each(size*n, func(p *Point) { r.add(centers.Nearest(p), p.v) }); err != nil {
 			return nil, err
 		}
 		if i < len(rounds)-1 {
@@ -51,6 +73,27 @@ func (c *Coder) Train(n int, sample Sampler) (*Centers, error) {
 		centers = newCenters(c, r.means)
 	}
 	return centers, nil
+}
+
+const (
+	// maxWideCenters is the number of centers for strays. With a single one, their codes would be imprecise if the vectors have distant parts.
+	maxWideCenters = 32
+	// reachSample is the number of vectors from which Train estimates the usual distance from the nearest center.
+	reachSample = 2048
+	// A vector is a stray if its squared distance from the nearest center exceeds reachFactor times the median, or is among the largest, which
+	// are one of rareShare. The second rule is for wide clusters, where even a vector of a new topic is not much farther than the others.
+	reachFactor = 2
+	rareShare   = 64
+)
+
+// addStrays adds the centers for strays. squares contains the squared distances of a sample from their nearest centers.
+func (c *Centers) addStrays(wide *Centers, squares []float32) {
+	slices.Sort(squares)
+	n := len(squares)
+	c.reach = min(reachFactor*squares[n/2], squares[n-1-n/rareShare])
+	within := sort.Search(n, func(i int) bool { return squares[i] > c.reach })
+	c.strayShare = float32(n-within) / float32(n)
+	c.all, c.squares = slices.Concat(c.all, wide.all), slices.Concat(c.squares, wide.squares)
 }
 
 // round computes the means of the vectors that are nearest to each center.
