@@ -28,6 +28,9 @@ func (c *client) removeRules(ctx context.Context) (string, error) {
 	return string(with), c.Alter(ctx, &api.Operation{Schema: string(without)})
 }
 
+// ErrLacksUnique reports a load that is complete, except for the directives @unique of types.
+var ErrLacksUnique = errors.New("the database contains all data, but its types lack @unique")
+
 // addRules starts the nodes of the complete database, and defines the types.
 func addRules(ctx context.Context, cfg Config, types string) (err error) {
 	n, err := restartNodes(ctx, cfg)
@@ -36,7 +39,7 @@ func addRules(ctx context.Context, cfg Config, types string) (err error) {
 		return err
 	}
 	if err := n.Alphas[0].Executor().Alter(ctx, access.System(0), &api.Operation{Schema: types}); err != nil {
-		return fmt.Errorf("the database contains all data, but its types lack @unique: %w", err)
+		return fmt.Errorf("%w: %w", ErrLacksUnique, err)
 	}
 	return nil
 }

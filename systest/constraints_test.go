@@ -323,6 +323,10 @@ func (c constraintTest) throughBulk() {
 		both := c.first + strings.Repeat("_:filler <filler> \"1\" .\n", 20_000) + strings.ReplaceAll(c.second, "_:n", "_:other")
 		_, err := c.try("bulk", "-d", "refused", "-s", "schema", "-f", c.file("both.rdf", both))
 		c.wantError(err, "the same value")
+		_, notUnfinished := os.Stat(filepath.Join(c.dir, "refused", "unfinished-load"))
+		if hasAllData := strings.Contains(fmt.Sprint(err), "contains all data"); hasAllData != (notUnfinished != nil) {
+			c.Errorf("servers must refuse the directory unless it has all data: %v; error of the load: %v", notUnfinished, err)
+		}
 	}
 	c.run("bulk", "-d", "data", "-s", "schema", "-f", c.file("first.rdf", c.data+c.first))
 	c.at(start(c.T, "--data", filepath.Join(c.dir, "data"))).wantEnforced()

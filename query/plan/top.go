@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"dragg/dql"
+	"dragg/graph/types"
 )
 
 // Top reports that a block only computes variables for one page of another block, which is ordered by one of them:
@@ -45,7 +46,8 @@ func (b *Block) isPlain() bool {
 }
 
 // keyFor returns the sort key that is equivalent to the order of reader, if b defines its variable and its graph nodes, and an index has
-// this order. The count index has no graph nodes without edges, with which an ascending order begins.
+// this order. The count index has no graph nodes without edges, with which an ascending order begins. The index of a text lacks
+// the values of other sites that are too long for it.
 func (p *Plan) keyFor(b, reader *Block) (key OrderKey, ok bool) {
 	order, nodes := reader.Root.Order[0], reader.Fn.Vars[0]
 	i := slices.IndexFunc(b.Root.Children, func(n *Node) bool { return n.VarName == order.VarName })
@@ -60,7 +62,8 @@ func (p *Plan) keyFor(b, reader *Block) (key OrderKey, ok bool) {
 	if key.IsCount {
 		return key, key.Desc && n.Def.Count && (n.Def.List || n.Edges)
 	}
-	return key, key.HasIndex(p.Schema)
+	isText := n.Def.Type == types.String || n.Def.Type == types.Default
+	return key, key.HasIndex(p.Schema) && !isText
 }
 
 // hasOnlyPlainFields reports whether the block has no output and no page, and its fields for a graph node do not depend on other ones.

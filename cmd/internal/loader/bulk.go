@@ -72,12 +72,16 @@ func Bulk() *cobra.Command {
 			if err := os.Mkdir(load.TempDir, 0o700); err != nil { // a new directory has none of the user's files, so it can be deleted
 				return err
 			}
-			err = errors.Join(bulk.Run(cmd.Context(), load), serve.RemoveUnfinished(f.Data))
-			if cfg.DryRun {
+			switch err := bulk.Run(cmd.Context(), load); {
+			case cfg.DryRun:
 				return err
-			}
-			if err != nil {
+			case errors.Is(err, bulk.ErrLacksUnique): // a server may start, so that the user can correct the duplicates
+				return errors.Join(err, serve.RemoveUnfinished(f.Data))
+			case err != nil:
 				return errors.Join(err, fmt.Errorf("the load is incomplete: delete %s before you repeat it", f.Data))
+			}
+			if err := serve.RemoveUnfinished(f.Data); err != nil {
+				return err
 			}
 			if groups > 1 {
 				fmt.Fprintf(cmd.ErrOrStderr(), "to run all groups on this machine: dragg up --data %s --groups %d\n", f.Data, groups)

@@ -3,6 +3,7 @@ package serve
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -31,9 +32,13 @@ const UnfinishedDir = "unfinished-load"
 
 // checkFinished returns an error if dir, or the directory above that of a single node, has an UnfinishedDir.
 func checkFinished(dir string) error {
-	for _, data := range []string{dir, filepath.Dir(filepath.Clean(dir))} {
+	places := []string{dir, filepath.Join(dir, "..")}
+	if target, err := filepath.EvalSymlinks(dir); err == nil {
+		places = append(places, filepath.Join(target, ".."))
+	}
+	for _, data := range places {
 		if Contains(data, UnfinishedDir) {
-			return fmt.Errorf("--data: dragg bulk or dragg restore has not finished filling %s: wait for it. If it was killed, delete %[1]s "+
+			return fmt.Errorf("--data: dragg bulk or dragg restore has not finished filling %s: wait for it. If it has ended, delete %[1]s "+
 				"and repeat it", data)
 		}
 	}
@@ -42,7 +47,11 @@ func checkFinished(dir string) error {
 
 // RemoveUnfinished durably removes the UnfinishedDir of a data directory.
 func RemoveUnfinished(data string) error {
-	return errors.Join(os.RemoveAll(filepath.Join(data, UnfinishedDir)), file.Sync(data), file.Sync(filepath.Dir(filepath.Clean(data))))
+	err := errors.Join(os.RemoveAll(filepath.Join(data, UnfinishedDir)), file.Sync(data))
+	if parentErr := file.Sync(filepath.Join(data, "..")); !errors.Is(parentErr, fs.ErrPermission) { // it may belong to another user
+		err = errors.Join(err, parentErr)
+	}
+	return err
 }
 
 // BulkConfig returns the settings for filling a new database in f.Data. The nodes have the directories and addresses that dragg up gives
