@@ -13,6 +13,8 @@ import (
 	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/internal/await"
 	"dragg/internal/seed"
 	"dragg/protos/pb"
@@ -202,4 +204,23 @@ func TestOrdersUnderRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.checkOrders(rnd, 15)
+}
+
+// A text of another site or of a backup may be too long for the index. A ranking by its variable must still contain it.
+func TestRankingContainsUnindexedText(t *testing.T) {
+	s := startClubs(t, embedded.ForTest(t))
+	if err := s.d.Executor().Alter(t.Context(), access.System(0), &api.Operation{Schema: "name: string @index(exact) ."}); err != nil {
+		t.Fatal(err)
+	}
+	edges := []graph.Edge{{Subject: 1, Predicate: graph.Pred("name"), Value: types.OfString(strings.Repeat("a", 70_000)), Accepted: true}}
+	for u := graph.UID(firstPerson); u <= lastPerson; u++ {
+		edges = append(edges, graph.Edge{Subject: u, Predicate: graph.Pred("name"), Value: types.OfString(fmt.Sprint("b", u))})
+	}
+	if err := s.d.Executor().CommitEdges(t.Context(), [][]graph.Edge{edges}); err != nil {
+		t.Fatal(err)
+	}
+	got := s.listsOf(`{ var(func: has(name)) { n as name } x(func: uid(n), orderasc: val(n), PAGE) { uid } }`, "first: 1")
+	if text := fmt.Sprintf("%s", got); text != `[[{"uid":"0x1"}]]` {
+		t.Errorf("got %s, want node 0x1", text)
+	}
 }
