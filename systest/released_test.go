@@ -5,8 +5,8 @@ package systest
 import (
 	"fmt"
 	"net/http"
-	"os/exec"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"

@@ -120,8 +120,11 @@ func TestServersRefuseUnfinishedDirectory(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, args := range [][]string{
-		{"up", "--data", dir}, {"up", "--data", dir, "--groups", "2"}, {"bulk", "--data", dir},
-		{"zero", "--data", filepath.Join(dir, "zero")}, {"alpha", "--data", filepath.Join(dir, "alpha1") + "/"},
+		{"up", "--data", dir},
+		{"up", "--data", dir, "--groups", "2"},
+		{"bulk", "--data", dir},
+		{"zero", "--data", filepath.Join(dir, "zero")},
+		{"alpha", "--data", filepath.Join(dir, "alpha1") + "/"},
 	} {
 		if _, err := runDragg(t, args...); !strings.Contains(fmt.Sprint(err), "has not finished filling "+dir) {
 			t.Errorf("%v: error %v", args, err)
