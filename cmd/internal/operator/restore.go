@@ -41,7 +41,8 @@ func Restore() *cobra.Command {
 				return errors.New("--into-namespace needs the data to write there: specify --namespace or --predicates")
 			}
 			if isPartial {
-				if only.Into = only.Namespace; cmd.Flags().Changed("into-namespace") {
+				only.Into = only.Namespace
+				if cmd.Flags().Changed("into-namespace") {
 					only.Into = graph.Namespace(into)
 				}
 				b.cfg.Only = only
