@@ -25,6 +25,7 @@ import (
 	"dragg/alpha"
 	"dragg/embedded/nodes"
 	"dragg/internal/rpc"
+	"dragg/internal/unfinished"
 	"dragg/zero"
 )
 
@@ -50,6 +51,9 @@ const maxMessageBytes = 1 << 30
 
 // Open opens the database in dir, or creates it. ctx limits only the start.
 func Open(ctx context.Context, dir string, opts Options) (*Database, error) {
+	if err := unfinished.Check(dir); err != nil {
+		return nil, err
+	}
 	z := zero.Config{Dir: filepath.Join(dir, "zero"), EncryptionKey: opts.EncryptionKey, Logger: opts.Logger}
 	a := alpha.Config{
 		Dir: filepath.Join(dir, "alpha"), EncryptionKey: opts.EncryptionKey, Logger: opts.Logger, MemoryBytes: cmp.Or(opts.MemoryBytes, 256<<20),

@@ -13,6 +13,7 @@ import (
 	"dragg/bulk"
 	"dragg/cmd/internal/cli"
 	"dragg/cmd/internal/serve"
+	"dragg/internal/unfinished"
 	"dragg/load/live"
 )
 
@@ -68,7 +69,7 @@ func Bulk() *cobra.Command {
 				return err
 			}
 			defer func() { err = errors.Join(err, stop()) }()
-			load.TempDir = filepath.Join(f.Data, serve.UnfinishedDir)
+			load.TempDir = filepath.Join(f.Data, unfinished.Dir)
 			if err := os.Mkdir(load.TempDir, 0o700); err != nil { // a new directory has none of the user's files, so it can be deleted
 				return err
 			}
@@ -76,11 +77,11 @@ func Bulk() *cobra.Command {
 			case cfg.DryRun:
 				return err
 			case errors.Is(err, bulk.ErrLacksUnique): // a server may start, so that the user can correct the duplicates
-				return errors.Join(err, serve.RemoveUnfinished(f.Data))
+				return errors.Join(err, unfinished.Remove(f.Data))
 			case err != nil:
 				return errors.Join(err, fmt.Errorf("the load is incomplete: delete %s before you repeat it", f.Data))
 			}
-			if err := serve.RemoveUnfinished(f.Data); err != nil {
+			if err := unfinished.Remove(f.Data); err != nil {
 				return err
 			}
 			if groups > 1 {

@@ -88,5 +88,13 @@ func restore(cmd *cobra.Command, b *backupFlags, directory *directoryFlags, ts g
 	if err := b.open(cmd, "from"); err != nil {
 		return restored, err
 	}
-	return directory.restore(cmd.Context(), b.cfg, ts)
+	quiet := b.log
+	if quiet.Level == "info" { // the restore logs its own progress
+		quiet.Level = "warn"
+	}
+	nodeLog, err := quiet.Logger(cmd.ErrOrStderr())
+	if err != nil {
+		return restored, err
+	}
+	return directory.restore(cmd.Context(), b.cfg, ts, nodeLog)
 }

@@ -19,6 +19,7 @@ import (
 	"dragg/cmd/internal/serve"
 	"dragg/graph"
 	"dragg/internal/file"
+	"dragg/internal/unfinished"
 	"dragg/load/backup"
 )
 
@@ -59,12 +60,15 @@ func (d *directoryFlags) check(f *pflag.FlagSet, isPartial bool) error {
 	return serve.CheckBulkGroups(d.groups)
 }
 
-// restore restores backups into the directory. It fills the nodes in a subdirectory, so that it can remove them after a failure.
-func (d *directoryFlags) restore(ctx context.Context, from backup.Config, ts graph.Timestamp) (_ backup.Restored, err error) {
+// restore restores backups into the directory. It fills the nodes in a subdirectory, so that it can remove them after a failure. nodeLog
+// receives the log of these nodes.
+func (d *directoryFlags) restore(
+	ctx context.Context, from backup.Config, ts graph.Timestamp, nodeLog *slog.Logger,
+) (_ backup.Restored, err error) {
 	f, a, defaults := &serve.Flags{}, &serve.AlphaFlags{}, pflag.NewFlagSet("", pflag.ContinueOnError)
 	f.Add(defaults, "data")
 	a.Add(defaults)
-	f.Data, f.Memory, f.KeyFile = filepath.Join(d.dir, serve.UnfinishedDir, "nodes"), d.memory, cmp.Or(d.keyFile, from.KeyFile)
+	f.Data, f.Memory, f.KeyFile = filepath.Join(d.dir, unfinished.Dir, "nodes"), d.memory, cmp.Or(d.keyFile, from.KeyFile)
 	if err := errors.Join(defaults.Set("disk-reserve", d.reserve.String()), f.Check(), a.Check(&f.Security), d.checkEmpty()); err != nil {
 		return backup.Restored{}, err
 	}
@@ -72,11 +76,11 @@ func (d *directoryFlags) restore(ctx context.Context, from backup.Config, ts gra
 	if err != nil {
 		return backup.Restored{}, err
 	}
-	defer func() { err = errors.Join(err, lock.Release(), serve.RemoveUnfinished(d.dir)) }()
+	defer func() { err = errors.Join(err, lock.Release(), unfinished.Remove(d.dir)) }()
 	if err := os.RemoveAll(f.Data); err != nil { // the remains of a restore that was killed
 		return backup.Restored{}, err
 	}
-	cfg := serve.BulkConfig(f, a, d.groups, serve.LimitMemory(ctx, f.Memory), slog.New(warningsOnly{from.Logger.Handler()}))
+	cfg := serve.BulkConfig(f, a, d.groups, serve.LimitMemory(ctx, f.Memory), nodeLog)
 	cfg.TempDir = filepath.Join(f.Data, "sort")
 	if err := os.MkdirAll(cfg.TempDir, 0o700); err != nil {
 		return backup.Restored{}, err
@@ -95,7 +99,7 @@ func (d *directoryFlags) checkEmpty() error {
 		return fmt.Errorf("--data: %w", err)
 	}
 	for _, e := range entries {
-		if e.Name() != serve.UnfinishedDir && e.Name() != "lost+found" { // a new volume has lost+found
+		if e.Name() != unfinished.Dir && e.Name() != "lost+found" { // a new volume has lost+found
 			return fmt.Errorf("--data: %s is not empty, it has %s: specify a new directory", d.dir, e.Name())
 		}
 	}
@@ -129,22 +133,4 @@ func (d *directoryFlags) startCommand(backupKey string) string {
 		command += " --encryption-key " + quoteForShell(key)
 	}
 	return command
-}
-
-// warningsOnly hides the ordinary messages of nodes that run only for a restore, except at the level debug.
-type warningsOnly struct{ slog.Handler }
-
-// Enabled implements slog.Handler.
-func (h warningsOnly) Enabled(ctx context.Context, level slog.Level) bool {
-	return h.Handler.Enabled(ctx, level) && (level >= slog.LevelWarn || h.Handler.Enabled(ctx, slog.LevelDebug))
-}
-
-// WithAttrs implements slog.Handler.
-func (h warningsOnly) WithAttrs(attrs []slog.Attr) slog.Handler {
-	return warningsOnly{h.Handler.WithAttrs(attrs)}
-}
-
-// WithGroup implements slog.Handler.
-func (h warningsOnly) WithGroup(name string) slog.Handler {
-	return warningsOnly{h.Handler.WithGroup(name)}
 }

@@ -1,18 +1,14 @@
 package serve
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
-	"os"
 	"path/filepath"
 	"runtime"
 	"strconv"
 
 	"dragg/bulk"
 	"dragg/cmd/internal/cli"
-	"dragg/internal/file"
 	"dragg/zero"
 )
 
@@ -24,34 +20,6 @@ func CheckBulkGroups(groups int) error {
 		return fmt.Errorf("--groups %d: use 1 to %d", groups, maxBulkGroups)
 	}
 	return nil
-}
-
-// UnfinishedDir is the subdirectory of a data directory in which a bulk load or a restore works. No server starts while it exists, because
-// the server would seem to have lost the data.
-const UnfinishedDir = "unfinished-load"
-
-// checkFinished returns an error if dir, or the directory above that of a single node, has an UnfinishedDir.
-func checkFinished(dir string) error {
-	places := []string{dir, filepath.Join(dir, "..")}
-	if target, err := filepath.EvalSymlinks(dir); err == nil {
-		places = append(places, filepath.Join(target, ".."))
-	}
-	for _, data := range places {
-		if Contains(data, UnfinishedDir) {
-			return fmt.Errorf("--data: dragg bulk or dragg restore has not finished filling %s: wait for it. If it has ended, delete %[1]s "+
-				"and repeat it", data)
-		}
-	}
-	return nil
-}
-
-// RemoveUnfinished durably removes the UnfinishedDir of a data directory.
-func RemoveUnfinished(data string) error {
-	err := errors.Join(os.RemoveAll(filepath.Join(data, UnfinishedDir)), file.Sync(data))
-	if parentErr := file.Sync(filepath.Join(data, "..")); !errors.Is(parentErr, fs.ErrPermission) { // it may belong to another user
-		err = errors.Join(err, parentErr)
-	}
-	return err
 }
 
 // BulkConfig returns the settings for filling a new database in f.Data. The nodes have the directories and addresses that dragg up gives

@@ -11,6 +11,7 @@ import (
 	"dragg/cmd/internal/cli"
 	"dragg/internal/kafkanet"
 	"dragg/internal/telemetry"
+	"dragg/internal/unfinished"
 	"dragg/schema"
 )
 
@@ -21,7 +22,10 @@ const minMemoryBytes = 48 << 20
 // Check returns an error if one of the flags that all servers share is invalid.
 func (f *Flags) Check() error {
 	_, badCollector := telemetry.ReadSettings(f.collector, os.Getenv)
-	problems := []error{checkSystem(), f.Security.check(), badCollector, checkFinished(f.Data)}
+	problems := []error{checkSystem(), f.Security.check(), badCollector}
+	if err := unfinished.Check(f.Data); err != nil {
+		problems = append(problems, fmt.Errorf("--data: %w", err))
+	}
 	if f.ownAddress != "" {
 		problems = append(problems, checkAddresses("my", f.ownAddress))
 	}
