@@ -19,6 +19,7 @@ import (
 	"dragg/alpha/changes"
 	"dragg/alpha/feed"
 	"dragg/alpha/internal/backups"
+	"dragg/alpha/internal/cypher"
 	"dragg/alpha/jobs"
 	"dragg/alpha/leader"
 	"dragg/alpha/lookup"
@@ -61,6 +62,7 @@ type Node struct {
 	peers   *peers.Peers
 	alterer *alter.Alterer
 	txns    *txn.Executor
+	cypher  *cypher.Service
 	leader  *leader.Leader
 	feeds   *feed.Runner
 	sites   *site.Exchange
@@ -137,6 +139,7 @@ func (n *Node) build() {
 		Audit: n.cfg.Audit, AuditRequests: n.cfg.AuditRequests,
 		HomeLease: leases.HomeLease,
 	})
+	n.cypher = cypher.New(cypher.Config{Runner: n.txns.Runner(), Version: n.cfg.Version})
 	source := &changes.Source{
 		Peers: n.peers, Shard: n.shard, Guard: n.guard, Gaps: &changes.Gaps{Zero: n.zero},
 		MaxBytes: int(min(32<<20, n.cfg.MemoryBytes/32)), // a quarter of what the requests of one client may reserve
@@ -164,7 +167,7 @@ func (n *Node) build() {
 	})
 	n.jobs = jobs.NewQueue(n.id.Node, n.lg)
 	n.server = server.New(server.Config{
-		Backups: n.backups, Jobs: n.jobs, ShutDown: n.cfg.ShutDown,
+		Backups: n.backups, Jobs: n.jobs, ShutDown: n.cfg.ShutDown, Cypher: n.cypher,
 		ID: n.id, Zero: n.zero, Shard: n.shard, Peers: n.peers, Executor: n.txns, Readiness: n.Readiness, Context: n.runCtx, Logger: n.lg,
 		Access: control, Audit: n.cfg.Audit, Changes: source,
 		Guard: n.guard, LogDir: n.walDir(), Keys: n.keys, Address: n.cfg.Address, AdminToken: n.cfg.AdminToken, GraphQL: n.cfg.GraphQL,

@@ -14,6 +14,7 @@ import (
 	"dragg/alpha/graphql"
 	"dragg/alpha/internal/adminapi"
 	"dragg/alpha/internal/backups"
+	"dragg/alpha/internal/cypher"
 	"dragg/alpha/jobs"
 	"dragg/alpha/lookup"
 	"dragg/alpha/peers"
@@ -38,6 +39,7 @@ type Config struct {
 	Shard     *shard.Shard
 	Peers     *peers.Peers
 	Executor  *txn.Executor
+	Cypher    *cypher.Service
 	Access    *access.Control
 	Changes   *changes.Source
 	Readiness func() admin.Readiness
