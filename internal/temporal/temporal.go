@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"time"
-	_ "time/tzdata" // the database of time zones
 )
 
 // Kind is the type of an Instant.
@@ -20,6 +19,22 @@ const (
 	Time // a time of day with an offset
 	LocalDateTime
 	DateTime // with an offset, or in a named zone
+)
+
+// String returns the name of the function that creates instants of the kind.
+func (k Kind) String() string {
+	return [...]string{"date", "localtime", "time", "localdatetime", "datetime"}[k]
+}
+
+func (k Kind) hasDate() bool { return k != LocalTime && k != Time }
+func (k Kind) hasTime() bool { return k != Date }
+func (k Kind) hasZone() bool { return k == Time || k == DateTime }
+
+const (
+	maxYear         = 999_999_999
+	nanosPerSecond  = 1_000_000_000
+	secondsPerDay   = 86_400
+	secondsPerMonth = 2_629_746 // on average
 )
 
 // Instant is a date, a time of day, or both.
@@ -48,9 +63,6 @@ func (a Instant) ZoneName() string {
 	return a.T.Location().String()
 }
 
-// String returns the instant in the form of ISO 8601.
-func (a Instant) String() string { return a.T.Format(time.RFC3339Nano) }
-
 // Duration is an amount of time. Months and days have no fixed length, so they are separate from the seconds.
 type Duration struct {
 	Months, Days, Seconds int64
@@ -59,7 +71,6 @@ type Duration struct {
 
 // Compare orders durations by their average lengths, and then by their fields.
 func (d Duration) Compare(e Duration) int {
-	const secondsPerMonth, secondsPerDay = 2_629_746, 86_400
 	average := func(d Duration) float64 {
 		return float64(d.Months)*secondsPerMonth + float64(d.Days)*secondsPerDay + float64(d.Seconds)
 	}
@@ -69,5 +80,26 @@ func (d Duration) Compare(e Duration) int {
 	)
 }
 
-// String returns the duration in the form of ISO 8601.
-func (d Duration) String() string { return fmt.Sprintf("P%dM%dDT%d.%09dS", d.Months, d.Days, d.Seconds, d.Nanos) }
+// Reason is the kind of an Error.
+type Reason uint8
+
+// The reasons.
+const (
+	BadText     Reason = iota // a text is no instant, duration or zone
+	BadArgument               // a field is unknown, missing or out of range
+	WrongKind                 // an instant lacks the date, time or zone that an operation needs
+	Overflow                  // the result of arithmetic is out of range
+)
+
+// Error is the type of all errors of this package.
+type Error struct {
+	Reason  Reason
+	Message string
+}
+
+// Error returns the message.
+func (e *Error) Error() string { return e.Message }
+
+func fail(reason Reason, format string, args ...any) error {
+	return &Error{reason, fmt.Sprintf(format, args...)}
+}
