@@ -24,7 +24,7 @@ func ParseForMutation(text string, vars map[string]string, usedVars []string) (*
 func ParseWithOptions(text string, vars map[string]string, usedVars []string, opts Options) (*Document, error) {
 	p, err := newParser(text, opts)
 	if err != nil {
-		return nil, err
+		return nil, withCypherHint(err, text)
 	}
 	defer p.release()
 	if p.peek().kind == tEOF {
@@ -43,7 +43,7 @@ func ParseWithOptions(text string, vars map[string]string, usedVars []string, op
 	}
 	if err != nil {
 		p.tree.free()
-		return nil, err
+		return nil, withCypherHint(err, text)
 	}
 	doc.tree = p.tree
 	return doc, nil

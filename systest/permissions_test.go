@@ -63,6 +63,7 @@ func httpPermissions() map[string]string {
 		"alpha /query": clients, "alpha /mutate": clients, "alpha /commit": clients, "alpha /alter": clients, "alpha /admin": clients, "alpha GET /admin": clients,
 		"alpha /query/": everybody, "alpha /mutate/": everybody, "alpha /commit/": everybody, "alpha /alter/": everybody, // these only return errors
 		"alpha POST /import":  clients,
+		"alpha /cypher":       clients,
 		"alpha /admin/schema": "tenant root", "alpha /admin/schema/validate": clients, "alpha /graphql": clients,
 		"alpha GET /admin/schema/proposal": clients,
 		"alpha /admin/shutdown":            "login root admin", "alpha /admin/draining": "login root operator admin",

@@ -12,6 +12,7 @@ import (
 
 	"github.com/klauspost/compress/gzhttp"
 
+	"dragg/alpha/internal/cypher/status"
 	"dragg/cluster/admin"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -29,7 +30,7 @@ const (
 // mutation has changed.
 const touchedHeader = "Dgraph-TouchedUids"
 
-// Handler returns the HTTP API for clients: /query, /mutate, /commit, /alter, /health, /ready, /state, /metrics, profiles,
+// Handler returns the HTTP API for clients: /query, /cypher, /mutate, /commit, /alter, /health, /ready, /state, /metrics, profiles,
 // stored data, the endpoints that a web console needs, and /v1 for operators.
 func (s *Server) Handler() http.Handler {
 	clients, operators := http.NewServeMux(), http.NewServeMux()
@@ -76,6 +77,7 @@ func (s *Server) routes() []route {
 	return []route{
 		{"/query", checked, postOnly(s.httpQuery)},
 		{"/query/", everybody, invalid},
+		{"/cypher", checked, postOnly(s.httpCypher)},
 		{"/mutate", checked, postOnly(s.httpMutate)},
 		{"/mutate/", everybody, invalid},
 		{"POST /import", checked, http.HandlerFunc(s.httpImport)},
@@ -174,6 +176,8 @@ type httpError struct {
 type errorExtensions struct {
 	Code  string `json:"code"`  // one of the codes that clients of this API know
 	Class string `json:"class"` // tells how a client can react; see fault.CodeOf
+	// Status is the code that Neo4j has for the failure of a Cypher statement; otherwise "".
+	Status status.Code `json:"status,omitempty"`
 	// Line and Column are the position in the query, mutation or schema, starting at 1. They are 0 if there is none.
 	Line   int `json:"line,omitempty"`
 	Column int `json:"column,omitempty"`
@@ -192,6 +196,9 @@ func sendError(w http.ResponseWriter, code string, failure error, withData bool)
 		Position() (line, column int)
 	}](failure); ok {
 		ext.Line, ext.Column = at.Position()
+	}
+	if e, ok := errors.AsType[*status.Error](failure); ok {
+		ext.Status = e.Code
 	}
 	message := fault.Truncate(failure.Error())
 	e := map[string]any{"errors": []httpError{{message, ext}}}

@@ -70,6 +70,12 @@ func (s *service) do(ctx context.Context, req *api.Request, doc txn.Document) (*
 	if err != nil {
 		return nil, err
 	}
+	switch inCypher, err := isCypher(ctx); {
+	case err != nil:
+		return nil, err
+	case inCypher:
+		return s.server.grpcCypher(ctx, req, &opts)
+	}
 	opts.Document = doc
 	return s.server.txns.Execute(ctx, senderOf(ctx), req, opts)
 }

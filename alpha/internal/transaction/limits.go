@@ -85,6 +85,11 @@ func (l QueryLimits) cappedBy(other QueryLimits) QueryLimits {
 	}
 }
 
+// ResponseBytes returns the maximum size of the response to a request with the given limits.
+func (r *Runner) ResponseBytes(given QueryLimits) int {
+	return r.limits.Query.cappedBy(given).ResponseBytes
+}
+
 func (l QueryLimits) queryOptions(b *query.Budget) query.Options {
 	return query.Options{MaxEdges: l.Edges, MemoryBytes: l.MemoryBytes, RecurseDepth: l.RecurseDepth, Budget: b}
 }
