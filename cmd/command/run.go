@@ -88,15 +88,16 @@ func execute(ctx context.Context, cmd *cobra.Command) error {
 func Root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "dragg",
-		Short: "A distributed graph database that speaks DQL",
+		Short: "A distributed graph database that speaks DQL and Cypher",
 		Long: "Dragg is a distributed graph database. Clients of Dgraph's API work with it unchanged.\n\n" +
 			"  dragg up            run a database in one process, with its data in ./data\n" +
 			"  dragg live -f FILE  load RDF or JSON\n" +
 			"  dragg query '{ q(func: has(director.film), first: 3) { uid name@en } }'",
 	}
 	root.AddCommand(
-		Up(), Zero(), Alpha(), Live(), Bulk(), Import(), Export(), Query(), Mutate(), Schema(), Changes(), Feed(), Adapter(), GraphQL(), Site(),
-		MCP(), Cluster(), Backup(), Restore(), operator.Recover(), Cert(), Access(), Login(), ACL(), Key(), Audit(), Fsck(), Debug(), version(),
+		Up(), Zero(), Alpha(), Live(), Bulk(), Import(), Export(), Query(), client.Cypher(), Mutate(), Schema(), Changes(), Feed(), Adapter(),
+		GraphQL(), Site(), MCP(), Cluster(), Backup(), Restore(), operator.Recover(), Cert(), Access(), Login(), ACL(), Key(), Audit(), Fsck(),
+		Debug(), version(),
 	)
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
 		var invalid *pflag.InvalidValueError

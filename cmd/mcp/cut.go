@@ -37,6 +37,14 @@ const (
 // cut copies JSON. It omits elements of lists, and the ends of long texts and vectors, so that the result has about limits.Bytes at most.
 // The notes describe what is missing.
 func cut(data []byte, limits Limits) (text string, notes []string, err error) {
+	forDQL := advice{smaller: "fewer fields, or fewer edges with (first: 5)", paging: "first and offset, or a filter"}
+	return cutWithAdvice(data, limits, forDQL)
+}
+
+// advice names the ways of a query language to get a smaller element, and the next elements of a list.
+type advice struct{ smaller, paging string }
+
+func cutWithAdvice(data []byte, limits Limits, a advice) (text string, notes []string, err error) {
 	c := &cutter{limits: limits, in: json.NewDecoder(bytes.NewReader(data))}
 	c.in.UseNumber()
 	if err := c.value("", limits.Bytes); err != nil {
@@ -45,7 +53,7 @@ func cut(data []byte, limits Limits) (text string, notes []string, err error) {
 	if _, err := c.in.Token(); err != io.EOF { //nolint:errorlint // the decoder does not wrap it
 		return "", nil, fmt.Errorf("read the result: unexpected text after the end: %v", err)
 	}
-	return string(c.out), c.summary(), nil
+	return string(c.out), c.summary(a), nil
 }
 
 // value copies the next value. It omits the elements of lists with which the output would have more than end bytes.
@@ -165,7 +173,7 @@ func (c *cutter) list(path string, end int) error {
 const maxNotes = 10
 
 // summary returns a note for each path at which something is missing.
-func (c *cutter) summary() (list []string) {
+func (c *cutter) summary(a advice) (list []string) {
 	byPath := map[string]int{}
 	var all []omission
 	var counts []int
@@ -182,13 +190,13 @@ func (c *cutter) summary() (list []string) {
 		if i == maxNotes {
 			return append(list, fmt.Sprintf("cut: %d more lists and texts", len(all)-maxNotes))
 		}
-		list = append(list, o.note(counts[i]))
+		list = append(list, o.note(counts[i], a))
 	}
 	return list
 }
 
 // note describes an omission, which occurred the given number of times.
-func (o omission) note(times int) string {
+func (o omission) note(times int, a advice) string {
 	switch {
 	case o.isVector:
 		return fmt.Sprintf("cut: %s contains long lists of numbers, of which the first %d are shown", o.path, o.kept)
@@ -197,10 +205,9 @@ func (o omission) note(times int) string {
 	case o.isText:
 		return fmt.Sprintf("cut: %s contains %d long texts, of which only the beginning is shown", o.path, times)
 	case o.kept == 0 && times == 1:
-		return fmt.Sprintf("cut: none of the %d elements of %s fits the limit; select fewer fields, or fewer edges with (first: 5)",
-			o.omitted, o.path)
+		return fmt.Sprintf("cut: none of the %d elements of %s fits the limit; select %s", o.omitted, o.path, a.smaller)
 	case times == 1:
-		return fmt.Sprintf("cut: %s shows %d of %d elements; for the others, use first and offset, or a filter", o.path, o.kept, o.kept+o.omitted)
+		return fmt.Sprintf("cut: %s shows %d of %d elements; for the others, use %s", o.path, o.kept, o.kept+o.omitted, a.paging)
 	}
-	return fmt.Sprintf("cut: %d lists of %s are incomplete; use first and offset, or a filter", times, o.path)
+	return fmt.Sprintf("cut: %d lists of %s are incomplete; use %s", times, o.path, a.paging)
 }

@@ -18,6 +18,7 @@ trigram: regexp, match; hnsw: nearest.`
 
 type schemaInput struct {
 	Contains string `json:"contains,omitempty" jsonschema:"shows only names with this text, for a large schema"`
+	Language string `json:"language,omitempty" jsonschema:"cypher shows labels, relationship types and properties; the default is dql"`
 }
 
 // readSchema returns the schema without the predicates and types of the system.
@@ -52,6 +53,16 @@ func (t *tools) schema(ctx context.Context, in schemaInput) ([]string, error) {
 			return nil, fmt.Errorf("no name contains %q: call this tool without arguments", in.Contains)
 		}
 	}
+	switch strings.ToLower(in.Language) {
+	case "cypher":
+		return t.cypherSchema(ctx, s)
+	case "", "dql":
+		return t.dqlSchema(ctx, s)
+	}
+	return nil, errors.New("language must be dql or cypher")
+}
+
+func (t *tools) dqlSchema(ctx context.Context, s schema.JSON) ([]string, error) {
 	targets, err := t.edgeTargets(ctx, s.Predicates)
 	if err != nil {
 		return nil, err
@@ -62,6 +73,11 @@ func (t *tools) schema(ctx context.Context, in schemaInput) ([]string, error) {
 			lines[i] = strings.TrimSuffix(lines[i], "\n") + " # " + types + "\n"
 		}
 	}
+	return t.fitLines(lines, exampleQuery(s)), nil
+}
+
+// fitLines returns the first lines of a schema as one text within the limit, and the notes. example may be "".
+func (t *tools) fitLines(lines []string, example string) []string {
 	text, shown := "", 0
 	for shown < len(lines) && len(text)+len(lines[shown]) <= t.limits.Bytes {
 		text += lines[shown]
@@ -71,10 +87,10 @@ func (t *tools) schema(ctx context.Context, in schemaInput) ([]string, error) {
 	if shown < len(lines) {
 		notes = append(notes, fmt.Sprintf("cut: shows %d of %d lines; use contains to see the others", shown, len(lines)))
 	}
-	if example := exampleQuery(s); example != "" {
+	if example != "" {
 		notes = append(notes, "example: "+example)
 	}
-	return append([]string{text}, notes...), nil
+	return append([]string{text}, notes...)
 }
 
 // maxSampledEdges is the maximum number of predicates for which edgeTargets reads a sample.

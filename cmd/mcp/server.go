@@ -37,7 +37,7 @@ type Limits struct {
 }
 
 const instructions = "Dragg is a graph database: nodes have values and edges, which are called predicates. " +
-	"First read the schema. Find nodes with search, and follow their edges with query. All tools only read."
+	"First read the schema. Find nodes with search, and follow their edges with query (DQL) or cypher. All tools only read."
 
 // New returns a server with the tools for a database.
 func New(db Database, limits Limits, version string) *sdk.Server {
@@ -48,27 +48,36 @@ func New(db Database, limits Limits, version string) *sdk.Server {
 	addTool(s, "schema", schemaDescription, t.schema)
 	addTool(s, "search", searchDescription, t.search)
 	addTool(s, "query", queryDescription, t.query)
+	if db, ok := db.(CypherDatabase); ok {
+		addCypherTool(s, db, limits)
+	}
 	return s
 }
 
 // addTool adds a tool that returns texts.
 func addTool[In any](s *sdk.Server, name, description string, call func(ctx context.Context, in In) ([]string, error)) {
-	closed := false
-	tool := &sdk.Tool{
-		Name: name, Description: description,
-		Annotations: &sdk.ToolAnnotations{ReadOnlyHint: true, IdempotentHint: true, OpenWorldHint: &closed},
-	}
-	sdk.AddTool(s, tool, func(ctx context.Context, _ *sdk.CallToolRequest, in In) (*sdk.CallToolResult, any, error) {
-		texts, err := call(ctx, in)
-		if err != nil {
-			return nil, nil, err
-		}
-		r := &sdk.CallToolResult{}
-		for _, text := range texts {
-			r.Content = append(r.Content, &sdk.TextContent{Text: text})
-		}
-		return r, nil, nil
+	sdk.AddTool(s, readingTool(name, description), func(ctx context.Context, _ *sdk.CallToolRequest, in In) (*sdk.CallToolResult, any, error) {
+		return resultOf(call(ctx, in))
 	})
+}
+
+func readingTool(name, description string) *sdk.Tool {
+	return &sdk.Tool{
+		Name: name, Description: description,
+		Annotations: &sdk.ToolAnnotations{ReadOnlyHint: true, IdempotentHint: true, OpenWorldHint: new(false)},
+	}
+}
+
+// resultOf returns the result of a tool that has returned texts or an error.
+func resultOf(texts []string, err error) (*sdk.CallToolResult, any, error) {
+	if err != nil {
+		return nil, nil, err
+	}
+	r := &sdk.CallToolResult{}
+	for _, text := range texts {
+		r.Content = append(r.Content, &sdk.TextContent{Text: text})
+	}
+	return r, nil, nil
 }
 
 // tools contains the functions behind the tools. Each returns the result, and the notes if there are any.

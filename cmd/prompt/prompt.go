@@ -71,6 +71,8 @@ type Config struct {
 	Mode Mode
 	// MayChange reports that the Executor supports ModeMutate and ModeAlter.
 	MayChange bool
+	// IsCypher reports that the queries are statements of Cypher. The value of a variable is then JSON.
+	IsCypher bool
 	// Vars holds the initial query variables, by name with the $.
 	Vars map[string]string
 }
@@ -95,7 +97,11 @@ func New(cfg Config) *Prompt {
 // Run executes queries until the input ends, the user types \quit, or ctx ends. Then it returns nil. It returns an error if
 // reading or writing fails.
 func (p *Prompt) Run(ctx context.Context) error {
-	err := p.print(`A query is executed when its braces are closed. Type \help for help, or Ctrl-D to quit.` + "\n")
+	greeting := "A query is executed when its braces are closed."
+	if p.cfg.IsCypher {
+		greeting = "A statement is executed after a semicolon or an empty line."
+	}
+	err := p.print(greeting + ` Type \help for help, or Ctrl-D to quit.` + "\n")
 	for err == nil {
 		err = p.statement(ctx)
 		if errors.Is(err, ErrInterrupted) {
@@ -118,27 +124,39 @@ func (p *Prompt) print(text string) error {
 
 // statement reads a command or a query of one or more lines, and executes it.
 func (p *Prompt) statement(ctx context.Context) error {
-	line, err := p.cfg.Lines.Line(ctx, "dragg> ")
+	mark, query := "dragg> ", p.query
+	if p.cfg.IsCypher {
+		mark, query = "cypher> ", p.cypher
+	}
+	line, err := p.cfg.Lines.Line(ctx, mark)
 	if err != nil {
 		return err
 	}
 	if line = strings.TrimSpace(line); line == "" {
 		return nil
 	}
+	if p.cfg.IsCypher && line[0] == ':' { // as in other shells for Cypher
+		line = `\` + strings.TrimSuffix(line[1:], ";")
+	}
 	if !strings.HasPrefix(line, `\`) {
-		return p.query(ctx, p.cfg.Mode, line)
+		return query(ctx, p.cfg.Mode, line)
 	}
 	name, rest, _ := strings.Cut(line, " ")
 	rest = strings.TrimSpace(rest)
 	mode, asks := map[string]Mode{`\explain`: ModeExplain, `\profile`: ModeProfile}[name]
 	switch {
+	case !asks && p.cfg.IsCypher:
+		p.cfg.Lines.Remember(line)
+		return p.cypherCommand(ctx, name, rest)
 	case !asks:
 		p.cfg.Lines.Remember(line)
 		return p.command(ctx, name, rest)
 	case rest != "":
-		return p.query(ctx, mode, rest)
+		return query(ctx, mode, rest)
 	case p.last == "":
 		return p.print("There is no last query; write one after " + name + ".\n")
+	case p.cfg.IsCypher:
+		return p.execute(ctx, Request{Text: p.last, Vars: p.vars, Mode: mode})
 	}
 	return p.execute(ctx, Request{Text: p.last, Vars: p.varsOf(dql.ReadInput(p.last)), Mode: mode})
 }
@@ -160,11 +178,7 @@ func (p *Prompt) query(ctx context.Context, mode Mode, text string) error {
 		}
 		in = dql.ReadInput(text)
 	}
-	entry := in.Line
-	if mode != p.cfg.Mode {
-		entry = `\` + map[Mode]string{ModeExplain: "explain", ModeProfile: "profile"}[mode] + " " + entry
-	}
-	p.cfg.Lines.Remember(entry)
+	p.remember(mode, in.Line)
 	if in.Mutation && mode != ModeResult {
 		return p.printError(errors.New("a mutation has no plan or profile"))
 	}
@@ -173,6 +187,14 @@ func (p *Prompt) query(ctx context.Context, mode Mode, text string) error {
 	}
 	p.last = text
 	return p.execute(ctx, Request{Text: text, Vars: p.varsOf(in), Mode: mode})
+}
+
+// remember adds a query to the history, with the command that selects its mode.
+func (p *Prompt) remember(mode Mode, entry string) {
+	if mode != p.cfg.Mode {
+		entry = `\` + map[Mode]string{ModeExplain: "explain", ModeProfile: "profile"}[mode] + " " + entry
+	}
+	p.cfg.Lines.Remember(entry)
 }
 
 // change executes a request that changes data or the schema.

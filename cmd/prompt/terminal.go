@@ -27,16 +27,26 @@ func OpenTerminal(history *History, errOut io.Writer) *Terminal {
 	t := &Terminal{line: liner.NewLiner(), history: history, errOut: errOut}
 	t.line.SetCtrlCAborts(true)
 	t.line.SetMultiLineMode(true)
-	t.line.SetWordCompleter(func(line string, pos int) (head string, completions []string, tail string) {
-		runes := []rune(line)
-		return string(runes[:pos]), []string{indent}, string(runes[pos:])
-	})
+	t.SetCompleter(func(before string) (string, []string) { return before, nil })
 	if history != nil {
 		for _, entry := range history.Entries {
 			t.line.AppendHistory(entry)
 		}
 	}
 	return t
+}
+
+// SetCompleter sets the function that the tab key calls. It receives the text before the cursor, and returns the part of it that stays,
+// and the words that can follow this part. If there are none, the key inserts spaces.
+func (t *Terminal) SetCompleter(complete func(before string) (kept string, words []string)) {
+	t.line.SetTabCompletionStyle(liner.TabPrints)
+	t.line.SetWordCompleter(func(line string, pos int) (head string, completions []string, tail string) {
+		runes := []rune(line)
+		if head, completions = complete(string(runes[:pos])); len(completions) == 0 {
+			head, completions = string(runes[:pos]), []string{indent}
+		}
+		return head, completions, string(runes[pos:])
+	})
 }
 
 // Line implements LineReader.

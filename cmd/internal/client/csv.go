@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"strings"
 
 	"dragg/internal/textfile"
 )
@@ -142,11 +141,7 @@ func (t *resultTable) set(cells map[int]string, name string, value json.RawMessa
 // text returns a text of a user that neither a spreadsheet nor a terminal executes.
 func (t *resultTable) text(text string) string {
 	if t.isTerminal {
-		lines := strings.Split(text, "\n")
-		for i, line := range lines {
-			lines[i] = printable(line)
-		}
-		text = strings.Join(lines, "\n")
+		text = printableLines(text)
 	}
 	return textfile.ProtectText(text)
 }

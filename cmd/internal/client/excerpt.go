@@ -72,3 +72,12 @@ func printable(s string) string {
 		return r
 	}, s)
 }
+
+// printableLines is like printable, but keeps the ends of lines.
+func printableLines(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = printable(line)
+	}
+	return strings.Join(lines, "\n")
+}

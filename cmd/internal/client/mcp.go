@@ -145,10 +145,27 @@ const maxUncutBytes = 16 << 20
 
 // Query implements mcp.Database. The server refuses changes in a read-only request.
 func (d *readOnlyDatabase) Query(ctx context.Context, text string, vars map[string]string) (mcp.Result, error) {
-	ctx = metadata.AppendToOutgoingContext(ctx, "query-timeout", d.timeout.String(), "response-size", strconv.Itoa(maxUncutBytes))
-	resp, err := d.client.Query(ctx, &api.Request{Query: text, Vars: vars, ReadOnly: true})
+	resp, err := d.client.Query(d.withLimits(ctx), &api.Request{Query: text, Vars: vars, ReadOnly: true})
 	if err != nil {
 		return mcp.Result{}, withExcerpt(d.creds.explain(err), text)
 	}
 	return mcp.Result{JSON: resp.Json, UnknownPredicates: resp.Hdrs[txn.UnknownPredicatesKey].GetValue()}, nil
+}
+
+// Cypher implements mcp.CypherDatabase.
+func (d *readOnlyDatabase) Cypher(ctx context.Context, text string, parameters map[string]string) ([]byte, []string, error) {
+	resp, err := d.client.cypher(d.withLimits(ctx), text, parameters)
+	if err != nil {
+		return nil, nil, withCypherExcerpt(d.creds.explain(err), text, 0)
+	}
+	notes := resp.Hdrs[txn.WarningsKey].GetValue()
+	plan, err := planText(resp)
+	if plan != "" {
+		notes = append(notes, "the plan:\n"+plan)
+	}
+	return resp.Json, notes, err
+}
+
+func (d *readOnlyDatabase) withLimits(ctx context.Context) context.Context {
+	return metadata.AppendToOutgoingContext(ctx, "query-timeout", d.timeout.String(), "response-size", strconv.Itoa(maxUncutBytes))
 }

@@ -41,22 +41,14 @@ func Query() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if asOf != "" {
-				if _, err := graph.ParseTimestamp(asOf, time.Now()); err != nil {
-					return fmt.Errorf("--as-of: %w", err)
-				}
+			if err := checkAsOf(asOf); err != nil {
+				return err
 			}
-			mode := prompt.ModeResult
-			switch {
-			case explain:
-				mode = prompt.ModeExplain
-			case profile:
-				mode = prompt.ModeProfile
-			}
+			mode := modeOf(explain, profile)
 			return WithClient(cmd.Context(), dst, false, func(c *Client) error {
 				ask := &executor{client: c, rdf: rdf, csv: csv, isTerminal: isTerminal(cmd.OutOrStdout()), debug: debug, asOf: asOf}
 				if len(args) == 0 && in.file == "" && isInteractive(cmd) {
-					return runPrompt(cmd, prompt.Config{Executor: ask, Mode: mode, Vars: given, MayChange: asOf == ""})
+					return runPrompt(cmd, prompt.Config{Executor: ask, Mode: mode, Vars: given, MayChange: asOf == ""}, nil)
 				}
 				text, err := in.read(cmd, args)
 				if err != nil {
@@ -77,11 +69,31 @@ func Query() *cobra.Command {
 	cmd.Flags().BoolVar(&csv, "csv", false, "print the result of one block as CSV")
 	cmd.MarkFlagsMutuallyExclusive("rdf", "csv")
 	cmd.Flags().BoolVar(&debug, "debug", false, "include the uid of every object")
-	cmd.Flags().StringVar(&asOf, "as-of", "",
-		"read the data of the past: a time such as 2026-12-01T10:00:00Z, or a duration before now such as 10m")
+	cmd.Flags().StringVar(&asOf, "as-of", "", asOfHelp)
 	cmd.Flags().BoolVar(&explain, "explain", false, "show the query plan without executing it")
 	cmd.Flags().BoolVar(&profile, "profile", false, "also print the cost of each query step to stderr")
 	return cli.Configurable(cmd)
+}
+
+const asOfHelp = "read the data of the past: a time such as 2026-12-01T10:00:00Z, or a duration before now such as 10m"
+
+// checkAsOf checks the value of --as-of, which may be "".
+func checkAsOf(text string) error {
+	if _, err := graph.ParseTimestamp(text, time.Now()); text != "" && err != nil {
+		return fmt.Errorf("--as-of: %w", err)
+	}
+	return nil
+}
+
+// modeOf returns the mode for the flags --explain and --profile.
+func modeOf(explain, profile bool) prompt.Mode {
+	switch {
+	case explain:
+		return prompt.ModeExplain
+	case profile:
+		return prompt.ModeProfile
+	}
+	return prompt.ModeResult
 }
 
 // parseVars parses the values of --var.
@@ -179,8 +191,9 @@ func isInteractive(cmd *cobra.Command) bool {
 	return isFile && alsoFile && term.IsTerminal(int(in.Fd())) && term.IsTerminal(int(out.Fd()))
 }
 
-// runPrompt runs a prompt until its input ends. The caller sets cfg, except for the fields that depend on the terminal.
-func runPrompt(cmd *cobra.Command, cfg prompt.Config) error {
+// runPrompt runs a prompt until its input ends. The caller sets cfg, except for the fields that depend on the terminal. complete
+// is the function for the tab key, or nil.
+func runPrompt(cmd *cobra.Command, cfg prompt.Config, complete func(ctx context.Context, before string) (string, []string)) error {
 	// The context of the command ends with Ctrl-C, but at the prompt, Ctrl-C only cancels a query.
 	ctx, stop := signal.NotifyContext(context.WithoutCancel(cmd.Context()), syscall.SIGTERM)
 	defer stop()
@@ -188,21 +201,28 @@ func runPrompt(cmd *cobra.Command, cfg prompt.Config) error {
 	signal.Notify(interrupts, os.Interrupt)
 	defer signal.Stop(interrupts)
 
-	history, err := userHistory()
+	history, err := userHistory(cfg.IsCypher)
 	if err != nil {
 		fmt.Fprintln(cmd.ErrOrStderr(), err) // the prompt also works without a history
 	}
 	terminal := prompt.OpenTerminal(history, cmd.ErrOrStderr())
 	defer func() { _ = terminal.Close() }() // after an error, the user sees that the terminal was not restored
+	if complete != nil {
+		terminal.SetCompleter(func(before string) (string, []string) { return complete(ctx, before) })
+	}
 	cfg.Lines, cfg.Interrupts, cfg.Out, cfg.Err = terminal, interrupts, cmd.OutOrStdout(), cmd.ErrOrStderr()
 	return prompt.New(cfg).Run(ctx)
 }
 
-// userHistory opens the history file of the user. If this fails, it returns a nil history and the error.
-func userHistory() (*prompt.History, error) {
+// userHistory opens the history file of the user for a language. If this fails, it returns a nil history and the error.
+func userHistory(isCypher bool) (*prompt.History, error) {
 	home, err := os.UserHomeDir()
 	if err != nil {
 		return nil, fmt.Errorf("history: %w", err)
 	}
-	return prompt.OpenHistory(prompt.HistoryPath(os.Getenv, home))
+	path := prompt.HistoryPath(os.Getenv, home)
+	if isCypher {
+		path += "-cypher"
+	}
+	return prompt.OpenHistory(path)
 }
