@@ -18,6 +18,7 @@ func (n *Node) metrics() *metrics.Set {
 		return metrics.Bool(r.Ready())
 	})
 	n.txns.AddMetrics(s)
+	n.bolt.AddMetrics(s)
 	n.showShard(s)
 	n.leader.AddMetrics(s)
 	n.feeds.AddMetrics(s)

@@ -19,6 +19,7 @@ import (
 	"dragg/alpha/changes"
 	"dragg/alpha/feed"
 	"dragg/alpha/internal/backups"
+	"dragg/alpha/internal/bolt"
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/jobs"
 	"dragg/alpha/leader"
@@ -62,13 +63,10 @@ type Node struct {
 	peers   *peers.Peers
 	alterer *alter.Alterer
 	txns    *txn.Executor
-	cypher  *cypher.Service
 	leader  *leader.Leader
 	feeds   *feed.Runner
 	sites   *site.Exchange
-	server  *server.Server
-	jobs    *jobs.Queue
-	backups *backups.Service
+	clientServices
 
 	joined joinResult
 	status chan struct{} // capacity 1: receives a value when the group's status may have changed
@@ -76,6 +74,15 @@ type Node struct {
 
 	runCtx context.Context // ends when the node stops
 	stop   context.CancelFunc
+}
+
+// clientServices are the parts of a Node that serve clients.
+type clientServices struct {
+	cypher  *cypher.Service
+	server  *server.Server
+	bolt    *bolt.Server
+	jobs    *jobs.Queue
+	backups *backups.Service
 }
 
 // Open joins the cluster, for which it waits until Zero responds, and opens the replica in cfg.Dir. It creates the replica if
@@ -170,9 +177,10 @@ func (n *Node) build() {
 		Backups: n.backups, Jobs: n.jobs, ShutDown: n.cfg.ShutDown, Cypher: n.cypher,
 		ID: n.id, Zero: n.zero, Shard: n.shard, Peers: n.peers, Executor: n.txns, Readiness: n.Readiness, Context: n.runCtx, Logger: n.lg,
 		Access: control, Audit: n.cfg.Audit, Changes: source,
-		Guard: n.guard, LogDir: n.walDir(), Keys: n.keys, Address: n.cfg.Address, AdminToken: n.cfg.AdminToken, GraphQL: n.cfg.GraphQL,
+		Guard: n.guard, Keys: n.keys, Address: n.cfg.Address, AdminToken: n.cfg.AdminToken, GraphQL: n.cfg.GraphQL,
 		Version: n.cfg.Version, RequestBytes: n.cfg.Limits.RequestBytes, Pool: n.cfg.Pool, Metrics: n.cfg.Metrics,
 	})
+	n.bolt = n.newBolt()
 }
 
 // StoreDir is the name of the directory of the posting lists.
@@ -395,6 +403,7 @@ func (n *Node) RegisterPeer(r grpc.ServiceRegistrar) {
 	pb.RegisterPeerServer(r, peers.NewService(n.peers))
 	pb.RegisterPeerRequestsServer(r, peers.NewRequestService(n.peers, n.txns.ExecuteForwarded))
 	pb.RegisterJobsServer(r, jobs.NewService(n.jobs))
+	pb.RegisterBoltPortServer(r, bolt.NewPortService(n.bolt))
 	n.RegisterSite(r)
 	n.sites.RegisterPeer(r)
 	transport.NewServer(n.member).Register(r)

@@ -1,6 +1,6 @@
 # Three Zeros, two groups of three Alphas, Prometheus and Grafana on one machine:
 #   docker compose -f deploy/docker-compose.yml up --build
-# Ports: 9080 (gRPC) and 8080 (HTTP) of alpha1, 6080 of Zero, 9090 of Prometheus, 3000 of Grafana.
+# Ports: 9080 (gRPC), 8080 (HTTP) and 7687 (Bolt) of alpha1, 6080 of Zero, 9090 of Prometheus, 3000 of Grafana.
 # To encrypt the data, mount a key file in every Zero and Alpha and add --encryption-key FILE to their commands before the first
 # start: see "Encryption at rest" in docs/security.md.
 name: dragg
@@ -32,7 +32,7 @@ services:
     <<: *node
     command: [alpha, --zero, "zero1:5080,zero2:5080,zero3:5080", --my, "alpha1:7080", --memory-limit, 1GiB, --log-format, json]
     volumes: ["alpha1:/data"]
-    ports: ["127.0.0.1:9080:9080", "127.0.0.1:8080:8080"]
+    ports: ["127.0.0.1:9080:9080", "127.0.0.1:8080:8080", "127.0.0.1:7687:7687"]
   alpha2:
     <<: *node
     command: [alpha, --zero, "zero1:5080,zero2:5080,zero3:5080", --my, "alpha2:7080", --memory-limit, 1GiB, --log-format, json]

@@ -129,7 +129,7 @@ func grpcPermissions() map[string]string {
 // nodeServices are the services whose ports accept only the certificates of nodes.
 func nodeServices() []string {
 	return []string{
-		"dragg.Calls", "dragg.Jobs", "dragg.Peer", "dragg.PeerRequests", "dragg.Raft", "dragg.SiteComparison", "dragg.SiteExchange",
+		"dragg.BoltPort", "dragg.Calls", "dragg.Jobs", "dragg.Peer", "dragg.PeerRequests", "dragg.Raft", "dragg.SiteComparison", "dragg.SiteExchange",
 		"dragg.SitePeer", "dragg.Zero", "dragg.ZeroMonitor", "dragg.ZeroReads", "dragg.ZeroTurns",
 	}
 }

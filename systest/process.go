@@ -156,6 +156,9 @@ func (d *Dragg) PID() int { return d.cmd.Process.Pid }
 // GRPC returns the address of the gRPC API.
 func (d *Dragg) GRPC() string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(9080+d.offset)) }
 
+// Bolt returns the address of the port for Neo4j's drivers.
+func (d *Dragg) Bolt() string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(7687+d.offset)) }
+
 // NodeAddress returns the address for other nodes.
 func (d *Dragg) NodeAddress() string {
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(7080+d.offset))

@@ -28,7 +28,7 @@ func (s *Server) debugList(ctx context.Context, out io.Writer, params url.Values
 }
 
 func (s *Server) debugLog(ctx context.Context, out io.Writer, params url.Values) error {
-	return inspect.Log(ctx, out, params, s.cfg.LogDir, s.cfg.Keys)
+	return inspect.Log(ctx, out, params, s.cfg.Backups.LogDir, s.cfg.Keys)
 }
 
 func (s *Server) debugShard(ctx context.Context, out io.Writer, _ url.Values) error {

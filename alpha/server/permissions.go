@@ -117,6 +117,9 @@ func (p *permissions) checkAdminToken(token string) error {
 	return nil
 }
 
+// CheckAdminToken returns an error if logins need another administrative token. It is for the other ports of clients.
+func (s *Server) CheckAdminToken(token string) error { return s.checkAdminToken(token) }
+
 // checkAdminMetadata calls checkAdminToken with the token in the metadata of a gRPC request.
 func (p *permissions) checkAdminMetadata(ctx context.Context) error {
 	return p.checkAdminToken(strings.Join(metadata.ValueFromIncomingContext(ctx, "auth-token"), ""))

@@ -45,7 +45,6 @@ type Config struct {
 	Readiness func() admin.Readiness
 	Context   context.Context  // ends when the node stops
 	Guard     storage.Guard    // keeps the store open during each request
-	LogDir    string           // directory of the Raft log
 	Keys      *keyring.Keyring // encrypts the Raft log; nil if the log is not encrypted
 	Audit     *audit.Log       // nil if there is no audit log
 	Logger    *slog.Logger
@@ -64,10 +63,11 @@ type Config struct {
 
 	// Deprecated: Use Guard.
 	StoreMu *sync.RWMutex
-	// ExportDir and EncryptionKey are the directory for exports and the file with the key for backups if Backups is nil.
+	// LogDir, ExportDir and EncryptionKey are the directories of the Raft log and for exports, and the file with the key for backups, if
+	// Backups is nil.
 	//
 	// Deprecated: Package alpha sets Backups.
-	ExportDir, EncryptionKey string
+	LogDir, ExportDir, EncryptionKey string
 }
 
 // Server serves clients over gRPC and HTTP.

@@ -46,6 +46,7 @@ spec:
   ports:
     - { name: grpc, port: 9080 }
     - { name: http, port: 8080 }
+    - { name: bolt, port: 7687 }
 ---
 # Source: dragg/templates/zero.yaml
 apiVersion: v1
@@ -111,6 +112,7 @@ spec:
           ports:
             - { name: grpc, containerPort: 9080 }
             - { name: http, containerPort: 8080 }
+            - { name: bolt, containerPort: 7687 }
             - { name: nodes, containerPort: 7080 }
           # No liveness probe: a node with a fatal error exits by itself, and a node that waits for others must not be killed.
           readinessProbe:

@@ -16,13 +16,38 @@ import (
 
 // A node with the port offset n listens on firstPort+n, and on the four ports that follow at distances of 1000. The offsets
 // therefore come in blocks of 1000 that are 5000 apart, and no two of them have a port in common.
+//
+// Only the port for Bolt is not in this pattern. Those of the first distinctOffsets offsets of a block belong to its other offsets, which
+// are therefore reserved last, when the servers with the first ones have ended.
 const (
 	firstPort    = 5080
 	portsPerNode = 5
 	blockSize    = 1000
 	blockStride  = portsPerNode * blockSize
 	blocks       = 4
+
+	boltPort        = 7687
+	distinctOffsets = 8080 - boltPort
 )
+
+// offsetAt returns the offset that is tried after i others.
+func offsetAt(i int) int {
+	if i < blocks*distinctOffsets {
+		return (1+i/distinctOffsets)*blockStride + i%distinctOffsets
+	}
+	const others = blockSize - distinctOffsets
+	i -= blocks * distinctOffsets
+	return (1+i/others)*blockStride + distinctOffsets + i%others
+}
+
+// portsOf returns the ports of a node.
+func portsOf(offset int) []int {
+	all := []int{boltPort + offset}
+	for i := range portsPerNode {
+		all = append(all, firstPort+offset+i*blockSize)
+	}
+	return all
+}
 
 // reservations are the offsets of this program.
 type reservations struct {
@@ -42,10 +67,10 @@ func Offsets(n int) (int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for run := 0; r.next < blocks*blockSize; {
-		if r.next%blockSize == 0 {
+		offset := offsetAt(r.next)
+		if r.next > 0 && offset != offsetAt(r.next-1)+1 {
 			run = 0
 		}
-		offset := (1+r.next/blockSize)*blockStride + r.next%blockSize
 		r.next++
 		guard, err := claim(offset)
 		if err != nil {
@@ -91,8 +116,8 @@ func claim(offset int) (net.PacketConn, error) {
 	// A child process has a copy of each listener between its fork and its exec, and would keep the port in use.
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
-	for i := range portsPerNode {
-		l, err := net.Listen("tcp", loopback(firstPort+offset+i*blockSize))
+	for _, port := range portsOf(offset) {
+		l, err := net.Listen("tcp", loopback(port))
 		if err == nil {
 			err = l.Close()
 		}

@@ -13,13 +13,30 @@ func TestNoPortIsReservedTwice(t *testing.T) {
 			if _, err := claim(offset); err == nil {
 				t.Fatalf("another program could claim the offset %d", offset)
 			}
-			for i := range portsPerNode {
-				port := firstPort + offset + i*blockSize
+			for _, port := range portsOf(offset) {
 				if other, ok := owners[port]; ok {
 					t.Fatalf("the offsets %d and %d share the port %d", other, offset, port)
 				}
 				owners[port] = offset
 			}
+		}
+	}
+}
+
+// Every offset is tried once, and the first ones of all blocks have no port in common, not even that for Bolt.
+func TestOrderOfOffsets(t *testing.T) {
+	tried, owners := map[int]bool{}, map[int]int{}
+	for i := range blocks * blockSize {
+		offset := offsetAt(i)
+		if tried[offset] || offset%blockStride >= blockSize {
+			t.Fatalf("the offset %d is tried twice, or is outside of its block", offset)
+		}
+		tried[offset] = true
+		for _, port := range portsOf(offset) {
+			if other, ok := owners[port]; ok && i < blocks*distinctOffsets {
+				t.Fatalf("the offsets %d and %d share the port %d", other, offset, port)
+			}
+			owners[port] = offset
 		}
 	}
 }

@@ -9182,6 +9182,94 @@ func (x *SchemaChange) GetAddedRules() *Access {
 	return nil
 }
 
+type BoltAddressRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BoltAddressRequest) Reset() {
+	*x = BoltAddressRequest{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BoltAddressRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BoltAddressRequest) ProtoMessage() {}
+
+func (x *BoltAddressRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BoltAddressRequest.ProtoReflect.Descriptor instead.
+func (*BoltAddressRequest) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+}
+
+type BoltAddress struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ClusterId     string                 `protobuf:"bytes,1,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	Address       string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"` // host:port for clients; empty if the Alpha advertises none, or does not serve clients at present
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BoltAddress) Reset() {
+	*x = BoltAddress{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BoltAddress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BoltAddress) ProtoMessage() {}
+
+func (x *BoltAddress) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BoltAddress.ProtoReflect.Descriptor instead.
+func (*BoltAddress) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+}
+
+func (x *BoltAddress) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *BoltAddress) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
 type JobRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -9191,7 +9279,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9203,7 +9291,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9216,7 +9304,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -9239,7 +9327,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9251,7 +9339,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9264,7 +9352,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *JobReply) GetKind() string {
@@ -9307,7 +9395,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9319,7 +9407,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9332,7 +9420,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -9379,7 +9467,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9391,7 +9479,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9404,7 +9492,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -9463,7 +9551,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9475,7 +9563,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9488,7 +9576,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -9543,7 +9631,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9555,7 +9643,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9568,7 +9656,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -9631,7 +9719,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9643,7 +9731,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9656,7 +9744,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -9689,7 +9777,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9701,7 +9789,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9714,7 +9802,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -9739,7 +9827,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9751,7 +9839,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9764,7 +9852,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -9826,7 +9914,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9838,7 +9926,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9851,7 +9939,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9881,7 +9969,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9893,7 +9981,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9906,7 +9994,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -9956,7 +10044,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9968,7 +10056,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9981,7 +10069,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -10049,7 +10137,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10061,7 +10149,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10074,7 +10162,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -10114,7 +10202,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10126,7 +10214,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10139,7 +10227,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -10289,7 +10377,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10301,7 +10389,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10314,7 +10402,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -10374,7 +10462,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10386,7 +10474,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10399,7 +10487,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -10524,7 +10612,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10536,7 +10624,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10549,7 +10637,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -10716,7 +10804,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10728,7 +10816,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10741,7 +10829,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -10764,7 +10852,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10776,7 +10864,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10789,7 +10877,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -10833,7 +10921,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10845,7 +10933,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10858,7 +10946,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10900,7 +10988,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10912,7 +11000,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10925,7 +11013,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -10954,7 +11042,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10966,7 +11054,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10979,7 +11067,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -11021,7 +11109,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11033,7 +11121,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11046,7 +11134,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -11083,7 +11171,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11095,7 +11183,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11108,7 +11196,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -11168,7 +11256,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11180,7 +11268,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11193,7 +11281,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -11296,7 +11384,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11308,7 +11396,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11321,7 +11409,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -11353,7 +11441,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11365,7 +11453,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11378,7 +11466,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -11481,7 +11569,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11493,7 +11581,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11506,7 +11594,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -11541,7 +11629,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11553,7 +11641,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11566,7 +11654,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -11671,7 +11759,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11683,7 +11771,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11696,7 +11784,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Value) GetType() uint32 {
@@ -11723,7 +11811,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11735,7 +11823,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11748,7 +11836,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Facet) GetKey() string {
@@ -11781,7 +11869,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11793,7 +11881,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11806,7 +11894,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -11878,7 +11966,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11890,7 +11978,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11903,7 +11991,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -11953,7 +12041,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11965,7 +12053,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11978,7 +12066,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -12027,7 +12115,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12039,7 +12127,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12052,7 +12140,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -12137,7 +12225,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12149,7 +12237,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12162,7 +12250,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -12209,7 +12297,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12221,7 +12309,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12234,7 +12322,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -12288,7 +12376,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12300,7 +12388,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12313,7 +12401,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -12335,7 +12423,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12347,7 +12435,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12360,7 +12448,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -12405,7 +12493,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12417,7 +12505,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12430,7 +12518,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -12492,7 +12580,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12504,7 +12592,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12517,7 +12605,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -12595,7 +12683,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12607,7 +12695,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12620,7 +12708,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -12659,7 +12747,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[151]
+	mi := &file_protos_pb_dragg_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12671,7 +12759,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[151]
+	mi := &file_protos_pb_dragg_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12684,7 +12772,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{153}
 }
 
 type HomeLease struct {
@@ -12697,7 +12785,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[152]
+	mi := &file_protos_pb_dragg_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12709,7 +12797,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[152]
+	mi := &file_protos_pb_dragg_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12722,7 +12810,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{152}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -13581,7 +13669,12 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\rremoved_rules\x18\n" +
 	" \x01(\v2\r.dragg.AccessR\fremovedRules\x12.\n" +
 	"\vadded_rules\x18\v \x01(\v2\r.dragg.AccessR\n" +
-	"addedRules\"\x1c\n" +
+	"addedRules\"\x14\n" +
+	"\x12BoltAddressRequest\"F\n" +
+	"\vBoltAddress\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x18\n" +
+	"\aaddress\x18\x02 \x01(\tR\aaddress\"\x1c\n" +
 	"\n" +
 	"JobRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\"k\n" +
@@ -14007,7 +14100,9 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\bContents\x12\x16.dragg.ContentsRequest\x1a\x11.dragg.ChangeList0\x01\x12@\n" +
 	"\rSchemaChanges\x12\x1a.dragg.GroupChangesRequest\x1a\x11.dragg.ChangeList0\x012I\n" +
 	"\fPeerRequests\x129\n" +
-	"\aExecute\x12\x17.dragg.ForwardedRequest\x1a\x15.dragg.ForwardedReply22\n" +
+	"\aExecute\x12\x17.dragg.ForwardedRequest\x1a\x15.dragg.ForwardedReply2D\n" +
+	"\bBoltPort\x128\n" +
+	"\aAddress\x12\x19.dragg.BoltAddressRequest\x1a\x12.dragg.BoltAddress22\n" +
 	"\x04Jobs\x12*\n" +
 	"\x04Find\x12\x11.dragg.JobRequest\x1a\x0f.dragg.JobReply2\x97\x01\n" +
 	"\fSiteExchange\x12)\n" +
@@ -14034,7 +14129,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 165)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 167)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(TurnState)(0),                // 0: dragg.TurnState
 	(Isolation)(0),                // 1: dragg.Isolation
@@ -14151,62 +14246,64 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*BackupFile)(nil),            // 112: dragg.BackupFile
 	(*RestoreReply)(nil),          // 113: dragg.RestoreReply
 	(*SchemaChange)(nil),          // 114: dragg.SchemaChange
-	(*JobRequest)(nil),            // 115: dragg.JobRequest
-	(*JobReply)(nil),              // 116: dragg.JobReply
-	(*ContentsRequest)(nil),       // 117: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 118: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 119: dragg.ChangeList
-	(*CopyRequest)(nil),           // 120: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 121: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 122: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 123: dragg.InspectRequest
-	(*InspectReply)(nil),          // 124: dragg.InspectReply
-	(*Survey)(nil),                // 125: dragg.Survey
-	(*TaskRequest)(nil),           // 126: dragg.TaskRequest
-	(*TaskReply)(nil),             // 127: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 128: dragg.ForwardedRequest
-	(*Sender)(nil),                // 129: dragg.Sender
-	(*ForwardedReply)(nil),        // 130: dragg.ForwardedReply
-	(*Task)(nil),                  // 131: dragg.Task
-	(*TextFrequencies)(nil),       // 132: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 133: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 134: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 135: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 136: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 137: dragg.FacetSelection
-	(*FacetTree)(nil),             // 138: dragg.FacetTree
-	(*TaskResult)(nil),            // 139: dragg.TaskResult
-	(*FacetRow)(nil),              // 140: dragg.FacetRow
-	(*WriteRequest)(nil),          // 141: dragg.WriteRequest
-	(*WriteStep)(nil),             // 142: dragg.WriteStep
-	(*Edge)(nil),                  // 143: dragg.Edge
-	(*Value)(nil),                 // 144: dragg.Value
-	(*Facet)(nil),                 // 145: dragg.Facet
-	(*WriteReply)(nil),            // 146: dragg.WriteReply
-	(*LostWrite)(nil),             // 147: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 148: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 149: dragg.Greeting
-	(*PullRequest)(nil),           // 150: dragg.PullRequest
-	(*Window)(nil),                // 151: dragg.Window
-	(*SiteCopyRequest)(nil),       // 152: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 153: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 154: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 155: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 156: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 157: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 158: dragg.HomeLease
-	nil,                           // 159: dragg.Topology.HomesEntry
-	nil,                           // 160: dragg.Topology.ResolversEntry
-	nil,                           // 161: dragg.AlterReply.SeqsEntry
-	nil,                           // 162: dragg.MoveReply.SeqsEntry
-	nil,                           // 163: dragg.RemoveReply.SeqsEntry
-	nil,                           // 164: dragg.ZeroState.LeadersEntry
-	nil,                           // 165: dragg.ZeroState.LastDropsEntry
-	nil,                           // 166: dragg.ZeroState.BusyEntry
-	nil,                           // 167: dragg.CallPart.TraceEntry
-	nil,                           // 168: dragg.Task.FrequenciesEntry
-	nil,                           // 169: dragg.PullRequest.HasEntry
-	nil,                           // 170: dragg.Window.HasEntry
+	(*BoltAddressRequest)(nil),    // 115: dragg.BoltAddressRequest
+	(*BoltAddress)(nil),           // 116: dragg.BoltAddress
+	(*JobRequest)(nil),            // 117: dragg.JobRequest
+	(*JobReply)(nil),              // 118: dragg.JobReply
+	(*ContentsRequest)(nil),       // 119: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 120: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 121: dragg.ChangeList
+	(*CopyRequest)(nil),           // 122: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 123: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 124: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 125: dragg.InspectRequest
+	(*InspectReply)(nil),          // 126: dragg.InspectReply
+	(*Survey)(nil),                // 127: dragg.Survey
+	(*TaskRequest)(nil),           // 128: dragg.TaskRequest
+	(*TaskReply)(nil),             // 129: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 130: dragg.ForwardedRequest
+	(*Sender)(nil),                // 131: dragg.Sender
+	(*ForwardedReply)(nil),        // 132: dragg.ForwardedReply
+	(*Task)(nil),                  // 133: dragg.Task
+	(*TextFrequencies)(nil),       // 134: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 135: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 136: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 137: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 138: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 139: dragg.FacetSelection
+	(*FacetTree)(nil),             // 140: dragg.FacetTree
+	(*TaskResult)(nil),            // 141: dragg.TaskResult
+	(*FacetRow)(nil),              // 142: dragg.FacetRow
+	(*WriteRequest)(nil),          // 143: dragg.WriteRequest
+	(*WriteStep)(nil),             // 144: dragg.WriteStep
+	(*Edge)(nil),                  // 145: dragg.Edge
+	(*Value)(nil),                 // 146: dragg.Value
+	(*Facet)(nil),                 // 147: dragg.Facet
+	(*WriteReply)(nil),            // 148: dragg.WriteReply
+	(*LostWrite)(nil),             // 149: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 150: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 151: dragg.Greeting
+	(*PullRequest)(nil),           // 152: dragg.PullRequest
+	(*Window)(nil),                // 153: dragg.Window
+	(*SiteCopyRequest)(nil),       // 154: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 155: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 156: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 157: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 158: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 159: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 160: dragg.HomeLease
+	nil,                           // 161: dragg.Topology.HomesEntry
+	nil,                           // 162: dragg.Topology.ResolversEntry
+	nil,                           // 163: dragg.AlterReply.SeqsEntry
+	nil,                           // 164: dragg.MoveReply.SeqsEntry
+	nil,                           // 165: dragg.RemoveReply.SeqsEntry
+	nil,                           // 166: dragg.ZeroState.LeadersEntry
+	nil,                           // 167: dragg.ZeroState.LastDropsEntry
+	nil,                           // 168: dragg.ZeroState.BusyEntry
+	nil,                           // 169: dragg.CallPart.TraceEntry
+	nil,                           // 170: dragg.Task.FrequenciesEntry
+	nil,                           // 171: dragg.PullRequest.HasEntry
+	nil,                           // 172: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	12,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -14239,8 +14336,8 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	24,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
 	25,  // 28: dragg.Topology.sites:type_name -> dragg.Site
 	26,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
-	159, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	160, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	161, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	162, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
 	31,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
 	32,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
 	33,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
@@ -14257,7 +14354,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	27,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
 	38,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
 	39,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	161, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	163, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
 	40,  // 49: dragg.Tablet.move:type_name -> dragg.Move
 	42,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
 	39,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
@@ -14267,7 +14364,7 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	45,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
 	3,   // 56: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
 	39,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	162, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	164, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
 	47,  // 59: dragg.Event.decision:type_name -> dragg.Decision
 	48,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
 	49,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
@@ -14278,14 +14375,14 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	23,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
 	39,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
 	46,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
-	163, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	165, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
 	53,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
 	39,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
 	37,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
 	59,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
 	60,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
 	53,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
-	164, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	166, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
 	55,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
 	76,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
 	77,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
@@ -14295,10 +14392,10 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	27,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
 	7,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
 	23,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	165, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	167, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
 	53,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
 	75,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	166, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	168, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
 	46,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
 	63,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
 	50,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
@@ -14327,12 +14424,12 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	84,  // 115: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
 	53,  // 116: dragg.Quorum.others:type_name -> dragg.Member
 	95,  // 117: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	167, // 118: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	169, // 118: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
 	104, // 119: dragg.Transaction.changes:type_name -> dragg.Change
 	114, // 120: dragg.Transaction.schema:type_name -> dragg.SchemaChange
 	105, // 121: dragg.Change.before:type_name -> dragg.Object
 	105, // 122: dragg.Change.after:type_name -> dragg.Object
-	143, // 123: dragg.Change.edge:type_name -> dragg.Edge
+	145, // 123: dragg.Change.edge:type_name -> dragg.Edge
 	106, // 124: dragg.Object.facets:type_name -> dragg.ObjectFacet
 	103, // 125: dragg.BackupPart.transactions:type_name -> dragg.Transaction
 	111, // 126: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
@@ -14348,36 +14445,36 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	114, // 136: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
 	109, // 137: dragg.ChangeList.blocks:type_name -> dragg.EdgeBlock
 	45,  // 138: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	125, // 139: dragg.InspectReply.survey:type_name -> dragg.Survey
-	131, // 140: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	131, // 141: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	139, // 142: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	129, // 143: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	136, // 144: dragg.Task.func:type_name -> dragg.TaskFunc
-	137, // 145: dragg.Task.facets:type_name -> dragg.FacetSelection
-	135, // 146: dragg.Task.edges:type_name -> dragg.TaskQuota
-	135, // 147: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	134, // 148: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	133, // 149: dragg.Task.search:type_name -> dragg.VectorSearch
-	168, // 150: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	138, // 151: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	138, // 152: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	140, // 153: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	145, // 154: dragg.FacetRow.facets:type_name -> dragg.Facet
-	142, // 155: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	143, // 156: dragg.WriteStep.edges:type_name -> dragg.Edge
-	144, // 157: dragg.Edge.value:type_name -> dragg.Value
-	145, // 158: dragg.Edge.facets:type_name -> dragg.Facet
-	144, // 159: dragg.Facet.value:type_name -> dragg.Value
-	147, // 160: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	143, // 161: dragg.LostWrite.edge:type_name -> dragg.Edge
+	127, // 139: dragg.InspectReply.survey:type_name -> dragg.Survey
+	133, // 140: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	133, // 141: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	141, // 142: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	131, // 143: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	138, // 144: dragg.Task.func:type_name -> dragg.TaskFunc
+	139, // 145: dragg.Task.facets:type_name -> dragg.FacetSelection
+	137, // 146: dragg.Task.edges:type_name -> dragg.TaskQuota
+	137, // 147: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	136, // 148: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	135, // 149: dragg.Task.search:type_name -> dragg.VectorSearch
+	170, // 150: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	140, // 151: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	140, // 152: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	142, // 153: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	147, // 154: dragg.FacetRow.facets:type_name -> dragg.Facet
+	144, // 155: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	145, // 156: dragg.WriteStep.edges:type_name -> dragg.Edge
+	146, // 157: dragg.Edge.value:type_name -> dragg.Value
+	147, // 158: dragg.Edge.facets:type_name -> dragg.Facet
+	146, // 159: dragg.Facet.value:type_name -> dragg.Value
+	149, // 160: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	145, // 161: dragg.LostWrite.edge:type_name -> dragg.Edge
 	24,  // 162: dragg.Greeting.topology:type_name -> dragg.Topology
-	169, // 163: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	171, // 163: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
 	114, // 164: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	143, // 165: dragg.Window.edges:type_name -> dragg.Edge
-	170, // 166: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	143, // 167: dragg.SiteDigest.found:type_name -> dragg.Edge
-	132, // 168: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	145, // 165: dragg.Window.edges:type_name -> dragg.Edge
+	172, // 166: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	145, // 167: dragg.SiteDigest.found:type_name -> dragg.Edge
+	134, // 168: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
 	51,  // 169: dragg.Zero.Connect:input_type -> dragg.JoinRequest
 	82,  // 170: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
 	17,  // 171: dragg.Zero.Commit:input_type -> dragg.CommitRequest
@@ -14411,79 +14508,81 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	100, // 199: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
 	107, // 200: dragg.Backup.Read:input_type -> dragg.BackupRequest
 	108, // 201: dragg.Backup.Write:input_type -> dragg.BackupPart
-	141, // 202: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	148, // 203: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	126, // 204: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	123, // 205: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	120, // 206: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	120, // 207: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	143, // 202: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	150, // 203: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	128, // 204: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	125, // 205: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	122, // 206: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	122, // 207: dragg.Peer.Digest:input_type -> dragg.CopyRequest
 	78,  // 208: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	118, // 209: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	117, // 210: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	118, // 211: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	128, // 212: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	115, // 213: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	149, // 214: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	150, // 215: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	152, // 216: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	153, // 217: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	155, // 218: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	157, // 219: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	155, // 220: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	52,  // 221: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	83,  // 222: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	21,  // 223: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	87,  // 224: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	89,  // 225: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	38,  // 226: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	58,  // 227: dragg.Zero.State:output_type -> dragg.ZeroState
-	50,  // 228: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	93,  // 229: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	57,  // 230: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	44,  // 231: dragg.Zero.Move:output_type -> dragg.MoveReply
-	93,  // 232: dragg.Zero.Report:output_type -> dragg.AckReply
-	57,  // 233: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	58,  // 234: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	93,  // 235: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	7,   // 236: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	79,  // 237: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	81,  // 238: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	93,  // 239: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	93,  // 240: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	93,  // 241: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
-	19,  // 242: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
-	19,  // 243: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
-	19,  // 244: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
-	93,  // 245: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	72,  // 246: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	94,  // 247: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	97,  // 248: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	99,  // 249: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	103, // 250: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	101, // 251: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	108, // 252: dragg.Backup.Read:output_type -> dragg.BackupPart
-	113, // 253: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	146, // 254: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	146, // 255: dragg.Peer.Close:output_type -> dragg.WriteReply
-	127, // 256: dragg.Peer.Run:output_type -> dragg.TaskReply
-	124, // 257: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	121, // 258: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	122, // 259: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	79,  // 260: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	119, // 261: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	119, // 262: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	119, // 263: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	130, // 264: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	116, // 265: dragg.Jobs.Find:output_type -> dragg.JobReply
-	149, // 266: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	151, // 267: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	151, // 268: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	154, // 269: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	156, // 270: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	158, // 271: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	156, // 272: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	221, // [221:273] is the sub-list for method output_type
-	169, // [169:221] is the sub-list for method input_type
+	120, // 209: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	119, // 210: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	120, // 211: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	130, // 212: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	115, // 213: dragg.BoltPort.Address:input_type -> dragg.BoltAddressRequest
+	117, // 214: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	151, // 215: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	152, // 216: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	154, // 217: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	155, // 218: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	157, // 219: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	159, // 220: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	157, // 221: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	52,  // 222: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	83,  // 223: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	21,  // 224: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	87,  // 225: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	89,  // 226: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	38,  // 227: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	58,  // 228: dragg.Zero.State:output_type -> dragg.ZeroState
+	50,  // 229: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	93,  // 230: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	57,  // 231: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	44,  // 232: dragg.Zero.Move:output_type -> dragg.MoveReply
+	93,  // 233: dragg.Zero.Report:output_type -> dragg.AckReply
+	57,  // 234: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	58,  // 235: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	93,  // 236: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	7,   // 237: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	79,  // 238: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	81,  // 239: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	93,  // 240: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	93,  // 241: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	93,  // 242: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	19,  // 243: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
+	19,  // 244: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
+	19,  // 245: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
+	93,  // 246: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	72,  // 247: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	94,  // 248: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	97,  // 249: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	99,  // 250: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	103, // 251: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	101, // 252: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	108, // 253: dragg.Backup.Read:output_type -> dragg.BackupPart
+	113, // 254: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	148, // 255: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	148, // 256: dragg.Peer.Close:output_type -> dragg.WriteReply
+	129, // 257: dragg.Peer.Run:output_type -> dragg.TaskReply
+	126, // 258: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	123, // 259: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	124, // 260: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	79,  // 261: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	121, // 262: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	121, // 263: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	121, // 264: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	132, // 265: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	116, // 266: dragg.BoltPort.Address:output_type -> dragg.BoltAddress
+	118, // 267: dragg.Jobs.Find:output_type -> dragg.JobReply
+	151, // 268: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	153, // 269: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	153, // 270: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	156, // 271: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	158, // 272: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	160, // 273: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	158, // 274: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	222, // [222:275] is the sub-list for method output_type
+	169, // [169:222] is the sub-list for method input_type
 	169, // [169:169] is the sub-list for extension type_name
 	169, // [169:169] is the sub-list for extension extendee
 	0,   // [0:169] is the sub-list for field type_name
@@ -14494,16 +14593,16 @@ func file_protos_pb_dragg_proto_init() {
 	if File_protos_pb_dragg_proto != nil {
 		return
 	}
-	file_protos_pb_dragg_proto_msgTypes[140].OneofWrappers = []any{}
+	file_protos_pb_dragg_proto_msgTypes[142].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   165,
+			NumMessages:   167,
 			NumExtensions: 0,
-			NumServices:   14,
+			NumServices:   15,
 		},
 		GoTypes:           file_protos_pb_dragg_proto_goTypes,
 		DependencyIndexes: file_protos_pb_dragg_proto_depIdxs,

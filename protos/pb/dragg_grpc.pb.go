@@ -2417,6 +2417,112 @@ var PeerRequests_ServiceDesc = grpc.ServiceDesc{
 }
 
 const (
+	BoltPort_Address_FullMethodName = "/dragg.BoltPort/Address"
+)
+
+// BoltPortClient is the client API for BoltPort service.
+//
+// For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
+//
+// BoltPort tells other Alphas what to list in the routing tables of Bolt. Alphas without a Bolt port may lack it.
+type BoltPortClient interface {
+	Address(ctx context.Context, in *BoltAddressRequest, opts ...grpc.CallOption) (*BoltAddress, error)
+}
+
+type boltPortClient struct {
+	cc grpc.ClientConnInterface
+}
+
+func NewBoltPortClient(cc grpc.ClientConnInterface) BoltPortClient {
+	return &boltPortClient{cc}
+}
+
+func (c *boltPortClient) Address(ctx context.Context, in *BoltAddressRequest, opts ...grpc.CallOption) (*BoltAddress, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(BoltAddress)
+	err := c.cc.Invoke(ctx, BoltPort_Address_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// BoltPortServer is the server API for BoltPort service.
+// All implementations must embed UnimplementedBoltPortServer
+// for forward compatibility.
+//
+// BoltPort tells other Alphas what to list in the routing tables of Bolt. Alphas without a Bolt port may lack it.
+type BoltPortServer interface {
+	Address(context.Context, *BoltAddressRequest) (*BoltAddress, error)
+	mustEmbedUnimplementedBoltPortServer()
+}
+
+// UnimplementedBoltPortServer must be embedded to have
+// forward compatible implementations.
+//
+// NOTE: this should be embedded by value instead of pointer to avoid a nil
+// pointer dereference when methods are called.
+type UnimplementedBoltPortServer struct{}
+
+func (UnimplementedBoltPortServer) Address(context.Context, *BoltAddressRequest) (*BoltAddress, error) {
+	return nil, status.Error(codes.Unimplemented, "method Address not implemented")
+}
+func (UnimplementedBoltPortServer) mustEmbedUnimplementedBoltPortServer() {}
+func (UnimplementedBoltPortServer) testEmbeddedByValue()                  {}
+
+// UnsafeBoltPortServer may be embedded to opt out of forward compatibility for this service.
+// Use of this interface is not recommended, as added methods to BoltPortServer will
+// result in compilation errors.
+type UnsafeBoltPortServer interface {
+	mustEmbedUnimplementedBoltPortServer()
+}
+
+func RegisterBoltPortServer(s grpc.ServiceRegistrar, srv BoltPortServer) {
+	// If the following call panics, it indicates UnimplementedBoltPortServer was
+	// embedded by pointer and is nil.  This will cause panics if an
+	// unimplemented method is ever invoked, so we test this at initialization
+	// time to prevent it from happening at runtime later due to I/O.
+	if t, ok := srv.(interface{ testEmbeddedByValue() }); ok {
+		t.testEmbeddedByValue()
+	}
+	s.RegisterService(&BoltPort_ServiceDesc, srv)
+}
+
+func _BoltPort_Address_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(BoltAddressRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(BoltPortServer).Address(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: BoltPort_Address_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(BoltPortServer).Address(ctx, req.(*BoltAddressRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+// BoltPort_ServiceDesc is the grpc.ServiceDesc for BoltPort service.
+// It's only intended for direct use with grpc.RegisterService,
+// and not to be introspected or modified (even as a copy)
+var BoltPort_ServiceDesc = grpc.ServiceDesc{
+	ServiceName: "dragg.BoltPort",
+	HandlerType: (*BoltPortServer)(nil),
+	Methods: []grpc.MethodDesc{
+		{
+			MethodName: "Address",
+			Handler:    _BoltPort_Address_Handler,
+		},
+	},
+	Streams:  []grpc.StreamDesc{},
+	Metadata: "protos/pb/dragg.proto",
+}
+
+const (
 	Jobs_Find_FullMethodName = "/dragg.Jobs/Find"
 )
 

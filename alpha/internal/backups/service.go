@@ -34,7 +34,7 @@ type Service struct {
 	Context context.Context // ends when the node stops
 	Logger  *slog.Logger
 
-	LogDir      string // a directory on the disk of the node
+	LogDir      string // directory of the Raft log
 	ExportDir   string // directory for exports without a destination, and for those to a bucket until they are uploaded
 	KeyFile     string // file with the key that encrypts backups; "" for plain backups
 	IsEncrypted bool   // the node encrypts its data

@@ -23,6 +23,9 @@ type Snapshot struct {
 	reads  *readset.Recorder // reads of the requests that have used the snapshot; nil unless its transaction is serializable
 }
 
+// StartTs returns the timestamp of the snapshot.
+func (s Snapshot) StartTs() graph.Timestamp { return s.start.Ts }
+
 // NewSnapshot authenticates the sender of a request and waits until this node knows every change that was acknowledged before.
 func (r *Runner) NewSnapshot(ctx context.Context, sender access.Identity) (s Snapshot, err error) {
 	err = r.gate.WithSlot(func() error {

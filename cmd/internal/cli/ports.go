@@ -4,6 +4,7 @@ package cli
 const (
 	AlphaGRPCPort = 9080
 	AlphaHTTPPort = 8080
+	AlphaBoltPort = 7687
 	AlphaNodePort = 7080
 	ZeroHTTPPort  = 6080
 	ZeroNodePort  = 5080

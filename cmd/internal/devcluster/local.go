@@ -26,6 +26,7 @@ type localFlags struct {
 	alphaFlags              []string // flags passed to every Alpha
 	sites                   int      // number of sites, each of which is a database in one process; 0 for a single cluster
 	latency                 time.Duration
+	bolt                    *serve.BoltFlags
 }
 
 func (l *localFlags) add(flags *pflag.FlagSet) {
@@ -118,14 +119,22 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 			return fmt.Errorf("%s: %w", n.name, err)
 		}
 	}
+	for i, n := range alphas {
+		if n.bolt, err = l.bolt.LocalAddress(f, i); err != nil {
+			return fmt.Errorf("%s: %w", n.name, err)
+		}
+		if n.bolt != "" && !f.BindsAll() { // otherwise, the name under which clients reach this machine is unknown
+			n.args = append(n.args, "--bolt-advertise", n.bolt)
+		}
+	}
 	out := &lineMux{to: stderr}
 	err = startLocal(ctx, zeros, alphas, out)
 	if err == nil {
 		fmt.Fprintf(stdout, "%s and %s of %s are running:\n",
 			english.Plural(l.zeros, "Zero", "Zeros"), english.Plural(l.groups, "group", ""), english.Plural(l.replicas, "Alpha", ""))
 		for i, n := range alphas {
-			fmt.Fprintf(stdout, "  %-8s pid %-7d gRPC %s  HTTP %s\n",
-				n.name, n.cmd.Process.Pid, f.LocalAddress(cli.AlphaGRPCPort+i), f.LocalAddress(cli.AlphaHTTPPort+i))
+			fmt.Fprintf(stdout, "  %-8s pid %-7d gRPC %s  HTTP %s%s\n",
+				n.name, n.cmd.Process.Pid, f.LocalAddress(cli.AlphaGRPCPort+i), f.LocalAddress(cli.AlphaHTTPPort+i), n.boltColumn())
 		}
 		for i, n := range zeros {
 			fmt.Fprintf(stdout, "  %-8s pid %-7d HTTP %s\n", n.name, n.cmd.Process.Pid, f.LocalAddress(cli.ZeroHTTPPort+i))

@@ -87,6 +87,9 @@ func (l *localFlags) startSites(
 		if err := serve.CheckPortsFree(n.addresses...); err != nil {
 			return sites, fmt.Errorf("%s: %w", name, err)
 		}
+		if n.bolt, err = l.bolt.LocalAddress(f, i); err != nil {
+			return sites, fmt.Errorf("%s: %w", name, err)
+		}
 		s := &localSite{localNode: n}
 		s.admin.At.Zeros, s.admin.At.Offset = []string{f.Host()}, f.Offset+i
 		sites = append(sites, s)
@@ -134,7 +137,8 @@ func setLink(network *netfault.Network, a, b *localSite, latency time.Duration) 
 func introduceSites(f *serve.Flags, sites []*localSite, latency time.Duration, out io.Writer) {
 	fmt.Fprintf(out, "%d sites are running, %v apart:\n", len(sites), latency)
 	for i, s := range sites {
-		fmt.Fprintf(out, "  %d  %-9s gRPC %s  HTTP %s\n", i+1, s.name, f.LocalAddress(cli.AlphaGRPCPort+i), f.LocalAddress(cli.AlphaHTTPPort+i))
+		fmt.Fprintf(out, "  %d  %-9s gRPC %s  HTTP %s%s\n",
+			i+1, s.name, f.LocalAddress(cli.AlphaGRPCPort+i), f.LocalAddress(cli.AlphaHTTPPort+i), s.boltColumn())
 	}
 	fmt.Fprintf(out, `Write at one site and read at another, in a second terminal:
   dragg mutate -o %d '{ "set": { "uid": "_:ann", "name": "Ann" } }'

@@ -26,6 +26,7 @@ type localNode struct {
 	args      []string
 	addresses []string // addresses of the node's ports
 	env       []string // additional environment variables
+	bolt      string   // address for Bolt; "" if there is none
 
 	cmd    *exec.Cmd
 	output *prefixWriter
@@ -33,6 +34,14 @@ type localNode struct {
 	ready  chan struct{} // closed when the node serves on its ports
 	done   chan struct{} // closed when the process has ended
 	err    error         // error of the ended process; set before done is closed
+}
+
+// boltColumn returns the end of the node's line in the list of addresses.
+func (n *localNode) boltColumn() string {
+	if n.bolt == "" {
+		return ""
+	}
+	return "  Bolt " + n.bolt
 }
 
 // firstExtraFile is the file descriptor that the first file in exec.Cmd.ExtraFiles has in the child process.

@@ -37,9 +37,12 @@ func Up() *cobra.Command {
 			if err := errors.Join(f.Check(), a.Check(&f.Security), l.check()); err != nil {
 				return err
 			}
+			l.bolt = &a.Bolt
 			switch {
 			case (l.isCluster() || l.sites > 0) && single() != "":
 				return fmt.Errorf("%s needs a database in one process: omit --zeros, --groups, --replicas and --sites", single())
+			case (l.isCluster() || l.sites > 0) && cmd.Flags().Changed("bolt-advertise"):
+				return errors.New("--bolt-advertise names one Alpha: omit it, because the Alphas of a local cluster advertise their own ports")
 			case l.sites > 0:
 				l.alphaFlags = serve.ChangedAlphaFlags(cmd.Flags())
 				return runSites(cmd.Context(), f, l, cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr())

@@ -58,6 +58,9 @@ func runAlpha(ctx context.Context, f *Flags, a *AlphaFlags, zeros []string, stde
 	if err := checkNodeDir(f.Data, "alpha"); err != nil {
 		return err
 	}
+	if err := a.Bolt.checkPortFree(f, 0); err != nil {
+		return err
+	}
 	held, err := f.acquireResources(ctx, nodeLog, []string{f.Data}, cli.AlphaGRPCPort, cli.AlphaHTTPPort, cli.AlphaNodePort)
 	if err != nil {
 		return err
@@ -123,6 +126,9 @@ func listenAlpha(ctx context.Context, l *listeners, f *Flags, a *AlphaFlags, n *
 		}
 	}
 	if err := l.listen("alpha HTTP", f.Port(cli.AlphaHTTPPort), f.httpOn(h)); err != nil {
+		return err
+	}
+	if err := a.Bolt.listen(l, f, n); err != nil {
 		return err
 	}
 	nodes := grpc.NewServer(f.grpcOptions(n.Logger(), nodeMessageBytes, f.Security.nodeTLS())...)

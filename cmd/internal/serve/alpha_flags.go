@@ -24,6 +24,7 @@ type AlphaFlags struct {
 	extensions    bool
 	console       bool
 	siteAddress   string
+	Bolt          BoltFlags
 }
 
 // Add adds the flags to a set.
@@ -63,6 +64,7 @@ func (f *AlphaFlags) Add(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.introspection, "graphql-introspection", true, "let GraphQL clients read the schema")
 	flags.BoolVar(&f.extensions, "graphql-extensions", true, "add the number of read uids to GraphQL responses")
 	flags.BoolVar(&f.console, "console", true, "serve the web console at / of the HTTP port")
+	f.Bolt.add(flags)
 	flags.StringVar(&f.siteAddress, "site-address", "",
 		"Kafka topic through which other sites reach this Alpha, such as kafka://broker:9092/eu-west; needs --certs or --insecure")
 	flags.StringVar(&c.ExportDir, "export", "", "directory for exports that the server writes; default the directory export in --data")

@@ -67,7 +67,7 @@ func (f *AlphaFlags) Check(security *securityFlags) error {
 	if f.cfg.RootPasswordFile != "" && !f.cfg.Access {
 		return errors.New("--root-password-file needs --access")
 	}
-	return nil
+	return f.Bolt.check()
 }
 
 // check returns an error if one of the flags of a Zero is invalid.

@@ -133,8 +133,11 @@ func (f *Flags) LocalAddress(port int) string {
 
 // Host returns the host name or address with which this machine reaches its own ports.
 func (f *Flags) Host() string {
-	if ip := net.ParseIP(f.Security.bind); ip != nil && ip.IsUnspecified() {
+	if f.BindsAll() {
 		return "localhost"
 	}
 	return f.Security.bind
 }
+
+// BindsAll reports whether the ports are open on all interfaces.
+func (f *Flags) BindsAll() bool { return net.ParseIP(f.Security.bind).IsUnspecified() }

@@ -37,8 +37,8 @@ func (f *securityFlags) add(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.insecure, "insecure", false, "let everyone who reaches the ports read and change all data")
 	flags.StringVar(&f.certs, "certs", "", "directory with ca.crt, node.crt and node.key; encrypts all connections; see dragg cert")
 	flags.StringVar(&f.clientCerts, "client-certs", "required", "with --certs, whether clients need a certificate: required or optional")
-	flags.StringSliceVar(&f.hosts, "allow-host", nil, "further host names under which clients reach the HTTP ports")
-	flags.StringSliceVar(&f.origins, "allow-origin", nil, "web pages that may call the HTTP ports, such as https://example.com")
+	flags.StringSliceVar(&f.hosts, "allow-host", nil, "further host names under which clients reach the HTTP ports, or Bolt with a WebSocket")
+	flags.StringSliceVar(&f.origins, "allow-origin", nil, "web pages that may call the HTTP and Bolt ports, such as https://example.com")
 }
 
 // check validates the flags.

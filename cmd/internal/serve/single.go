@@ -21,12 +21,15 @@ func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout,
 	if err != nil {
 		return err
 	}
+	if err := a.Bolt.checkPortFree(f, 0); err != nil {
+		return err
+	}
 	held, err := f.acquireResources(ctx, lg, []string{filepath.Join(f.Data, "zero"), filepath.Join(f.Data, "alpha")},
 		cli.ZeroNodePort, cli.ZeroHTTPPort, cli.AlphaGRPCPort, cli.AlphaHTTPPort, cli.AlphaNodePort)
 	if err != nil {
 		return err
 	}
-	return errors.Join(serveUp(ctx, f, a, &tour{flags: f, console: a.console, example: example, out: stdout, lg: lg}), held.release())
+	return errors.Join(serveUp(ctx, f, a, &tour{flags: f, bolt: &a.Bolt, console: a.console, example: example, out: stdout, lg: lg}), held.release())
 }
 
 // serveUp runs a Zero and an Alpha in this process.

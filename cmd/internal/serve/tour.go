@@ -26,6 +26,7 @@ import (
 // queries. Then it prints the addresses of the services.
 type tour struct {
 	flags   *Flags
+	bolt    *BoltFlags
 	console bool   // whether the Alpha serves the web console
 	example string // "film", or a directory with a schema, data and queries; "" if there is no example
 	out     io.Writer
@@ -128,9 +129,12 @@ func (t *tour) addresses() {
 	}{
 		{"gRPC for clients", cli.AlphaGRPCPort},
 		{"HTTP for clients", cli.AlphaHTTPPort},
+		{"Bolt for clients", t.bolt.openPort},
 		{"HTTP for Zero", cli.ZeroHTTPPort},
 	} {
-		fmt.Fprintf(t.out, "  %-17s localhost:%d\n", a.what, a.port+t.flags.Offset)
+		if a.port != 0 {
+			fmt.Fprintf(t.out, "  %-17s localhost:%d\n", a.what, a.port+t.flags.Offset)
+		}
 	}
 	if t.console {
 		scheme := "http"

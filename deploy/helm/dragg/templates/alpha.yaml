@@ -24,6 +24,7 @@ spec:
   ports:
     - { name: grpc, port: 9080 }
     - { name: http, port: 8080 }
+    - { name: bolt, port: 7687 }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -73,6 +74,7 @@ spec:
           ports:
             - { name: grpc, containerPort: 9080 }
             - { name: http, containerPort: 8080 }
+            - { name: bolt, containerPort: 7687 }
             - { name: nodes, containerPort: 7080 }
           {{- include "dragg.container" $node | nindent 10 }}
   volumeClaimTemplates:
