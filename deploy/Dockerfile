@@ -15,5 +15,7 @@ USER 65532:65532
 # The image has no other directory for temporary files, which large index builds need.
 ENV PATH=/bin DRAGG_DATA=/data TMPDIR=/data
 VOLUME /data
+# The ports of an Alpha for clients: HTTP, gRPC and Bolt.
+EXPOSE 8080 9080 7687
 ENTRYPOINT ["/bin/dragg"]
 CMD ["up"]
