@@ -76,7 +76,7 @@ func newTerminal(t *testing.T, offset int, data string) *terminal {
 }
 
 // portNumber matches a port of this machine, or an offset of ports.
-var portNumber = regexp.MustCompile(`(localhost:|127\.0\.0\.1:)([5-9]08\d)\b|(--port-offset |-o )(\d)\b`)
+var portNumber = regexp.MustCompile(`(localhost:|127\.0\.0\.1:)([5-9]08\d|76[89]\d)\b|(--port-offset |-o )(\d)\b`)
 
 // localize adapts commands or their output to the ports and the directory of the terminal.
 func (term *terminal) localize(text string) string {

@@ -100,6 +100,7 @@ func (r *release) image(t target, program string) error {
 		Config: v1.Config{
 			User: "65532:65532", Env: []string{"PATH=/bin", "DRAGG_DATA=/data", "TMPDIR=/data"}, Volumes: map[string]struct{}{"/data": {}},
 			Entrypoint: []string{"/bin/dragg"}, Cmd: []string{"up"},
+			ExposedPorts: map[string]struct{}{"8080/tcp": {}, "9080/tcp": {}, "7687/tcp": {}},
 		},
 	})
 	if err != nil {

@@ -94,6 +94,9 @@ type setting struct {
 func findSetting(f, alias *pflag.Flag, lookup func(string) (string, bool), file fileSettings, path string) setting {
 	variable := FlagVariable(f)
 	text, isSet := lookup(variable)
+	if serviceVariable.MatchString(variable + "=" + text) { // a service called dragg-bolt sets DRAGG_BOLT_PORT
+		text, isSet = "", false
+	}
 	if text != "" {
 		return setting{flag: f, text: text, source: variable}
 	}

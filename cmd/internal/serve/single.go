@@ -29,7 +29,8 @@ func RunUp(ctx context.Context, f *Flags, a *AlphaFlags, example string, stdout,
 	if err != nil {
 		return err
 	}
-	return errors.Join(serveUp(ctx, f, a, &tour{flags: f, bolt: &a.Bolt, console: a.console, example: example, out: stdout, lg: lg}), held.release())
+	t := &tour{flags: f, bolt: &a.Bolt, console: a.console, example: example, out: stdout, lg: lg}
+	return errors.Join(serveUp(ctx, f, a, t), held.release())
 }
 
 // serveUp runs a Zero and an Alpha in this process.
