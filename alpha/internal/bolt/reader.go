@@ -20,6 +20,7 @@ type input struct {
 	ctx     context.Context // ends at the next RESET; nil for a pause
 	data    string
 	memory  *admission.Reservation // nil if the message is small
+	bytes   int64                  // size of data and of its decoded form; set by the session
 	refusal error                  // the reason why the message was skipped
 	reached chan struct{}          // if not nil, release closes it
 }

@@ -138,15 +138,15 @@ func (s *session) decode(in *input) (packstream.Message, error) {
 		return packstream.Message{}, in.refusal
 	}
 	m, err := packstream.Decode(in.data, func(bytes int64) error {
-		budget := s.reader.memory
-		switch total := bytes + int64(len(in.data)); {
+		in.bytes = bytes + int64(len(in.data))
+		switch budget := s.reader.memory; {
+		case s.login == nil && (bytes > admission.SmallRequest || in.memory != nil):
+			return errLargeBeforeLogin
 		case bytes <= admission.SmallRequest:
 			return nil
-		case s.login == nil:
-			return errLargeBeforeLogin
-		case total > budget.Limit():
+		case in.bytes > budget.Limit():
 			return status.New(status.LimitExceeded, "the parameters need %d bytes, and all requests may use %d; send fewer in one statement",
-				total, budget.Limit())
+				in.bytes, budget.Limit())
 		case in.memory == nil:
 			in.memory = budget.NewReservation(s.client.host)
 		}

@@ -17,6 +17,9 @@ import (
 // maxOpenResults is the maximum number of results of a transaction that the client has not read to their end.
 const maxOpenResults = 1000
 
+// workerBytes is the approximate size of the stack and the buffer of a worker.
+const workerBytes = 64 << 10
+
 // runStatement handles RUN. It executes the statement until its first rows are buffered.
 func (s *session) runStatement(in *input, text string, parameters, extra value.Value) error {
 	if len(s.results) == maxOpenResults {
@@ -37,6 +40,12 @@ func (s *session) runStatement(in *input, text string, parameters, extra value.V
 	}
 	if in.memory != nil {
 		text = strings.Clone(text) // a cached plan must not keep a large message in memory
+	}
+	if len(s.results) > 0 && in.memory == nil { // a connection may have only one small request that is not counted
+		in.memory = s.reader.memory.NewReservation(s.client.host)
+		if err := in.memory.Grow(in.bytes + workerBytes); err != nil {
+			return err
+		}
 	}
 	t.options.Limits.Timeout = access.Lowest(t.options.Limits.Timeout, t.timeout)
 	t.options.Memory, in.memory = in.memory, nil

@@ -64,7 +64,21 @@ func describeStep(step *cypher.Step, hasCosts bool) (m metadata) {
 }
 
 // notificationKind describes the notifications with one code.
-type notificationKind struct{ title, severity, category string }
+type notificationKind struct {
+	title, severity string
+	category        category
+}
+
+type category int
+
+const (
+	generic category = iota
+	deprecation
+	unrecognized
+	performance
+)
+
+var categories = [...]string{"GENERIC", "DEPRECATION", "UNRECOGNIZED", "PERFORMANCE"}
 
 // The severities of notifications.
 const (
@@ -75,15 +89,15 @@ const (
 func kindOf(code status.Code) notificationKind {
 	switch code {
 	case status.Deprecated:
-		return notificationKind{"This form is deprecated.", warning, "DEPRECATION"}
+		return notificationKind{"This form is deprecated.", warning, deprecation}
 	case status.UnknownProperty:
-		return notificationKind{"The property is not in the database.", warning, "UNRECOGNIZED"}
+		return notificationKind{"The property is not in the database.", warning, unrecognized}
 	case status.UnknownType:
-		return notificationKind{"The relationship type is not in the database.", warning, "UNRECOGNIZED"}
+		return notificationKind{"The relationship type is not in the database.", warning, unrecognized}
 	case status.NoIndex:
-		return notificationKind{"An index would make the statement faster.", information, "PERFORMANCE"}
+		return notificationKind{"An index would make the statement faster.", information, performance}
 	}
-	return notificationKind{string(code[strings.LastIndexByte(string(code), '.')+1:]), warning, "GENERIC"}
+	return notificationKind{string(code[strings.LastIndexByte(string(code), '.')+1:]), warning, generic}
 }
 
 func describeNotification(n status.Notification, kind notificationKind, text string) (m metadata) {
@@ -91,7 +105,7 @@ func describeNotification(n status.Notification, kind notificationKind, text str
 	m.setString("title", kind.title)
 	m.setString("description", n.Message)
 	m.setString("severity", kind.severity)
-	m.setString("category", kind.category)
+	m.setString("category", categories[kind.category])
 	if n.Offset >= 0 && n.Offset <= len(text) {
 		var position metadata
 		line, column, characters := status.Position(text, n.Offset)
@@ -103,26 +117,26 @@ func describeNotification(n status.Notification, kind notificationKind, text str
 	return m
 }
 
-// notificationFilter selects the notifications that a client wants. The zero value selects all.
+// notificationFilter selects the notifications that a client wants. The zero value selects all. It contains no strings, which would keep
+// their message in memory.
 type notificationFilter struct {
-	minSeverity        string
-	disabledCategories []value.Value
+	isOff, hidesInformation bool
+	isDisabled              [len(categories)]bool
 }
 
 // with returns the filter with the wishes in the map of HELLO, BEGIN or RUN.
 func (f notificationFilter) with(extra value.Value) notificationFilter {
 	if v := entry(extra, "notifications_minimum_severity"); !v.IsNull() {
-		f.minSeverity = v.Str()
+		f.isOff, f.hidesInformation = v.Str() == "OFF", v.Str() == warning
 	}
 	if v := entry(extra, "notifications_disabled_categories"); !v.IsNull() {
-		f.disabledCategories = v.List()
+		for c, name := range categories {
+			f.isDisabled[c] = slices.ContainsFunc(v.List(), func(v value.Value) bool { return v.Str() == name })
+		}
 	}
 	return f
 }
 
 func (f notificationFilter) admits(kind notificationKind) bool {
-	if f.minSeverity == "OFF" || f.minSeverity == warning && kind.severity == information {
-		return false
-	}
-	return !slices.ContainsFunc(f.disabledCategories, func(v value.Value) bool { return v.Str() == kind.category })
+	return !f.isOff && !f.isDisabled[kind.category] && (!f.hidesInformation || kind.severity != information)
 }
