@@ -95,8 +95,8 @@ func TestSizes(t *testing.T) {
 		}
 		return total
 	}
-	if scripts := size("", ".js"); scripts > 220_000 {
-		t.Errorf("the scripts have %d bytes, want at most 220,000", scripts)
+	if scripts := size("", ".js"); scripts > 226_000 {
+		t.Errorf("the scripts have %d bytes, want at most 226,000", scripts)
 	}
 	if all := size("", "") - size("lib/LICENSES", ""); all > 320_000 {
 		t.Errorf("the console has %d bytes, want at most 320,000", all)

@@ -1,530 +1,566 @@
-import{effect as Pc,h as dt,render as Cc,useEffect as Oc}from"../lib/preact.js";var v=(e,n)=>({form:e,text:n}),Ke={pagerank:v("pagerank(p, iterations: 20, damping: 0.85)","The nodes of the edges p, the most important first."),components:v("\
-components(p)","The nodes of the edges p, each with the smallest uid that is connected to it."),strong_components:v("strong_components(p)","Like components, for\
- nodes that reach each other in the direction of p."),label_propagation:v("label_propagation(p, iterations: 10)","Communities, by the most frequent label of the\
- neighbors."),louvain:v("louvain(p, resolution: 1)","Communities with many edges p inside, and few between them."),triangles:v("triangles(p)","The nodes of the \
-edges p, each with its number of triangles."),clustering:v("clustering(p)","The nodes of the edges p, each with the fraction of its pairs of neighbors that have\
- an edge."),distances:v("distances(p, from: 0x1)","The nodes that the edges p reach from a start, the nearest first."),jaccard:v("jaccard(p, from: 0x1)","The no\
-des that share targets of the edges p with a start, the most similar first."),betweenness:v("betweenness(p, samples: 100)","The nodes of the edges p, each with \
-the number of shortest paths through it.")},Ua=[["nodes",v("nodes: type(T)","Only these nodes belong to the graph, also without edges."),Object.keys(Ke)],["weig\
-ht",v("weight: f","The facet with the weights of the edges."),["pagerank","label_propagation","louvain","distances"]],["directed",v("directed: false","Whether t\
-he direction of edges matters."),["pagerank","clustering","distances","betweenness","jaccard"]],["iterations",v("iterations: 20","The maximum number of iteratio\
-ns."),["pagerank","label_propagation","louvain"]],["damping",v("damping: 0.85","The part of its rank that a node passes on."),["pagerank"]],["resolution",v("res\
-olution: 1","A higher value finds smaller communities."),["louvain"]],["from",v("from: uid(v)","The start."),["distances","pagerank","jaccard"]],["depth",v("dep\
-th: 3","The maximum number of edges from the start."),["distances"]],["samples",v("samples: 100","Estimates the result from the paths of so many nodes."),["betw\
-eenness"]]],Gr=e=>Object.fromEntries(Ua.filter(n=>n[2].includes(e)).map(n=>[n[0],n[1]])),Ct={eq:v("eq(p, a, b)","Nodes whose p equals one of the values."),has:v(
-"has(p)","Nodes with a value or an edge of p."),uid:v("uid(0x1, v)","Nodes with these uids, or those of a variable."),type:v("type(T)","Nodes of a type."),allofterms:v(
-'allofterms(p, "a b")',"Nodes whose text contains all words."),anyofterms:v('anyofterms(p, "a b")',"Nodes whose text contains one of the words."),alloftext:v('a\
-lloftext(p, "a b")',"Nodes whose text contains all words, by their stems."),anyoftext:v('anyoftext(p, "a b")',"Nodes whose text contains one of the words, by th\
-eir stems."),search:v('search(p, 10, "a b")',"The 10 texts that fit the words best. Only at the root."),nearest:v("nearest(p, 10, $v)","The 10 nodes with the mo\
-st similar vectors. Only at the root."),fuse:v("fuse(10, a, b)","The 10 nodes with the best places in the variables a and b. Only at the root."),regexp:v("regex\
-p(p, /a.*b/i)","Nodes whose text matches. i ignores upper and lower case."),match:v('match(p, "text", 2)',"Nodes whose text differs by at most that many letters\
-."),ngram:v('ngram(p, "a b")',"Nodes whose text contains the words next to each other."),ge:v("ge(p, a)","Nodes whose p is at least a."),gt:v("gt(p, a)","Nodes \
-whose p is greater than a."),le:v("le(p, a)","Nodes whose p is at most a."),lt:v("lt(p, a)","Nodes whose p is less than a."),between:v("between(p, a, b)","Nodes\
- whose p is from a to b, both included."),uid_in:v("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:v("near(p, [lon\
-, lat], metres)","Nodes whose place is near a point."),within:v("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:v("contains(p, [lon, lat]\
-)","Nodes whose polygon contains a point."),intersects:v("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},qn={first:v("first: 10","Only\
- the first nodes."),offset:v("offset: 10","Skips nodes."),after:v("after: 0x2a","Only nodes with a greater uid, or those after a cursor()."),orderasc:v("orderas\
-c: p","Sorts by a predicate, the smallest first."),orderdesc:v("orderdesc: p","Sorts by a predicate, the largest first.")},In={"@filter":v("@filter(\u2026)","Ke\
-eps the nodes that fulfil a condition."),"@cascade":v("@cascade","Omits nodes that lack one of the fields."),"@normalize":v("@normalize","Returns one flat objec\
-t for each path, with the fields that have another key."),"@recurse":v("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":v("@g\
-roupby(p)","Groups nodes by a value."),"@facets":v("@facets","Returns the facets of an edge.")},Gn={uid:v("uid","The uid of the node."),count:v("count(p)","The \
-number of values or edges."),expand:v("expand(_all_)","Every field of the node's types."),val:v("val(x)","The value of a variable for the node."),score:v("score\
-()","The score that the search or algorithm of the block has computed."),cursor:v("cursor()","The position of the node in the order of its list, for after."),math:v(
-"math(a + b)","A value that is computed from variables.")},ut=["int","float","bigfloat","exact","year","month","day","hour","bool"],Qa={lt:ut,le:ut,ge:ut,gt:ut,
-between:ut,eq:[...ut,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:["term"],anyoftext:["fulltext","search"],alloftext:["ful\
-ltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:["geo"],contains:["geo"],intersects:["geo"]};function Kt(e,n){
-let t=Qa[e];return!t||t.some(r=>n.includes(r))?void 0:t}var Ja=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
-["language",/@[\w:.*-]*/y],["number",/-?\d+(?:\.\d+)?(?![\w.])/y],["word",/<~?[^>\n]*>?|~?<[^>\n]*>?|~?[\p{L}_][\p{L}\p{N}_.-]*|~|0x[0-9a-fA-F]+|\d[\w-]*/uy]],Ot=new Set(
+import{effect as yd,h as vt,render as hd,useEffect as wd}from"../lib/preact.js";var b=(e,t)=>({form:e,text:t}),Ye={pagerank:b("pagerank(p, iterations: 20, damping: 0.85)","The nodes of the edges p, the most important first."),components:b("\
+components(p)","The nodes of the edges p, each with the smallest uid that is connected to it."),strong_components:b("strong_components(p)","Like components, for\
+ nodes that reach each other in the direction of p."),label_propagation:b("label_propagation(p, iterations: 10)","Communities, by the most frequent label of the\
+ neighbors."),louvain:b("louvain(p, resolution: 1)","Communities with many edges p inside, and few between them."),triangles:b("triangles(p)","The nodes of the \
+edges p, each with its number of triangles."),clustering:b("clustering(p)","The nodes of the edges p, each with the fraction of its pairs of neighbors that have\
+ an edge."),distances:b("distances(p, from: 0x1)","The nodes that the edges p reach from a start, the nearest first."),jaccard:b("jaccard(p, from: 0x1)","The no\
+des that share targets of the edges p with a start, the most similar first."),betweenness:b("betweenness(p, samples: 100)","The nodes of the edges p, each with \
+the number of shortest paths through it.")},Ci=[["nodes",b("nodes: type(T)","Only these nodes belong to the graph, also without edges."),Object.keys(Ye)],["weig\
+ht",b("weight: f","The facet with the weights of the edges."),["pagerank","label_propagation","louvain","distances"]],["directed",b("directed: false","Whether t\
+he direction of edges matters."),["pagerank","clustering","distances","betweenness","jaccard"]],["iterations",b("iterations: 20","The maximum number of iteratio\
+ns."),["pagerank","label_propagation","louvain"]],["damping",b("damping: 0.85","The part of its rank that a node passes on."),["pagerank"]],["resolution",b("res\
+olution: 1","A higher value finds smaller communities."),["louvain"]],["from",b("from: uid(v)","The start."),["distances","pagerank","jaccard"]],["depth",b("dep\
+th: 3","The maximum number of edges from the start."),["distances"]],["samples",b("samples: 100","Estimates the result from the paths of so many nodes."),["betw\
+eenness"]]],os=e=>Object.fromEntries(Ci.filter(t=>t[2].includes(e)).map(t=>[t[0],t[1]])),At={eq:b("eq(p, a, b)","Nodes whose p equals one of the values."),has:b(
+"has(p)","Nodes with a value or an edge of p."),uid:b("uid(0x1, v)","Nodes with these uids, or those of a variable."),type:b("type(T)","Nodes of a type."),allofterms:b(
+'allofterms(p, "a b")',"Nodes whose text contains all words."),anyofterms:b('anyofterms(p, "a b")',"Nodes whose text contains one of the words."),alloftext:b('a\
+lloftext(p, "a b")',"Nodes whose text contains all words, by their stems."),anyoftext:b('anyoftext(p, "a b")',"Nodes whose text contains one of the words, by th\
+eir stems."),search:b('search(p, 10, "a b")',"The 10 texts that fit the words best. Only at the root."),nearest:b("nearest(p, 10, $v)","The 10 nodes with the mo\
+st similar vectors. Only at the root."),fuse:b("fuse(10, a, b)","The 10 nodes with the best places in the variables a and b. Only at the root."),regexp:b("regex\
+p(p, /a.*b/i)","Nodes whose text matches. i ignores upper and lower case."),match:b('match(p, "text", 2)',"Nodes whose text differs by at most that many letters\
+."),ngram:b('ngram(p, "a b")',"Nodes whose text contains the words next to each other."),ge:b("ge(p, a)","Nodes whose p is at least a."),gt:b("gt(p, a)","Nodes \
+whose p is greater than a."),le:b("le(p, a)","Nodes whose p is at most a."),lt:b("lt(p, a)","Nodes whose p is less than a."),between:b("between(p, a, b)","Nodes\
+ whose p is from a to b, both included."),uid_in:b("uid_in(p, 0x1)","Nodes whose edge p leads to one of the given nodes. Only in filters."),near:b("near(p, [lon\
+, lat], metres)","Nodes whose place is near a point."),within:b("within(p, [[\u2026]])","Nodes whose place is in a polygon."),contains:b("contains(p, [lon, lat]\
+)","Nodes whose polygon contains a point."),intersects:b("intersects(p, [[\u2026]])","Nodes whose polygon overlaps another one.")},Qn={first:b("first: 10","Only\
+ the first nodes."),offset:b("offset: 10","Skips nodes."),after:b("after: 0x2a","Only nodes with a greater uid, or those after a cursor()."),orderasc:b("orderas\
+c: p","Sorts by a predicate, the smallest first."),orderdesc:b("orderdesc: p","Sorts by a predicate, the largest first.")},Vn={"@filter":b("@filter(\u2026)","Ke\
+eps the nodes that fulfil a condition."),"@cascade":b("@cascade","Omits nodes that lack one of the fields."),"@normalize":b("@normalize","Returns one flat objec\
+t for each path, with the fields that have another key."),"@recurse":b("@recurse(depth: 3)","Requests the same fields again below every edge."),"@groupby":b("@g\
+roupby(p)","Groups nodes by a value."),"@facets":b("@facets","Returns the facets of an edge.")},Kn={uid:b("uid","The uid of the node."),count:b("count(p)","The \
+number of values or edges."),expand:b("expand(_all_)","Every field of the node's types."),val:b("val(x)","The value of a variable for the node."),score:b("score\
+()","The score that the search or algorithm of the block has computed."),cursor:b("cursor()","The position of the node in the order of its list, for after."),math:b(
+"math(a + b)","A value that is computed from variables.")},yt=["int","float","bigfloat","exact","year","month","day","hour","bool"],Oi={lt:yt,le:yt,ge:yt,gt:yt,
+between:yt,eq:[...yt,"hash","term","fulltext","search","ngram","sha256"],anyofterms:["term"],allofterms:["term"],anyoftext:["fulltext","search"],alloftext:["ful\
+ltext","search"],search:["search"],ngram:["ngram"],regexp:["trigram"],match:["trigram"],near:["geo"],within:["geo"],contains:["geo"],intersects:["geo"]};function sn(e,t){
+let n=Oi[e];return!n||n.some(r=>t.includes(r))?void 0:n}var Pi=[["comment",/#[^\n]*/y],["string",/"(?:[^"\\\n]|\\.)*"?/y],["variable",/\$\w*/y],["spread",/\.\.\.\s*\w*/y],["directive",/@(?=filter|cascade|normalize|recurse|groupby|facets|ignorereflex|if|lang|index|reverse|count|upsert)\w+/y],
+["language",/@[\w:.*-]*/y],["number",/-?\d+(?:\.\d+)?(?![\w.])/y],["word",/<~?[^>\n]*>?|~?<[^>\n]*>?|~?[\p{L}_][\p{L}\p{N}_.-]*|~|0x[0-9a-fA-F]+|\d[\w-]*/uy]],jt=new Set(
 ["has","eq","lt","le","gt","ge","between","anyofterms","allofterms","anyoftext","alloftext","ngram","regexp","match","near","within","contains","intersects","ui\
-d_in","checkpwd","count","similar_to","nearest","search","highlight"]),zr=new Set(["uid","type","val","math","min","max","sum","avg","expand","len","distance","\
-score","cursor","fuse"]);function xe(e){let n=[],t=[{place:"top",owner:"",argument:0,key:""}];for(let r=0;r<e.length;){if(/\s/.test(e[r])){r++;continue}let o=t.
-at(-1),[s,a]=Va(e,r,o),i={kind:s,text:a,from:r,to:r+a.length,place:o.place,role:""};r=i.to,s==="mark"?Ha(i,n,t):s==="word"&&(i.role=Ya(i,o,e)),s!=="comment"&&n.
-push(i)}return{tokens:n,frames:t}}function Va(e,n,t){if(e[n]==="/"&&t.owner==="regexp"){let r=/\/(?:[^/\\\n]|\\.)*\/?\w*/y;return r.lastIndex=n,["pattern",r.exec(
-e)[0]]}for(let[r,o]of Ja){o.lastIndex=n;let s=o.exec(e);if(s?.[0])return[r,s[0]]}return["mark",e[n]]}function Ha(e,n,t){let r=t.at(-1);switch(e.text){case"(":case"\
-{":t.push(Ka(e.text,n,r));break;case")":case"}":t.length>1&&t.pop();break;case",":r.argument++,r.key="";break;case":":r.key=n.at(-1)?.text??""}}function Ka(e,n,t){
-let r=n.at(-1),o=r?.kind==="word"||r?.kind==="directive"?r.text.toLowerCase():(r?.kind==="language",""),s=i=>({place:i,owner:o,argument:0,key:""});if(e==="(")return t.
-place==="top"?s(o==="schema"?"schema":"parameters"):o==="@filter"?s("filter"):o==="@groupby"?s("group"):r?.kind==="directive"||t.place==="directive"?s("directiv\
-e"):t.place==="blocks"?s("options"):t.place==="filter"&&r?.text==="("||t.place==="filter"&&/^(and|or|not)$/.test(o)?s("filter"):t.place==="body"&&!Ot.has(o)&&!zr.
-has(o)?s("options"):s("arguments");if(/^(set|delete)$/.test(o)&&(t.place==="blocks"||t.place==="quads"))return s("quads");if(t.place==="quads"||t.place==="schem\
-a")return s(t.place);if(t.place!=="top")return s(o==="query"&&t.owner==="upsert"||o==="mutation"?"blocks":"body");let a=n.findLast(i=>i.place==="top"&&(i.role===
-"keyword"||i.text==="}"))?.text.toLowerCase();return s(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function Ya(e,n,t){let r=/^\s*(\bas\b|[:({@]|)/.exec(
-t.slice(e.to,e.to+40))?.[1],o=e.text.toLowerCase();switch(n.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(o)?"keyword":"block";case"bl\
-ocks":return/^(as|var|shortest|set|delete|query|mutation)$/.test(o)?"keyword":"block";case"options":return r===":"?"keyword":n.key==="func"||o==="score"&&r==="("?
-"function":/^order(asc|desc)$/.test(n.key)&&r!=="("?"predicate":"";case"filter":return/^(and|or|not)$/.test(o)?"keyword":"function";case"arguments":return n.owner===
-"type"?"type":r==="("?"function":Object.hasOwn(Ke,n.owner)?r===":"?"keyword":n.key?"":"predicate":n.argument===0&&Ot.has(n.owner)&&o!=="uid"?"predicate":"";case"\
-group":return r==="("?"function":"predicate";case"body":return r===":"||r==="as"?"alias":o==="as"?"keyword":r==="("&&(Ot.has(o)||zr.has(o))?"function":o==="uid"?
-"keyword":"predicate";default:return""}}var Et=e=>e.replace(/^[<~]+|>$/g,"");function Yt(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,
-""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].map(([,t,r,o,s])=>({name:t,type:r,required:o==="!",initial:s?.startsWith(
-'"')?JSON.parse(s):s??""}))}var Lt=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.test(e.replace(/#[^\n]*/g,""));function Me(e){let n=/^\s*#\s*(\S[^\n]*)/.
-exec(e)?.[1];if(n)return n.trim();if(Lt(e))return"Change";let t=/\bquery\s+(\w+)/.exec(e)?.[1];if(t&&t.length>1)return t;let r=xe(e).tokens.find(o=>o.place==="b\
-locks"&&o.role==="block")?.text;return r&&r.length>1?r:/\bfunc\s*:\s*(\w+\([^)]*\))/.exec(e)?.[1]??t??r??"Untitled"}var Za=50;function Zt(e){let n=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${n}]`:n,...e.tokenizer??[],e.count?"count":""].filter(
-Boolean).join(" ")}function Br(e,n,t){let r=e.slice(0,n),o=/(?:\.\.\.|[$@~]|<)?[\p{L}\p{N}_.]*$/u.exec(r)[0],s=n-o.length,a=xe(r.slice(0,s)),i=a.tokens.at(-1);if(i?.
-kind==="string"&&i.to===s&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===s,d=o.startsWith("@")?c&&i.kind==="word"?ni(e):Ye(In):Xa(
-a,e,t,o),u=o.toLowerCase(),m=d.filter(p=>p.label.toLowerCase().includes(u)||p.label.toLowerCase().startsWith(u));return m.sort((p,N)=>Number(N.label.toLowerCase().
-startsWith(u))-Number(p.label.toLowerCase().startsWith(u))),{from:s,suggestions:m.slice(0,Za)}}function Xa({tokens:e,frames:n},t,r,o){let s=n.at(-1),a=!n.some(i=>i.
-place==="filter"||i.place==="body");if(o.startsWith("$"))return[...new Set(t.match(/\$\w+/g))].filter(i=>i!==o).map(i=>({label:i}));if(o.startsWith("..."))return Wr(
-t);switch(s.place){case"top":return[{label:"query",detail:"with variables",apply:`query name($a: string) {
+d_in","checkpwd","count","similar_to","nearest","search","highlight"]),as=new Set(["uid","type","val","math","min","max","sum","avg","expand","len","distance","\
+score","cursor","fuse"]);function ke(e){let t=[],n=[{place:"top",owner:"",argument:0,key:""}];for(let r=0;r<e.length;){if(/\s/.test(e[r])){r++;continue}let s=n.
+at(-1),[o,a]=Ei(e,r,s),i={kind:o,text:a,from:r,to:r+a.length,place:s.place,role:""};r=i.to,o==="mark"?Ri(i,t,n):o==="word"&&(i.role=Mi(i,s,e)),o!=="comment"&&t.
+push(i)}return{tokens:t,frames:n}}function Ei(e,t,n){if(e[t]==="/"&&n.owner==="regexp"){let r=/\/(?:[^/\\\n]|\\.)*\/?\w*/y;return r.lastIndex=t,["pattern",r.exec(
+e)[0]]}for(let[r,s]of Pi){s.lastIndex=t;let o=s.exec(e);if(o?.[0])return[r,o[0]]}return["mark",e[t]]}function Ri(e,t,n){let r=n.at(-1);switch(e.text){case"(":case"\
+{":n.push(Li(e.text,t,r));break;case")":case"}":n.length>1&&n.pop();break;case",":r.argument++,r.key="";break;case":":r.key=t.at(-1)?.text??""}}function Li(e,t,n){
+let r=t.at(-1),s=r?.kind==="word"||r?.kind==="directive"?r.text.toLowerCase():(r?.kind==="language",""),o=i=>({place:i,owner:s,argument:0,key:""});if(e==="(")return n.
+place==="top"?o(s==="schema"?"schema":"parameters"):s==="@filter"?o("filter"):s==="@groupby"?o("group"):r?.kind==="directive"||n.place==="directive"?o("directiv\
+e"):n.place==="blocks"?o("options"):n.place==="filter"&&r?.text==="("||n.place==="filter"&&/^(and|or|not)$/.test(s)?o("filter"):n.place==="body"&&!jt.has(s)&&!as.
+has(s)?o("options"):o("arguments");if(/^(set|delete)$/.test(s)&&(n.place==="blocks"||n.place==="quads"))return o("quads");if(n.place==="quads"||n.place==="schem\
+a")return o(n.place);if(n.place!=="top")return o(s==="query"&&n.owner==="upsert"||s==="mutation"?"blocks":"body");let a=t.findLast(i=>i.place==="top"&&(i.role===
+"keyword"||i.text==="}"))?.text.toLowerCase();return o(a==="fragment"?"body":a==="schema"?"schema":"blocks")}function Mi(e,t,n){let r=/^\s*(\bas\b|[:({@]|)/.exec(
+n.slice(e.to,e.to+40))?.[1],s=e.text.toLowerCase();switch(t.place){case"top":return/^(query|fragment|schema|upsert|mutation)$/.test(s)?"keyword":"block";case"bl\
+ocks":return/^(as|var|shortest|set|delete|query|mutation)$/.test(s)?"keyword":"block";case"options":return r===":"?"keyword":t.key==="func"||s==="score"&&r==="("?
+"function":/^order(asc|desc)$/.test(t.key)&&r!=="("?"predicate":"";case"filter":return/^(and|or|not)$/.test(s)?"keyword":"function";case"arguments":return t.owner===
+"type"?"type":r==="("?"function":Object.hasOwn(Ye,t.owner)?r===":"?"keyword":t.key?"":"predicate":t.argument===0&&jt.has(t.owner)&&s!=="uid"?"predicate":"";case"\
+group":return r==="("?"function":"predicate";case"body":return r===":"||r==="as"?"alias":s==="as"?"keyword":r==="("&&(jt.has(s)||as.has(s))?"function":s==="uid"?
+"keyword":"predicate";default:return""}}var _t=e=>e.replace(/^[<~]+|>$/g,"");function is(e){return[...(/^[^{]*?\bquery\b[^({]*\(([^)]*)\)/s.exec(e.replace(/#[^\n]*/g,
+""))?.[1]??"").matchAll(/(\$\w+)\s*:\s*(\w+)(!?)\s*(?:=\s*("(?:[^"\\]|\\.)*"|[^\s,]+))?/g)].map(([,n,r,s,o])=>({name:n,type:r,required:s==="!",initial:o?.startsWith(
+'"')?JSON.parse(o):o??""}))}var Yn=e=>/^\s*(upsert\b|mutation\b|\{\s*(set|delete)\s*\{)/.test(e.replace(/#[^\n]*/g,""));function ls(e){let t=/^\s*#\s*(\S[^\n]*)/.
+exec(e)?.[1];if(t)return t.trim();if(Yn(e))return"Change";let n=/\bquery\s+(\w+)/.exec(e)?.[1];if(n&&n.length>1)return n;let r=ke(e).tokens.find(s=>s.place==="b\
+locks"&&s.role==="block")?.text;return r&&r.length>1?r:/\bfunc\s*:\s*(\w+\([^)]*\))/.exec(e)?.[1]??n??r??"Untitled"}var Ai=50;function on(e){let t=e.type==="uid"?"edge":e.type+(e.lang?"@":"");return[e.list&&e.type!=="uid"?`[${t}]`:t,...e.tokenizer??[],e.count?"count":""].filter(
+Boolean).join(" ")}function ds(e,t,n){let r=e.slice(0,t),s=/(?:\.\.\.|[$@~]|<)?[\p{L}\p{N}_.]*$/u.exec(r)[0],o=t-s.length,a=ke(r.slice(0,o)),i=a.tokens.at(-1);if(i?.
+kind==="string"&&i.to===o&&!/[^\\]"$/.test(i.text)||/#[^\n]*$/.test(r))return;let c=i!==void 0&&i.to===o,d=s.startsWith("@")?c&&i.kind==="word"?Di(e):Ze(Vn):ji(
+a,e,n,s),u=s.toLowerCase(),m=d.filter(p=>p.label.toLowerCase().includes(u)||p.label.toLowerCase().startsWith(u));return m.sort((p,x)=>Number(x.label.toLowerCase().
+startsWith(u))-Number(p.label.toLowerCase().startsWith(u))),{from:o,suggestions:m.slice(0,Ai)}}function ji({tokens:e,frames:t},n,r,s){let o=t.at(-1),a=!t.some(i=>i.
+place==="filter"||i.place==="body");if(s.startsWith("$"))return[...new Set(n.match(/\$\w+/g))].filter(i=>i!==s).map(i=>({label:i}));if(s.startsWith("..."))return cs(
+n);switch(o.place){case"top":return[{label:"query",detail:"with variables",apply:`query name($a: string) {
   
 }`},{label:"fragment",detail:"named fields",apply:`fragment name {
   
 }`}];case"blocks":return[{label:"q(func: \u2026)",apply:"q(func: "},{label:"var(func: \u2026)",apply:"var(func: ",info:"A block that does not appear in the resu\
-lt."}];case"options":return s.key==="func"?Ye({...Ct,...Ke},"(").filter(i=>i.label!=="uid_in"):s.key.startsWith("order")?r.predicates.filter(i=>i.type!=="uid").
-map(Rt):s.key?[]:[...n.at(-2)?.place==="blocks"&&s.argument===0?[{label:"func",apply:"func: "}]:[],...Ye(qn,": ")];case"filter":return e.at(-1)?.text===")"?[{label:"\
-and"},{label:"or"}]:[...Ye(Ct,"("),{label:"not"}];case"arguments":return ei(s,a,t,r);case"group":return r.predicates.map(Rt);case"body":return[...Qr(r),...Ye(Gn),
-...Wr(t)];default:return[]}}function ei(e,n,t,r){if(e.owner==="type"||e.owner==="expand")return[...e.owner==="expand"?[{label:"_all_"}]:[],...r.types.map(s=>({label:s.
-name,detail:"type"}))];if(Object.hasOwn(Ke,e.owner))return ti(e,r);if(e.argument>0)return[];if(!Ot.has(e.owner))return[...new Set([...t.matchAll(/([\w]+)\s+as\b/g)].
-map(s=>s[1]))].map(s=>({label:s,detail:"variable"}));let o=r.predicates.filter(s=>!n||!Kt(e.owner,s.tokenizer??[]));return e.owner==="has"||e.owner==="count"?Qr(
-{...r,predicates:o}):o.filter(s=>s.type!=="uid").map(Rt)}function ti(e,n){if(e.key==="nodes")return Ye(Ct,"(").filter(r=>!/^(uid_in|search|nearest|fuse)$/.test(
-r.label));if(e.key)return[];let t=n.predicates.filter(r=>r.type==="uid").map(Rt);return e.argument===0?t:[...Ye(Gr(e.owner),": "),...t]}var Ur=e=>/^~?[\w.-]+$/.
-test(e)?e:`<${e}>`,Rt=e=>({label:Ur(e.predicate),detail:Zt(e)});function Qr(e){let n=e.predicates.filter(t=>t.reverse).map(t=>({label:`~${Ur(t.predicate)}`,detail:"\
-edge backwards"}));return[...e.predicates.map(Rt),...n,{label:"dgraph.type",detail:"[string]"}]}var Wr=e=>[...e.matchAll(/\bfragment\s+(\w+)/g)].map(n=>({label:`\
-...${n[1]}`,detail:"fragment"}));function ni(e){return[...[...new Set(["en",...[...e.matchAll(/@([a-z]{2})\b/g)].map(t=>t[1])])].map(t=>({label:`@${t}`})),{label:"\
-@.",detail:"any language"},{label:"@*",detail:"all languages"}]}var Ye=(e,n="")=>Object.entries(e).map(([t,{form:r,text:o}])=>({label:t,detail:r,info:o,apply:r.
-startsWith(`${t}(`)?`${t}(`:t+(n===": "?n:"")}));function Jr(e,n,t){let r=xe(e).tokens.find(i=>i.from<=n&&n<i.to);if(!r)return;let o=r.text.toLowerCase(),s=r.role===
-"predicate"?void 0:In[o]??(r.role==="function"?Ct[o]??Ke[o]:void 0)??Gn[o]??qn[o],a=t.predicates.find(i=>i.predicate===Et(r.text));return s?{from:r.from,to:r.to,
-text:`${s.form}
-${s.text}`}:a&&r.role==="predicate"?{from:r.from,to:r.to,text:`${a.predicate}: ${Zt(a)}`}:void 0}import{signal as si}from"../lib/preact.js";import{signal as Wn}from"../lib/preact.js";var zn="dragg.session",D=Wn(JSON.parse(sessionStorage.getItem(zn)??"null")??void 0);D.subscribe(e=>{e?sessionStorage.
-setItem(zn,JSON.stringify(e)):sessionStorage.removeItem(zn)});var Xe=Wn(!1);function Xt(){return D.value?{"X-Dgraph-AccessToken":D.value.access}:{}}var Ze=Wn(void 0),
-Vr=0,ri=9*6e4;async function Hr(){return D.value?((Ze.value===void 0||Vr<Date.now())&&(Vr=Date.now()+ri,Ze.value=await Bn({refresh_token:D.value.refresh},"?oper\
-ator=true").then(e=>e.access,()=>"")),Ze.value?{Authorization:`Bearer ${Ze.value}`}:{}):{}}async function Kr(e,n,t){let r=await Bn({userid:e,password:n,namespace:t});
-D.value={user:e,namespace:t,...r},Ze.value=void 0,Xe.value=!1}function Yr(){D.value=void 0,Xe.value=!0}async function Zr(){let e=D.value;if(!e)return!1;try{return D.
-value={...e,...await Bn({refresh_token:e.refresh})},!0}catch{return D.value=void 0,!1}}async function Bn(e,n=""){let r=await(await fetch(`/login${n}`,{method:"P\
+lt."}];case"options":return o.key==="func"?Ze({...At,...Ye},"(").filter(i=>i.label!=="uid_in"):o.key.startsWith("order")?r.predicates.filter(i=>i.type!=="uid").
+map(It):o.key?[]:[...t.at(-2)?.place==="blocks"&&o.argument===0?[{label:"func",apply:"func: "}]:[],...Ze(Qn,": ")];case"filter":return e.at(-1)?.text===")"?[{label:"\
+and"},{label:"or"}]:[...Ze(At,"("),{label:"not"}];case"arguments":return _i(o,a,n,r);case"group":return r.predicates.map(It);case"body":return[...ps(r),...Ze(Kn),
+...cs(n)];default:return[]}}function _i(e,t,n,r){if(e.owner==="type"||e.owner==="expand")return[...e.owner==="expand"?[{label:"_all_"}]:[],...r.types.map(o=>({label:o.
+name,detail:"type"}))];if(Object.hasOwn(Ye,e.owner))return Ii(e,r);if(e.argument>0)return[];if(!jt.has(e.owner))return[...new Set([...n.matchAll(/([\w]+)\s+as\b/g)].
+map(o=>o[1]))].map(o=>({label:o,detail:"variable"}));let s=r.predicates.filter(o=>!t||!sn(e.owner,o.tokenizer??[]));return e.owner==="has"||e.owner==="count"?ps(
+{...r,predicates:s}):s.filter(o=>o.type!=="uid").map(It)}function Ii(e,t){if(e.key==="nodes")return Ze(At,"(").filter(r=>!/^(uid_in|search|nearest|fuse)$/.test(
+r.label));if(e.key)return[];let n=t.predicates.filter(r=>r.type==="uid").map(It);return e.argument===0?n:[...Ze(os(e.owner),": "),...n]}var us=e=>/^~?[\w.-]+$/.
+test(e)?e:`<${e}>`,It=e=>({label:us(e.predicate),detail:on(e)});function ps(e){let t=e.predicates.filter(n=>n.reverse).map(n=>({label:`~${us(n.predicate)}`,detail:"\
+edge backwards"}));return[...e.predicates.map(It),...t,{label:"dgraph.type",detail:"[string]"}]}var cs=e=>[...e.matchAll(/\bfragment\s+(\w+)/g)].map(t=>({label:`\
+...${t[1]}`,detail:"fragment"}));function Di(e){return[...[...new Set(["en",...[...e.matchAll(/@([a-z]{2})\b/g)].map(n=>n[1])])].map(n=>({label:`@${n}`})),{label:"\
+@.",detail:"any language"},{label:"@*",detail:"all languages"}]}var Ze=(e,t="")=>Object.entries(e).map(([n,{form:r,text:s}])=>({label:n,detail:r,info:s,apply:r.
+startsWith(`${n}(`)?`${n}(`:n+(t===": "?t:"")}));function ms(e,t,n){let r=ke(e).tokens.find(i=>i.from<=t&&t<i.to);if(!r)return;let s=r.text.toLowerCase(),o=r.role===
+"predicate"?void 0:Vn[s]??(r.role==="function"?At[s]??Ye[s]:void 0)??Kn[s]??Qn[s],a=n.predicates.find(i=>i.predicate===_t(r.text));return o?{from:r.from,to:r.to,
+text:`${o.form}
+${o.text}`}:a&&r.role==="predicate"?{from:r.from,to:r.to,text:`${a.predicate}: ${on(a)}`}:void 0}var Xe=new Set(`MATCH RETURN WHERE WITH OPTIONAL UNWIND ORDER BY LIMIT SKIP AS AND OR NOT XOR IN IS NULL TRUE FALSE DISTINCT DESC ASC DESCENDING
+  ASCENDING STARTS ENDS CONTAINS CASE WHEN THEN ELSE END CALL YIELD UNION ALL ANY EXISTS COUNT COLLECT SHORTEST EXPLAIN PROFILE SHOW
+  FUNCTIONS PROCEDURES`.split(/\s+/)),fs=[["comment",/\/\/.*|\/\*[^]*?(?:\*\/|$)/],["string",/"(?:[^"\\]|\\[^])*"?|'(?:[^'\\]|\\[^])*'?/],["name",/(?:`[^`]*`?)+/],
+["parameter",/\$(?:(?:`[^`]*`?)+|[\p{L}\p{N}_]*)/u],["word",/[\p{L}_][\p{L}\p{N}\p{M}_]*/u],["number",/\d\w*(?:\.\d\w*)?/],["symbol",/\S/]],qi=new RegExp(fs.map(
+([,e])=>`(${e.source})`).join("|"),"gu"),Dt=e=>[...e.matchAll(qi)].map(t=>({kind:fs[t.findIndex((n,r)=>r>0&&n!==void 0)-1][0],text:t[0],from:t.index,to:t.index+
+t[0].length})),Fi=["query","schema","fragment","upsert","mutation"];function J(e){if(/^\s*\/[/*]/.test(e))return!0;let t=/^\s*([a-z]+)/i.exec(e)?.[1];return!t||
+Fi.some(n=>n.startsWith(t))?!1:Xe.has(t.toUpperCase())||!/^[^(]*\{|\(\s*func\s*:/.test(e)}var gs=e=>Dt(e).find(t=>t.kind!=="comment")?.text.toUpperCase()==="EXP\
+LAIN",et=e=>/^[\p{L}_][\p{L}\p{Nd}_]*$/u.test(e)?e:`\`${e.replaceAll("`","``")}\``,an=e=>e.replace(/^`|`$/g,"").replaceAll("``","`"),ln=e=>[...new Set(Dt(e).flatMap(
+t=>t.kind==="parameter"&&t.text.length>1?[`$${an(t.text.slice(1))}`]:[]))];function bs(e){return(/^\s*\/\/[ \t]*(\S.*)/.exec(e)?.[1]??e.trim().replace(/\s+/g," ")).
+slice(0,60)}function vs(e,t,n){let r=e.split(`
+`),s=[...r[t-1]??""].slice(0,n-1).join(""),o=r.slice(0,t-1).reduce((l,c)=>l+c.length+1,s.length),{from:a,to:i}=Dt(e).findLast(l=>l.from<=o)??{from:0,to:1};return{
+from:a,to:i}}var Ae=e=>J(e)?bs(e):ls(e),cn=e=>!J(e)&&Yn(e);function dn(e){return J(e)?ln(e).map(t=>({name:t,type:"JSON or text",initial:"",required:!0})):is(e)}import{signal as Wi}from"../lib/preact.js";import{signal as Xn}from"../lib/preact.js";var Zn="dragg.session",I=Xn(JSON.parse(sessionStorage.getItem(Zn)??"null")??void 0);I.subscribe(e=>{e?sessionStorage.
+setItem(Zn,JSON.stringify(e)):sessionStorage.removeItem(Zn)});var nt=Xn(!1);function un(){return I.value?{"X-Dgraph-AccessToken":I.value.access}:{}}var tt=Xn(void 0),
+ys=0,Gi=9*6e4;async function hs(){return I.value?((tt.value===void 0||ys<Date.now())&&(ys=Date.now()+Gi,tt.value=await er({refresh_token:I.value.refresh},"?oper\
+ator=true").then(e=>e.access,()=>"")),tt.value?{Authorization:`Bearer ${tt.value}`}:{}):{}}async function ws(e,t,n){let r=await er({userid:e,password:t,namespace:n});
+I.value={user:e,namespace:n,...r},tt.value=void 0,nt.value=!1}function xs(){I.value=void 0,nt.value=!0}async function ks(){let e=I.value;if(!e)return!1;try{return I.
+value={...e,...await er({refresh_token:e.refresh})},!0}catch{return I.value=void 0,!1}}async function er(e,t=""){let r=await(await fetch(`/login${t}`,{method:"P\
 OST",headers:{"Content-Type":"application/json"},body:JSON.stringify(e)})).json();if(r.errors)throw new Error(r.errors[0].message);return{access:r.data.accessJWT,
-refresh:r.data.refreshJWT}}var Oe=si(!0),J=class extends Error{class;line;column;constructor(n,t={}){super(n),this.class=t.class??"",this.line=t.line??0,this.column=t.column??0}},Un=class extends Error{constructor(){
-super(`no response from ${location.host}`)}};async function k(e,n={}){let t=await Xr(e,n),r=await es(t);ts(t,r)&&!e.startsWith("/v1/")&&await Zr()&&(t=await Xr(
-e,n),r=await es(t)),ts(t,r)&&!D.value&&(Xe.value=!0);let o=ns(r)??rs(t,r);if(o&&!(n.keepData&&r.data))throw o;return r}async function Xr(e,n){let t=e.startsWith(
-"/v1/")?await Hr():Xt();n.type&&(t["Content-Type"]=n.type);let r=n.method??(n.body===void 0?"GET":"POST");try{let o=await fetch(e,{method:r,headers:t,body:n.body,
-signal:n.signal});return Oe.value=!0,o}catch(o){throw n.signal?.aborted?o:(Oe.value=!1,new Un)}}Object.defineProperty(BigInt.prototype,"toJSON",{value(){return JSON.
-rawJSON(String(this))}});function oi(e,n,{source:t=""}={}){return typeof n=="number"&&!Number.isSafeInteger(n)&&/^-?\d+$/.test(t)?BigInt(t):n}async function es(e){
-let n=await e.text();try{let t=/^\/(query|mutate|graphql)/.test(new URL(e.url).pathname)&&/\d{16}/.test(n);return n===""?{}:JSON.parse(n,t?oi:void 0)}catch{return{
-errors:[{message:n.slice(0,1e3)}]}}}function ns(e){let{errors:n}=e??{};return n?.[0]&&new J(n.map(t=>t.message).join(`
-`),{...n[0].locations?.[0],...n[0].extensions})}function rs(e,n){if(e.ok)return;let{code:t,message:r}=n??{};return new J(r??`the server returned status ${e.status}`,
-{class:t})}function ts(e,n){return(ns(n)??rs(e,n))?.class==="unauthenticated"}var ai=16<<20;async function Z(e,n={}){let t=n.explain?"explain=true":"debug=true&profile=true",r=await k(`/query?${t}&response-size=${ai}${n.timeout?`&query-ti\
-meout=${n.timeout}`:""}`,{type:"application/json",body:JSON.stringify({query:e,variables:n.values??{}}),signal:n.signal}),o=r.extensions??{};return{data:r.data??
-{},milliseconds:(o.server_latency?.total_ns??0)/1e6,plan:o.profile??o.explain??[],unknownPredicates:o.unknown_predicates??[],warnings:o.warnings??[]}}async function Mt(e,n={}){
-let{data:t}=await Z(e,{values:n});return Object.values(t)[0]??[]}async function ss(e,n){let{data:t,extensions:r}=await k("/mutate",{type:e.trimStart().startsWith(
-"[")?"application/json":"application/rdf",body:e,signal:n}),o=r?.txn??{},s=o.preds??[];return{startTs:o.start_ts??0,hash:o.hash??"",keys:o.keys??[],preds:s,predicates:[
-...new Set(s.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:t.uids??{},warnings:r?.warnings??[]}}async function Qn(e,n){
-let t=e.hash?`&hash=${encodeURIComponent(e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await k(`/commit?startTs=${e.startTs}${t}${n?"":"&abort=true"}`,
-{type:"application/json",body:r})}import{computed as os,signal as as}from"../lib/preact.js";var P=as({predicates:[],types:[]}),De=as(!1),B=os(()=>new Map(P.value.predicates.map(e=>[e.predicate,e]))),jt=e=>e.startsWith("dgraph.");async function ke(){let{
-data:e}=await k("/query",{type:"application/dql",body:"schema {}"});P.value={predicates:(e.schema??[]).filter(n=>!jt(n.predicate)),types:(e.types??[]).filter(n=>!jt(
-n.name))},De.value=!0}function L(e){let[,n,t]=/^(~?)(.*)$/s.exec(e);return/^[\w.-]+$/.test(t)?e:`${n}<${t}>`}var Fe=os(()=>{let e=t=>{let r=t.predicate.split(/[./]/).
-at(-1),o=["name","title","label"].indexOf(r);return o>=0?o+(r===t.predicate?0:3):t.unique?6:7};return P.value.predicates.filter(t=>(t.type==="string"||t.type===
-"default")&&e(t)<7).sort((t,r)=>e(t)-e(r)).map(t=>t.predicate)});function ye(e){for(let n of Fe.value){let t=Object.keys(e).filter(a=>a===n||a.startsWith(`${n}@`)),
-r=[...navigator.languages.map(a=>a.slice(0,2)),"en"],o=t.find(a=>a===n)??t.find(a=>r.some(i=>a.includes(`@${i}`)))??t[0],s=o&&e[o];if(s)return String(Array.isArray(
-s)?s[0]:s)}return String(e.uid??"")}async function en(e,n=10,t){let r=e.trim();if(/^0x[0-9a-f]+$/i.test(r))return[{uid:r,label:r,type:"uid"}];let o=Fe.value.slice(0,4).flatMap((l,c)=>ii(l,r).map((d,u)=>`\
-q${c}_${u}(func: ${d}, first: ${n}) { uid dgraph.type label: ${pt(l)} }`));if(r===""||o.length===0)return[];let{data:s}=await Z(`{ ${o.join(`
-`)} }`,{signal:t}),a=new Map;for(let l of Object.values(s).flat())a.set(String(l.uid),Jn(l));let i=l=>l.label.toLowerCase()===r.toLowerCase()?0:l.label.toLowerCase().
-startsWith(r.toLowerCase())?1:2;return[...a.values()].sort((l,c)=>i(l)-i(c)||l.label.localeCompare(c.label)).slice(0,n)}function Jn(e){let n=e.label??ye(e);return{
-uid:String(e.uid),label:String(Array.isArray(n)?n[0]:n),type:Vn(e)}}var Vn=e=>String(e["dgraph.type"]?.[0]??""),pt=e=>L(e)+(B.value.get(e)?.lang?"@en:.":"");function qe(){
-let e=Fe.value[0];return e?`name: ${pt(e)}`:"uid"}function ii(e,n){let{lang:t,tokenizer:r=[]}=B.value.get(e),o=L(e)+(t?"@.":""),s=JSON.stringify(n),a=r.some(i=>i!==
-"trigram")?[`eq(${o}, ${s})`]:[];return r.includes("trigram")&&n.length>=3?[...a,`regexp(${o}, /${n.replace(/[^\p{L}\p{N}\s]/gu,"\\$&")}/i)`]:r.includes("term")?
-[...a,`allofterms(${o}, ${s})`]:r.includes("fulltext")?[...a,`alloftext(${o}, ${s})`]:a}function is(e){let n=qe(),t=e.predicates.filter(l=>l.type==="uid"),r=t.findLast(l=>l.count&&l.list)??t[0],o=e.predicates.find(l=>l.type==="datetime"),s=e.predicates.
+refresh:r.data.refreshJWT}}var Ee=Wi(!0),z=class extends Error{class;line;column;constructor(t,n={}){super(t),this.class=n.class??"",this.line=n.line??0,this.column=n.column??0}},tr=class extends Error{constructor(){
+super(`no response from ${location.host}`)}};async function h(e,t={}){let n=await $s(e,t),r=await Ss(n);Ts(n,r)&&!e.startsWith("/v1/")&&await ks()&&(n=await $s(
+e,t),r=await Ss(n)),Ts(n,r)&&!I.value&&(nt.value=!0);let s=Os(r)??Ps(n,r);if(s&&!(t.keepData&&r.data))throw s;return r}async function $s(e,t){let n=e.startsWith(
+"/v1/")?await hs():un();t.type&&(n["Content-Type"]=t.type);let r=t.method??(t.body===void 0?"GET":"POST");try{let s=await fetch(e,{method:r,headers:n,body:t.body,
+signal:t.signal});return Ee.value=!0,s}catch(s){throw t.signal?.aborted?s:(Ee.value=!1,new tr)}}var Ns=e=>JSON.rawJSON(e);Object.defineProperty(BigInt.prototype,
+"toJSON",{value(){return Ns(String(this))}});function Cs(e,t,{source:n=""}={}){return typeof t=="number"&&!Number.isSafeInteger(t)&&/^-?\d+$/.test(n)?BigInt(n):
+t}var nr=class extends Number{constructor(n){super(n);this.source=n}source;toString(){return this.source}toJSON(){return Ns(this.source)}};function zi(e,t,{source:n=""}={}){
+return Number.isInteger(t)&&/[.e]/.test(n)?new nr(n):Cs(e,t,{source:n})}async function Ss(e){let t=await e.text();try{let n=new URL(e.url).pathname;if(n==="/cyp\
+her"&&/\d{16}|\d\.0\b|\de\+/.test(t))return JSON.parse(t,zi);let r=/^\/(query|mutate|graphql)/.test(n)&&/\d{16}/.test(t);return t===""?{}:JSON.parse(t,r?Cs:void 0)}catch{
+return{errors:[{message:t.slice(0,1e3)}]}}}function Os(e){let{errors:t}=e??{};return t?.[0]&&new z(t.map(n=>n.message).join(`
+`),{...t[0].locations?.[0],...t[0].extensions})}function Ps(e,t){if(e.ok)return;let{code:n,message:r}=t??{};return new z(r??`the server returned status ${e.status}`,
+{class:n})}function Ts(e,t){return(Os(t)??Ps(e,t))?.class==="unauthenticated"}var rr=16<<20;async function re(e,t={}){let n=t.explain?"explain=true":"debug=true&profile=true",r=await h(`/query?${n}&response-size=${rr}${t.timeout?`&query-t\
+imeout=${t.timeout}`:""}`,{type:"application/json",body:JSON.stringify({query:e,variables:t.values??{}}),signal:t.signal}),s=r.extensions??{};return{data:r.data??
+{},milliseconds:(s.server_latency?.total_ns??0)/1e6,plan:s.profile??s.explain??[],unknownPredicates:s.unknown_predicates??[],warnings:s.warnings??[]}}async function qt(e,t={}){
+let{data:n}=await re(e,{values:t});return Object.values(n)[0]??[]}async function Es(e,t){let{data:n,extensions:r}=await h("/mutate",{type:e.trimStart().startsWith(
+"[")?"application/json":"application/rdf",body:e,signal:t}),s=r?.txn??{},o=s.preds??[];return{startTs:s.start_ts??0,hash:s.hash??"",keys:s.keys??[],preds:o,predicates:[
+...new Set(o.map(a=>a.replace(/^\d+-\d+-/,"")))].sort(),edges:r?.metrics?.num_uids?.mutation_cost??0,uids:n.uids??{},warnings:r?.warnings??[]}}async function sr(e,t){
+let n=e.hash?`&hash=${encodeURIComponent(e.hash)}`:"",r=JSON.stringify({keys:e.keys,preds:e.preds});await h(`/commit?startTs=${e.startTs}${n}${t?"":"&abort=true"}`,
+{type:"application/json",body:r})}import{computed as Rs,signal as Ls}from"../lib/preact.js";var C=Ls({predicates:[],types:[]}),De=Ls(!1),B=Rs(()=>new Map(C.value.predicates.map(e=>[e.predicate,e]))),Ft=e=>e.startsWith("dgraph.");async function $e(){let{
+data:e}=await h("/query",{type:"application/dql",body:"schema {}"});C.value={predicates:(e.schema??[]).filter(t=>!Ft(t.predicate)),types:(e.types??[]).filter(t=>!Ft(
+t.name))},De.value=!0}function E(e){let[,t,n]=/^(~?)(.*)$/s.exec(e);return/^[\w.-]+$/.test(n)?e:`${t}<${n}>`}var qe=Rs(()=>{let e=n=>{let r=n.predicate.split(/[./]/).
+at(-1),s=["name","title","label"].indexOf(r);return s>=0?s+(r===n.predicate?0:3):n.unique?6:7};return C.value.predicates.filter(n=>(n.type==="string"||n.type===
+"default")&&e(n)<7).sort((n,r)=>e(n)-e(r)).map(n=>n.predicate)});function he(e){for(let t of qe.value){let n=Object.keys(e).filter(a=>a===t||a.startsWith(`${t}@`)),
+r=[...navigator.languages.map(a=>a.slice(0,2)),"en"],s=n.find(a=>a===t)??n.find(a=>r.some(i=>a.includes(`@${i}`)))??n[0],o=s&&e[s];if(o)return String(Array.isArray(
+o)?o[0]:o)}return String(e.uid??"")}async function pn(e,t=10,n){let r=e.trim();if(/^0x[0-9a-f]+$/i.test(r))return[{uid:r,label:r,type:"uid"}];let s=qe.value.slice(0,4).flatMap((l,c)=>Ui(l,r).map((d,u)=>`\
+q${c}_${u}(func: ${d}, first: ${t}) { uid dgraph.type label: ${ht(l)} }`));if(r===""||s.length===0)return[];let{data:o}=await re(`{ ${s.join(`
+`)} }`,{signal:n}),a=new Map;for(let l of Object.values(o).flat())a.set(String(l.uid),or(l));let i=l=>l.label.toLowerCase()===r.toLowerCase()?0:l.label.toLowerCase().
+startsWith(r.toLowerCase())?1:2;return[...a.values()].sort((l,c)=>i(l)-i(c)||l.label.localeCompare(c.label)).slice(0,t)}function or(e){let t=e.label??he(e);return{
+uid:String(e.uid),label:String(Array.isArray(t)?t[0]:t),type:ar(e)}}var ar=e=>String(e["dgraph.type"]?.[0]??""),ht=e=>E(e)+(B.value.get(e)?.lang?"@en:.":"");function Fe(){
+let e=qe.value[0];return e?`name: ${ht(e)}`:"uid"}function Ui(e,t){let{lang:n,tokenizer:r=[]}=B.value.get(e),s=E(e)+(n?"@.":""),o=JSON.stringify(t),a=r.some(i=>i!==
+"trigram")?[`eq(${s}, ${o})`]:[];return r.includes("trigram")&&t.length>=3?[...a,`regexp(${s}, /${t.replace(/[^\p{L}\p{N}\s]/gu,"\\$&")}/i)`]:r.includes("term")?
+[...a,`allofterms(${s}, ${o})`]:r.includes("fulltext")?[...a,`alloftext(${s}, ${o})`]:a}function Ms(e){let t=Fe(),n=e.predicates.filter(l=>l.type==="uid"),r=n.findLast(l=>l.count&&l.list)??n[0],s=e.predicates.find(l=>l.type==="datetime"),o=e.predicates.
 find(l=>l.tokenizer?.includes("term")),a=[],i=(l,c)=>a.push({title:l,text:`# ${l}
 {
 ${c}
 }
-`});if(r){let l=L(r.predicate);i(`Which nodes have the most ${r.predicate}?`,`  var(func: has(${l})) { n as count(${l}) }
+`});if(r){let l=E(r.predicate);i(`Which nodes have the most ${r.predicate}?`,`  var(func: has(${l})) { n as count(${l}) }
   most(func: uid(n), orderdesc: val(n), first: 3) {
-    ${n}
-    count(${l})
-    ${l} (first: 20) { ${n} }
-  }`)}if(o){let l=L(o.predicate);i(`What has the latest ${o.predicate}?`,`  latest(func: has(${l}), orderdesc: ${l}, first: 10) {
-    ${n}
-    ${l}
-  }`)}if(s){let l=L(s.predicate);i(`Search the words of ${s.predicate}`,`  found(func: anyofterms(${l}${s.lang?"@.":""}, "moon star"), first: 20) {
-    ${n}
-  }`)}if(a.length===0&&e.predicates[0]){let{predicate:l}=e.predicates[0];a.push({title:`Ten nodes with ${l}`,text:Hn(l)})}return a.slice(0,3)}function Hn(e){let t=B.
-value.get(e)?.type==="uid"?`${L(e)} (first: 10) { ${qe()} }`:pt(e),r=Fe.value[0]===e?"uid":qe();return`# Ten nodes with ${e}
-{
-  nodes(func: has(${L(e)}), first: 10) {
-    ${r}
     ${t}
+    count(${l})
+    ${l} (first: 20) { ${t} }
+  }`)}if(s){let l=E(s.predicate);i(`What has the latest ${s.predicate}?`,`  latest(func: has(${l}), orderdesc: ${l}, first: 10) {
+    ${t}
+    ${l}
+  }`)}if(o){let l=E(o.predicate);i(`Search the words of ${o.predicate}`,`  found(func: anyofterms(${l}${o.lang?"@.":""}, "moon star"), first: 20) {
+    ${t}
+  }`)}if(a.length===0&&e.predicates[0]){let{predicate:l}=e.predicates[0];a.push({title:`Ten nodes with ${l}`,text:ir(l)})}if(r){let l=`Follow ${r.predicate} wit\
+h Cypher`;a.push({title:l,text:`// ${l}
+MATCH path = ()-[:${et(r.predicate)}]->()
+RETURN path
+LIMIT 25
+`})}return a}function ir(e){let n=B.value.get(e)?.type==="uid"?`${E(e)} (first: 10) { ${Fe()} }`:ht(e),r=qe.value[0]===e?"uid":Fe();return`# Ten nodes with ${e}\
+
+{
+  nodes(func: has(${E(e)}), first: 10) {
+    ${r}
+    ${n}
   }
 }
-`}import{signal as li}from"../lib/preact.js";var ci=500,he=li([]),di=new Promise(e=>{let n=indexedDB.open("dragg",1);n.onupgradeneeded=()=>n.result.createObjectStore(
-"queries",{keyPath:"text"}),n.onsuccess=()=>e(n.result),n.onerror=()=>e(void 0)});async function ls(){return(await di)?.transaction("queries","readwrite").objectStore(
-"queries")}async function cs(){let e=(await ls())?.getAll();e&&(e.onsuccess=()=>he.value=[...he.value,...e.result].sort((n,t)=>t.at-n.at))}async function Kn(e){
-let n=he.value.find(t=>t.text===e.text);await ds({...e,at:Date.now(),saved:n?.saved})}async function tn(e,n,t){let r=he.value.find(o=>o.text===e);await ds({...r??
-{text:e,values:n,at:Date.now()},saved:t})}async function ds(e){let n=[e,...he.value.filter(o=>o.text!==e.text)].sort((o,s)=>s.at-o.at),t=n.filter(o=>!o.saved).slice(
-ci);he.value=n.filter(o=>!t.includes(o));let r=await ls();r?.put(e);for(let o of t)r?.delete(o.text)}import{h as mt}from"../lib/preact.js";function V(e){let n=["B","kB","MB","GB","TB"],t=0;for(;e>=1e3&&t<n.length-1;t++)e/=1e3;return`${t===0||e>=100?Math.round(e):e.toFixed(1)} ${n[t]}`}function _t(e){
-return e<1?"less than a second":e<100?`${Math.round(e)} s`:e<6e3?`${Math.round(e/60)} min`:`${Math.round(e/3600)} h`}function H(e,n){if(!e)return"";let t=new Date(
-e),r=((n?Date.parse(n):Date.now())-t.getTime())/1e3,o=t.toLocaleString("sv");return r>86400?o:`${o.slice(11)}, ${_t(Math.max(1,r))} ago`}import{h as R,useEffect as pi,useRef as mi,useState as ms}from"../lib/preact.js";import{signal as ui}from"../lib/preact.js";function us(){let[e,n]=location.hash.slice(1).split("?",2);return{page:e||"query",parameters:new URLSearchParams(n)}}
-var se=ui(us());addEventListener("hashchange",()=>se.value=us());function F(e,n={}){location.hash=ps(e,n)}function nn(e,n={}){history.replaceState(null,"",`#${ps(
-e,n)}`)}function ps(e,n){let t=new URLSearchParams(n).toString();return t?`${e}?${t}`:e}var fi=["Cluster","Queries","Backups","Feeds","Adapters","Users"],Yn=e=>e instanceof J&&e.class==="denied";function K(e,n=2){let[t,r]=ms({}),[o,s]=ms(""),a=mi({
+`}import{signal as Ji}from"../lib/preact.js";var Bi=500,we=Ji([]),Hi=new Promise(e=>{let t=indexedDB.open("dragg",1);t.onupgradeneeded=()=>t.result.createObjectStore(
+"queries",{keyPath:"text"}),t.onsuccess=()=>e(t.result),t.onerror=()=>e(void 0)});async function As(){return(await Hi)?.transaction("queries","readwrite").objectStore(
+"queries")}async function js(){let e=(await As())?.getAll();e&&(e.onsuccess=()=>we.value=[...we.value,...e.result].sort((t,n)=>n.at-t.at))}async function lr(e){
+let t=we.value.find(n=>n.text===e.text);await _s({...e,at:Date.now(),saved:t?.saved})}async function mn(e,t,n){let r=we.value.find(s=>s.text===e);await _s({...r??
+{text:e,values:t,at:Date.now()},saved:n})}async function _s(e){let t=[e,...we.value.filter(s=>s.text!==e.text)].sort((s,o)=>o.at-s.at),n=t.filter(s=>!s.saved).slice(
+Bi);we.value=t.filter(s=>!n.includes(s));let r=await As();r?.put(e);for(let s of n)r?.delete(s.text)}import{h as wt}from"../lib/preact.js";function V(e){let t=["B","kB","MB","GB","TB"],n=0;for(;e>=1e3&&n<t.length-1;n++)e/=1e3;return`${n===0||e>=100?Math.round(e):e.toFixed(1)} ${t[n]}`}function Gt(e){
+return e<1?"less than a second":e<100?`${Math.round(e)} s`:e<6e3?`${Math.round(e/60)} min`:`${Math.round(e/3600)} h`}function K(e,t){if(!e)return"";let n=new Date(
+e),r=((t?Date.parse(t):Date.now())-n.getTime())/1e3,s=n.toLocaleString("sv");return r>86400?s:`${s.slice(11)}, ${Gt(Math.max(1,r))} ago`}import{h as L,useEffect as Vi,useRef as Ki,useState as qs}from"../lib/preact.js";import{signal as Qi}from"../lib/preact.js";function Is(){let[e,t]=location.hash.slice(1).split("?",2);return{page:e||"query",parameters:new URLSearchParams(t)}}
+var oe=Qi(Is());addEventListener("hashchange",()=>oe.value=Is());function D(e,t={}){location.hash=Ds(e,t)}function fn(e,t={}){history.replaceState(null,"",`#${Ds(
+e,t)}`)}function Ds(e,t){let n=new URLSearchParams(t).toString();return n?`${e}?${n}`:e}var Yi=["Cluster","Queries","Backups","Feeds","Adapters","Users"],cr=e=>e instanceof z&&e.class==="denied";function Y(e,t=2){let[n,r]=qs({}),[s,o]=qs(""),a=Ki({
 started:0,running:0,isDenied:!1}).current,i=async()=>{let c=++a.started;a.running++;let d=await e().then(u=>({value:u,error:void 0}),u=>({error:u}));a.running--,
-a.isDenied=Yn(d.error),c===a.started&&r(u=>({...u,...d}))};return pi(()=>{i();let c=setInterval(()=>!document.hidden&&!a.isDenied&&a.running===0&&void i(),n*1e3);
-return()=>clearInterval(c)},[]),{...t,refusal:o,act:c=>(s(""),c().then(()=>(i(),!0),d=>(s(d.message),!1)))}}function oe({title:e,live:n,children:t}){return R("m\
-ain",{class:"cluster"},R("h1",{class:"hidden"},e),R("nav",{class:"views wrap","aria-label":"Operations"},fi.map(r=>R("a",{href:`#${r.toLowerCase()}`,"aria-curre\
-nt":se.value.page===r.toLowerCase()?"page":void 0},r==="Cluster"?"Overview":r))),[n.refusal,!Yn(n.error)&&n.error?.message].map(r=>r&&R("p",{class:"panel notice\
- error",role:"alert"},r)),Yn(n.error)?R("p",{class:"panel notice"},e==="Users"?"Only guardians see the users.":"Only operators see the state of the cluster. Log\
- in as a guardian of namespace 0."):t)}function ue({title:e,columns:n,rows:t,empty:r,tools:o,children:s}){return R("section",{class:"panel","aria-label":e},R("d\
-iv",{class:"head wrap"},R("h2",null,e),o),t?.length===0&&R("p",{class:"notice dim"},r),t?.[0]&&R("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Lis\
-t of ${e}`},R("table",{class:"list"},R("thead",null,R("tr",null,n.map(a=>R("th",null,a)))),R("tbody",null,t.map(a=>R("tr",null,a.map(i=>R("td",null,i))))))),s)}
-function je({action:e,fields:n,act:t,change:r}){let o=s=>{t(()=>r(...new FormData(s).values())).then(a=>a&&s.reset())};return R("form",{class:"entry","aria-labe\
-l":e,onSubmit:s=>(s.preventDefault(),o(s.currentTarget))},n.map(([s,a])=>{let i={name:s,required:!s.endsWith("?")};return R("label",null,s.replace("?"," (option\
-al)"),Array.isArray(a)?R("select",{...i},a.map(l=>R("option",{value:l},l))):s==="Password"?R("input",{...i,type:"password",autocomplete:"new-password"}):R("inpu\
-t",{...i,placeholder:a,autocomplete:s==="User"?"username":"off"}))}),R("button",{class:"framed"},e))}var et=({name:e,effect:n,remove:t})=>R("button",{class:"dan\
-ger","aria-label":`Remove ${e}`,onClick:()=>confirm(`Remove ${e}? ${n}`)&&t()},"Remove\u2026");var gi=6e4;async function bi(){let e=["name","position","error","time","written"].map(r=>`${r}: adapter.${r}`).join(" "),{data:n}=await Z(`{ adapters(func: has(\
-adapter.name)) { ${e} }
-    refusals(func: has(adapter.refusal), first: 100) { of: adapter.refusal_of text: adapter.refusal } }`),t=(n.refusals??[]).map(({of:r,text:o})=>{let s=JSON.parse(
-String(o));return[String(r),s.table,s.key,`${s.by}: ${s.reason}`,H(s.since)]});return{adapters:n.adapters??[],refusals:t}}function vi({error:e,position:n,written:t=""}){
-let r=e||n&&!(Date.now()-Date.parse(t)<gi)&&"stopped";return r?mt("span",{class:"bad"},r):n?"running":"copying"}function fs(){let e=K(bi,5),n=e.value?.adapters.
-map(t=>[t.name,vi(t),H(t.time),H(t.written),mt("code",null,t.position)]);return mt(oe,{title:"Adapters",live:e},mt(ue,{title:"Adapters",columns:["Name","State",
-"Last change received","Last write","Position"],rows:n,empty:"No adapter that you may see connects another database. Start one with dragg adapter run."}),n?.[0]&&
-mt(ue,{title:"Rows that are set aside",columns:["Adapter","Table","Key","Refused by","Since"],rows:e.value.refusals,empty:"None."},mt("p",{class:"notice small d\
-im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as g,useState as Ri}from"../lib/preact.js";import{h as Ee,useState as yi}from"../lib/preact.js";var hi=["silent","no_leader","move_failed"],gs=5;function bs({now:e}){let n=K(async()=>(await k("/v1/events")).events,5),[t,r]=yi(!1),o=n.value??[];return Ee("s\
-ection",{class:"panel","aria-label":"Events"},Ee("div",{class:"head"},Ee("h2",null,"Recent events"),Ee("span",{class:"fill"}),o.length>gs&&Ee("button",{onClick:()=>r(
-!t)},t?"Show fewer":`Show all ${o.length}`)),n.error&&Ee("p",{class:"notice bad"},n.error.message),Ee("ul",{class:"groups events"},o.slice(0,t?void 0:gs).map(s=>Ee(
-"li",null,Ee("span",{class:"dim"},H(s.time,e)),Ee("span",{class:hi.includes(s.kind)?"bad":""},s.text)))))}import{h as Xn,useMemo as wi}from"../lib/preact.js";import{h as gt,useEffect as xs,useRef as Zn}from"../lib/preact.js";import{signal as vs}from"../lib/preact.js";var ys="dragg.theme",hs=matchMedia("(prefers-color-scheme: dark)"),tt=vs(localStorage.getItem(ys)??"system"),ft=vs(!1);
-function ws(){ft.value=tt.value==="dark"||tt.value==="system"&&hs.matches,document.documentElement.dataset.theme=ft.value?"dark":"light"}tt.subscribe(e=>{localStorage.
-setItem(ys,e),ws()});hs.addEventListener("change",ws);var $e=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function ks({title:e,unit:n,colourName:t,times:r,values:o}){let s=Zn(null),a=Zn(void 0),i=Zn([[],[]]);i.current=[r,o.map(c=>isNaN(c)?null:c)],xs(()=>{let c=!0;return import("./charts.js").
-then(({createChart:d})=>{!c||!s.current||(a.current=d(s.current,$e(t),$e("dim"),$e("line")),a.current.set(...i.current))}),()=>{c=!1,a.current?.remove(),a.current=
-void 0}},[ft.value]),xs(()=>a.current?.set(...i.current),[r]);let l=o.slice(-2).findLast(c=>!isNaN(c));return gt("figure",null,gt("figcaption",null,gt("span",{class:"\
-dim"},e)," ",gt("b",null,l===void 0?"\u2013":l<10?l.toFixed(1):Math.round(l))," ",gt("span",{class:"dim"},n)),gt("div",{ref:s,"aria-hidden":"true"}))}var xi=[["Queries","a second","n1",e=>e.queries],["99 % of queries take at most","ms","n2",e=>e.p99_ms||NaN],["Changes","a second","n3",e=>e.changes],["Failed r\
+a.isDenied=cr(d.error),c===a.started&&r(u=>({...u,...d}))};return Vi(()=>{i();let c=setInterval(()=>!document.hidden&&!a.isDenied&&a.running===0&&void i(),t*1e3);
+return()=>clearInterval(c)},[]),{...n,refusal:s,act:c=>(o(""),c().then(()=>(i(),!0),d=>(o(d.message),!1)))}}function ae({title:e,live:t,children:n}){return L("m\
+ain",{class:"cluster"},L("h1",{class:"hidden"},e),L("nav",{class:"views wrap","aria-label":"Operations"},Yi.map(r=>L("a",{href:`#${r.toLowerCase()}`,"aria-curre\
+nt":oe.value.page===r.toLowerCase()?"page":void 0},r==="Cluster"?"Overview":r))),[t.refusal,!cr(t.error)&&t.error?.message].map(r=>r&&L("p",{class:"panel notice\
+ error",role:"alert"},r)),cr(t.error)?L("p",{class:"panel notice"},e==="Users"?"Only guardians see the users.":"Only operators see the state of the cluster. Log\
+ in as a guardian of namespace 0."):n)}function pe({title:e,columns:t,rows:n,empty:r,tools:s,children:o}){return L("section",{class:"panel","aria-label":e},L("d\
+iv",{class:"head wrap"},L("h2",null,e),s),n?.length===0&&L("p",{class:"notice dim"},r),n?.[0]&&L("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Lis\
+t of ${e}`},L("table",{class:"list"},L("thead",null,L("tr",null,t.map(a=>L("th",null,a)))),L("tbody",null,n.map(a=>L("tr",null,a.map(i=>L("td",null,i))))))),o)}
+function je({action:e,fields:t,act:n,change:r}){let s=o=>{n(()=>r(...new FormData(o).values())).then(a=>a&&o.reset())};return L("form",{class:"entry","aria-labe\
+l":e,onSubmit:o=>(o.preventDefault(),s(o.currentTarget))},t.map(([o,a])=>{let i={name:o,required:!o.endsWith("?")};return L("label",null,o.replace("?"," (option\
+al)"),Array.isArray(a)?L("select",{...i},a.map(l=>L("option",{value:l},l))):o==="Password"?L("input",{...i,type:"password",autocomplete:"new-password"}):L("inpu\
+t",{...i,placeholder:a,autocomplete:o==="User"?"username":"off"}))}),L("button",{class:"framed"},e))}var rt=({name:e,effect:t,remove:n})=>L("button",{class:"dan\
+ger","aria-label":`Remove ${e}`,onClick:()=>confirm(`Remove ${e}? ${t}`)&&n()},"Remove\u2026");var Zi=6e4;async function Xi(){let e=["name","position","error","time","written"].map(r=>`${r}: adapter.${r}`).join(" "),{data:t}=await re(`{ adapters(func: has\
+(adapter.name)) { ${e} }
+    refusals(func: has(adapter.refusal), first: 100) { of: adapter.refusal_of text: adapter.refusal } }`),n=(t.refusals??[]).map(({of:r,text:s})=>{let o=JSON.parse(
+String(s));return[String(r),o.table,o.key,`${o.by}: ${o.reason}`,K(o.since)]});return{adapters:t.adapters??[],refusals:n}}function el({error:e,position:t,written:n=""}){
+let r=e||t&&!(Date.now()-Date.parse(n)<Zi)&&"stopped";return r?wt("span",{class:"bad"},r):t?"running":"copying"}function Fs(){let e=Y(Xi,5),t=e.value?.adapters.
+map(n=>[n.name,el(n),K(n.time),K(n.written),wt("code",null,n.position)]);return wt(ae,{title:"Adapters",live:e},wt(pe,{title:"Adapters",columns:["Name","State",
+"Last change received","Last write","Position"],rows:t,empty:"No adapter that you may see connects another database. Start one with dragg adapter run."}),t?.[0]&&
+wt(pe,{title:"Rows that are set aside",columns:["Adapter","Table","Key","Refused by","Since"],rows:e.value.refusals,empty:"None."},wt("p",{class:"notice small d\
+im"},"Up to 100 rows. dragg adapter status --json lists all.")))}import{h as g,useState as gl}from"../lib/preact.js";import{h as Re,useState as tl}from"../lib/preact.js";var nl=["silent","no_leader","move_failed"],Gs=5;function Ws({now:e}){let t=Y(async()=>(await h("/v1/events")).events,5),[n,r]=tl(!1),s=t.value??[];return Re("s\
+ection",{class:"panel","aria-label":"Events"},Re("div",{class:"head"},Re("h2",null,"Recent events"),Re("span",{class:"fill"}),s.length>Gs&&Re("button",{onClick:()=>r(
+!n)},n?"Show fewer":`Show all ${s.length}`)),t.error&&Re("p",{class:"notice bad"},t.error.message),Re("ul",{class:"groups events"},s.slice(0,n?void 0:Gs).map(o=>Re(
+"li",null,Re("span",{class:"dim"},K(o.time,e)),Re("span",{class:nl.includes(o.kind)?"bad":""},o.text)))))}import{h as ur,useMemo as rl}from"../lib/preact.js";import{h as kt,useEffect as Hs,useRef as dr}from"../lib/preact.js";import{signal as zs}from"../lib/preact.js";var Us="dragg.theme",Js=matchMedia("(prefers-color-scheme: dark)"),st=zs(localStorage.getItem(Us)??"system"),xt=zs(!1);
+function Bs(){xt.value=st.value==="dark"||st.value==="system"&&Js.matches,document.documentElement.dataset.theme=xt.value?"dark":"light"}st.subscribe(e=>{localStorage.
+setItem(Us,e),Bs()});Js.addEventListener("change",Bs);var Se=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Qs({title:e,unit:t,colourName:n,times:r,values:s}){let o=dr(null),a=dr(void 0),i=dr([[],[]]);i.current=[r,s.map(c=>isNaN(c)?null:c)],Hs(()=>{let c=!0;return import("./charts.js").
+then(({createChart:d})=>{!c||!o.current||(a.current=d(o.current,Se(n),Se("dim"),Se("line")),a.current.set(...i.current))}),()=>{c=!1,a.current?.remove(),a.current=
+void 0}},[xt.value]),Hs(()=>a.current?.set(...i.current),[r]);let l=s.slice(-2).findLast(c=>!isNaN(c));return kt("figure",null,kt("figcaption",null,kt("span",{class:"\
+dim"},e)," ",kt("b",null,l===void 0?"\u2013":l<10?l.toFixed(1):Math.round(l))," ",kt("span",{class:"dim"},t)),kt("div",{ref:o,"aria-hidden":"true"}))}var sl=[["Queries","a second","n1",e=>e.queries],["99 % of queries take at most","ms","n2",e=>e.p99_ms||NaN],["Changes","a second","n3",e=>e.changes],["Failed r\
 equests","a second","n5",e=>e.failures],["Lag","s","n4",e=>e.lag_ms/1e3],["Processor","% of one","n6",e=>e.processors_used*100],["Memory","MB","n7",e=>e.memory_bytes/
-1e6]];function rn({live:e,note:n,isZero:t}){let{times:r,points:o}=wi(()=>{let s=new Map(e.value?.points.map(c=>[Date.parse(c.time)/1e3,c])),a=Math.floor((e.value?
-Date.parse(e.value.time):Date.now())/1e4)*10,i=Array.from({length:360},(c,d)=>a-3590+10*d),l=i.slice(Math.min(354,i.findIndex(c=>s.has(c))));return{times:l,points:l.
-map(c=>s.get(c))}},[e.value]);return Xn("section",{class:"panel charts","aria-label":"Charts"},xi.slice(t?5:0).map(([s,a,i,l])=>Xn(ks,{title:s,unit:a,colourName:i,
-times:r,values:o.map(c=>c?l(c):NaN)})),Xn("p",{class:e.error?"bad":"small dim"},e.error?.message??n))}import{h as At}from"../lib/preact.js";var $s=e=>new Intl.ListFormat("en-GB").format(e.map(String));function Dt(e){let n=e.map(r=>r.group).filter(r=>r>0);return`${[
-n.length<e.length&&"the Zeros",n.length>0&&`group${n.length>1?"s":""} ${$s(n)}`].filter(Boolean).join(" and ")} ${e.length===1&&n.length===1?"has":"have"} no ma\
-jority`}var er=e=>e.replace(/^./,n=>n.toUpperCase());function ki({group:e,voters:n,unresponsive:t}){let r=e===0?"Zero":"Alpha";if(t.length===1)return`${r} ${t[0]}\
- does not respond: start it again with its directory.`;let o=Math.floor(n/2)+1-(n-t.length),s=o===t.length?"them":`at least ${o===1?"one":o} of them`;return`${r}\
-s ${$s(t)} do not respond: start ${s} again with ${o===1?"its directory":"their directories"}.`}function Ss({all:e}){return At("div",{class:"strip outage",role:"\
-alert"},At("p",null,At("b",null,er(Dt(e)),".")," ",e[0].group===0?"No transaction can begin or commit; only best-effort reads may work.":`Writes and strong read\
-s of ${e.length===1?"its":"their"} predicates fail.`),At("p",null,e.slice(0,3).map(ki).join(" ")," If the nodes run, check the network between them and ",location.
-hostname,". Do not remove them or delete their directories. If the directories are lost, use ",At("code",null,"dragg recover")," or restore a backup."))}import{h as G,useMemo as Oi,useState as Fs}from"../lib/preact.js";import{signal as $i}from"../lib/preact.js";var Se=$i([]),we=e=>Se.value.find(n=>n.group===e);function Ts(){let e=0,n=!1,t=async()=>{n=!0;let r=await k("/outages",{signal:AbortSignal.timeout(3e4)}).catch(
-o=>{o.name==="TimeoutError"&&(Oe.value=!1)});n=!1,r?.outages&&JSON.stringify(r.outages)!==JSON.stringify(Se.value)&&(Se.value=r.outages)};t(),setInterval(()=>{e++,
-!document.hidden&&!n&&(!Oe.value||e%3===0)&&t()},1e3)}var sn=e=>[e.leader&&"leads",e.joining?"receiving the data":e.learner&&"learner",e.draining&&"draining"].filter(Boolean).join(", "),on=e=>e.map(n=>{let t=we(n.group);
-return t?{...n,leader:!1,unresponsive:n.learner?n.unresponsive:t.unresponsive.includes(n.id)}:n}),Ie=e=>e.leader===0||we(e.id)!==void 0,tr=()=>k("/v1/nodes"),nr=async()=>(await k(
-"/v1/tablets")).tablets;async function Ns(){let e=k("/v1/queries").catch(()=>({queries:[]})),[n,t,r,o,s,a,i]=await Promise.all([tr(),k("/v1/groups"),nr(),k("/v1\
-/moves"),k("/v1/operations"),k("/v1/rebalance/plan"),k("/v1/topology")]);return{queries:(await e).queries,nodes:n.nodes,groups:t.groups,tablets:r,moves:o.moves,
-operations:s.operations,plan:a,sites:i}}var ne=(e,n,t={})=>k(`/v1/${n}`,{method:e,type:"application/json",body:JSON.stringify(t)}),Ps=(e,n)=>ne("POST",`nodes/${e}\
-/${n?"drain":"undrain"}`),Cs=(e,n)=>ne("POST",`groups/${e}/leader`,{node:n}),Os=(e,n)=>ne("POST",`tablets/${encodeURIComponent(e.predicate)}/move`,{group:n,namespace:e.
-namespace});function Es(e,n){let t=`tablets/${encodeURIComponent(e.predicate)}/pin`;return n?ne("PUT",t,{group:e.group,namespace:e.namespace}):ne("DELETE",`${t}\
-?namespace=${e.namespace}`)}var Ls=e=>ne("POST",`tablets/${encodeURIComponent(e.predicate)}/join`,{namespace:e.namespace}),Rs=e=>ne("DELETE",`nodes/${e.id}?kind\
-=${e.kind}`),Ms=e=>ne("DELETE",`moves/${e}`),js=e=>ne("DELETE",`queries/${e}`),_s=()=>ne("POST","rebalance/run"),an=async(e={})=>await ne("POST","nodes",e);import{computed as Si,signal as As}from"../lib/preact.js";var Ft=2,rr=1,bt=As(void 0),Ge=As(!1);async function Ds(){if(Ge.value=!1,!D.value){bt.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predic\
-ate permission } } } }",{data:n}=await k("/admin",{type:"application/json",body:JSON.stringify({query:e})}),t=n?.getCurrentUser?.groups??[],r=new Map;for(let o of t.
-flatMap(s=>s.rules??[]))r.set(o.predicate,(r.get(o.predicate)??0)|o.permission);Ge.value=t.some(o=>o.name==="guardians"),bt.value=Ge.peek()?void 0:r}function ze(e,n){
-return bt.value?(n===void 0?[...bt.value.values()]:[bt.value.get(n)??0,bt.value.get("dgraph.all")??0]).some(r=>(r&e)!==0):!0}var Ti=/^(localhost|.*\.localhost|127\..*|\[::1\])$/.
-test(location.hostname),q=Si(()=>we(0)?"The cluster cannot be changed until the Zeros have a majority.":D.value?Ze.value===""?"Only guardians of namespace 0 can\
- change the cluster.":"":Ti||location.protocol==="https:"?"":"Without access control, the cluster can only be changed from the machine of a node.");import{h as sr,useLayoutEffect as Ni,useRef as Pi,useState as Ci}from"../lib/preact.js";function vt({label:e,count:n,height:t,header:r,role:o="table",render:s}){
-let a=Pi(null),[i,l]=Ci({top:0,height:600});Ni(()=>{let m=()=>a.current&&l({top:a.current.scrollTop,height:a.current.clientHeight}),p=new ResizeObserver(m);return p.
-observe(a.current),()=>p.disconnect()},[]);let c=Math.max(0,Math.floor(i.top/t)-10),d=Math.min(n,Math.ceil((i.top+i.height)/t)+10),u=[];for(let m=c;m<d;m++)u.push(
-s(m));return sr("div",{class:"grid",ref:a,role:o,"aria-label":e,"aria-rowcount":o==="table"?n:void 0,tabIndex:0,onScroll:m=>l({top:m.currentTarget.scrollTop,height:m.
-currentTarget.clientHeight})},r,sr("div",{role:"presentation",style:{height:`${c*t}px`}}),u,sr("div",{role:"presentation",style:{height:`${Math.max(0,n-d)*t}px`}}))}var Ei=[["predicate","Tablet"],["group","Group"],["bytes","Size"],["load","Requests a second"]];function qs({state:e,act:n}){let[t,r]=Fs(""),[o,s]=Fs("bytes"),a=e.
-groups.filter(c=>c.id>0),i=Oi(()=>e.tablets.filter(d=>d.predicate.toLowerCase().includes(t.toLowerCase())&&!jt(d.predicate)).sort((d,u)=>o==="predicate"?d.predicate.
-localeCompare(u.predicate):Number(u[o]??0)-Number(d[o]??0)),[e.tablets,t,o]),l=G("div",{role:"row",class:"header tablet"},Ei.map(([c,d])=>G("div",{role:"columnh\
-eader",class:c==="bytes"||c==="load"?"number":"","aria-sort":o===c?c==="predicate"?"ascending":"descending":void 0},G("button",{onClick:()=>s(c)},d,o===c&&" \u2193"))));
+1e6]];function gn({live:e,note:t,isZero:n}){let{times:r,points:s}=rl(()=>{let o=new Map(e.value?.points.map(c=>[Date.parse(c.time)/1e3,c])),a=Math.floor((e.value?
+Date.parse(e.value.time):Date.now())/1e4)*10,i=Array.from({length:360},(c,d)=>a-3590+10*d),l=i.slice(Math.min(354,i.findIndex(c=>o.has(c))));return{times:l,points:l.
+map(c=>o.get(c))}},[e.value]);return ur("section",{class:"panel charts","aria-label":"Charts"},sl.slice(n?5:0).map(([o,a,i,l])=>ur(Qs,{title:o,unit:a,colourName:i,
+times:r,values:s.map(c=>c?l(c):NaN)})),ur("p",{class:e.error?"bad":"small dim"},e.error?.message??t))}import{h as Wt}from"../lib/preact.js";var Vs=e=>new Intl.ListFormat("en-GB").format(e.map(String));function zt(e){let t=e.map(r=>r.group).filter(r=>r>0);return`${[
+t.length<e.length&&"the Zeros",t.length>0&&`group${t.length>1?"s":""} ${Vs(t)}`].filter(Boolean).join(" and ")} ${e.length===1&&t.length===1?"has":"have"} no ma\
+jority`}var pr=e=>e.replace(/^./,t=>t.toUpperCase());function ol({group:e,voters:t,unresponsive:n}){let r=e===0?"Zero":"Alpha";if(n.length===1)return`${r} ${n[0]}\
+ does not respond: start it again with its directory.`;let s=Math.floor(t/2)+1-(t-n.length),o=s===n.length?"them":`at least ${s===1?"one":s} of them`;return`${r}\
+s ${Vs(n)} do not respond: start ${o} again with ${s===1?"its directory":"their directories"}.`}function Ks({all:e}){return Wt("div",{class:"strip outage",role:"\
+alert"},Wt("p",null,Wt("b",null,pr(zt(e)),".")," ",e[0].group===0?"No transaction can begin or commit; only best-effort reads may work.":`Writes and strong read\
+s of ${e.length===1?"its":"their"} predicates fail.`),Wt("p",null,e.slice(0,3).map(ol).join(" ")," If the nodes run, check the network between them and ",location.
+hostname,". Do not remove them or delete their directories. If the directories are lost, use ",Wt("code",null,"dragg recover")," or restore a backup."))}import{h as G,useMemo as pl,useState as uo}from"../lib/preact.js";import{signal as al}from"../lib/preact.js";var Te=al([]),xe=e=>Te.value.find(t=>t.group===e);function Ys(){let e=0,t=!1,n=async()=>{t=!0;let r=await h("/outages",{signal:AbortSignal.timeout(3e4)}).catch(
+s=>{s.name==="TimeoutError"&&(Ee.value=!1)});t=!1,r?.outages&&JSON.stringify(r.outages)!==JSON.stringify(Te.value)&&(Te.value=r.outages)};n(),setInterval(()=>{e++,
+!document.hidden&&!t&&(!Ee.value||e%3===0)&&n()},1e3)}var bn=e=>[e.leader&&"leads",e.joining?"receiving the data":e.learner&&"learner",e.draining&&"draining"].filter(Boolean).join(", "),vn=e=>e.map(t=>{let n=xe(t.group);
+return n?{...t,leader:!1,unresponsive:t.learner?t.unresponsive:n.unresponsive.includes(t.id)}:t}),Ge=e=>e.leader===0||xe(e.id)!==void 0,mr=()=>h("/v1/nodes"),fr=async()=>(await h(
+"/v1/tablets")).tablets;async function Zs(){let e=h("/v1/queries").catch(()=>({queries:[]})),[t,n,r,s,o,a,i]=await Promise.all([mr(),h("/v1/groups"),fr(),h("/v1\
+/moves"),h("/v1/operations"),h("/v1/rebalance/plan"),h("/v1/topology")]);return{queries:(await e).queries,nodes:t.nodes,groups:n.groups,tablets:r,moves:s.moves,
+operations:o.operations,plan:a,sites:i}}var se=(e,t,n={})=>h(`/v1/${t}`,{method:e,type:"application/json",body:JSON.stringify(n)}),Xs=(e,t)=>se("POST",`nodes/${e}\
+/${t?"drain":"undrain"}`),eo=(e,t)=>se("POST",`groups/${e}/leader`,{node:t}),to=(e,t)=>se("POST",`tablets/${encodeURIComponent(e.predicate)}/move`,{group:t,namespace:e.
+namespace});function no(e,t){let n=`tablets/${encodeURIComponent(e.predicate)}/pin`;return t?se("PUT",n,{group:e.group,namespace:e.namespace}):se("DELETE",`${n}\
+?namespace=${e.namespace}`)}var ro=e=>se("POST",`tablets/${encodeURIComponent(e.predicate)}/join`,{namespace:e.namespace}),so=e=>se("DELETE",`nodes/${e.id}?kind\
+=${e.kind}`),oo=e=>se("DELETE",`moves/${e}`),ao=e=>se("DELETE",`queries/${e}`),io=()=>se("POST","rebalance/run"),yn=async(e={})=>await se("POST","nodes",e);import{computed as il,signal as lo}from"../lib/preact.js";var Ut=2,gr=1,$t=lo(void 0),We=lo(!1);async function co(){if(We.value=!1,!I.value){$t.value=void 0;return}let e="{ getCurrentUser { groups { name rules { predic\
+ate permission } } } }",{data:t}=await h("/admin",{type:"application/json",body:JSON.stringify({query:e})}),n=t?.getCurrentUser?.groups??[],r=new Map;for(let s of n.
+flatMap(o=>o.rules??[]))r.set(s.predicate,(r.get(s.predicate)??0)|s.permission);We.value=n.some(s=>s.name==="guardians"),$t.value=We.peek()?void 0:r}function ze(e,t){
+return $t.value?(t===void 0?[...$t.value.values()]:[$t.value.get(t)??0,$t.value.get("dgraph.all")??0]).some(r=>(r&e)!==0):!0}var ll=/^(localhost|.*\.localhost|127\..*|\[::1\])$/.
+test(location.hostname),q=il(()=>xe(0)?"The cluster cannot be changed until the Zeros have a majority.":I.value?tt.value===""?"Only guardians of namespace 0 can\
+ change the cluster.":"":ll||location.protocol==="https:"?"":"Without access control, the cluster can only be changed from the machine of a node.");import{h as br,useLayoutEffect as cl,useRef as dl,useState as ul}from"../lib/preact.js";function St({label:e,count:t,height:n,header:r,role:s="table",render:o}){
+let a=dl(null),[i,l]=ul({top:0,height:600});cl(()=>{let m=()=>a.current&&l({top:a.current.scrollTop,height:a.current.clientHeight}),p=new ResizeObserver(m);return p.
+observe(a.current),()=>p.disconnect()},[]);let c=Math.max(0,Math.floor(i.top/n)-10),d=Math.min(t,Math.ceil((i.top+i.height)/n)+10),u=[];for(let m=c;m<d;m++)u.push(
+o(m));return br("div",{class:"grid",ref:a,role:s,"aria-label":e,"aria-rowcount":s==="table"?t:void 0,tabIndex:0,onScroll:m=>l({top:m.currentTarget.scrollTop,height:m.
+currentTarget.clientHeight})},r,br("div",{role:"presentation",style:{height:`${c*n}px`}}),u,br("div",{role:"presentation",style:{height:`${Math.max(0,t-d)*n}px`}}))}var ml=[["predicate","Tablet"],["group","Group"],["bytes","Size"],["load","Requests a second"]];function po({state:e,act:t}){let[n,r]=uo(""),[s,o]=uo("bytes"),a=e.
+groups.filter(c=>c.id>0),i=pl(()=>e.tablets.filter(d=>d.predicate.toLowerCase().includes(n.toLowerCase())&&!Ft(d.predicate)).sort((d,u)=>s==="predicate"?d.predicate.
+localeCompare(u.predicate):Number(u[s]??0)-Number(d[s]??0)),[e.tablets,n,s]),l=G("div",{role:"row",class:"header tablet"},ml.map(([c,d])=>G("div",{role:"columnh\
+eader",class:c==="bytes"||c==="load"?"number":"","aria-sort":s===c?c==="predicate"?"ascending":"descending":void 0},G("button",{onClick:()=>o(c)},d,s===c&&" \u2193"))));
 return G("section",{class:"panel tablets","aria-label":"Tablets"},G("div",{class:"head wrap"},G("h2",null,"Tablets"),G("input",{type:"search","aria-label":"Find\
- a tablet",placeholder:"Find a tablet",value:t,onInput:c=>r(c.currentTarget.value)}),G("span",{class:"dim"},i.length,", without ",e.tablets.filter(c=>jt(c.predicate)).
-length," of the system")),G(vt,{label:"Tablets",count:i.length,height:33,header:l,render:c=>G(Li,{key:i[c].predicate,tablet:i[c],groups:a,act:n})}))}function Li({
-tablet:e,groups:n,act:t}){let r=n.some(o=>o.id===e.group&&Ie(o));return G("div",{role:"row",class:"tablet"},G("div",{role:"cell"},G("code",null,e.predicate),e.predicate.
-includes("@")&&G("button",{"aria-label":`Join ${e.predicate} and the other parts`,disabled:q.value!==""||r,onClick:()=>t(()=>Ls(e))},"Join parts")),G("div",{role:"\
-cell"},n.length>1&&!e.moving_to?G("select",{"aria-label":`Group of ${e.predicate}`,disabled:q.value!==""||e.pinned_to===e.group||r,value:e.group,onChange:o=>t(()=>Os(
-e,Number(o.currentTarget.value)))},n.map(o=>G("option",{disabled:Ie(o)},o.id))):e.moving_to&&e.moving_to!==e.group?`${e.group} \u2192 ${e.moving_to}`:e.group,(n.
+ a tablet",placeholder:"Find a tablet",value:n,onInput:c=>r(c.currentTarget.value)}),G("span",{class:"dim"},i.length,", without ",e.tablets.filter(c=>Ft(c.predicate)).
+length," of the system")),G(St,{label:"Tablets",count:i.length,height:33,header:l,render:c=>G(fl,{key:i[c].predicate,tablet:i[c],groups:a,act:t})}))}function fl({
+tablet:e,groups:t,act:n}){let r=t.some(s=>s.id===e.group&&Ge(s));return G("div",{role:"row",class:"tablet"},G("div",{role:"cell"},G("code",null,e.predicate),e.predicate.
+includes("@")&&G("button",{"aria-label":`Join ${e.predicate} and the other parts`,disabled:q.value!==""||r,onClick:()=>n(()=>ro(e))},"Join parts")),G("div",{role:"\
+cell"},t.length>1&&!e.moving_to?G("select",{"aria-label":`Group of ${e.predicate}`,disabled:q.value!==""||e.pinned_to===e.group||r,value:e.group,onChange:s=>n(()=>to(
+e,Number(s.currentTarget.value)))},t.map(s=>G("option",{disabled:Ge(s)},s.id))):e.moving_to&&e.moving_to!==e.group?`${e.group} \u2192 ${e.moving_to}`:e.group,(t.
 length>1||e.pinned_to>0)&&G("button",{"aria-label":`${e.pinned_to?"Unpin":"Pin"} ${e.predicate}`,title:e.pinned_to?`Pinned to group ${e.pinned_to}`:"Keep it in \
-this group",disabled:q.value!=="",onClick:()=>t(()=>Es(e,!e.pinned_to))},e.pinned_to?"Unpin":"Pin")),G("div",{role:"cell",class:"number"},e.bytes===null?"unknow\
-n":V(e.bytes)),G("div",{role:"cell",class:"number"},e.load?.toFixed(1)))}var ln=(e="",n="")=>k(`/v1/measurements?${new URLSearchParams({kind:e,node:n})}`),cn=(e,n)=>e?.nodes.find(t=>t.kind===n.kind&&t.id===n.id);function Is(){let e=K(Ns),n=K(ln,5),{act:t}=e,r=e.error||we(0)?void 0:e.value;return g(oe,{title:"Cluster",live:e},q.value&&g("p",{class:"panel notice dim"},q.value),
-r&&g(Mi,{state:r,measured:n.value,act:t}),!r&&(e.error||we(0))&&n.value&&g(ji,{measured:n.value}),g(bs,{now:n.value?.time}),g(rn,{live:n,note:"Up to the last ho\
-ur of the whole cluster. Lag, processor and memory are those of the node with the highest value."}),r&&r.queries.length>0&&g(qi,{queries:r.queries,act:t}),r&&r.
-sites.topology.sites?.length?g(Ii,{sites:r.sites}):null,r&&g(qs,{state:r,act:t}))}function Mi({state:e,measured:n,act:t}){let{groups:r,moves:o,operations:s,plan:a}=e,
-i=on(e.nodes),l=Se.value.length>0,c=i.filter(p=>p.unresponsive).length,d=s.filter(p=>p.kind==="drain"&&p.state==="running"),u=s.filter(p=>p.kind==="join"),m=r.length>
+this group",disabled:q.value!=="",onClick:()=>n(()=>no(e,!e.pinned_to))},e.pinned_to?"Unpin":"Pin")),G("div",{role:"cell",class:"number"},e.bytes===null?"unknow\
+n":V(e.bytes)),G("div",{role:"cell",class:"number"},e.load?.toFixed(1)))}var hn=(e="",t="")=>h(`/v1/measurements?${new URLSearchParams({kind:e,node:t})}`),wn=(e,t)=>e?.nodes.find(n=>n.kind===t.kind&&n.id===t.id);function mo(){let e=Y(Zs),t=Y(hn,5),{act:n}=e,r=e.error||xe(0)?void 0:e.value;return g(ae,{title:"Cluster",live:e},q.value&&g("p",{class:"panel notice dim"},q.value),
+r&&g(bl,{state:r,measured:t.value,act:n}),!r&&(e.error||xe(0))&&t.value&&g(vl,{measured:t.value}),g(Ws,{now:t.value?.time}),g(gn,{live:t,note:"Up to the last ho\
+ur of the whole cluster. Lag, processor and memory are those of the node with the highest value."}),r&&r.queries.length>0&&g(kl,{queries:r.queries,act:n}),r&&r.
+sites.topology.sites?.length?g($l,{sites:r.sites}):null,r&&g(po,{state:r,act:n}))}function bl({state:e,measured:t,act:n}){let{groups:r,moves:s,operations:o,plan:a}=e,
+i=vn(e.nodes),l=Te.value.length>0,c=i.filter(p=>p.unresponsive).length,d=o.filter(p=>p.kind==="drain"&&p.state==="running"),u=o.filter(p=>p.kind==="join"),m=r.length>
 2?[...a.notes,...a.waiting]:[];return g("section",{class:"panel","aria-label":"Groups"},g("div",{class:"head wrap"},g("h2",null,c===0?"All nodes respond":g("spa\
-n",{class:"bad"},l&&`${er(Dt(Se.value))}: `,c," of ",i.length," nodes ",c===1?"does":"do"," not respond")),g("span",{class:"fill"}),!l&&g(Fi,null),!l&&i.length>
+n",{class:"bad"},l&&`${pr(zt(Te.value))}: `,c," of ",i.length," nodes ",c===1?"does":"do"," not respond")),g("span",{class:"fill"}),!l&&g(xl,null),!l&&i.length>
 2&&a.moves.length>0&&g("span",{class:"row"},g("span",{class:"dim",title:a.moves.map(p=>`${p.predicate}: ${p.reason}`).join(`
 `)},"Planned moves:"," ",a.moves.map(p=>`${p.predicate} \u2192 group ${p.to}`).slice(0,2).join(", "),a.moves.length>2&&" \u2026"),g("button",{class:"framed",disabled:a.
 blocked.length>0||q.value!=="",title:a.blocked.join(`
-`),onClick:()=>t(()=>_s())},"Rebalance"))),g("ul",{class:"groups"},r.map(p=>g(Ai,{key:p.id,group:p,nodes:i.filter(N=>N.group===p.id),isOnly:r.length<=2,measured:n,
-act:t})),o.map(p=>g("li",{class:"row",key:p.id},g("code",null,p.predicate)," ",p.from===p.to?`is joined with its next part in group ${p.to}`:`moves from group ${p.
-from} to ${p.to}`,p.step&&`: ${p.step}, ${V(p.bytes)}`,g("button",{disabled:q.value!=="",onClick:()=>t(()=>Ms(p.id))},"Cancel"))),d.map(p=>g("li",{class:"row",key:p.
+`),onClick:()=>n(()=>io())},"Rebalance"))),g("ul",{class:"groups"},r.map(p=>g(hl,{key:p.id,group:p,nodes:i.filter(x=>x.group===p.id),isOnly:r.length<=2,measured:t,
+act:n})),s.map(p=>g("li",{class:"row",key:p.id},g("code",null,p.predicate)," ",p.from===p.to?`is joined with its next part in group ${p.to}`:`moves from group ${p.
+from} to ${p.to}`,p.step&&`: ${p.step}, ${V(p.bytes)}`,g("button",{disabled:q.value!=="",onClick:()=>n(()=>oo(p.id))},"Cancel"))),d.map(p=>g("li",{class:"row",key:p.
 id},"Node ",p.node," is being drained. ",p.reason)),u.map(p=>g("li",{class:"row",key:p.id},g("code",null,p.predicate)," is being joined: ",p.reason)),m.map(p=>g(
-"li",{class:"row small dim",key:p},"Rebalancing: ",p))))}function ji({measured:e}){let n=e.nodes.map(t=>[g("a",{class:"button",href:`#node?kind=${t.kind}&id=${t.
-id}`},t.kind," ",t.id),t.version,g("span",{class:Date.parse(e.time)-Date.parse(t.reported_at)>15e3?"bad":""},H(t.reported_at,e.time))]);return g(ue,{title:"Node\
-s",columns:["Node","Version","Last report"],rows:n,empty:"No node has reported."})}function _i({tablets:e,bytes:n,unknown_sizes:t=0}){return t===0?V(n):t===e||n===
-0?"size unknown":`at least ${V(n)}`}function Ai({group:e,nodes:n,isOnly:t,measured:r,act:o}){return g("li",{class:"group"},g("b",null,e.id===0?"Zeros":`Group ${e.
-id}`,Ie(e)&&g("span",{class:"bad"}," has no ",we(e.id)?"majority":"leader")),g("ul",null,n.map(s=>g(Di,{key:s.address,node:s,measured:r,canDrain:s.kind==="alpha"&&
-(s.draining||!Ie(e))&&!(t&&n.length===1),canLead:n.length>1&&s.kind==="alpha"&&!Ie(e),canReplace:!Ie(e),act:o}))),e.id>0&&g("span",{class:"dim"},e.tablets," ",e.
-tablets===1?"tablet":"tablets",", ",_i(e)))}function Di({node:e,canDrain:n,canLead:t,canReplace:r,measured:o,act:s}){let a=`#node?kind=${e.kind}&id=${e.id}`,i=cn(
-o,e);return g("li",{class:"row wrap"},g("i",{class:`dot ${e.unresponsive?"off":""}`}),g("a",{class:"button",href:a},e.kind," ",e.id),g("span",{class:"dim"},sn(e)),
-e.unresponsive&&g("span",{class:"bad"},"does not respond",i&&`; last report ${H(i.reported_at,o.time)}`),g("span",{class:"small dim"},e.address,", ",e.version??
-"version unknown"),t&&!e.leader&&!e.learner&&!e.unresponsive&&g("button",{disabled:q.value!=="",onClick:()=>s(()=>Cs(e.group,e.id))},"Let lead"),r&&e.unresponsive&&
-g("a",{class:"button",href:a},"Replace\u2026"),n&&(!e.unresponsive||e.draining)&&g("button",{disabled:q.value!=="",onClick:()=>s(()=>Ps(e.id,!e.draining))},e.draining?
-"End draining":"Drain"))}function Fi(){let[e,n]=Ri("");return e===""?g("button",{class:"framed",onClick:()=>{an().then(t=>n(`${t.command}
-# ${t.note}`),t=>n(t.message))}},"Add a node\u2026"):g("code",{class:"command"},e)}function qi({queries:e,act:n}){return g("section",{class:"panel","aria-label":"\
-Running queries"},g("div",{class:"head"},g("h2",null,"Running queries")),g("ul",{class:"groups"},e.map(t=>g("li",{class:"row",key:t.id},g("code",{class:"cut",title:t.
-text},t.text.replace(/\s+/g," ")),g("span",{class:"fill"}),g("span",{class:"dim"},t.user," ",(t.age_ms/1e3).toFixed(1)," s, ",V(t.memory_bytes)),g("button",{class:"\
-danger",onClick:()=>n(()=>js(t.id))},"Cancel")))))}function Ii({sites:e}){return g("section",{class:"panel","aria-label":"Sites"},g("div",{class:"head"},g("h2",
-null,"Sites")),g("ul",{class:"groups"},e.topology.sites.filter(n=>!n.removed).map(n=>{let t=e.progress?.find(o=>o.site===n.name),r=t?.received?Math.max(0,Math.round(
-(Date.now()-Date.parse(t.received))/1e3)):void 0;return g("li",{class:"row",key:n.id},g("i",{class:`dot ${t?.error?"off":""}`}),g("b",null,n.name),g("span",{class:"\
-dim"},n.name===e.site?"this cluster":`${t?.merged.toLocaleString("en")??0} values and edges merged`,r!==void 0&&`, ${r} s behind`,n.leaving&&", leaving"),t?.error&&
-g("span",{class:"bad"},t.error))})))}import{h as z,useEffect as el,useState as po}from"../lib/preact.js";import{h as C,useEffect as zs,useRef as Ws,useState as We}from"../lib/preact.js";function yt(e,n,t="text/plain"){let r=document.createElement("a");r.href=URL.createObjectURL(n instanceof Blob?n:new Blob([n],{type:t})),r.download=e,r.click(),
-setTimeout(()=>URL.revokeObjectURL(r.href),1e4)}var Gs=2e8;function Bs(e,n,t,r){let o=new Worker("/ui/dist/importer.js",{type:"module"}),s={kind:"start",file:e,...n,isDryRun:t,headers:Xt()};return o.onmessage=
-({data:a})=>r(a),o.postMessage(s),()=>o.terminate()}function Us(){let[e,n]=We(),[t,r]=We(!1),[o,s]=We(),a=Ws(null);return ze(Ft)?e&&o?C(zi,{file:e,choices:o,again:()=>(s(
-void 0),n(void 0))}):C("div",{class:`import ${t?"over":""}`,onDragOver:i=>(i.preventDefault(),r(!0)),onDragLeave:()=>r(!1),onDrop:i=>(i.preventDefault(),r(!1),n(
-i.dataTransfer?.files[0]))},C("p",null,"Drop a file here: CSV, Excel, Parquet, JSON, RDF or GraphML, also compressed or in a ZIP archive."),C("button",{class:"f\
-ramed",onClick:()=>a.current?.click()},"Choose a file"),C("input",{ref:a,type:"file",hidden:!0,"aria-label":"File",onChange:i=>n(i.currentTarget.files?.[0])}),e&&
-e.size>Gs&&C("p",null,"This file has ",V(e.size),". Load it with the command, which is faster: ",C("code",null,"dragg live -f ",e.name)),e&&e.size<=Gs&&C(Gi,{file:e,
-start:s})):C("p",{class:"import dim"},"You may read data, but not change it.")}function Gi({file:e,start:n}){let[t,r]=We(),[o,s]=We(""),[a,i]=We(),l=a?.file===e?
-a.column:"";zs(()=>(r(void 0),Bs(e,{type:"",edgeColumn:l},!0,r)),[e,l]);let c=t?.plan,[d="",...u]=c?.file.split(`
+"li",{class:"row small dim",key:p},"Rebalancing: ",p))))}function vl({measured:e}){let t=e.nodes.map(n=>[g("a",{class:"button",href:`#node?kind=${n.kind}&id=${n.
+id}`},n.kind," ",n.id),n.version,g("span",{class:Date.parse(e.time)-Date.parse(n.reported_at)>15e3?"bad":""},K(n.reported_at,e.time))]);return g(pe,{title:"Node\
+s",columns:["Node","Version","Last report"],rows:t,empty:"No node has reported."})}function yl({tablets:e,bytes:t,unknown_sizes:n=0}){return n===0?V(t):n===e||t===
+0?"size unknown":`at least ${V(t)}`}function hl({group:e,nodes:t,isOnly:n,measured:r,act:s}){return g("li",{class:"group"},g("b",null,e.id===0?"Zeros":`Group ${e.
+id}`,Ge(e)&&g("span",{class:"bad"}," has no ",xe(e.id)?"majority":"leader")),g("ul",null,t.map(o=>g(wl,{key:o.address,node:o,measured:r,canDrain:o.kind==="alpha"&&
+(o.draining||!Ge(e))&&!(n&&t.length===1),canLead:t.length>1&&o.kind==="alpha"&&!Ge(e),canReplace:!Ge(e),act:s}))),e.id>0&&g("span",{class:"dim"},e.tablets," ",e.
+tablets===1?"tablet":"tablets",", ",yl(e)))}function wl({node:e,canDrain:t,canLead:n,canReplace:r,measured:s,act:o}){let a=`#node?kind=${e.kind}&id=${e.id}`,i=wn(
+s,e);return g("li",{class:"row wrap"},g("i",{class:`dot ${e.unresponsive?"off":""}`}),g("a",{class:"button",href:a},e.kind," ",e.id),g("span",{class:"dim"},bn(e)),
+e.unresponsive&&g("span",{class:"bad"},"does not respond",i&&`; last report ${K(i.reported_at,s.time)}`),g("span",{class:"small dim"},e.address,", ",e.version??
+"version unknown"),n&&!e.leader&&!e.learner&&!e.unresponsive&&g("button",{disabled:q.value!=="",onClick:()=>o(()=>eo(e.group,e.id))},"Let lead"),r&&e.unresponsive&&
+g("a",{class:"button",href:a},"Replace\u2026"),t&&(!e.unresponsive||e.draining)&&g("button",{disabled:q.value!=="",onClick:()=>o(()=>Xs(e.id,!e.draining))},e.draining?
+"End draining":"Drain"))}function xl(){let[e,t]=gl("");return e===""?g("button",{class:"framed",onClick:()=>{yn().then(n=>t(`${n.command}
+# ${n.note}`),n=>t(n.message))}},"Add a node\u2026"):g("code",{class:"command"},e)}function kl({queries:e,act:t}){return g("section",{class:"panel","aria-label":"\
+Running queries"},g("div",{class:"head"},g("h2",null,"Running queries")),g("ul",{class:"groups"},e.map(n=>g("li",{class:"row",key:n.id},g("code",{class:"cut",title:n.
+text},n.text.replace(/\s+/g," ")),g("span",{class:"fill"}),g("span",{class:"dim"},n.user," ",(n.age_ms/1e3).toFixed(1)," s, ",V(n.memory_bytes)),g("button",{class:"\
+danger",onClick:()=>t(()=>ao(n.id))},"Cancel")))))}function $l({sites:e}){return g("section",{class:"panel","aria-label":"Sites"},g("div",{class:"head"},g("h2",
+null,"Sites")),g("ul",{class:"groups"},e.topology.sites.filter(t=>!t.removed).map(t=>{let n=e.progress?.find(s=>s.site===t.name),r=n?.received?Math.max(0,Math.round(
+(Date.now()-Date.parse(n.received))/1e3)):void 0;return g("li",{class:"row",key:t.id},g("i",{class:`dot ${n?.error?"off":""}`}),g("b",null,t.name),g("span",{class:"\
+dim"},t.name===e.site?"this cluster":`${n?.merged.toLocaleString("en")??0} values and edges merged`,r!==void 0&&`, ${r} s behind`,t.leaving&&", leaving"),n?.error&&
+g("span",{class:"bad"},n.error))})))}import{h as W,useEffect as Dl,useState as Go}from"../lib/preact.js";import{h as O,useEffect as go,useRef as bo,useState as Ue}from"../lib/preact.js";function ot(e,t,n="text/plain"){let r=document.createElement("a");r.href=URL.createObjectURL(t instanceof Blob?t:new Blob([t],{type:n})),r.download=e,r.click(),
+setTimeout(()=>URL.revokeObjectURL(r.href),1e4)}var fo=2e8;function vo(e,t,n,r){let s=new Worker("/ui/dist/importer.js",{type:"module"}),o={kind:"start",file:e,...t,isDryRun:n,headers:un()};return s.onmessage=
+({data:a})=>r(a),s.postMessage(o),()=>s.terminate()}function yo(){let[e,t]=Ue(),[n,r]=Ue(!1),[s,o]=Ue(),a=bo(null);return ze(Ut)?e&&s?O(Tl,{file:e,choices:s,again:()=>(o(
+void 0),t(void 0))}):O("div",{class:`import ${n?"over":""}`,onDragOver:i=>(i.preventDefault(),r(!0)),onDragLeave:()=>r(!1),onDrop:i=>(i.preventDefault(),r(!1),t(
+i.dataTransfer?.files[0]))},O("p",null,"Drop a file here: CSV, Excel, Parquet, JSON, RDF or GraphML, also compressed or in a ZIP archive."),O("button",{class:"f\
+ramed",onClick:()=>a.current?.click()},"Choose a file"),O("input",{ref:a,type:"file",hidden:!0,"aria-label":"File",onChange:i=>t(i.currentTarget.files?.[0])}),e&&
+e.size>fo&&O("p",null,"This file has ",V(e.size),". Load it with the command, which is faster: ",O("code",null,"dragg live -f ",e.name)),e&&e.size<=fo&&O(Sl,{file:e,
+start:o})):O("p",{class:"import dim"},"You may read data, but not change it.")}function Sl({file:e,start:t}){let[n,r]=Ue(),[s,o]=Ue(""),[a,i]=Ue(),l=a?.file===e?
+a.column:"";go(()=>(r(void 0),vo(e,{type:"",edgeColumn:l},!0,r)),[e,l]);let c=n?.plan,[d="",...u]=c?.file.split(`
 `)??[],m=u.length===0&&d.startsWith(`${e.name}: `),p=l||/--edge-column (.+?) names each edge/.exec(c?.notes?.join(`
-`)??"")?.[1];return C("div",{class:"chosen"},C("h2",null,e.name,", ",V(e.size)),t?.error&&C("p",{class:"bad"},t.error),!c&&!t?.error&&C("p",{role:"status"},"Che\
-cking the file\u2026"),c&&C("p",null,c.records.toLocaleString("en")," records",m&&`, ${d.slice(e.name.length+2)}`,"."),c&&!m&&[d,...u].map(N=>C("p",null,N)),c?.
-predicates&&C("p",{class:"dim"},"New predicates. Their types follow from all values; define them in Schema to choose others."),c?.predicates&&C("pre",{class:"mo\
+`)??"")?.[1];return O("div",{class:"chosen"},O("h2",null,e.name,", ",V(e.size)),n?.error&&O("p",{class:"bad"},n.error),!c&&!n?.error&&O("p",{role:"status"},"Che\
+cking the file\u2026"),c&&O("p",null,c.records.toLocaleString("en")," records",m&&`, ${d.slice(e.name.length+2)}`,"."),c&&!m&&[d,...u].map(x=>O("p",null,x)),c?.
+predicates&&O("p",{class:"dim"},"New predicates. Their types follow from all values; define them in Schema to choose others."),c?.predicates&&O("pre",{class:"mo\
 no",tabIndex:0,"aria-label":"New predicates"},c.predicates.join(`
-`)),c?.notes?.map(N=>C("p",{class:"warn"},N)),c?.notes?.some(N=>N.includes(" --"))&&C("p",{class:"dim"},"The flags are those of ",C("code",null,"dragg live -f ",
-e.name),"."),p&&C("label",{class:"row"},C("input",{type:"checkbox",checked:l!=="",onChange:()=>i({file:e,column:l?"":p})}),"Name each edge by its ",p),u.length===
-0&&c?.file.includes(": table ")&&C("label",{class:"row"},"Type of the new nodes ",C("input",{value:o,onInput:N=>s(N.currentTarget.value)})),c&&C("button",{class:"\
-run",onClick:()=>n({type:u.length===0?o:"",edgeColumn:l})},"Import"))}function zi({file:e,choices:n,again:t}){let[r,o]=We(),[s,a]=We(!1),i=Ws(Date.now()).current,
-l=s||r?.isDone===!0;zs(()=>l?void ke():Bs(e,n,!1,o),[l]);let{facts:c=0,skipped:d=[],notes:u=[],error:m="",counts:p,plan:N}=r??{},b=(Date.now()-i)/1e3,E=p&&N?.records?
-(p.loaded+p.skipped)/N.records:0,f=x=>x.toLocaleString("en");return C("div",{class:"import"},C("h2",null,e.name),C("progress",{"aria-label":`Import of ${e.name}`,
-value:E}),C("p",{role:"status"},f(c)," ",l?`facts imported in ${b.toFixed(1)} s`:`facts, ${f(Math.round(c/b))} a second`,!l&&E>.05&&`, ${_t(b*(1-E)/E)} left`,".",
-s&&" Stopped; the server may have stored some more.",r?.isDone&&!m&&p&&` ${f(p.records)} records read = ${f(p.loaded)} loaded + ${f(p.skipped)} skipped.`),m&&C(
-"p",{class:"bad"},m),u.map(x=>C("p",{class:"warn"},x)),d.length>0&&C("p",{class:"warn"},d.length," skipped. The first: ",d[0].reason," ",C("button",{onClick:()=>yt(
-"skipped.txt",d.map(x=>`# ${x.reason}
-${x.text}
-`).join(""))},"Save them")),C("div",{class:"row"},!l&&C("button",{onClick:()=>a(!0)},"Stop"),l&&C("button",{class:"framed",onClick:t},"Import another file")))}import{h as T,useEffect as Hi,useState as zt}from"../lib/preact.js";var Wi=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),dn=e=>typeof e=="number"||typeof e=="bigint";function Be(e){let n=Array.isArray(e)?e:[e];return n.every(
-t=>Wi(t)&&!("coordinates"in t))?n:[]}function or(e){let n=new Map,t=(r,o)=>{for(let[s,a]of Object.entries(r)){let i=a===null?[]:Be(a);if(i.length===0)continue;let l=[
-...o,s];if(n.set(JSON.stringify(l),l),l.length<20)for(let c of i)t(c,l)}};return t(e,[]),[...n.values()].sort((r,o)=>r.length-o.length)}function Qs(e){let n=or(
-e);return n.find(t=>Js(e,t).reduce((r,o)=>r+o.nodes.length,0)>1)??n[0]??[]}function Js(e,n){let t=[{parent:void 0,nodes:[e]}];for(let r of n)t=t.flatMap(({nodes:o})=>o.
-map(s=>({parent:s,nodes:s[r]==null?[]:Be(s[r])})));return t}function Vs(e,n,t,r){let o=Js(e,n),s=new Set;for(let d of o.flatMap(u=>u.nodes))for(let u of Object.
-keys(d))(u!=="uid"||t)&&s.add(u);let a=[...s],i=n.length>1&&o.filter(d=>d.nodes.length>0).length>1,l=o.flatMap(({parent:d,nodes:u})=>u.map(m=>[...i?[r(d)]:[],...a.
-map(p=>Hs(m[p],t))]));return{columns:(i?[n.at(-2),...a]:a).map((d,u)=>({name:d,isNumber:l.some(m=>m[u]!=null)&&l.every(m=>m[u]==null||dn(m[u]))})),rows:l}}function Hs(e,n){
-if(e==null||dn(e)||typeof e=="boolean")return e;let r=Be(e).map(o=>{let s=Object.keys(o).filter((l,c,d)=>l!=="uid"||n||d.length===1),[a,...i]=s.map(l=>Hs(o[l],n));
-return i.length>0?`${W(a)} (${i.map(W).join("; ")})`:a});return r.length>0?r.length===1?r[0]:r.map(W).join(", "):Array.isArray(e)?e.map(W).join(", "):W(e)}function W(e){
-return e==null?"":typeof e=="object"?JSON.stringify(e):String(e).replace(/^(\d{4}-\d\d-\d\d)T00:00:00Z$/,"$1")}function Ks(e,n,t){let r=(o,s)=>{if(o==null||s==null)
-return o==null?s==null?0:1:-1;let a=dn(o)&&dn(s)?+(o>s)-+(o<s):String(o).localeCompare(String(s),void 0,{numeric:!0});return t?-a:a};return[...e].sort((o,s)=>r(
-o[n],s[n]))}function ar(e){let n=t=>{let r=typeof t=="string"&&/^(\s*[-=+@＝＋－＠]|[\t\r])/.test(t)?`'${t}`:W(t);return/[",;\t\r\n]/.test(r)?`"${r.replaceAll(
-'"','""')}"`:r};return[e.columns.map(t=>t.name),...e.rows].map(t=>t.map(n).join(",")).join(`
-`)}var qt={nodes:new Map,edges:new Map},Te=e=>e.type||e.edge||"node";function un(e,n,t){return n.startsWith("~")?{from:t,to:e,name:n.slice(1)}:{from:e,to:t,name:n}}
-function ir(e,n,t){let r=new Map(e.nodes),o=new Map(e.edges);for(let a of n){let i=r.get(a.uid),l=a.label!==a.uid?a.label:i?.label??a.label;r.set(a.uid,{...a,label:l,
-type:a.type||(i?.type??""),edge:i?.edge||a.edge})}let s=new Map;for(let a of o.values())s.set(`${a.from} ${a.to}`,a);for(let a of t){let i=s.get(`${a.to} ${a.from}`);
-i&&i.name!==a.name||a.from===a.to||(o.set(`${a.from} ${a.name} ${a.to}`,a),s.set(`${a.from} ${a.to}`,a))}return{nodes:r,edges:o}}function pn(e,n){let t=new Map,
-r=[],o=(s,a)=>{let i=String(s.uid??"");if(i){let l=n(s),c=t.get(i),d=s["dgraph.type"]?.[0]??"";t.set(i,{uid:i,label:l===i&&c?c.label:l,type:d||(c?.type??""),edge:c?.
-edge||a})}for(let[l,c]of Object.entries(s))for(let d of c===null?[]:Be(c))o(d,l.replace(/^~/,"")),i&&d.uid&&r.push(un(i,l,String(d.uid)))};for(let[s,a]of Object.
-entries(e))for(let i of Be(a))o(i,s);return ir(qt,[...t.values()],r)}function Ys(e,n){return{nodes:new Map([...e.nodes].filter(([t])=>t!==n)),edges:new Map([...e.
-edges].filter(([,t])=>t.from!==n&&t.to!==n))}}function Zs(e,n,t){let r=new Map;for(let{from:i,to:l}of e.edges.values())for(let c of[i,l])r.set(c,(r.get(c)??0)+1);
-let o=[...e.nodes.values()].sort((i,l)=>(r.get(l.uid)??0)-(r.get(i.uid)??0)).slice(0,n),s=new Map(o.map(i=>[i.uid,i])),a=[...e.edges].filter(([,i])=>s.has(i.from)&&
-s.has(i.to)).slice(0,t);return{nodes:s,edges:new Map(a)}}function mn(e){let n=new Map;for(let t of e.nodes.values())n.set(Te(t),(n.get(Te(t))??0)+1);return[...n].
-sort((t,r)=>r[1]-t[1])}var lr=25,It=()=>`uid dgraph.type ${Fe.value.slice(0,3).map((e,n)=>`label${n}: ${pt(e)}`).join(" ")}`;function nt(e,n=""){let t=e.label0??e.label1??e.label2??ye(
-e);return{uid:String(e.uid),label:String(Array.isArray(t)?t[0]:t),type:Vn(e),edge:n.replace(/^~/,"")}}function cr(e){return e.filter(n=>n.type==="uid").flatMap(
-n=>n.reverse?[n.predicate,`~${n.predicate}`]:[n.predicate])}async function dr(e){let n=P.value.predicates.filter(l=>l.type!=="password"),t=n.filter(l=>l.type!==
-"uid").map(l=>`${L(l.predicate)}${l.lang?"@*":""}`),r=cr(n),o=r.map((l,c)=>`e${c}: count(${L(l)})`),[s]=await Mt(`{ node(func: uid(${e})) { uid dgraph.type ${[...t,
-...o].join(`
-`)} } }`),a=s??{uid:e},i=l=>l!=="uid"&&l!=="dgraph.type"&&!/^e\d+$/.test(l);return{node:{...nt(a),label:Jn(a).label},types:a["dgraph.type"]??[],values:Object.entries(
-a).filter(([l])=>i(l)),edges:r.flatMap((l,c)=>Number(a[`e${c}`]??0)>0?[[l,Number(a[`e${c}`])]]:[])}}async function to(e,n,t=0){if(n.length===0)return{nodes:[],edges:[]};
-let r=n.map((a,i)=>`e${i}: ${L(a)} (first: ${lr}, offset: ${t}) { ${It()} }`),[o]=await Mt(`{ node(func: uid(${e})) { ${r.join(`
-`)} } }`),s=n.flatMap((a,i)=>[o?.[`e${i}`]??[]].flat().map(l=>({name:a,node:l})));return{nodes:s.map(({name:a,node:i})=>nt(i,a)),edges:s.map(({name:a,node:i})=>un(
-e,a,String(i.uid)))}}async function fn(e){return(await Mt(`{ nodes(func: uid(${e.join(", ")})) { ${It()} } }`)).map(t=>nt(t))}var Bi=200,Xs=12;function eo(e,n,t,r){
-let o=cr(P.value.predicates).map(L).join(`
+`)),c?.notes?.map(x=>O("p",{class:"warn"},x)),c?.notes?.some(x=>x.includes(" --"))&&O("p",{class:"dim"},"The flags are those of ",O("code",null,"dragg live -f ",
+e.name),"."),p&&O("label",{class:"row"},O("input",{type:"checkbox",checked:l!=="",onChange:()=>i({file:e,column:l?"":p})}),"Name each edge by its ",p),u.length===
+0&&c?.file.includes(": table ")&&O("label",{class:"row"},"Type of the new nodes ",O("input",{value:s,onInput:x=>o(x.currentTarget.value)})),c&&O("button",{class:"\
+run",onClick:()=>t({type:u.length===0?s:"",edgeColumn:l})},"Import"))}function Tl({file:e,choices:t,again:n}){let[r,s]=Ue(),[o,a]=Ue(!1),i=bo(Date.now()).current,
+l=o||r?.isDone===!0;go(()=>l?void $e():vo(e,t,!1,s),[l]);let{facts:c=0,skipped:d=[],notes:u=[],error:m="",counts:p,plan:x}=r??{},S=(Date.now()-i)/1e3,A=p&&x?.records?
+(p.loaded+p.skipped)/x.records:0,f=w=>w.toLocaleString("en");return O("div",{class:"import"},O("h2",null,e.name),O("progress",{"aria-label":`Import of ${e.name}`,
+value:A}),O("p",{role:"status"},f(c)," ",l?`facts imported in ${S.toFixed(1)} s`:`facts, ${f(Math.round(c/S))} a second`,!l&&A>.05&&`, ${Gt(S*(1-A)/A)} left`,".",
+o&&" Stopped; the server may have stored some more.",r?.isDone&&!m&&p&&` ${f(p.records)} records read = ${f(p.loaded)} loaded + ${f(p.skipped)} skipped.`),m&&O(
+"p",{class:"bad"},m),u.map(w=>O("p",{class:"warn"},w)),d.length>0&&O("p",{class:"warn"},d.length," skipped. The first: ",d[0].reason," ",O("button",{onClick:()=>ot(
+"skipped.txt",d.map(w=>`# ${w.reason}
+${w.text}
+`).join(""))},"Save them")),O("div",{class:"row"},!l&&O("button",{onClick:()=>a(!0)},"Stop"),l&&O("button",{class:"framed",onClick:n},"Import another file")))}import{h as N,useEffect as Ml,useState as Qt}from"../lib/preact.js";var Nl=e=>typeof e=="object"&&e!==null&&!Array.isArray(e),at=e=>typeof e=="number"||typeof e=="bigint"||e instanceof Number;function Je(e){let t=Array.isArray(e)?
+e:[e];return t.every(n=>Nl(n)&&!("coordinates"in n))?t:[]}function vr(e){let t=new Map,n=(r,s)=>{for(let[o,a]of Object.entries(r)){let i=a===null?[]:Je(a);if(i.
+length===0)continue;let l=[...s,o];if(t.set(JSON.stringify(l),l),l.length<20)for(let c of i)n(c,l)}};return n(e,[]),[...t.values()].sort((r,s)=>r.length-s.length)}
+function ho(e){let t=vr(e);return t.find(n=>wo(e,n).reduce((r,s)=>r+s.nodes.length,0)>1)??t[0]??[]}function wo(e,t){let n=[{parent:void 0,nodes:[e]}];for(let r of t)
+n=n.flatMap(({nodes:s})=>s.map(o=>({parent:o,nodes:o[r]==null?[]:Je(o[r])})));return n}function xo(e,t,n,r){let s=wo(e,t),o=new Set;for(let c of s.flatMap(d=>d.
+nodes))for(let d of Object.keys(c))(d!=="uid"||n)&&o.add(d);let a=[...o],i=t.length>1&&s.filter(c=>c.nodes.length>0).length>1,l=s.flatMap(({parent:c,nodes:d})=>d.
+map(u=>[...i?[r(c)]:[],...a.map(m=>ko(u[m],n))]));return yr(i?[t.at(-2),...a]:a,l)}function yr(e,t){return{columns:e.map((n,r)=>({name:n,isNumber:t.some(s=>s[r]!=
+null)&&t.every(s=>s[r]==null||at(s[r]))})),rows:t}}function ko(e,t){if(e==null||at(e)||typeof e=="boolean")return e;let r=Je(e).map(s=>{let o=Object.keys(s).filter(
+(l,c,d)=>l!=="uid"||t||d.length===1),[a,...i]=o.map(l=>ko(s[l],t));return i.length>0?`${U(a)} (${i.map(U).join("; ")})`:a});return r.length>0?r.length===1?r[0]:
+r.map(U).join(", "):Array.isArray(e)?e.map(U).join(", "):U(e)}function U(e){return e==null?"":typeof e=="object"&&!at(e)?JSON.stringify(e):String(e).replace(/^(\d{4}-\d\d-\d\d)T00:00:00Z$/,
+"$1")}function $o(e,t,n){let r=(s,o)=>{if(s==null||o==null)return s==null?o==null?0:1:-1;let a=at(s)&&at(o)?+(s>o)-+(s<o):String(s).localeCompare(String(o),void 0,
+{numeric:!0});return n?-a:a};return[...e].sort((s,o)=>r(s[t],o[t]))}function hr(e){let t=n=>{let r=typeof n=="string"&&/^(\s*[-=+@＝＋－＠]|[\t\r])/.test(n)?
+`'${n}`:U(n);return/[",;\t\r\n]/.test(r)?`"${r.replaceAll('"','""')}"`:r};return[e.columns.map(n=>n.name),...e.rows].map(n=>n.map(t).join(",")).join(`
+`)}function xr(e){if(!(typeof e!="object"||e===null||Array.isArray(e)||at(e)))return"$type"in e?e:{$type:"map",value:e}}function To({columns:e,rows:t}){let n=r=>{let s=xr(
+r);return s&&"value"in s&&s.$type!=="map"?s.value:s||Array.isArray(r)?it(r):r};return yr(e,t.map(r=>r.map(n)))}function it(e){if(typeof e=="string")return`'${e.
+replace(/['\\]/g,"\\$&")}'`;if(Array.isArray(e))return`[${e.map(it).join(", ")}]`;let t=xr(e);switch(t?.$type){case void 0:return String(e);case"map":return wr(
+t.value);case"node":return`(${So(t.labels,t.properties)})`;case"relationship":return`[${So([t.type],t.properties)}]`;case"path":{let n=(r,s)=>r?r.start===s?`-${it(
+r)}->`:`<-${it(r)}-`:"";return t.nodes.map((r,s)=>it(r)+n(t.relationships[s],r.id)).join("")}case"point":return`point(${wr({...t,$type:void 0})})`;case"float":return t.
+value;default:return`${t.$type}(${it(t.value)})`}}function wr(e){return`{${Object.entries(e).flatMap(([n,r])=>r===void 0?[]:[`${et(n)}: ${it(r)}`]).join(", ")}}`}
+function So(e,t){return`${e.map(n=>`:${et(n)}`).join("")} ${Object.keys(t).length>0?wr(t):""}`.trim()}function No({rows:e},t){let n=new Map,r=new Map,s=o=>{if(Array.
+isArray(o))return o.forEach(s);let a=xr(o);if(a?.$type==="map"&&s(Object.values(a.value)),a?.$type==="path"&&s([a.nodes,a.relationships]),a?.$type==="node"){let i=a.
+id;n.set(i,{uid:i,label:t({...a.properties,uid:i}),type:a.labels[0]??"",edge:""})}if(a?.$type==="relationship"){let{start:i,end:l,type:c}=a;for(let d of[i,l])n.
+has(d)||n.set(d,{uid:d,label:d,type:"",edge:""});i!==l&&r.set(`${i} ${c} ${l}`,{from:i,to:l,name:c})}};return s(e),{nodes:n,edges:r}}var Jt={nodes:new Map,edges:new Map},Ne=e=>e.type||e.edge||"node";function xn(e,t,n){return t.startsWith("~")?{from:n,to:e,name:t.slice(1)}:{from:e,to:n,name:t}}
+function kr(e,t,n){let r=new Map(e.nodes),s=new Map(e.edges);for(let a of t){let i=r.get(a.uid),l=a.label!==a.uid?a.label:i?.label??a.label;r.set(a.uid,{...a,label:l,
+type:a.type||(i?.type??""),edge:i?.edge||a.edge})}let o=new Map;for(let a of s.values())o.set(`${a.from} ${a.to}`,a);for(let a of n){let i=o.get(`${a.to} ${a.from}`);
+i&&i.name!==a.name||a.from===a.to||(s.set(`${a.from} ${a.name} ${a.to}`,a),o.set(`${a.from} ${a.to}`,a))}return{nodes:r,edges:s}}function Cl(e,t){let n=new Map,
+r=[],s=(o,a)=>{let i=String(o.uid??"");if(i){let l=t(o),c=n.get(i),d=o["dgraph.type"]?.[0]??"";n.set(i,{uid:i,label:l===i&&c?c.label:l,type:d||(c?.type??""),edge:c?.
+edge||a})}for(let[l,c]of Object.entries(o))for(let d of c===null?[]:Je(c))s(d,l.replace(/^~/,"")),i&&d.uid&&r.push(xn(i,l,String(d.uid)))};for(let[o,a]of Object.
+entries(e))for(let i of Je(a))s(i,o);return kr(Jt,[...n.values()],r)}var kn=(e,t)=>e?.rows?No(e.rows,t):Cl(e?.data??{},t);function Co(e,t){return{nodes:new Map(
+[...e.nodes].filter(([n])=>n!==t)),edges:new Map([...e.edges].filter(([,n])=>n.from!==t&&n.to!==t))}}function Oo(e,t,n){let r=new Map;for(let{from:i,to:l}of e.edges.
+values())for(let c of[i,l])r.set(c,(r.get(c)??0)+1);let s=[...e.nodes.values()].sort((i,l)=>(r.get(l.uid)??0)-(r.get(i.uid)??0)).slice(0,t),o=new Map(s.map(i=>[
+i.uid,i])),a=[...e.edges].filter(([,i])=>o.has(i.from)&&o.has(i.to)).slice(0,n);return{nodes:o,edges:new Map(a)}}function $n(e){let t=new Map;for(let n of e.nodes.
+values())t.set(Ne(n),(t.get(Ne(n))??0)+1);return[...t].sort((n,r)=>r[1]-n[1])}var $r=25,Bt=()=>`uid dgraph.type ${qe.value.slice(0,3).map((e,t)=>`label${t}: ${ht(e)}`).join(" ")}`;function lt(e,t=""){let n=e.label0??e.label1??e.label2??he(
+e);return{uid:String(e.uid),label:String(Array.isArray(n)?n[0]:n),type:ar(e),edge:t.replace(/^~/,"")}}function Sr(e){return e.filter(t=>t.type==="uid").flatMap(
+t=>t.reverse?[t.predicate,`~${t.predicate}`]:[t.predicate])}async function Tr(e){let t=C.value.predicates.filter(l=>l.type!=="password"),n=t.filter(l=>l.type!==
+"uid").map(l=>`${E(l.predicate)}${l.lang?"@*":""}`),r=Sr(t),s=r.map((l,c)=>`e${c}: count(${E(l)})`),[o]=await qt(`{ node(func: uid(${e})) { uid dgraph.type ${[...n,
+...s].join(`
+`)} } }`),a=o??{uid:e},i=l=>l!=="uid"&&l!=="dgraph.type"&&!/^e\d+$/.test(l);return{node:{...lt(a),label:or(a).label},types:a["dgraph.type"]??[],values:Object.entries(
+a).filter(([l])=>i(l)),edges:r.flatMap((l,c)=>Number(a[`e${c}`]??0)>0?[[l,Number(a[`e${c}`])]]:[])}}async function Ro(e,t,n=0){if(t.length===0)return{nodes:[],edges:[]};
+let r=t.map((a,i)=>`e${i}: ${E(a)} (first: ${$r}, offset: ${n}) { ${Bt()} }`),[s]=await qt(`{ node(func: uid(${e})) { ${r.join(`
+`)} } }`),o=t.flatMap((a,i)=>[s?.[`e${i}`]??[]].flat().map(l=>({name:a,node:l})));return{nodes:o.map(({name:a,node:i})=>lt(i,a)),edges:o.map(({name:a,node:i})=>xn(
+e,a,String(i.uid)))}}async function Sn(e){return(await qt(`{ nodes(func: uid(${e.join(", ")})) { ${Bt()} } }`)).map(n=>lt(n))}var Ol=200,Po=12;function Eo(e,t,n,r){
+let s=Sr(C.value.predicates).map(E).join(`
     `);return`{
-  path as shortest(from: ${e}, to: ${n}, numpaths: ${t}, depth: ${r}) {
-    ${o}
+  path as shortest(from: ${e}, to: ${t}, numpaths: ${n}, depth: ${r}) {
+    ${s}
   }
-  nodes(func: uid(path)) { ${qe()} }
-}`}async function no(e,n){let t=(await Z(eo(e,n,1,Xs))).data._path_?.[0],r=Number(t?._weight_??Xs),o=eo(e,n,Bi,r);if(!t)return{nodes:[],edges:[],text:o};let s=((await Z(
-o)).data._path_??[]).flatMap(Ui),a=[...new Set(s.flatMap(i=>[i.from,i.to]))];return{nodes:await fn(a),edges:s,text:o}}function Ui(e){let n=[];for(let t=e;t;){let r=Object.
-entries(t).find(([,o])=>typeof o=="object"&&o!==null);if(!r)break;n.push(un(String(t.uid),r[0],String(r[1].uid))),t=r[1]}return n}async function ro(){let e=P.value.
-types.map(r=>r.name);if(e.length===0)return[];let{data:n}=await Z(`{ ${e.map((r,o)=>`t${o}(func: type(${L(r)})) { count(uid) }`).join(`
-`)} }`);return e.map((r,o)=>[r,Number(n[`t${o}`]?.[0]?.count??0)]).filter(([,r])=>r>0).sort((r,o)=>o[1]-r[1])}async function so(e){let n=cr(P.value.predicates).
-slice(0,20),t=n.map((a,i)=>`c${i} as count(${L(a)})`).join(`
-`),r=n.map((a,i)=>`c${i}`).join(" + "),o=n.length>0?"orderdesc: val(n), ":"";return(await Mt(`{
-  ${n.length>0?`var(func: type(${L(e)})) { ${t} n as math(${r}) }`:""}
-  nodes(func: ${n.length>0?"uid(n)":`type(${L(e)})`}, ${o}first: 12) { ${It()} }
-}`)).map(a=>({uid:String(a.uid),label:nt(a).label,type:e}))}var oo=e=>({uid:"_:new",startTs:0,types:e?[e]:[],values:{},edges:{}}),ht=e=>e.replace(/@[\w-]*$/,""),Qi=200;async function Gt(e){let n=P.value.predicates.filter(
-a=>a.type!=="password"),t=n.map((a,i)=>a.type==="uid"?`e${i}: ${L(a.predicate)} (first: ${Qi}) { ${It()} }`:L(a.predicate)+(a.lang?"@*":"")),{data:r,extensions:o}=await k(
-"/query",{type:"application/dql",body:`{ node(func: uid(${e})) { dgraph.type ${t.join(`
-`)} } }`}),s={uid:e,startTs:o.txn.start_ts,types:[],values:{},edges:{}};for(let[a,i]of Object.entries(r.node[0]??{})){let l=/^e(\d+)$/.exec(a);a==="dgraph.type"?
-s.types=i:l?s.edges[n[Number(l[1])].predicate]=[i].flat().map(c=>({uid:String(c.uid),label:nt(c).label,type:nt(c).type})):s.values[a]=[i].flat().map(c=>typeof c==
-"object"?JSON.stringify(c):String(c))}return s}function ao(e){let n=new Set([...Object.keys(e.values).map(ht),...Object.keys(e.edges)]);for(let t of P.value.types)
-if(e.types.includes(t.name))for(let{name:r}of t.fields)n.add(r);return[...n].flatMap(t=>B.value.get(t)??[]).sort((t,r)=>+(t.type==="uid")-+(r.type==="uid"))}function pr(e,n){
-let t=n.uid.startsWith("_:")?n.uid:`<${n.uid}>`,r=[],o=[];for(let s of new Set([...Object.keys(e.values),...Object.keys(n.values)])){let[a,i]=[e.values[s]??[],(n.
-values[s]??[]).filter(u=>u!=="")],l=ht(s),c=s.slice(l.length),d=B.value.get(l)?.list;if(d)for(let u of a)i.includes(u)||r.push(`${t} <${l}> ${JSON.stringify(u)}\
- .`);!d&&a.length>0&&i.length===0&&r.push(`${t} <${s}> * .`);for(let u of i)a.includes(u)||o.push(`${t} <${l}> ${JSON.stringify(u)}${c} .`)}for(let s of new Set(
-[...Object.keys(e.edges),...Object.keys(n.edges)])){let[a,i]=[e.edges[s]??[],n.edges[s]??[]].map(l=>l.map(c=>c.uid));for(let l of a)i.includes(l)||r.push(`${t} \
-<${s}> <${l}> .`);for(let l of i)a.includes(l)||o.push(`${t} <${s}> <${l}> .`)}for(let s of n.types)(!e.types.includes(s)||n.uid.startsWith("_:"))&&o.push(`${t}\
- <dgraph.type> ${JSON.stringify(s)} .`);for(let s of e.types)n.types.includes(s)||r.push(`${t} <dgraph.type> ${JSON.stringify(s)} .`);return{remove:r,set:o}}function io(e,n,t){
-let r={...t,values:{},edges:{},types:ur(!0,String,e.types,n.types,t.types)};for(let o of Object.keys({...t.values,...n.values})){let s=B.value.get(ht(o))?.list===
-!0;r.values[o]=ur(s,String,e.values[o],n.values[o],t.values[o])}for(let o of Object.keys({...t.edges,...n.edges})){let s=B.value.get(o)?.list===!0;r.edges[o]=ur(
-s,a=>a.uid,e.edges[o],n.edges[o],t.edges[o])}return r}function ur(e,n,t=[],r=[],o=[]){let[s,a]=[new Set(t.map(n)),new Set(r.map(n))],i=r.filter(d=>!s.has(n(d)));
-if(!e&&i.length>0)return i;let l=new Set(i.map(n));return[...o.filter(d=>!l.has(n(d))&&(a.has(n(d))||!s.has(n(d)))),...i]}async function lo(e,n){let{remove:t,set:r}=pr(
-e,n),o=e.startTs>0?`&startTs=${e.startTs}`:"",{data:s}=await k(`/mutate?commitNow=true${o}`,{type:"application/rdf",body:`{ delete {
-${t.join(`
+  nodes(func: uid(path)) { ${Fe()} }
+}`}async function Lo(e,t){let n=(await re(Eo(e,t,1,Po))).data._path_?.[0],r=Number(n?._weight_??Po),s=Eo(e,t,Ol,r);if(!n)return{nodes:[],edges:[],text:s};let o=((await re(
+s)).data._path_??[]).flatMap(Pl),a=[...new Set(o.flatMap(i=>[i.from,i.to]))];return{nodes:await Sn(a),edges:o,text:s}}function Pl(e){let t=[];for(let n=e;n;){let r=Object.
+entries(n).find(([,s])=>typeof s=="object"&&s!==null);if(!r)break;t.push(xn(String(n.uid),r[0],String(r[1].uid))),n=r[1]}return t}async function Mo(){let e=C.value.
+types.map(r=>r.name);if(e.length===0)return[];let{data:t}=await re(`{ ${e.map((r,s)=>`t${s}(func: type(${E(r)})) { count(uid) }`).join(`
+`)} }`);return e.map((r,s)=>[r,Number(t[`t${s}`]?.[0]?.count??0)]).filter(([,r])=>r>0).sort((r,s)=>s[1]-r[1])}async function Ao(e){let t=Sr(C.value.predicates).
+slice(0,20),n=t.map((a,i)=>`c${i} as count(${E(a)})`).join(`
+`),r=t.map((a,i)=>`c${i}`).join(" + "),s=t.length>0?"orderdesc: val(n), ":"";return(await qt(`{
+  ${t.length>0?`var(func: type(${E(e)})) { ${n} n as math(${r}) }`:""}
+  nodes(func: ${t.length>0?"uid(n)":`type(${E(e)})`}, ${s}first: 12) { ${Bt()} }
+}`)).map(a=>({uid:String(a.uid),label:lt(a).label,type:e}))}var jo=e=>({uid:"_:new",startTs:0,types:e?[e]:[],values:{},edges:{}}),Tt=e=>e.replace(/@[\w-]*$/,""),El=200;async function Ht(e){let t=C.value.predicates.filter(
+a=>a.type!=="password"),n=t.map((a,i)=>a.type==="uid"?`e${i}: ${E(a.predicate)} (first: ${El}) { ${Bt()} }`:E(a.predicate)+(a.lang?"@*":"")),{data:r,extensions:s}=await h(
+"/query",{type:"application/dql",body:`{ node(func: uid(${e})) { dgraph.type ${n.join(`
+`)} } }`}),o={uid:e,startTs:s.txn.start_ts,types:[],values:{},edges:{}};for(let[a,i]of Object.entries(r.node[0]??{})){let l=/^e(\d+)$/.exec(a);a==="dgraph.type"?
+o.types=i:l?o.edges[t[Number(l[1])].predicate]=[i].flat().map(c=>({uid:String(c.uid),label:lt(c).label,type:lt(c).type})):o.values[a]=[i].flat().map(c=>typeof c==
+"object"?JSON.stringify(c):String(c))}return o}function _o(e){let t=new Set([...Object.keys(e.values).map(Tt),...Object.keys(e.edges)]);for(let n of C.value.types)
+if(e.types.includes(n.name))for(let{name:r}of n.fields)t.add(r);return[...t].flatMap(n=>B.value.get(n)??[]).sort((n,r)=>+(n.type==="uid")-+(r.type==="uid"))}function Cr(e,t){
+let n=t.uid.startsWith("_:")?t.uid:`<${t.uid}>`,r=[],s=[];for(let o of new Set([...Object.keys(e.values),...Object.keys(t.values)])){let[a,i]=[e.values[o]??[],(t.
+values[o]??[]).filter(u=>u!=="")],l=Tt(o),c=o.slice(l.length),d=B.value.get(l)?.list;if(d)for(let u of a)i.includes(u)||r.push(`${n} <${l}> ${JSON.stringify(u)}\
+ .`);!d&&a.length>0&&i.length===0&&r.push(`${n} <${o}> * .`);for(let u of i)a.includes(u)||s.push(`${n} <${l}> ${JSON.stringify(u)}${c} .`)}for(let o of new Set(
+[...Object.keys(e.edges),...Object.keys(t.edges)])){let[a,i]=[e.edges[o]??[],t.edges[o]??[]].map(l=>l.map(c=>c.uid));for(let l of a)i.includes(l)||r.push(`${n} \
+<${o}> <${l}> .`);for(let l of i)a.includes(l)||s.push(`${n} <${o}> <${l}> .`)}for(let o of t.types)(!e.types.includes(o)||t.uid.startsWith("_:"))&&s.push(`${n}\
+ <dgraph.type> ${JSON.stringify(o)} .`);for(let o of e.types)t.types.includes(o)||r.push(`${n} <dgraph.type> ${JSON.stringify(o)} .`);return{remove:r,set:s}}function Io(e,t,n){
+let r={...n,values:{},edges:{},types:Nr(!0,String,e.types,t.types,n.types)};for(let s of Object.keys({...n.values,...t.values})){let o=B.value.get(Tt(s))?.list===
+!0;r.values[s]=Nr(o,String,e.values[s],t.values[s],n.values[s])}for(let s of Object.keys({...n.edges,...t.edges})){let o=B.value.get(s)?.list===!0;r.edges[s]=Nr(
+o,a=>a.uid,e.edges[s],t.edges[s],n.edges[s])}return r}function Nr(e,t,n=[],r=[],s=[]){let[o,a]=[new Set(n.map(t)),new Set(r.map(t))],i=r.filter(d=>!o.has(t(d)));
+if(!e&&i.length>0)return i;let l=new Set(i.map(t));return[...s.filter(d=>!l.has(t(d))&&(a.has(t(d))||!o.has(t(d)))),...i]}async function Do(e,t){let{remove:n,set:r}=Cr(
+e,t),s=e.startTs>0?`&startTs=${e.startTs}`:"",{data:o}=await h(`/mutate?commitNow=true${s}`,{type:"application/rdf",body:`{ delete {
+${n.join(`
 `)}
 } set {
 ${r.join(`
 `)}
-} }`});return s.uids.new??n.uid}async function co(e){let n=[...Object.keys(e.values).map(ht),...Object.keys(e.edges),"dgraph.type"].map(t=>`<${e.uid}> <${t}> * \
-.`);await k("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
-${[...new Set(n)].join(`
+} }`});return o.uids.new??t.uid}async function qo(e){let t=[...Object.keys(e.values).map(Tt),...Object.keys(e.edges),"dgraph.type"].map(n=>`<${e.uid}> <${n}> * \
+.`);await h("/mutate?commitNow=true",{type:"application/rdf",body:`{ delete {
+${[...new Set(t)].join(`
 `)}
-} }`})}import{h as rt,useEffect as Ji,useId as Vi,useState as mr}from"../lib/preact.js";function wt({label:e,choose:n}){let t=Vi(),[r,o]=mr(""),[s,a]=mr(),[i,l]=mr(0);Ji(()=>{if(r.trim()===""){a(void 0);return}let u=new AbortController,m=setTimeout(
-()=>{en(r,10,u.signal).then(p=>{u.signal.aborted||(a(p),l(0))},()=>{})},60);return()=>{clearTimeout(m),u.abort()}},[r]);let c=u=>{u&&(o(""),n(u))},d=u=>{let m=s?.
-length??0;if(u.key==="ArrowDown"||u.key==="ArrowUp")l((i+(u.key==="ArrowDown"?1:-1)+m)%Math.max(1,m));else if(u.key==="Enter")c(s?.[i]);else if(u.key==="Escape")
-o("");else return;u.preventDefault()};return rt("div",{class:"search"},rt("input",{type:"text",role:"combobox","aria-label":e,placeholder:`${e}\u2026`,"aria-exp\
-anded":s!==void 0,"aria-controls":t,"aria-activedescendant":s?.length?`${t}-${i}`:void 0,value:r,onInput:u=>o(u.currentTarget.value),onKeyDown:d}),rt("ul",{id:t,
-role:"listbox","aria-label":"Nodes",hidden:s===void 0},s?.map((u,m)=>rt("li",{id:`${t}-${m}`,role:"option","aria-selected":m===i,onClick:()=>c(u)},rt("span",{class:"\
-cut"},u.label)," ",rt("span",{class:"dim"},u.type||u.uid))),s?.length===0&&rt("li",{role:"option","aria-selected":"false",class:"dim"},"No name contains \u201C",
-r,"\u201D")))}function uo({initial:e,saved:n,deleted:t}){let[r,o]=zt(e),[s,a]=zt(e),[i,l]=zt({}),[c,d]=zt(""),[u,m]=zt([]);Hi(()=>{o(e),a(e),l({})},[e]);let{remove:p,set:N}=pr(
-r,s),b=new Set([...p,...N].map(h=>h.split(" ")[1])).size,E=[...new Set([...ao(s),...P.value.predicates.filter(h=>u.includes(h.predicate))])],f=P.value.predicates.
-filter(h=>!E.includes(h)&&h.type!=="password"),x=async()=>{d("");try{let h=await lo(r,s);l({}),n(h)}catch(h){if(!(h instanceof J&&["aborted","conflict"].includes(
-h.class))||s.uid==="_:new"){d(h.message);return}let He=await Gt(s.uid),Ba=Object.keys({...r.values,...He.values}).filter(Pt=>String(r.values[Pt])!==String(He.values[Pt]));
-l(Object.fromEntries(Ba.map(Pt=>[Pt,He.values[Pt]??[]]))),o(He),a(io(r,s,He)),d("Someone else has changed this node. Check the marked values, and save again.")}},
-S=(h,te)=>a({...s,values:{...s.values,[h]:te}}),Ae=(h,te)=>a({...s,edges:{...s.edges,[h]:te}}),Fn=()=>{co(r).then(t,h=>d(h.message))};return T("form",{class:"no\
-de-form",onSubmit:h=>(h.preventDefault(),void x())},T("div",{class:"scroll fields"},T("label",null,T("span",null,"type"),T("input",{value:s.types.join(" "),list:"\
-types",onChange:h=>a({...s,types:h.currentTarget.value.split(/\s+/).filter(Boolean)})})),T("datalist",{id:"types"},P.value.types.map(h=>T("option",null,h.name))),
-E.map(h=>h.type==="uid"?T(Xi,{key:h.predicate,name:h.predicate,nodes:s.edges[h.predicate]??[],isList:h.list===!0,change:te=>Ae(h.predicate,te)}):Ki(h,s).map(te=>T(
-Yi,{key:te,field:te,predicate:h,values:s.values[te]??[],theirs:i[te],change:He=>S(te,He)}))),f.length>0&&T("select",{"aria-label":"Add a field",value:"",onChange:h=>m(
-[...u,h.currentTarget.value])},T("option",{value:""},"Add a field\u2026"),f.map(h=>T("option",null,h.predicate)))),c&&T("p",{class:"notice bad",role:"alert"},c),
-T("div",{class:"bar"},T("button",{class:"run",disabled:b===0},"Save",b>0&&` ${b} ${b===1?"change":"changes"}`),T("button",{type:"button",disabled:b===0,onClick:()=>a(
-r)},"Undo"),T("span",{class:"fill"}),s.uid!=="_:new"&&T("button",{type:"button",class:"danger",onClick:()=>confirm(`Delete all values and edges of ${s.uid}?`)&&
-Fn()},"Delete\u2026")))}function Ki(e,n){let t=Object.keys(n.values).filter(r=>ht(r)===e.predicate);return t.length>0?t:[e.lang?`${e.predicate}@en`:e.predicate]}
-function Yi({field:e,predicate:n,values:t,theirs:r,change:o}){let s=!ze(Ft,n.predicate),a=s?`You may read ${n.predicate}, but not change it.`:void 0,i=(d,u)=>T(
-Zi,{label:u,type:n.type,isFixed:s,value:t[d]??"",change:m=>o(Object.assign([...t],{[d]:m}))}),l=T("span",null,e," ",T("i",{class:"small dim"},n.type)),c=r&&T("e\
-m",{class:"warn"},"Now: ",r.join(", ")||"deleted");return n.list?T("div",{class:"edges",role:"group","aria-label":e,title:a},l,T("ul",null,[...t,""].map((d,u)=>T(
-"li",{key:u},i(u,u<t.length?`${e} ${u+1}`:`Add to ${e}`)))),c):T("label",{title:a},l,i(0),c)}function Zi({label:e,type:n,isFixed:t,value:r,change:o}){return n===
-"bool"?T("select",{disabled:t,value:r,onChange:s=>o(s.currentTarget.value)},T("option",{value:""},"\u2013"),T("option",null,"true"),T("option",null,"false")):n===
-"string"||n==="default"?T("textarea",{"aria-label":e,disabled:t,rows:Math.min(6,r.split(`
-`).length),value:r,onInput:s=>o(s.currentTarget.value)}):T("input",{"aria-label":e,disabled:t,value:W(r),inputMode:["int","float","bigfloat"].includes(n)?"decim\
-al":void 0,onInput:s=>o(s.currentTarget.value)})}function Xi({name:e,nodes:n,isList:t,change:r}){let o=!ze(Ft,e);return T("div",{class:"edges",role:"group","ari\
-a-label":e},T("span",null,e),T("ul",null,n.map(s=>T("li",{key:s.uid},T("a",{href:`#data?node=${s.uid}`},s.label),T("button",{type:"button",disabled:o,"aria-labe\
-l":`Remove ${s.label}`,onClick:()=>r(n.filter(a=>a!==s))},"\xD7"))),!o&&T("li",null,T(wt,{label:`Add to ${e}`,choose:s=>r(t?[...n.filter(a=>a.uid!==s.uid),s]:[s])}))))}function mo(){let e=se.value.parameters.get("node"),n=se.value.parameters.get("type"),[t,r]=po(),[o,s]=po("");el(()=>{e&&De.value?Gt(e).then(r,i=>s(i.message)):
-r(n===null?void 0:oo(n))},[e,n,De.value]);let a=i=>{s(`Saved ${i}.`),i===e?Gt(i).then(r):F("data",{node:i})};return z("main",{class:"data"},z("section",{class:"\
-panel","aria-label":"Edit"},z("div",{class:"head"},z("h1",{class:"cut"},t?e?ye({...t.values,uid:e}):"New node":"Edit a node"),z(wt,{label:"Find a node",choose:i=>(s(
-""),F("data",{node:i.uid}))}),z("span",{class:"fill"}),e&&z("a",{href:`#explore?node=${e}`},"Explore"),z("select",{"aria-label":"New node",value:"",onChange:i=>F(
-"data",{type:i.currentTarget.value==="-"?"":i.currentTarget.value})},z("option",{value:""},"New node\u2026"),P.value.types.map(i=>z("option",null,i.name)),z("op\
-tion",{value:"-"},"without a type"))),o&&z("p",{class:"notice",role:"status"},o),t?z(uo,{initial:t,saved:a,deleted:()=>(s(`Deleted ${e}.`),F("data"))}):z("div",
-{class:"empty"},z("h2",null,"Change values and edges"),z("p",{class:"dim"},"Find a node by its name or uid, or add a new one. Nothing is saved until you say so."))),
-z("section",{class:"panel","aria-label":"Import"},z("div",{class:"head"},z("h2",null,"Import")),z(Us,null)))}import{h as M,useEffect as vr,useState as To}from"../lib/preact.js";import{signal as Wt}from"../lib/preact.js";import{signal as tl}from"../lib/preact.js";var ae=tl(void 0);var xt=class{graph=Wt(qt);selected=Wt([]);details=Wt(void 0);crumbs=Wt([]);notice=Wt("");connection="";walks=[];roots=[];offsets=new Map;constructor(n=qt){this.
-graph.value=n}async complete(){let n=[...this.graph.value.nodes.values()].filter(t=>!t.type||t.label===t.uid).map(t=>t.uid);n.length>0&&n.length<=5e3&&this.add(
-await fn(n),[])}add(n,t){this.graph.value=ir(this.graph.value,n,t)}async show(n){this.graph.value.nodes.has(n)||(this.roots.push(n),this.add(await fn([n]),[])),
-await this.select(n)}async select(n){this.notice.value="";let t=this.selected.value.filter(s=>s!==n&&this.graph.value.nodes.has(s)).slice(-1);this.selected.value=
-n?[...t,n]:[];let r=n&&this.graph.value.nodes.get(n);if(!r){this.details.value=void 0;return}this.crumbs.value=[...this.crumbs.value.filter(s=>s.uid!==n),r].slice(
--8);let o=await dr(n);this.selected.value.at(-1)===n&&(this.details.value=o),ae.value={kind:"selected",subject:r.label}}async expand(n,t){let r=this.details.value?.
-node.uid===n?this.details.value:await dr(n),o=t?[t]:r.edges.map(([l])=>l),s=t?this.offsets.get(`${n} ${t}`)??0:0,{nodes:a,edges:i}=await to(n,o,s);for(let l of o)
-this.walks.some(c=>c.uid===n&&c.edge===l)||this.walks.push({uid:n,edge:l}),this.offsets.set(`${n} ${l}`,s+lr);this.add(a,i),this.connection="",ae.value={kind:"e\
-xpanded",subject:this.graph.value.nodes.get(n)?.label??n}}shown=(n,t)=>this.offsets.get(`${n} ${t}`)??0;hide(n){this.graph.value=Ys(this.graph.value,n),this.select()}async connect(){
-let[n,t]=this.selected.value,{nodes:r,edges:o,text:s}=await no(n,t);this.add(r,o);let a=c=>this.graph.value.nodes.get(c)?.label??c;this.selected.value=[n,t],ae.
-value={kind:"connected",subject:`${a(n)}, ${a(t)}`};let i=r.filter(c=>c.uid!==n&&c.uid!==t);this.connection=`# How are ${a(n)} and ${a(t)} connected?
-${s}
-`;let l=`${a(n)} and ${a(t)}`;this.notice.value=o.length===0?`No path connects ${l}.`:i.length===0?`${l} are neighbours: ${o.map(c=>c.name).join(", ")}.`:`${l} \
-are connected through ${nl(i)}.`}clear(){[this.walks,this.roots]=[[],[]],this.offsets.clear(),this.connection="",[this.graph.value,this.crumbs.value]=[qt,[]],this.
-select()}queryText(){if(this.connection)return this.connection;let n=(r,o,s)=>{let a="  ".repeat(o),i=[`${a}${qe()}`];for(let{edge:l}of this.walks.filter(c=>c.uid===
-r)){let c=this.neighbours(r,l).find(d=>!s.includes(d)&&this.walks.some(u=>u.uid===d));i.push(`${a}${L(l)} {
-${n(c??"",o+1,[...s,r])}
+} }`})}import{h as ct,useEffect as Rl,useId as Ll,useState as Or}from"../lib/preact.js";function Nt({label:e,choose:t}){let n=Ll(),[r,s]=Or(""),[o,a]=Or(),[i,l]=Or(0);Rl(()=>{if(r.trim()===""){a(void 0);return}let u=new AbortController,m=setTimeout(
+()=>{pn(r,10,u.signal).then(p=>{u.signal.aborted||(a(p),l(0))},()=>{})},60);return()=>{clearTimeout(m),u.abort()}},[r]);let c=u=>{u&&(s(""),t(u))},d=u=>{let m=o?.
+length??0;if(u.key==="ArrowDown"||u.key==="ArrowUp")l((i+(u.key==="ArrowDown"?1:-1)+m)%Math.max(1,m));else if(u.key==="Enter")c(o?.[i]);else if(u.key==="Escape")
+s("");else return;u.preventDefault()};return ct("div",{class:"search"},ct("input",{type:"text",role:"combobox","aria-label":e,placeholder:`${e}\u2026`,"aria-exp\
+anded":o!==void 0,"aria-controls":n,"aria-activedescendant":o?.length?`${n}-${i}`:void 0,value:r,onInput:u=>s(u.currentTarget.value),onKeyDown:d}),ct("ul",{id:n,
+role:"listbox","aria-label":"Nodes",hidden:o===void 0},o?.map((u,m)=>ct("li",{id:`${n}-${m}`,role:"option","aria-selected":m===i,onClick:()=>c(u)},ct("span",{class:"\
+cut"},u.label)," ",ct("span",{class:"dim"},u.type||u.uid))),o?.length===0&&ct("li",{role:"option","aria-selected":"false",class:"dim"},"No name contains \u201C",
+r,"\u201D")))}function Fo({initial:e,saved:t,deleted:n}){let[r,s]=Qt(e),[o,a]=Qt(e),[i,l]=Qt({}),[c,d]=Qt(""),[u,m]=Qt([]);Ml(()=>{s(e),a(e),l({})},[e]);let{remove:p,set:x}=Cr(
+r,o),S=new Set([...p,...x].map(k=>k.split(" ")[1])).size,A=[...new Set([..._o(o),...C.value.predicates.filter(k=>u.includes(k.predicate))])],f=C.value.predicates.
+filter(k=>!A.includes(k)&&k.type!=="password"),w=async()=>{d("");try{let k=await Do(r,o);l({}),t(k)}catch(k){if(!(k instanceof z&&["aborted","conflict"].includes(
+k.class))||o.uid==="_:new"){d(k.message);return}let Ke=await Ht(o.uid),Ni=Object.keys({...r.values,...Ke.values}).filter(Mt=>String(r.values[Mt])!==String(Ke.values[Mt]));
+l(Object.fromEntries(Ni.map(Mt=>[Mt,Ke.values[Mt]??[]]))),s(Ke),a(Io(r,o,Ke)),d("Someone else has changed this node. Check the marked values, and save again.")}},
+T=(k,ne)=>a({...o,values:{...o.values,[k]:ne}}),Ie=(k,ne)=>a({...o,edges:{...o.edges,[k]:ne}}),Hn=()=>{qo(r).then(n,k=>d(k.message))};return N("form",{class:"no\
+de-form",onSubmit:k=>(k.preventDefault(),void w())},N("div",{class:"scroll fields"},N("label",null,N("span",null,"type"),N("input",{value:o.types.join(" "),list:"\
+types",onChange:k=>a({...o,types:k.currentTarget.value.split(/\s+/).filter(Boolean)})})),N("datalist",{id:"types"},C.value.types.map(k=>N("option",null,k.name))),
+A.map(k=>k.type==="uid"?N(Il,{key:k.predicate,name:k.predicate,nodes:o.edges[k.predicate]??[],isList:k.list===!0,change:ne=>Ie(k.predicate,ne)}):Al(k,o).map(ne=>N(
+jl,{key:ne,field:ne,predicate:k,values:o.values[ne]??[],theirs:i[ne],change:Ke=>T(ne,Ke)}))),f.length>0&&N("select",{"aria-label":"Add a field",value:"",onChange:k=>m(
+[...u,k.currentTarget.value])},N("option",{value:""},"Add a field\u2026"),f.map(k=>N("option",null,k.predicate)))),c&&N("p",{class:"notice bad",role:"alert"},c),
+N("div",{class:"bar"},N("button",{class:"run",disabled:S===0},"Save",S>0&&` ${S} ${S===1?"change":"changes"}`),N("button",{type:"button",disabled:S===0,onClick:()=>a(
+r)},"Undo"),N("span",{class:"fill"}),o.uid!=="_:new"&&N("button",{type:"button",class:"danger",onClick:()=>confirm(`Delete all values and edges of ${o.uid}?`)&&
+Hn()},"Delete\u2026")))}function Al(e,t){let n=Object.keys(t.values).filter(r=>Tt(r)===e.predicate);return n.length>0?n:[e.lang?`${e.predicate}@en`:e.predicate]}
+function jl({field:e,predicate:t,values:n,theirs:r,change:s}){let o=!ze(Ut,t.predicate),a=o?`You may read ${t.predicate}, but not change it.`:void 0,i=(d,u)=>N(
+_l,{label:u,type:t.type,isFixed:o,value:n[d]??"",change:m=>s(Object.assign([...n],{[d]:m}))}),l=N("span",null,e," ",N("i",{class:"small dim"},t.type)),c=r&&N("e\
+m",{class:"warn"},"Now: ",r.join(", ")||"deleted");return t.list?N("div",{class:"edges",role:"group","aria-label":e,title:a},l,N("ul",null,[...n,""].map((d,u)=>N(
+"li",{key:u},i(u,u<n.length?`${e} ${u+1}`:`Add to ${e}`)))),c):N("label",{title:a},l,i(0),c)}function _l({label:e,type:t,isFixed:n,value:r,change:s}){return t===
+"bool"?N("select",{disabled:n,value:r,onChange:o=>s(o.currentTarget.value)},N("option",{value:""},"\u2013"),N("option",null,"true"),N("option",null,"false")):t===
+"string"||t==="default"?N("textarea",{"aria-label":e,disabled:n,rows:Math.min(6,r.split(`
+`).length),value:r,onInput:o=>s(o.currentTarget.value)}):N("input",{"aria-label":e,disabled:n,value:U(r),inputMode:["int","float","bigfloat"].includes(t)?"decim\
+al":void 0,onInput:o=>s(o.currentTarget.value)})}function Il({name:e,nodes:t,isList:n,change:r}){let s=!ze(Ut,e);return N("div",{class:"edges",role:"group","ari\
+a-label":e},N("span",null,e),N("ul",null,t.map(o=>N("li",{key:o.uid},N("a",{href:`#data?node=${o.uid}`},o.label),N("button",{type:"button",disabled:s,"aria-labe\
+l":`Remove ${o.label}`,onClick:()=>r(t.filter(a=>a!==o))},"\xD7"))),!s&&N("li",null,N(Nt,{label:`Add to ${e}`,choose:o=>r(n?[...t.filter(a=>a.uid!==o.uid),o]:[o])}))))}function Wo(){let e=oe.value.parameters.get("node"),t=oe.value.parameters.get("type"),[n,r]=Go(),[s,o]=Go("");Dl(()=>{e&&De.value?Ht(e).then(r,i=>o(i.message)):
+r(t===null?void 0:jo(t))},[e,t,De.value]);let a=i=>{o(`Saved ${i}.`),i===e?Ht(i).then(r):D("data",{node:i})};return W("main",{class:"data"},W("section",{class:"\
+panel","aria-label":"Edit"},W("div",{class:"head"},W("h1",{class:"cut"},n?e?he({...n.values,uid:e}):"New node":"Edit a node"),W(Nt,{label:"Find a node",choose:i=>(o(
+""),D("data",{node:i.uid}))}),W("span",{class:"fill"}),e&&W("a",{href:`#explore?node=${e}`},"Explore"),W("select",{"aria-label":"New node",value:"",onChange:i=>D(
+"data",{type:i.currentTarget.value==="-"?"":i.currentTarget.value})},W("option",{value:""},"New node\u2026"),C.value.types.map(i=>W("option",null,i.name)),W("op\
+tion",{value:"-"},"without a type"))),s&&W("p",{class:"notice",role:"status"},s),n?W(Fo,{initial:n,saved:a,deleted:()=>(o(`Deleted ${e}.`),D("data"))}):W("div",
+{class:"empty"},W("h2",null,"Change values and edges"),W("p",{class:"dim"},"Find a node by its name or uid, or add a new one. Nothing is saved until you say so."))),
+W("section",{class:"panel","aria-label":"Import"},W("div",{class:"head"},W("h2",null,"Import")),W(yo,null)))}import{h as M,useEffect as Mr,useState as na}from"../lib/preact.js";import{signal as Vt}from"../lib/preact.js";import{signal as ql}from"../lib/preact.js";var ie=ql(void 0);var Ct=class{graph=Vt(Jt);selected=Vt([]);details=Vt(void 0);crumbs=Vt([]);notice=Vt("");connection="";walks=[];roots=[];offsets=new Map;constructor(t=Jt){this.
+graph.value=t}async complete(){let t=[...this.graph.value.nodes.values()].filter(n=>!n.type||n.label===n.uid).map(n=>n.uid);t.length>0&&t.length<=5e3&&this.add(
+await Sn(t),[])}add(t,n){this.graph.value=kr(this.graph.value,t,n)}async show(t){this.graph.value.nodes.has(t)||(this.roots.push(t),this.add(await Sn([t]),[])),
+await this.select(t)}async select(t){this.notice.value="";let n=this.selected.value.filter(o=>o!==t&&this.graph.value.nodes.has(o)).slice(-1);this.selected.value=
+t?[...n,t]:[];let r=t&&this.graph.value.nodes.get(t);if(!r){this.details.value=void 0;return}this.crumbs.value=[...this.crumbs.value.filter(o=>o.uid!==t),r].slice(
+-8);let s=await Tr(t);this.selected.value.at(-1)===t&&(this.details.value=s),ie.value={kind:"selected",subject:r.label}}async expand(t,n){let r=this.details.value?.
+node.uid===t?this.details.value:await Tr(t),s=n?[n]:r.edges.map(([l])=>l),o=n?this.offsets.get(`${t} ${n}`)??0:0,{nodes:a,edges:i}=await Ro(t,s,o);for(let l of s)
+this.walks.some(c=>c.uid===t&&c.edge===l)||this.walks.push({uid:t,edge:l}),this.offsets.set(`${t} ${l}`,o+$r);this.add(a,i),this.connection="",ie.value={kind:"e\
+xpanded",subject:this.graph.value.nodes.get(t)?.label??t}}shown=(t,n)=>this.offsets.get(`${t} ${n}`)??0;hide(t){this.graph.value=Co(this.graph.value,t),this.select()}async connect(){
+let[t,n]=this.selected.value,{nodes:r,edges:s,text:o}=await Lo(t,n);this.add(r,s);let a=c=>this.graph.value.nodes.get(c)?.label??c;this.selected.value=[t,n],ie.
+value={kind:"connected",subject:`${a(t)}, ${a(n)}`};let i=r.filter(c=>c.uid!==t&&c.uid!==n);this.connection=`# How are ${a(t)} and ${a(n)} connected?
+${o}
+`;let l=`${a(t)} and ${a(n)}`;this.notice.value=s.length===0?`No path connects ${l}.`:i.length===0?`${l} are neighbours: ${s.map(c=>c.name).join(", ")}.`:`${l} \
+are connected through ${Fl(i)}.`}clear(){[this.walks,this.roots]=[[],[]],this.offsets.clear(),this.connection="",[this.graph.value,this.crumbs.value]=[Jt,[]],this.
+select()}queryText(){if(this.connection)return this.connection;let t=(r,s,o)=>{let a="  ".repeat(s),i=[`${a}${Fe()}`];for(let{edge:l}of this.walks.filter(c=>c.uid===
+r)){let c=this.neighbours(r,l).find(d=>!o.includes(d)&&this.walks.some(u=>u.uid===d));i.push(`${a}${E(l)} {
+${t(c??"",s+1,[...o,r])}
 ${a}}`)}return i.join(`
-`)},t=this.roots.length>0?this.roots:this.selected.value;return`# Explored from ${t.map(r=>this.graph.value.nodes.get(r)?.label??r).join(", ")}
+`)},n=this.roots.length>0?this.roots:this.selected.value;return`# Explored from ${n.map(r=>this.graph.value.nodes.get(r)?.label??r).join(", ")}
 {
-${t.map((r,o)=>`  node${o||""}(func: uid(${r})) {
-${n(r,2,[])}
+${n.map((r,s)=>`  node${s||""}(func: uid(${r})) {
+${t(r,2,[])}
   }`).join(`
 `)}
 }
-`}neighbours(n,t){let r=t.startsWith("~"),o=t.replace(/^~/,"");return[...this.graph.value.edges.values()].flatMap(s=>{let[a,i]=r?[s.to,s.from]:[s.from,s.to];return s.
-name===o&&a===n?[i]:[]})}};function nl(e){let n=new Map;for(let t of e)n.set(Te(t),[...n.get(Te(t))??[],t.label]);return[...n].sort((t,r)=>t[1].length-r[1].length).
-map(([t,r])=>`${t}: ${r.sort().slice(0,5).join(", ")}${r.length>5?` and ${r.length-5} more`:""}`).join("; ")}import{signal as rl}from"../lib/preact.js";var ie=rl(void 0);import{h as Ne,useEffect as gn,useLayoutEffect as ol,useMemo as yo,useRef as bn,useState as al}from"../lib/preact.js";var go="dragg.colours";var st=new Map(JSON.parse(localStorage.getItem(go)??"[]"));function fo(e){let n=Array.from({length:8},(t,r)=>e.filter(o=>o===r).length);return n.indexOf(Math.min(
-...n))}function bo(e,n,t){let r=st.size;for(let s of e)n.has(s)&&!st.has(s)&&st.set(s,fo([...st.values()]));st.size>r&&localStorage.setItem(go,JSON.stringify([...st].
-slice(-1e3)));let o=new Map(e.filter(s=>n.has(s)).map(s=>[s,st.get(s)]));for(let s of e.filter(a=>!n.has(a))){let[a,i]=[[...o.values()],t.get(s)];o.set(s,i!==void 0&&
-!a.includes(i)?i:fo([...a,...t.values()]))}return o}function vo(e,n){let t=new Map,r=s=>{let{left:a,top:i}=e.getBoundingClientRect();return{x:s.clientX-a,y:s.clientY-i}};e.addEventListener("pointerdown",s=>{e.setPointerCapture(
-s.pointerId),t.set(s.pointerId,r(s)),n({kind:"move",...r(s)}),n(t.size===1?{kind:"down",...r(s)}:{kind:"release"})}),e.addEventListener("pointermove",s=>{let a=[
-...t.values()];t.has(s.pointerId)&&t.set(s.pointerId,r(s));let[i,l]=t.values();if(!i||!l){n({kind:"move",...r(s)});return}let c=Math.hypot(i.x-l.x,i.y-l.y),d=Math.
-hypot(a[0].x-a[1].x,a[0].y-a[1].y);n({kind:"wheel",x:(i.x+l.x)/2,y:(i.y+l.y)/2,factor:c/Math.max(d,1)})});let o=s=>{t.delete(s.pointerId)&&t.size===0&&n({kind:"\
-up",...r(s)})};e.addEventListener("pointerup",o),e.addEventListener("pointercancel",o),e.addEventListener("wheel",s=>{s.preventDefault(),n({kind:"wheel",...r(s),
-factor:Math.exp(-s.deltaY/(s.ctrlKey?100:400))})})}var il={ArrowLeft:[-1,0],ArrowRight:[1,0],ArrowUp:[0,-1],ArrowDown:[0,1]};function kt({graph:e,selected:n,select:t,expand:r,hide:o,panel:s}){let a=bn(null),i=bn(
-void 0),l=bn({select:t});l.current={select:t};let[c,d]=al(new Set),u=yo(()=>mn(e),[e]),m=bn(new Map);m.current=yo(()=>{let f=new Set([...e.nodes.values()].map(x=>x.
-type));return bo(u.map(([x])=>x),f,m.current)},[e]),ol(()=>{ie.value==="graph"&&(ie.value=void 0,a.current.querySelector(".twin").focus())},[ie.value]);let p=(f,x=[])=>i.
-current?.postMessage(f,x);gn(()=>{let f=document.createElement("canvas");f.setAttribute("aria-hidden","true"),a.current.prepend(f);let x=new Worker("/ui/dist/wo\
-rker.js",{type:"module"});i.current=x;let S=f.transferControlToOffscreen();p({kind:"canvas",canvas:S,font:new URL("/ui/lib/inter.woff2",location.href).href},[S]),
-x.onmessage=({data:h})=>{h.kind==="picked"?l.current.select(h.id,h.again):h.kind==="pointing"?f.style.cursor=h.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
-"report",{detail:h}))},vo(f,p);let Ae=new ResizeObserver(()=>{if(!a.current)return;let{clientWidth:h,clientHeight:te}=a.current;h===0||te===0||(p({kind:"panels",
-...ho(a.current,h)}),p({kind:"size",width:h,height:te,ratio:devicePixelRatio}))});Ae.observe(a.current);let Fn=()=>p({kind:"report"});return a.current.addEventListener(
-"askreport",Fn),()=>{Ae.disconnect(),x.terminate(),f.remove()}},[]),gn(()=>{let f=Array.from({length:8},(x,S)=>$e(`n${S+1}`));p({kind:"colours",colours:{panel:$e(
-"panel"),ink:$e("ink"),dim:$e("dim"),edge:$e("edge"),go:$e("go"),groups:f}})},[ft.value]),gn(()=>{let f=[...e.nodes.values()].filter(S=>!c.has(Te(S))),x=new Set(
-f.map(S=>S.uid));p({kind:"graph",nodes:f.map(S=>({id:S.uid,label:S.label,group:m.current.get(Te(S))})),edges:[...e.edges.values()].filter(S=>x.has(S.from)&&x.has(
-S.to))})},[e,c]),gn(()=>{p({kind:"select",ids:n}),p({kind:"panels",...ho(a.current,a.current.clientWidth)})},[n.join()]);let N=n.at(-1),b=f=>{if(f.target!==f.currentTarget||
-f.ctrlKey||f.metaKey||f.altKey)return;let x=il[f.key],S=f.key.toLowerCase();if(x)p({kind:"walk",x:x[0],y:x[1]});else if((S==="enter"||S==="e")&&N)r(N);else if(S===
-"h"&&N)o?.(N);else if(S==="escape")t(void 0,!1);else if(S==="+"||S==="-")p({kind:"zoom",factor:S==="+"?1.3:1/1.3});else if(S==="f")p({kind:"fit"});else return;f.
-preventDefault()},E=f=>{let x=new Set(c);x.delete(f)||x.add(f),d(x)};return Ne("div",{class:"graph",ref:a},Ne("div",{class:"twin",role:"listbox",tabIndex:0,"ari\
-a-label":`Graph of ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${o?"E expands, H hides":"E edits"}.`,"aria-activedescendant":N&&`node-${N}`,
-onKeyDown:b},[...e.nodes.values()].filter((f,x)=>x<100||f.uid===N).map(f=>Ne("span",{role:"option",id:`node-${f.uid}`,key:f.uid,"aria-selected":f.uid===N},f.label,
-", ",Te(f)))),Ne("div",{class:"legend"},u.slice(0,10).map(([f,x])=>Ne("button",{"aria-pressed":!c.has(f),onClick:()=>E(f)},Ne("i",{class:"dot",style:{background:`\
-var(--n${m.current.get(f)+1})`}}),f," ",Ne("span",null,x.toLocaleString("en"))))),Ne("div",{class:"zoom"},Ne("button",{"aria-label":"Zoom out",onClick:()=>p({kind:"\
-zoom",factor:1/1.3})},"\u2212"),Ne("button",{onClick:()=>p({kind:"fit"})},"Fit"),Ne("button",{"aria-label":"Zoom in",onClick:()=>p({kind:"zoom",factor:1.3})},"+")),
-s)}function ho(e,n){let{left:t,top:r}=e.getBoundingClientRect(),o=[...e.querySelectorAll(".legend, .zoom, .node")].map(s=>{let a=s.getBoundingClientRect();return{
-left:a.left-t-8,right:a.right-t+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:o,reserved:n<600?o:[...o,{left:n-286,right:n,top:0,bottom:290}]}}import{h as I}from"../lib/preact.js";function vn({exploration:e}){let n=e.selected.value.at(-1),t=n?e.graph.value.nodes.get(n):void 0;if(!t)return null;let r=e.details.value?.node.uid===n?e.details.
-value:void 0,o=e.selected.value.length>1?e.graph.value.nodes.get(e.selected.value[0]):void 0,s=a=>{a.catch(i=>e.notice.value=i.message)};return I("aside",{class:"\
-node","aria-label":"Selected node"},I("header",null,I("h2",{class:"cut",title:t.label},t.label),I("button",{"aria-label":"Close",onClick:()=>s(e.select())},"\xD7")),
-I("p",{class:"dim"},r?.types.join(", ")||Te(t)," ",I("code",null,t.uid)),I("dl",null,r?.values.filter(([,a])=>W(a)!==t.label).map(([a,i])=>I("div",null,I("dt",null,
-a),I("dd",{title:W(i)},Array.isArray(i)?i.map(W).join(", "):W(i))))),I("ul",null,r?.edges.map(([a,i])=>{let l=e.shown(t.uid,a);return I("li",null,I("button",{class:"\
-mono",disabled:l>=i,onClick:()=>s(e.expand(t.uid,a))},a),I("span",null,l>0&&l<i?`${l} of ${i}`:i.toLocaleString("en")))})),o&&I("button",{class:"framed",onClick:()=>s(
-e.connect())},"How is it connected to ",o.label,"?"),I("footer",null,I("button",{onClick:()=>s(e.expand(t.uid))},"Expand ",I("kbd",null,"E")),I("button",{onClick:()=>e.
-hide(t.uid)},"Hide ",I("kbd",null,"H")),I("button",{onClick:()=>F("data",{node:t.uid})},"Edit")))}import{computed as xo,signal as fr}from"../lib/preact.js";var yn="dragg.queries",wo=JSON.parse(localStorage.getItem(yn)??"[]"),U=fr(wo.length>0?wo:[{id:1,text:"",values:{}}]),Ue=fr(Number(sessionStorage.getItem(yn))||U.
-value[0].id),X=xo(()=>U.value.find(e=>e.id===Ue.value)??U.value[0]),Pe=fr({}),pe=xo(()=>Pe.value[X.value.id]??{text:""});U.subscribe(e=>localStorage.setItem(yn,
-JSON.stringify(e)));Ue.subscribe(e=>sessionStorage.setItem(yn,String(e)));function hn(e){let{id:n}=X.value;U.value=U.value.map(t=>t.id===n?{...t,...e}:t)}function me(e,n={}){
-let t=U.value.find(o=>o.text===e)??(e?U.value.find(o=>o.text.trim()===""):void 0);if(t){Ue.value=t.id,hn({text:e,values:n});return}let r=1+Math.max(...U.value.map(
-o=>o.id));U.value=[...U.value,{id:r,text:e,values:n}],Ue.value=r}function ko(e){Pe.value[e]?.abort?.abort();let n=U.value.filter(r=>r.id!==e),t=U.value.findIndex(
-r=>r.id===e);U.value=n.length>0?n:[{id:e+1,text:"",values:{}}],Ue.value===e&&(Ue.value=(U.value[t]??U.value.at(-1)).id)}var gr=e=>Me(e.text);async function _e(e=!1){
-let{id:n,text:t}=X.value;if(t.trim()==="")return;let r=ll(X.value),o=new AbortController,s=Pe.value[n];s?.abort?.abort();let a=i=>{Pe.value[n]?.abort===o&&(Pe.value=
-{...Pe.value,[n]:{...Pe.value[n],abort:void 0,started:void 0,...i}})};s?.pending&&Qn(s.pending,!1).catch(()=>{}),Pe.value={...Pe.value,[n]:{text:t,result:s?.result,
-plan:s?.plan,started:Date.now(),abort:o}};try{if(Lt(t))a({pending:await ss(t,o.signal)});else if(e)a({plan:(await Z(t,{values:r,explain:e,signal:o.signal})).plan});else{
-let i=await Z(t,{values:r,signal:o.signal});a({result:i,plan:i.plan}),Kn({text:t,values:r,milliseconds:i.milliseconds})}}catch(i){if(o.signal.aborted){a({});return}
-a({error:i}),Kn({text:t,values:r,error:i.message})}}async function br(e){let{id:n}=X.value,{pending:t,...r}=pe.value;if(!t)return;let o=s=>Pe.value={...Pe.value,
-[n]:{...r,...s}};try{await Qn(t,e);let s=Object.values(t.uids);o({message:e?s.length>0?`Saved. New nodes: ${s.slice(0,5).join(", ")}${s.length>5?" \u2026":""}`:
-"Saved.":"Nothing was changed."}),e&&await ke()}catch(s){o({error:s})}}var $o=()=>pe.value.abort?.abort();function ll(e){return Object.fromEntries(Yt(e.text).flatMap(
-({name:n})=>e.values[n]?[[n,e.values[n]]]:[]))}function So(e){let n=Object.keys(e.values).length>0?`&values=${encodeURIComponent(JSON.stringify(e.values))}`:"";
-return`${location.origin}/#query?text=${encodeURIComponent(e.text)}${n}`}var Y=new xt,$t=e=>{Y.notice.value=e.message};function No(e){ie.value="graph",Y.show(e).catch($t)}function Po(){let e=Y.graph.value,n=se.value.parameters.get("n\
-ode")??"";vr(()=>{n.split(",").filter(s=>/^0x[0-9a-f]+$/.test(s)&&!Y.graph.value.nodes.has(s)).reduce((s,a)=>s.then(()=>Y.show(a)),Promise.resolve()).catch($t)},
-[n]);let t=Y.crumbs.value;vr(()=>nn("explore",t.length>0?{node:t.map(o=>o.uid).join(",")}:{}),[t]);let r=()=>{me(Y.queryText()),F("query")};return M("main",{class:"\
-explore"},M("section",{class:"panel","aria-label":"Explore"},M("div",{class:"head"},M("h1",{class:"hidden"},"Explore"),M(wt,{label:"Find a node",choose:o=>No(o.
-uid)}),M("ol",{class:"crumbs","aria-label":"Path"},t.map(o=>M("li",null,M("button",{class:"cut",onClick:()=>{Y.select(o.uid).catch($t)}},o.label)))),M("span",{class:"\
-fill"}),e.nodes.size>0&&M("button",{onClick:()=>Y.clear()},"Clear"),e.nodes.size>0&&M("button",{class:"framed",onClick:r},"Show as query")),Y.notice.value&&M("p",
-{class:"notice",role:"status"},Y.notice.value),e.nodes.size===0?M(cl,null):M(kt,{graph:e,selected:Y.selected.value,expand:o=>{Y.expand(o).catch($t)},select:(o,s)=>{
-(s?Y.expand(o):Y.select(o)).catch($t)},hide:o=>Y.hide(o),panel:M(vn,{exploration:Y})})))}function cl(){let[e,n]=To([]),[t,r]=To(),o=a=>{so(a).then(i=>r({type:a,
-nodes:i}),$t)};vr(()=>{ro().then(a=>{n(a),a[0]&&o(a[0][0])},()=>{})},[P.value]);let s=e.reduce((a,[,i])=>a+i,0);return M("div",{class:"empty"},M("h2",null,"Begi\
-n with a node"),M("p",{class:"dim"},s>0?"Search for a name, or choose one of these. A click on a node shows its neighbours.":"The database has no nodes with a t\
-ype. Search for a name or a uid."),P.value.predicates.length===0&&M("a",{class:"button",href:"#tour"},"Take the tour, with an example"),M("div",{class:"row wrap"},
-e.map(([a,i])=>M("button",{class:"framed","aria-pressed":t?.type===a,onClick:()=>o(a)},a," ",M("span",{class:"dim"},i.toLocaleString("en"))))),t&&M("ul",{class:"\
-choices","aria-label":t.type},t.nodes.map(a=>M("li",null,M("button",{onClick:()=>No(a.uid)},a.label)))))}import{h as fe}from"../lib/preact.js";var Co=e=>e.error?fe("span",{class:"bad"},e.error):"no error";async function Oo(e,n,t){if(n?.some(r=>r.name===t.name)&&!confirm(`Replace ${t.name}?`))throw new Error(
-"Nothing was changed.");await ne("PUT",e,t)}function Eo(){let e=K(async()=>(await k("/v1/backups")).backups),n=e.value?.map(t=>[t.name,fe("code",null,t.to),t.every,
-t.keep??"forever",t.encryption_key??"none",t.error==="the first backup is not complete"?"":H(t.time),Co(t),q.value?"":fe(et,{name:t.name,effect:"Its backups are\
- not deleted.",remove:()=>e.act(()=>ne("DELETE",`backups/${encodeURIComponent(t.name)}`))})]);return fe(oe,{title:"Backups",live:e},fe(ue,{title:"Backup schedul\
-es",columns:["Name","Destination","Every","Kept","Key","Backed up until","State","Action"],rows:n,empty:"The cluster makes no scheduled backups."},q.value?fe("p",
-{class:"notice dim"},q.value):fe(je,{action:"Add schedule",act:e.act,fields:[["Name","hourly"],["Destination","/backups or s3://\u2026"],["Every","1h"],["Keep?",
-"720h"],["Key file?",""]],change:(t,r,o,s,a)=>Oo("backups",e.value,{name:t,to:r,every:o,keep:s,encryption_key:a})})))}function Lo(){let e=K(async()=>(await k("/\
-v1/feeds")).feeds),n=r=>r.match(/[^\s,]+/g)??[],t=e.value?.map(r=>[r.name+(r.namespace?` (namespace ${r.namespace})`:""),fe("code",null,r.to),r.format??"transac\
-tions",[...r.predicates??[],...r.types??[]].join(", ")||"everything",H(r.time),Co(r),q.value?"":fe(et,{name:r.name,effect:"Its position is lost.",remove:()=>e.act(
-()=>ne("DELETE",`feeds/${encodeURIComponent(r.name)}?namespace=${r.namespace}`))})]);return fe(oe,{title:"Feeds",live:e},fe(ue,{title:"Feeds",columns:["Name","D\
-estination","Format","Content","Sent until","State","Action"],rows:t,empty:"No feed sends the changes to another system."},q.value?fe("p",{class:"notice dim"},q.
-value):fe(je,{action:"Add feed",act:e.act,fields:[["Name","search"],["Destination","kafka://broker:9092/topic"],["Format",["transactions","debezium","dgraph"]],
-["Predicates?","name, age"],["Types?","Film"]],change:(r,o,s,a,i)=>Oo("feeds",e.value,{name:r,to:o,format:s,predicates:n(a),types:n(i)})})))}import{h as y,signal as Bt,useEffect as Bo,useMemo as Go,useState as Tr}from"../lib/preact.js";var dl=/"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu,wn=e=>e.replace(/[[\]!]/g,"");function Ro(e,{types:n,roots:t}){let r=[],
-o=t.query,s,a="";for(let[i]of e.matchAll(dl)){let l=r.at(-1),c=l?.last&&n.get(wn(l.last.type));i.startsWith("#")||(i==="{"?(l?.inputs?r.push({inputs:c?.fields??
-[]}):r.push({type:s?n.get(s):l?c:n.get(o??"")}),s=void 0):i==="("?r.push({inputs:l?.last&&"args"in l.last?l.last.args:[]}):i==="}"||i===")"?r.pop():a==="on"?s=i:
-!l&&i in t?o=t[i]:l&&(l.last=(l.type?.fields??l.inputs)?.find(d=>d.name===i)??l.last),a=i)}return{frames:r,previous:a}}function Mo(e,n,t){let r=e.slice(0,n),o=/[$@]?[\p{L}\p{N}_]*$/u.
-exec(r)[0],s=n-o.length,{frames:a,previous:i}=Ro(r.slice(0,s),t);if(/#[^\n]*$/.test(r)||/^"[^"]*$/.test(i))return;let l=o.toLowerCase(),c=ul(a.at(-1),i,o,e,t).filter(
-d=>d.label.toLowerCase().includes(l));return c.sort((d,u)=>Number(u.label.toLowerCase().startsWith(l))-Number(d.label.toLowerCase().startsWith(l))),{from:s,suggestions:c.
-slice(0,50)}}function ul(e,n,t,r,o){let s=i=>({label:i});if(t.startsWith("$"))return[...new Set(r.match(/\$\w+/g))].filter(i=>i!==t).map(s);if(t.startsWith("@"))
-return["@include","@skip","@cascade"].map(s);if(n==="on")return[...o.types.values()].filter(i=>/OBJECT|INTERFACE/.test(i.kind)&&!i.kind.startsWith("INPUT")).map(
-i=>s(i.name));if(!e)return[...Object.keys(o.roots).filter(i=>o.roots[i]),"fragment"].map(s);if(e.inputs&&n===":"){let i=wn(e.last?.type??"");return(i==="Boolean"?
-["true","false"]:o.types.get(i)?.values??[]).map(s)}let a=i=>({label:i.name,detail:i.type,info:i.description});return e.inputs?e.inputs.map(i=>({...a(i),apply:`${i.
-name}: `})):[...(e.type?.fields??[]).map(a),{label:"__typename",detail:"String!"}]}function jo(e,n,t){let r=n-/[\p{L}\p{N}_]*$/u.exec(e.slice(0,n))[0].length,o=/^[\p{L}\p{N}_]*/u.
-exec(e.slice(r))[0],s=Ro(e.slice(0,r),t).frames.at(-1),a=(s?.type?.fields??s?.inputs)?.find(i=>i.name===o);if(a)return{from:r,to:r+o.length,text:[`${a.name}: ${a.
+`}neighbours(t,n){let r=n.startsWith("~"),s=n.replace(/^~/,"");return[...this.graph.value.edges.values()].flatMap(o=>{let[a,i]=r?[o.to,o.from]:[o.from,o.to];return o.
+name===s&&a===t?[i]:[]})}};function Fl(e){let t=new Map;for(let n of e)t.set(Ne(n),[...t.get(Ne(n))??[],n.label]);return[...t].sort((n,r)=>n[1].length-r[1].length).
+map(([n,r])=>`${n}: ${r.sort().slice(0,5).join(", ")}${r.length>5?` and ${r.length-5} more`:""}`).join("; ")}import{signal as Gl}from"../lib/preact.js";var le=Gl(void 0);import{h as Ce,useEffect as Tn,useLayoutEffect as zl,useMemo as Ho,useRef as Nn,useState as Ul}from"../lib/preact.js";var Uo="dragg.colours";var dt=new Map(JSON.parse(localStorage.getItem(Uo)??"[]"));function zo(e){let t=Array.from({length:8},(n,r)=>e.filter(s=>s===r).length);return t.indexOf(Math.min(
+...t))}function Jo(e,t,n){let r=dt.size;for(let o of e)t.has(o)&&!dt.has(o)&&dt.set(o,zo([...dt.values()]));dt.size>r&&localStorage.setItem(Uo,JSON.stringify([...dt].
+slice(-1e3)));let s=new Map(e.filter(o=>t.has(o)).map(o=>[o,dt.get(o)]));for(let o of e.filter(a=>!t.has(a))){let[a,i]=[[...s.values()],n.get(o)];s.set(o,i!==void 0&&
+!a.includes(i)?i:zo([...a,...n.values()]))}return s}function Bo(e,t){let n=new Map,r=o=>{let{left:a,top:i}=e.getBoundingClientRect();return{x:o.clientX-a,y:o.clientY-i}};e.addEventListener("pointerdown",o=>{e.setPointerCapture(
+o.pointerId),n.set(o.pointerId,r(o)),t({kind:"move",...r(o)}),t(n.size===1?{kind:"down",...r(o)}:{kind:"release"})}),e.addEventListener("pointermove",o=>{let a=[
+...n.values()];n.has(o.pointerId)&&n.set(o.pointerId,r(o));let[i,l]=n.values();if(!i||!l){t({kind:"move",...r(o)});return}let c=Math.hypot(i.x-l.x,i.y-l.y),d=Math.
+hypot(a[0].x-a[1].x,a[0].y-a[1].y);t({kind:"wheel",x:(i.x+l.x)/2,y:(i.y+l.y)/2,factor:c/Math.max(d,1)})});let s=o=>{n.delete(o.pointerId)&&n.size===0&&t({kind:"\
+up",...r(o)})};e.addEventListener("pointerup",s),e.addEventListener("pointercancel",s),e.addEventListener("wheel",o=>{o.preventDefault(),t({kind:"wheel",...r(o),
+factor:Math.exp(-o.deltaY/(o.ctrlKey?100:400))})})}var Jl={ArrowLeft:[-1,0],ArrowRight:[1,0],ArrowUp:[0,-1],ArrowDown:[0,1]};function Ot({graph:e,selected:t,select:n,expand:r,hide:s,panel:o}){let a=Nn(null),i=Nn(
+void 0),l=Nn({select:n});l.current={select:n};let[c,d]=Ul(new Set),u=Ho(()=>$n(e),[e]),m=Nn(new Map);m.current=Ho(()=>{let f=new Set([...e.nodes.values()].map(w=>w.
+type));return Jo(u.map(([w])=>w),f,m.current)},[e]),zl(()=>{le.value==="graph"&&(le.value=void 0,a.current.querySelector(".twin").focus())},[le.value]);let p=(f,w=[])=>i.
+current?.postMessage(f,w);Tn(()=>{let f=document.createElement("canvas");f.setAttribute("aria-hidden","true"),a.current.prepend(f);let w=new Worker("/ui/dist/wo\
+rker.js",{type:"module"});i.current=w;let T=f.transferControlToOffscreen();p({kind:"canvas",canvas:T,font:new URL("/ui/lib/inter.woff2",location.href).href},[T]),
+w.onmessage=({data:k})=>{k.kind==="picked"?l.current.select(k.id,k.again):k.kind==="pointing"?f.style.cursor=k.id?"pointer":"":a.current?.dispatchEvent(new CustomEvent(
+"report",{detail:k}))},Bo(f,p);let Ie=new ResizeObserver(()=>{if(!a.current)return;let{clientWidth:k,clientHeight:ne}=a.current;k===0||ne===0||(p({kind:"panels",
+...Qo(a.current,k)}),p({kind:"size",width:k,height:ne,ratio:devicePixelRatio}))});Ie.observe(a.current);let Hn=()=>p({kind:"report"});return a.current.addEventListener(
+"askreport",Hn),()=>{Ie.disconnect(),w.terminate(),f.remove()}},[]),Tn(()=>{let f=Array.from({length:8},(w,T)=>Se(`n${T+1}`));p({kind:"colours",colours:{panel:Se(
+"panel"),ink:Se("ink"),dim:Se("dim"),edge:Se("edge"),go:Se("go"),groups:f}})},[xt.value]),Tn(()=>{let f=[...e.nodes.values()].filter(T=>!c.has(Ne(T))),w=new Set(
+f.map(T=>T.uid));p({kind:"graph",nodes:f.map(T=>({id:T.uid,label:T.label,group:m.current.get(Ne(T))})),edges:[...e.edges.values()].filter(T=>w.has(T.from)&&w.has(
+T.to))})},[e,c]),Tn(()=>{p({kind:"select",ids:t}),p({kind:"panels",...Qo(a.current,a.current.clientWidth)})},[t.join()]);let x=t.at(-1),S=f=>{if(f.target!==f.currentTarget||
+f.ctrlKey||f.metaKey||f.altKey)return;let w=Jl[f.key],T=f.key.toLowerCase();if(w)p({kind:"walk",x:w[0],y:w[1]});else if((T==="enter"||T==="e")&&x)r(x);else if(T===
+"h"&&x)s?.(x);else if(T==="escape")n(void 0,!1);else if(T==="+"||T==="-")p({kind:"zoom",factor:T==="+"?1.3:1/1.3});else if(T==="f")p({kind:"fit"});else return;f.
+preventDefault()},A=f=>{let w=new Set(c);w.delete(f)||w.add(f),d(w)};return Ce("div",{class:"graph",ref:a},Ce("div",{class:"twin",role:"listbox",tabIndex:0,"ari\
+a-label":`Graph of ${e.nodes.size} nodes and ${e.edges.size} edges. Arrows follow edges, ${s?"E expands, H hides":"E edits"}.`,"aria-activedescendant":x&&`node-${x}`,
+onKeyDown:S},[...e.nodes.values()].filter((f,w)=>w<100||f.uid===x).map(f=>Ce("span",{role:"option",id:`node-${f.uid}`,key:f.uid,"aria-selected":f.uid===x},f.label,
+", ",Ne(f)))),Ce("div",{class:"legend"},u.slice(0,10).map(([f,w])=>Ce("button",{"aria-pressed":!c.has(f),onClick:()=>A(f)},Ce("i",{class:"dot",style:{background:`\
+var(--n${m.current.get(f)+1})`}}),f," ",Ce("span",null,w.toLocaleString("en"))))),Ce("div",{class:"zoom"},Ce("button",{"aria-label":"Zoom out",onClick:()=>p({kind:"\
+zoom",factor:1/1.3})},"\u2212"),Ce("button",{onClick:()=>p({kind:"fit"})},"Fit"),Ce("button",{"aria-label":"Zoom in",onClick:()=>p({kind:"zoom",factor:1.3})},"+")),
+o)}function Qo(e,t){let{left:n,top:r}=e.getBoundingClientRect(),s=[...e.querySelectorAll(".legend, .zoom, .node")].map(o=>{let a=o.getBoundingClientRect();return{
+left:a.left-n-8,right:a.right-n+8,top:a.top-r-8,bottom:a.bottom-r+8}});return{boxes:s,reserved:t<600?s:[...s,{left:t-286,right:t,top:0,bottom:290}]}}import{h as F}from"../lib/preact.js";function Cn({exploration:e}){let t=e.selected.value.at(-1),n=t?e.graph.value.nodes.get(t):void 0;if(!n)return null;let r=e.details.value?.node.uid===t?e.details.
+value:void 0,s=e.selected.value.length>1?e.graph.value.nodes.get(e.selected.value[0]):void 0,o=a=>{a.catch(i=>e.notice.value=i.message)};return F("aside",{class:"\
+node","aria-label":"Selected node"},F("header",null,F("h2",{class:"cut",title:n.label},n.label),F("button",{"aria-label":"Close",onClick:()=>o(e.select())},"\xD7")),
+F("p",{class:"dim"},r?.types.join(", ")||Ne(n)," ",F("code",null,n.uid)),F("dl",null,r?.values.filter(([,a])=>U(a)!==n.label).map(([a,i])=>F("div",null,F("dt",null,
+a),F("dd",{title:U(i)},Array.isArray(i)?i.map(U).join(", "):U(i))))),F("ul",null,r?.edges.map(([a,i])=>{let l=e.shown(n.uid,a);return F("li",null,F("button",{class:"\
+mono",disabled:l>=i,onClick:()=>o(e.expand(n.uid,a))},a),F("span",null,l>0&&l<i?`${l} of ${i}`:i.toLocaleString("en")))})),s&&F("button",{class:"framed",onClick:()=>o(
+e.connect())},"How is it connected to ",s.label,"?"),F("footer",null,F("button",{onClick:()=>o(e.expand(n.uid))},"Expand ",F("kbd",null,"E")),F("button",{onClick:()=>e.
+hide(n.uid)},"Hide ",F("kbd",null,"H")),F("button",{onClick:()=>D("data",{node:n.uid})},"Edit")))}import{computed as Zo,signal as Er}from"../lib/preact.js";import{signal as Bl}from"../lib/preact.js";async function Vo(e,t={}){let n=Object.entries(t.values??{}).map(([o,a])=>`${JSON.stringify(o.slice(1))}:${Hl(o,a)}`),{data:r,extensions:s}=await h(`/cypher?ro=\
+true&${t.explain?"explain":"profile"}=true&response-size=${rr}`,{type:"application/json",body:`{"query":${JSON.stringify(e)},"parameters":{${n.join()}}}`,signal:t.
+signal}).catch(Ql);return{data:{},rows:r,milliseconds:(s.server_latency?.total_ns??0)/1e6,plan:Pr(s.profile??s.explain??[]),unknownPredicates:[],warnings:s.warnings??
+[]}}function Hl(e,t){try{return JSON.parse(t),t}catch{if(/^\s*["[{]/.test(t))throw new Error(`${e} is not JSON: write strings and keys in double quotes, as in [\
+"a", "b"] or {"a": 1}`);return JSON.stringify(/^\s*'(.*)'\s*$/.exec(t)?.[1]?.replace(/\\(['\\])/g,"$1")??t)}}function Ql(e){throw e instanceof z&&(e.message=e.message.
+replace(/ \(offset: \d+\)\)\n"[^\n]*"\n *\^$/,")")),e}var Pr=e=>e.map(({operator:t,details:n,estimated_rows:r,cost:s,plans:o=[]})=>({name:t,operation:n,estimate:r,
+cost:s,steps:o.length===1?Pr(o[0]):o.map((a,i)=>({name:`Part ${i+1}`,operation:"",steps:Pr(a)}))})),Kt=Bl([]);async function Ko(){let e=async t=>{let n=`SHOW ${t?
+"PROCEDURES":"FUNCTIONS"} YIELD name, description`,{data:r}=await h("/cypher?ro=true",{type:"text/plain",body:n});return r.rows.map(([s,o])=>({name:String(s),description:String(
+o),isProcedure:t}))};Kt.value.length===0&&(Kt.value=(await Promise.all([e(!1),e(!0)])).flat())}var On="dragg.queries",Yo=JSON.parse(localStorage.getItem(On)??"[]"),H=Er(Yo.length>0?Yo:[{id:1,text:"",values:{}}]),Be=Er(Number(sessionStorage.getItem(On))||H.
+value[0].id),X=Zo(()=>H.value.find(e=>e.id===Be.value)??H.value[0]),Oe=Er({}),me=Zo(()=>Oe.value[X.value.id]??{text:""});H.subscribe(e=>localStorage.setItem(On,
+JSON.stringify(e)));Be.subscribe(e=>sessionStorage.setItem(On,String(e)));function Pn(e){let{id:t}=X.value;H.value=H.value.map(n=>n.id===t?{...n,...e}:n)}function fe(e,t={}){
+let n=H.value.find(s=>s.text===e)??(e?H.value.find(s=>s.text.trim()===""):void 0);if(n){Be.value=n.id,Pn({text:e,values:t});return}let r=1+Math.max(...H.value.map(
+s=>s.id));H.value=[...H.value,{id:r,text:e,values:t}],Be.value=r}function Xo(e){Oe.value[e]?.abort?.abort();let t=H.value.filter(r=>r.id!==e),n=H.value.findIndex(
+r=>r.id===e);H.value=t.length>0?t:[{id:e+1,text:"",values:{}}],Be.value===e&&(Be.value=(H.value[n]??H.value.at(-1)).id)}var Rr=e=>Ae(e.text);async function _e(e=!1){
+let{id:t,text:n}=X.value;if(n.trim()==="")return;let r=Vl(X.value),s=new AbortController,o=Oe.value[t];o?.abort?.abort();let a=l=>{Oe.value[t]?.abort===s&&(Oe.value=
+{...Oe.value,[t]:{...Oe.value[t],abort:void 0,started:void 0,...l}})};o?.pending&&sr(o.pending,!1).catch(()=>{}),Oe.value={...Oe.value,[t]:{text:n,result:o?.result,
+plan:o?.plan,started:Date.now(),abort:s}};let i=J(n)?Vo:re;try{if(cn(n))a({pending:await Es(n,s.signal)});else if(J(n)&&gs(n))a({result:void 0,plan:(await i(n,{
+values:r,explain:!0,signal:s.signal})).plan});else if(e)a({plan:(await i(n,{values:r,explain:e,signal:s.signal})).plan});else{let l=await i(n,{values:r,signal:s.
+signal});a({result:l,plan:l.plan}),lr({text:n,values:r,milliseconds:l.milliseconds})}}catch(l){if(s.signal.aborted){a({});return}a({error:l}),lr({text:n,values:r,
+error:l.message})}}async function Lr(e){let{id:t}=X.value,{pending:n,...r}=me.value;if(!n)return;let s=o=>Oe.value={...Oe.value,[t]:{...r,...o}};try{await sr(n,
+e);let o=Object.values(n.uids);s({message:e?o.length>0?`Saved. New nodes: ${o.slice(0,5).join(", ")}${o.length>5?" \u2026":""}`:"Saved.":"Nothing was changed."}),
+e&&await $e()}catch(o){s({error:o})}}var ea=()=>me.value.abort?.abort();function Vl(e){return Object.fromEntries(dn(e.text).flatMap(({name:t})=>e.values[t]?[[t,
+e.values[t]]]:[]))}function ta(e){let t=Object.keys(e.values).length>0?`&values=${encodeURIComponent(JSON.stringify(e.values))}`:"";return`${location.origin}/#q\
+uery?text=${encodeURIComponent(e.text)}${t}`}var Z=new Ct,Pt=e=>{Z.notice.value=e.message};function ra(e){le.value="graph",Z.show(e).catch(Pt)}function sa(){let e=Z.graph.value,t=oe.value.parameters.get("n\
+ode")??"";Mr(()=>{t.split(",").filter(o=>/^0x[0-9a-f]+$/.test(o)&&!Z.graph.value.nodes.has(o)).reduce((o,a)=>o.then(()=>Z.show(a)),Promise.resolve()).catch(Pt)},
+[t]);let n=Z.crumbs.value;Mr(()=>fn("explore",n.length>0?{node:n.map(s=>s.uid).join(",")}:{}),[n]);let r=()=>{fe(Z.queryText()),D("query")};return M("main",{class:"\
+explore"},M("section",{class:"panel","aria-label":"Explore"},M("div",{class:"head"},M("h1",{class:"hidden"},"Explore"),M(Nt,{label:"Find a node",choose:s=>ra(s.
+uid)}),M("ol",{class:"crumbs","aria-label":"Path"},n.map(s=>M("li",null,M("button",{class:"cut",onClick:()=>{Z.select(s.uid).catch(Pt)}},s.label)))),M("span",{class:"\
+fill"}),e.nodes.size>0&&M("button",{onClick:()=>Z.clear()},"Clear"),e.nodes.size>0&&M("button",{class:"framed",onClick:r},"Show as query")),Z.notice.value&&M("p",
+{class:"notice",role:"status"},Z.notice.value),e.nodes.size===0?M(Kl,null):M(Ot,{graph:e,selected:Z.selected.value,expand:s=>{Z.expand(s).catch(Pt)},select:(s,o)=>{
+(o?Z.expand(s):Z.select(s)).catch(Pt)},hide:s=>Z.hide(s),panel:M(Cn,{exploration:Z})})))}function Kl(){let[e,t]=na([]),[n,r]=na(),s=a=>{Ao(a).then(i=>r({type:a,
+nodes:i}),Pt)};Mr(()=>{Mo().then(a=>{t(a),a[0]&&s(a[0][0])},()=>{})},[C.value]);let o=e.reduce((a,[,i])=>a+i,0);return M("div",{class:"empty"},M("h2",null,"Begi\
+n with a node"),M("p",{class:"dim"},o>0?"Search for a name, or choose one of these. A click on a node shows its neighbours.":"The database has no nodes with a t\
+ype. Search for a name or a uid."),C.value.predicates.length===0&&M("a",{class:"button",href:"#tour"},"Take the tour, with an example"),M("div",{class:"row wrap"},
+e.map(([a,i])=>M("button",{class:"framed","aria-pressed":n?.type===a,onClick:()=>s(a)},a," ",M("span",{class:"dim"},i.toLocaleString("en"))))),n&&M("ul",{class:"\
+choices","aria-label":n.type},n.nodes.map(a=>M("li",null,M("button",{onClick:()=>ra(a.uid)},a.label)))))}import{h as ge}from"../lib/preact.js";var oa=e=>e.error?ge("span",{class:"bad"},e.error):"no error";async function aa(e,t,n){if(t?.some(r=>r.name===n.name)&&!confirm(`Replace ${n.name}?`))throw new Error(
+"Nothing was changed.");await se("PUT",e,n)}function ia(){let e=Y(async()=>(await h("/v1/backups")).backups),t=e.value?.map(n=>[n.name,ge("code",null,n.to),n.every,
+n.keep??"forever",n.encryption_key??"none",n.error==="the first backup is not complete"?"":K(n.time),oa(n),q.value?"":ge(rt,{name:n.name,effect:"Its backups are\
+ not deleted.",remove:()=>e.act(()=>se("DELETE",`backups/${encodeURIComponent(n.name)}`))})]);return ge(ae,{title:"Backups",live:e},ge(pe,{title:"Backup schedul\
+es",columns:["Name","Destination","Every","Kept","Key","Backed up until","State","Action"],rows:t,empty:"The cluster makes no scheduled backups."},q.value?ge("p",
+{class:"notice dim"},q.value):ge(je,{action:"Add schedule",act:e.act,fields:[["Name","hourly"],["Destination","/backups or s3://\u2026"],["Every","1h"],["Keep?",
+"720h"],["Key file?",""]],change:(n,r,s,o,a)=>aa("backups",e.value,{name:n,to:r,every:s,keep:o,encryption_key:a})})))}function la(){let e=Y(async()=>(await h("/\
+v1/feeds")).feeds),t=r=>r.match(/[^\s,]+/g)??[],n=e.value?.map(r=>[r.name+(r.namespace?` (namespace ${r.namespace})`:""),ge("code",null,r.to),r.format??"transac\
+tions",[...r.predicates??[],...r.types??[]].join(", ")||"everything",K(r.time),oa(r),q.value?"":ge(rt,{name:r.name,effect:"Its position is lost.",remove:()=>e.act(
+()=>se("DELETE",`feeds/${encodeURIComponent(r.name)}?namespace=${r.namespace}`))})]);return ge(ae,{title:"Feeds",live:e},ge(pe,{title:"Feeds",columns:["Name","D\
+estination","Format","Content","Sent until","State","Action"],rows:n,empty:"No feed sends the changes to another system."},q.value?ge("p",{class:"notice dim"},q.
+value):ge(je,{action:"Add feed",act:e.act,fields:[["Name","search"],["Destination","kafka://broker:9092/topic"],["Format",["transactions","debezium","dgraph"]],
+["Predicates?","name, age"],["Types?","Film"]],change:(r,s,o,a,i)=>aa("feeds",e.value,{name:r,to:s,format:o,predicates:t(a),types:t(i)})})))}import{h as v,signal as Zt,useEffect as xa,useMemo as ya,useState as Gr}from"../lib/preact.js";var Yl=/"""[^]*?"""|"(?:[^"\\\n]|\\.)*"?|#[^\n]*|\.\.\.|[$@]?[\p{L}_][\p{L}\p{N}_]*|[^\s,]/gu,En=e=>e.replace(/[[\]!]/g,"");function ca(e,{types:t,roots:n}){let r=[],
+s=n.query,o,a="";for(let[i]of e.matchAll(Yl)){let l=r.at(-1),c=l?.last&&t.get(En(l.last.type));i.startsWith("#")||(i==="{"?(l?.inputs?r.push({inputs:c?.fields??
+[]}):r.push({type:o?t.get(o):l?c:t.get(s??"")}),o=void 0):i==="("?r.push({inputs:l?.last&&"args"in l.last?l.last.args:[]}):i==="}"||i===")"?r.pop():a==="on"?o=i:
+!l&&i in n?s=n[i]:l&&(l.last=(l.type?.fields??l.inputs)?.find(d=>d.name===i)??l.last),a=i)}return{frames:r,previous:a}}function da(e,t,n){let r=e.slice(0,t),s=/[$@]?[\p{L}\p{N}_]*$/u.
+exec(r)[0],o=t-s.length,{frames:a,previous:i}=ca(r.slice(0,o),n);if(/#[^\n]*$/.test(r)||/^"[^"]*$/.test(i))return;let l=s.toLowerCase(),c=Zl(a.at(-1),i,s,e,n).filter(
+d=>d.label.toLowerCase().includes(l));return c.sort((d,u)=>Number(u.label.toLowerCase().startsWith(l))-Number(d.label.toLowerCase().startsWith(l))),{from:o,suggestions:c.
+slice(0,50)}}function Zl(e,t,n,r,s){let o=i=>({label:i});if(n.startsWith("$"))return[...new Set(r.match(/\$\w+/g))].filter(i=>i!==n).map(o);if(n.startsWith("@"))
+return["@include","@skip","@cascade"].map(o);if(t==="on")return[...s.types.values()].filter(i=>/OBJECT|INTERFACE/.test(i.kind)&&!i.kind.startsWith("INPUT")).map(
+i=>o(i.name));if(!e)return[...Object.keys(s.roots).filter(i=>s.roots[i]),"fragment"].map(o);if(e.inputs&&t===":"){let i=En(e.last?.type??"");return(i==="Boolean"?
+["true","false"]:s.types.get(i)?.values??[]).map(o)}let a=i=>({label:i.name,detail:i.type,info:i.description});return e.inputs?e.inputs.map(i=>({...a(i),apply:`${i.
+name}: `})):[...(e.type?.fields??[]).map(a),{label:"__typename",detail:"String!"}]}function ua(e,t,n){let r=t-/[\p{L}\p{N}_]*$/u.exec(e.slice(0,t))[0].length,s=/^[\p{L}\p{N}_]*/u.
+exec(e.slice(r))[0],o=ca(e.slice(0,r),n).frames.at(-1),a=(o?.type?.fields??o?.inputs)?.find(i=>i.name===s);if(a)return{from:r,to:r+s.length,text:[`${a.name}: ${a.
 type}`,a.description].filter(Boolean).join(`
-`)}}import{effect as pl,h as _o,useEffect as yr,useLayoutEffect as Ao,useRef as hr}from"../lib/preact.js";function xn(e){let n=hr(null),t=hr(void 0),r=hr(e);r.current=e;let{text:o,marks:s,counts:a}=e;return yr(()=>{let i=!0,l=()=>{};return import("./editor.js").
-then(({createEditor:c})=>{if(!i||!n.current)return;let d=n.current.querySelector("textarea"),u=document.activeElement===d;t.current=c(n.current,{...r.current,text:o.
-value,onChange:m=>r.current.onChange(m),onRun:()=>r.current.onRun(),suggest:(m,p)=>r.current.suggest(m,p),explain:(m,p)=>r.current.explain(m,p)}),t.current.setMarks(
-r.current.marks),u&&t.current.select(d.selectionStart,d.selectionEnd),l=pl(()=>t.current.setText(o.value)),r.current.onReady?.(t.current)}),()=>{i=!1,l()}},[]),
-Ao(()=>{let i=l=>{l.key!=="Enter"||!(l.ctrlKey||l.metaKey)||l.defaultPrevented||document.querySelector("dialog[open]")||(l.preventDefault(),r.current.onRun())};
-return addEventListener("keydown",i),()=>removeEventListener("keydown",i)},[]),Ao(()=>{ie.value==="editor"&&(ie.value=void 0,(t.current??n.current.querySelector(
-"textarea")).focus())},[ie.value]),yr(()=>t.current?.setMarks(s),[s]),yr(()=>t.current?.setCounts(a),[a]),_o("div",{class:"editor",ref:n},_o("textarea",{"aria-l\
-abel":e.label,value:o.value,onInput:i=>e.onChange(i.currentTarget.value)}))}import{h as Le,useMemo as Fo,useState as ml}from"../lib/preact.js";function kn(e){return Array.isArray(e)?e.map(kn):typeof e!="object"||e===null?e:Object.fromEntries(Object.entries(e).flatMap(([n,t])=>n==="uid"?[]:[[n,kn(t)]]))}
-function Do(e,n){let t=[],r=(o,s,a,i,l)=>{let c={path:a,depth:i,key:s,foldable:!1,folded:!1};if(typeof o!="object"||o===null){t.push({...c,text:JSON.stringify(o)+
-l,kind:typeof o=="string"?"string":"number"});return}let d=Array.isArray(o),u=d?o.map(b=>["",b]):Object.entries(o),[m,p]=d?"[]":"{}",N=n.has(a);if(u.length===0||
-N){t.push({...c,text:`${m}${N?` ${u.length} `:""}${p}${l}`,kind:"mark",foldable:N,folded:N});return}t.push({...c,text:m,kind:"mark",foldable:!0}),u.forEach(([b,
-E],f)=>r(E,b,`${a}/${d?f:b}`,i+1,f<u.length-1?",":"")),t.push({...c,path:`${a}/`,key:"",text:p+l,kind:"mark"})};return r(e,"","",0,""),t}function $n({data:e,withUids:n}){let[t,r]=ml(new Set),o=Fo(()=>n?e:kn(e),[e,n]),s=Fo(()=>Do(o,t),[o,t]),a=i=>{let l=new Set(t);l.delete(i)||l.add(i),r(l)};return Le(
-"div",{class:"view"},Le("div",{class:"tools"},Le("span",{class:"dim"},s.length.toLocaleString("en")," lines"),Le("span",{class:"fill"}),Le("button",{onClick:()=>navigator.
-clipboard.writeText(JSON.stringify(o,null,2))},"Copy")),Le(vt,{label:"JSON",role:"group",count:s.length,height:20,render:i=>{let l=s[i];return Le("div",{class:"\
+`)}}import{effect as Xl,h as pa,useEffect as Ar,useLayoutEffect as ma,useRef as jr}from"../lib/preact.js";function Rn(e){let t=jr(null),n=jr(void 0),r=jr(e);r.current=e;let{text:s,marks:o,counts:a}=e;return Ar(()=>{let i=!0,l=()=>{};return import("./editor.js").
+then(({createEditor:c})=>{if(!i||!t.current)return;let d=t.current.querySelector("textarea"),u=document.activeElement===d;n.current=c(t.current,{...r.current,text:s.
+value,onChange:m=>r.current.onChange(m),onRun:()=>r.current.onRun(),suggest:(m,p)=>r.current.suggest(m,p),explain:(m,p)=>r.current.explain(m,p)}),n.current.setMarks(
+r.current.marks),u&&n.current.select(d.selectionStart,d.selectionEnd),l=Xl(()=>n.current.setText(s.value)),r.current.onReady?.(n.current)}),()=>{i=!1,l()}},[]),
+ma(()=>{let i=l=>{l.key!=="Enter"||!(l.ctrlKey||l.metaKey)||l.defaultPrevented||document.querySelector("dialog[open]")||(l.preventDefault(),r.current.onRun())};
+return addEventListener("keydown",i),()=>removeEventListener("keydown",i)},[]),ma(()=>{le.value==="editor"&&(le.value=void 0,(n.current??t.current.querySelector(
+"textarea")).focus())},[le.value]),Ar(()=>n.current?.setMarks(o),[o]),Ar(()=>n.current?.setCounts(a),[a]),pa("div",{class:"editor",ref:t},pa("textarea",{"aria-l\
+abel":e.label,value:s.value,onInput:i=>e.onChange(i.currentTarget.value)}))}import{h as Le,useMemo as ga,useState as ec}from"../lib/preact.js";function Ln(e){return Array.isArray(e)?e.map(Ln):typeof e!="object"||e===null?e:Object.fromEntries(Object.entries(e).flatMap(([t,n])=>t==="uid"?[]:[[t,Ln(n)]]))}
+function fa(e,t){let n=[],r=(s,o,a,i,l)=>{let c={path:a,depth:i,key:o,foldable:!1,folded:!1};if(typeof s!="object"||s===null||s instanceof Number){n.push({...c,
+text:JSON.stringify(s)+l,kind:typeof s=="string"?"string":"number"});return}let d=Array.isArray(s),u=d?s.map(S=>["",S]):Object.entries(s),[m,p]=d?"[]":"{}",x=t.
+has(a);if(u.length===0||x){n.push({...c,text:`${m}${x?` ${u.length} `:""}${p}${l}`,kind:"mark",foldable:x,folded:x});return}n.push({...c,text:m,kind:"mark",foldable:!0}),
+u.forEach(([S,A],f)=>r(A,S,`${a}/${d?f:S}`,i+1,f<u.length-1?",":"")),n.push({...c,path:`${a}/`,key:"",text:p+l,kind:"mark"})};return r(e,"","",0,""),n}function Yt({data:e,withUids:t}){let[n,r]=ec(new Set),s=ga(()=>t?e:Ln(e),[e,t]),o=ga(()=>fa(s,n),[s,n]),a=i=>{let l=new Set(n);l.delete(i)||l.add(i),r(l)};return Le(
+"div",{class:"view"},Le("div",{class:"tools"},Le("span",{class:"dim"},o.length.toLocaleString("en")," lines"),Le("span",{class:"fill"}),Le("button",{onClick:()=>navigator.
+clipboard.writeText(JSON.stringify(s,null,2))},"Copy")),Le(St,{label:"JSON",role:"group",count:o.length,height:20,render:i=>{let l=o[i];return Le("div",{class:"\
 json",key:i,style:{paddingLeft:`${24+l.depth*16}px`}},l.foldable&&Le("button",{"aria-expanded":!l.folded,"aria-label":`${l.folded?"Unfold":"Fold"} ${l.key||"val\
-ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&Le("span",{class:"key"},'"',l.key,'": '),Le("span",{class:l.kind},l.text))}}))}import{signal as fl}from"../lib/preact.js";var Ce=fl(void 0),gl=`{ __schema {
+ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&Le("span",{class:"key"},'"',l.key,'": '),Le("span",{class:l.kind},l.text))}}))}import{signal as tc}from"../lib/preact.js";var Pe=tc(void 0),nc=`{ __schema {
   queryType { name } mutationType { name } subscriptionType { name }
   types {
     name kind description enumValues { name } possibleTypes { name }
@@ -532,226 +568,251 @@ ue"}`,onClick:()=>a(l.path)},l.folded?"\u25B8":"\u25BE"),l.key&&Le("span",{class
     inputFields { name description type { ...T } }
   }
 } }
-fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`;async function xr(){if(await $r()===""){Ce.value=null;return}
-let{data:e}=await kr(gl),{__schema:n}=e;Ce.value={types:new Map(n.types.map(t=>[t.name,bl(t)])),roots:{query:n.queryType.name,mutation:n.mutationType?.name,subscription:n.
-subscriptionType?.name}}}function bl(e){let n=t=>({name:t.name,description:t.description,type:wr(t.type)});return{name:e.name,kind:e.kind,description:e.description,
-fields:[...e.fields??[],...e.inputFields??[]].map(t=>({...n(t),args:(t.args??[]).map(n)})),values:(e.enumValues??[]).map(t=>t.name),possible:(e.possibleTypes??[]).
-map(t=>t.name)}}function wr(e){return e.kind==="NON_NULL"?`${wr(e.ofType)}!`:e.kind==="LIST"?`[${wr(e.ofType)}]`:e.name}async function kr(e,n={}){let t=performance.
-now(),r=JSON.stringify({query:e,variables:n}),o=await k("/graphql",{body:r,type:"application/json",keepData:!0});return{data:o.data,errors:o.errors??[],milliseconds:performance.
-now()-t}}async function $r(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:n}=await k("/admin",{body:e,type:"application/json"});return n.getGQLSchema?.
-schema??""}var qo=async()=>(await k("/admin/schema/proposal")).data.schema;async function Io(e){if(e.trim()==="")throw new J("The schema is empty.");await k("/a\
-dmin/schema",{body:e}),await xr()}var Uo="dragg.graphql",Qo=JSON.parse(localStorage.getItem(Uo)??"{}"),ot=Bt(Qo.text??""),Sn=Bt(Qo.variables??""),vl=["Result","Types","Schema"],Tn=Bt("Result"),Sr=Bt(
-"Query"),at=Bt({}),zo=()=>localStorage.setItem(Uo,JSON.stringify({text:ot.value,variables:Sn.value}));async function Wo(){Tn.value="Result";try{at.value={answer:await kr(
-ot.value,JSON.parse(Sn.value.trim()||"{}"))}}catch(e){at.value={error:e,text:ot.value}}}function yl(){let{error:e,text:n=""}=at.value;if(!(e instanceof J)||e.line===
-0||n!==ot.value)return[];let t=n.split(`
+fragment T on __Type { kind name ofType { kind name ofType { kind name ofType { kind name } } } }`;async function Ir(){if(await qr()===""){Pe.value=null;return}
+let{data:e}=await Dr(nc),{__schema:t}=e;Pe.value={types:new Map(t.types.map(n=>[n.name,rc(n)])),roots:{query:t.queryType.name,mutation:t.mutationType?.name,subscription:t.
+subscriptionType?.name}}}function rc(e){let t=n=>({name:n.name,description:n.description,type:_r(n.type)});return{name:e.name,kind:e.kind,description:e.description,
+fields:[...e.fields??[],...e.inputFields??[]].map(n=>({...t(n),args:(n.args??[]).map(t)})),values:(e.enumValues??[]).map(n=>n.name),possible:(e.possibleTypes??[]).
+map(n=>n.name)}}function _r(e){return e.kind==="NON_NULL"?`${_r(e.ofType)}!`:e.kind==="LIST"?`[${_r(e.ofType)}]`:e.name}async function Dr(e,t={}){let n=performance.
+now(),r=JSON.stringify({query:e,variables:t}),s=await h("/graphql",{body:r,type:"application/json",keepData:!0});return{data:s.data,errors:s.errors??[],milliseconds:performance.
+now()-n}}async function qr(){let e=JSON.stringify({query:"{ getGQLSchema { schema } }"}),{data:t}=await h("/admin",{body:e,type:"application/json"});return t.getGQLSchema?.
+schema??""}var ba=async()=>(await h("/admin/schema/proposal")).data.schema;async function va(e){if(e.trim()==="")throw new z("The schema is empty.");await h("/a\
+dmin/schema",{body:e}),await Ir()}var ka="dragg.graphql",$a=JSON.parse(localStorage.getItem(ka)??"{}"),ut=Zt($a.text??""),Mn=Zt($a.variables??""),sc=["Result","Types","Schema"],An=Zt("Result"),Fr=Zt(
+"Query"),pt=Zt({}),ha=()=>localStorage.setItem(ka,JSON.stringify({text:ut.value,variables:Mn.value}));async function wa(){An.value="Result";try{pt.value={answer:await Dr(
+ut.value,JSON.parse(Mn.value.trim()||"{}"))}}catch(e){pt.value={error:e,text:ut.value}}}function oc(){let{error:e,text:t=""}=pt.value;if(!(e instanceof z)||e.line===
+0||t!==ut.value)return[];let n=t.split(`
 `).slice(0,e.line-1).join(`
-`).length+Math.min(e.line-1,1)+e.column-1,r=/^[\p{L}\p{N}_]+/u.exec(n.slice(t))?.[0]??" ";return[{from:t,to:t+r.length,severity:"error",message:e.message}]}function Jo(){
-let[e,n]=Tr("");Bo(()=>{xr().catch(a=>n(a.message))},[]);let t=Ce.value===null?"Schema":Tn.value,r=Go(()=>new Map,[]),o=Go(yl,[at.value,ot.value]),s=a=>(i,l)=>Ce.
-value?a(i,l,Ce.value):void 0;return y("main",{class:"query"},y("h1",{class:"hidden"},"GraphQL"),y("section",{class:"panel","aria-label":"Operation"},y(xn,{text:ot,
-label:"GraphQL",marks:o,counts:r,onChange:a=>(ot.value=a,zo()),onRun:()=>{Wo()},suggest:s(Mo),explain:s(jo)}),y("div",{class:"parameters"},y("textarea",{class:"\
-mono","aria-label":"Variables",placeholder:'Variables, such as {"name": "Aurora"}',rows:3,value:Sn.value,spellcheck:!1,onInput:a=>(Sn.value=a.currentTarget.value,
-zo())})),y("div",{class:"bar"},y("button",{class:"run",disabled:!Ce.value,onClick:()=>{Wo()}},"Run ",y("kbd",null,"Ctrl \u21B5")))),y("section",{class:"panel","\
-aria-label":"Result"},y("div",{class:"head wrap"},y("div",{class:"views",role:"tablist","aria-label":"View"},vl.map(a=>y("button",{role:"tab","aria-selected":t===
-a,disabled:!Ce.value&&a!=="Schema",onClick:()=>Tn.value=a},a))),y("span",{class:"fill"}),t==="Result"&&at.value.answer&&y("p",{class:"summary",role:"status"},"i\
-n ",y("b",null,at.value.answer.milliseconds.toFixed(1)," ms"))),e&&y("p",{class:"notice error",role:"alert"},e),y("div",{class:"result"},t==="Result"&&y(hl,null),
-t==="Types"&&Ce.value&&y(wl,{api:Ce.value}),t==="Schema"&&y(xl,null))))}function hl(){let{answer:e,error:n}=at.value,t=n?[n.message]:(e?.errors??[]).map(r=>r.message);
-return!e&&!n?y("div",{class:"empty"},y("h2",null,"Ask the GraphQL API"),y("p",{class:"dim"},"Write an operation. Ctrl Space suggests what can follow, and Types \
-describes everything.")):y("div",{class:"view"},t.map(r=>y("p",{class:"notice error",role:"alert"},r)),e&&y($n,{data:e.data,withUids:!0}))}function wl({api:e}){
-let n=e.types.get(Sr.value)??e.types.get(e.roots.query),t=[...e.types.keys()].filter(o=>!o.startsWith("__")).sort(),r=o=>y("button",{class:"mono",onClick:()=>Sr.
-value=wn(o)},o);return y("div",{class:"view"},y("div",{class:"tools"},y("label",{class:"row"},"Type",y("select",{value:n.name,onChange:o=>Sr.value=o.currentTarget.
-value},t.map(o=>y("option",null,o)))),y("span",{class:"dim"},n.description)),y("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Type ${n.name}`},y("t\
-able",{class:"list"},y("tbody",null,n.fields.map(o=>y("tr",null,y("td",null,y("code",null,o.name),o.args.map(s=>y("div",{class:"small"},s.name,": ",r(s.type)))),
-y("td",null,r(o.type)),y("td",{class:"dim"},o.description))),[...n.values,...n.fields.length===0?n.possible:[]].map(o=>y("tr",null,y("td",null,e.types.has(o)?r(
-o):y("code",null,o))))))))}function xl(){let[e,n]=Tr(""),[t,r]=Tr({message:""});Bo(()=>{$r().then(a=>n(i=>i||a),a=>r({message:a.message,failed:!0}))},[]);let o=()=>{
-qo().then(a=>(n(a),r({message:"This is a proposal. Nothing changes until you apply it."})),a=>r({message:a.message,failed:!0}))},s=()=>{Tn.value="Schema",Io(e).
-then(()=>r({message:"The API has this schema now."}),a=>r({message:a.message,failed:!0}))};return y("div",{class:"view form"},y("p",{class:"dim"},Ce.value===null&&
-"The database has no GraphQL schema yet. ","The API is generated from these types. Existing data stays as it is."),y("textarea",{class:"mono fill","aria-label":"\
-GraphQL schema",placeholder:"Write the types here, or get a proposal for the existing data.",value:e,spellcheck:!1,onInput:a=>n(a.currentTarget.value)}),y("div",
-{class:"row"},y("button",{class:"run",disabled:e.trim()==="",onClick:s},"Apply"),e.trim()===""&&y("button",{class:"framed",onClick:o},"Propose from the data"),y(
-"p",{class:t.failed?"bad":"dim",role:"status"},t.message)))}import{h as le,useState as Sl}from"../lib/preact.js";import{useEffect as kl,useRef as $l}from"../lib/preact.js";function Nn(){let e=$l(null);return kl(()=>e.current?.focus(),[]),e}function Vo(){let e=Nn(),[n,t]=Sl("");return le("main",null,le("form",{class:"panel login",onSubmit:o=>{o.preventDefault();let s=new FormData(o.currentTarget),a=i=>String(
-s.get(i)??"");Kr(a("user"),a("password"),Number(a("namespace"))).catch(i=>t(i.message))}},le("h1",null,"Log in"),le("label",null,"User ",le("input",{name:"user",
-autocomplete:"username",required:!0,ref:e})),le("label",null,"Password ",le("input",{name:"password",type:"password",autocomplete:"current-password",required:!0})),
-le("details",null,le("summary",null,"Namespace"),le("label",null,"Number ",le("input",{name:"namespace",inputMode:"numeric",value:"0"}))),n&&le("p",{class:"bad",
-role:"alert"},n),le("button",{class:"run"},"Log in"),le("p",{class:"small dim"},"Your queries stay in this browser. The login ends with this tab.")))}import{h as A,useState as Tl}from"../lib/preact.js";function Ho(){let[e,n]=[se.value.parameters.get("kind")??"alpha",se.value.parameters.get("id")??""];return A(Nl,{key:e+n,kind:e,id:n})}function Nl({kind:e,id:n}){
-let t=K(tr),r=K(()=>ln(e,n),5),o=c=>c?.find(d=>d.kind===e&&d.id===Number(n)),s=o(t.value?.removed),a=o(t.value&&on(t.value.nodes))??s,i=cn(r.value,{kind:e,id:Number(
-n)}),l=`${e==="zero"?"Zero":"Alpha"} ${n}`;return A(oe,{title:l,live:t},A("section",{class:"panel","aria-label":"Node"},A("div",{class:"head wrap"},A("h2",null,
-l),A("span",{class:"dim"},a?[a.address,a.group>0&&`group ${a.group}`,sn(a),s&&"removed"].filter(Boolean).join(", "):t.value&&"is no node of this cluster"),a?.unresponsive&&
-A("b",{class:"bad"},"does not respond")),i?A("dl",{class:"facts"},Pl(i,r.value.time).map(([c,d])=>A("div",null,A("dt",{class:"dim"},c),A("dd",null,d)))):r.value&&
-A("p",{class:"notice dim"},"No report since the Zeros were started. Older versions send none.")),a&&!we(a.group)&&!we(0)&&(a.unresponsive||s||t.value.nodes.some(
-c=>c.group===a.group&&c!==a))&&A(Cl,{node:a,all:t.value,isRemoved:a===s,act:t.act}),A(rn,{live:r,isZero:e==="zero",note:"Up to the last hour of this node."}))}var Pl=(e,n)=>[
-["Last report",H(e.reported_at,n)],["Started",H(e.started_at,n)],["Version",e.version],["Memory",V(e.memory_bytes)+(e.memory_limit_bytes?` of ${V(e.memory_limit_bytes)}`:
+`).length+Math.min(e.line-1,1)+e.column-1,r=/^[\p{L}\p{N}_]+/u.exec(t.slice(n))?.[0]??" ";return[{from:n,to:n+r.length,severity:"error",message:e.message}]}function Sa(){
+let[e,t]=Gr("");xa(()=>{Ir().catch(a=>t(a.message))},[]);let n=Pe.value===null?"Schema":An.value,r=ya(()=>new Map,[]),s=ya(oc,[pt.value,ut.value]),o=a=>(i,l)=>Pe.
+value?a(i,l,Pe.value):void 0;return v("main",{class:"query"},v("h1",{class:"hidden"},"GraphQL"),v("section",{class:"panel","aria-label":"Operation"},v(Rn,{text:ut,
+label:"GraphQL",marks:s,counts:r,onChange:a=>(ut.value=a,ha()),onRun:()=>{wa()},suggest:o(da),explain:o(ua)}),v("div",{class:"parameters"},v("textarea",{class:"\
+mono","aria-label":"Variables",placeholder:'Variables, such as {"name": "Aurora"}',rows:3,value:Mn.value,spellcheck:!1,onInput:a=>(Mn.value=a.currentTarget.value,
+ha())})),v("div",{class:"bar"},v("button",{class:"run",disabled:!Pe.value,onClick:()=>{wa()}},"Run ",v("kbd",null,"Ctrl \u21B5")))),v("section",{class:"panel","\
+aria-label":"Result"},v("div",{class:"head wrap"},v("div",{class:"views",role:"tablist","aria-label":"View"},sc.map(a=>v("button",{role:"tab","aria-selected":n===
+a,disabled:!Pe.value&&a!=="Schema",onClick:()=>An.value=a},a))),v("span",{class:"fill"}),n==="Result"&&pt.value.answer&&v("p",{class:"summary",role:"status"},"i\
+n ",v("b",null,pt.value.answer.milliseconds.toFixed(1)," ms"))),e&&v("p",{class:"notice error",role:"alert"},e),v("div",{class:"result"},n==="Result"&&v(ac,null),
+n==="Types"&&Pe.value&&v(ic,{api:Pe.value}),n==="Schema"&&v(lc,null))))}function ac(){let{answer:e,error:t}=pt.value,n=t?[t.message]:(e?.errors??[]).map(r=>r.message);
+return!e&&!t?v("div",{class:"empty"},v("h2",null,"Ask the GraphQL API"),v("p",{class:"dim"},"Write an operation. Ctrl Space suggests what can follow, and Types \
+describes everything.")):v("div",{class:"view"},n.map(r=>v("p",{class:"notice error",role:"alert"},r)),e&&v(Yt,{data:e.data,withUids:!0}))}function ic({api:e}){
+let t=e.types.get(Fr.value)??e.types.get(e.roots.query),n=[...e.types.keys()].filter(s=>!s.startsWith("__")).sort(),r=s=>v("button",{class:"mono",onClick:()=>Fr.
+value=En(s)},s);return v("div",{class:"view"},v("div",{class:"tools"},v("label",{class:"row"},"Type",v("select",{value:t.name,onChange:s=>Fr.value=s.currentTarget.
+value},n.map(s=>v("option",null,s)))),v("span",{class:"dim"},t.description)),v("div",{class:"scroll",tabIndex:0,role:"group","aria-label":`Type ${t.name}`},v("t\
+able",{class:"list"},v("tbody",null,t.fields.map(s=>v("tr",null,v("td",null,v("code",null,s.name),s.args.map(o=>v("div",{class:"small"},o.name,": ",r(o.type)))),
+v("td",null,r(s.type)),v("td",{class:"dim"},s.description))),[...t.values,...t.fields.length===0?t.possible:[]].map(s=>v("tr",null,v("td",null,e.types.has(s)?r(
+s):v("code",null,s))))))))}function lc(){let[e,t]=Gr(""),[n,r]=Gr({message:""});xa(()=>{qr().then(a=>t(i=>i||a),a=>r({message:a.message,failed:!0}))},[]);let s=()=>{
+ba().then(a=>(t(a),r({message:"This is a proposal. Nothing changes until you apply it."})),a=>r({message:a.message,failed:!0}))},o=()=>{An.value="Schema",va(e).
+then(()=>r({message:"The API has this schema now."}),a=>r({message:a.message,failed:!0}))};return v("div",{class:"view form"},v("p",{class:"dim"},Pe.value===null&&
+"The database has no GraphQL schema yet. ","The API is generated from these types. Existing data stays as it is."),v("textarea",{class:"mono fill","aria-label":"\
+GraphQL schema",placeholder:"Write the types here, or get a proposal for the existing data.",value:e,spellcheck:!1,onInput:a=>t(a.currentTarget.value)}),v("div",
+{class:"row"},v("button",{class:"run",disabled:e.trim()==="",onClick:o},"Apply"),e.trim()===""&&v("button",{class:"framed",onClick:s},"Propose from the data"),v(
+"p",{class:n.failed?"bad":"dim",role:"status"},n.message)))}import{h as ce,useState as uc}from"../lib/preact.js";import{useEffect as cc,useRef as dc}from"../lib/preact.js";function jn(){let e=dc(null);return cc(()=>e.current?.focus(),[]),e}function Ta(){let e=jn(),[t,n]=uc("");return ce("main",null,ce("form",{class:"panel login",onSubmit:s=>{s.preventDefault();let o=new FormData(s.currentTarget),a=i=>String(
+o.get(i)??"");ws(a("user"),a("password"),Number(a("namespace"))).catch(i=>n(i.message))}},ce("h1",null,"Log in"),ce("label",null,"User ",ce("input",{name:"user",
+autocomplete:"username",required:!0,ref:e})),ce("label",null,"Password ",ce("input",{name:"password",type:"password",autocomplete:"current-password",required:!0})),
+ce("details",null,ce("summary",null,"Namespace"),ce("label",null,"Number ",ce("input",{name:"namespace",inputMode:"numeric",value:"0"}))),t&&ce("p",{class:"bad",
+role:"alert"},t),ce("button",{class:"run"},"Log in"),ce("p",{class:"small dim"},"Your queries stay in this browser. The login ends with this tab.")))}import{h as _,useState as pc}from"../lib/preact.js";function Na(){let[e,t]=[oe.value.parameters.get("kind")??"alpha",oe.value.parameters.get("id")??""];return _(mc,{key:e+t,kind:e,id:t})}function mc({kind:e,id:t}){
+let n=Y(mr),r=Y(()=>hn(e,t),5),s=c=>c?.find(d=>d.kind===e&&d.id===Number(t)),o=s(n.value?.removed),a=s(n.value&&vn(n.value.nodes))??o,i=wn(r.value,{kind:e,id:Number(
+t)}),l=`${e==="zero"?"Zero":"Alpha"} ${t}`;return _(ae,{title:l,live:n},_("section",{class:"panel","aria-label":"Node"},_("div",{class:"head wrap"},_("h2",null,
+l),_("span",{class:"dim"},a?[a.address,a.group>0&&`group ${a.group}`,bn(a),o&&"removed"].filter(Boolean).join(", "):n.value&&"is no node of this cluster"),a?.unresponsive&&
+_("b",{class:"bad"},"does not respond")),i?_("dl",{class:"facts"},fc(i,r.value.time).map(([c,d])=>_("div",null,_("dt",{class:"dim"},c),_("dd",null,d)))):r.value&&
+_("p",{class:"notice dim"},"No report since the Zeros were started. Older versions send none.")),a&&!xe(a.group)&&!xe(0)&&(a.unresponsive||o||n.value.nodes.some(
+c=>c.group===a.group&&c!==a))&&_(gc,{node:a,all:n.value,isRemoved:a===o,act:n.act}),_(gn,{live:r,isZero:e==="zero",note:"Up to the last hour of this node."}))}var fc=(e,t)=>[
+["Last report",K(e.reported_at,t)],["Started",K(e.started_at,t)],["Version",e.version],["Memory",V(e.memory_bytes)+(e.memory_limit_bytes?` of ${V(e.memory_limit_bytes)}`:
 "")],["Processors",`${e.processors_used.toFixed(2)} of ${e.processors} in use`],["Disk",e.disk_bytes?`${V(e.disk_free_bytes)} free of ${V(e.disk_bytes)}`:"unkno\
-wn"],["Lag",`${e.kind==="alpha"?`${(e.lag_ms/1e3).toFixed(1)} s, `:""}${e.unapplied_entries} log entries to apply`]];function Cl({node:e,all:n,isRemoved:t,act:r}){
-let[o,s]=Tl(),a=u=>u.filter(m=>m.kind==="zero"),i=1+Math.max(...a([...n.nodes,...n.removed]).map(u=>u.id)),l=a(n.nodes).filter(u=>u.id!==e.id).map(u=>u.address),
+wn"],["Lag",`${e.kind==="alpha"?`${(e.lag_ms/1e3).toFixed(1)} s, `:""}${e.unapplied_entries} log entries to apply`]];function gc({node:e,all:t,isRemoved:n,act:r}){
+let[s,o]=pc(),a=u=>u.filter(m=>m.kind==="zero"),i=1+Math.max(...a([...t.nodes,...t.removed]).map(u=>u.id)),l=a(t.nodes).filter(u=>u.id!==e.id).map(u=>u.address),
 c={command:`dragg zero --idx ${i} --peer ${l.join()} --my HOST:5080 --data DIR`,note:"Replace HOST with the name of the new machine, and DIR with an empty direc\
-tory. Add the other flags of your Zeros, such as --bind and --certs."},d=async()=>s(e.kind==="zero"?c:await an({group:e.group,learner:e.learner&&!e.joining}));return A(
-"section",{class:"panel","aria-label":"Replacement"},A("div",{class:"head"},A("h2",null,"Replace this node")),A("div",{class:"notice"},o?A("p",{role:"status"},"\
+tory. Add the other flags of your Zeros, such as --bind and --certs."},d=async()=>o(e.kind==="zero"?c:await yn({group:e.group,learner:e.learner&&!e.joining}));return _(
+"section",{class:"panel","aria-label":"Replacement"},_("div",{class:"head"},_("h2",null,"Replace this node")),_("div",{class:"notice"},s?_("p",{role:"status"},"\
 The node is removed. Start its successor:",`
-`,A("code",{class:"command"},o.command),`
-`,o.note):t?A("button",{class:"framed",onClick:()=>r(d)},"Show the command for its successor"):A("p",null,"If its directory is intact, just start it again, also\
- on another machine. Otherwise remove it, and you get the command for a new node. ",q.value),!o&&!t&&!q.value&&A(et,{name:`${e.kind} ${e.id}`,effect:"It can nev\
-er join again with its directory.",remove:()=>r(()=>Rs(e).then(d))})))}import{h as St,useState as Ol}from"../lib/preact.js";var Nr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Ko(){let e=K(()=>k("/v1/queries/shap\
-es"),5),[n,t]=Ol("Most time"),o=e.value?.shapes.toSorted((a,i)=>Nr[n](i)-Nr[n](a)).slice(0,50)?.map(a=>[St("code",{class:"shape"},a.shape),(a.estimated?"\u2248":
+`,_("code",{class:"command"},s.command),`
+`,s.note):n?_("button",{class:"framed",onClick:()=>r(d)},"Show the command for its successor"):_("p",null,"If its directory is intact, just start it again, also\
+ on another machine. Otherwise remove it, and you get the command for a new node. ",q.value),!s&&!n&&!q.value&&_(rt,{name:`${e.kind} ${e.id}`,effect:"It can nev\
+er join again with its directory.",remove:()=>r(()=>so(e).then(d))})))}import{h as Et,useState as bc}from"../lib/preact.js";var Wr={"Most time":e=>e.total_ms,"Most frequent":e=>e.count,Slowest:e=>e.total_ms/e.count,"Most read":e=>e.edges};function Ca(){let e=Y(()=>h("/v1/queries/shap\
+es"),5),[t,n]=bc("Most time"),s=e.value?.shapes.toSorted((a,i)=>Wr[t](i)-Wr[t](a)).slice(0,50)?.map(a=>[Et("code",{class:"shape"},a.shape),(a.estimated?"\u2248":
 "")+a.count.toLocaleString("en"),...[a.failures,a.total_ms,a.total_ms/a.count,a.max_ms,a.edges].map(i=>i.toLocaleString("en",{maximumFractionDigits:i<100?2:0})),
-H(a.last_at)]),s=St("div",{class:"views wrap",role:"tablist","aria-label":"Order"},Object.keys(Nr).map(a=>St("button",{role:"tab","aria-selected":n===a,onClick:()=>t(
-a)},a)));return St(oe,{title:"Queries",live:e},St(ue,{title:"Queries by shape",columns:["Shape","Count","Failed","Total ms","Mean ms","Longest ms","Edges read",
-"Last"],rows:o,empty:"No queries yet.",tools:s},St("p",{class:"notice small dim"},"The first 50 of the Alpha that serves this page, since its start. \u2248 marks est\
-imates from a sample.")))}import{h as Rn}from"../lib/preact.js";import{computed as Vl,h as Q,useMemo as Er,useState as Hl}from"../lib/preact.js";var Pn=(e,n=0)=>e.flatMap(t=>[{step:t,depth:n},...Pn(t.steps??[],n+1)]);function Yo(e,n){let t=new Map,r=(s,a)=>{let i=a?.flatMap(m=>m[s.name]??[]),l=i&&(i.length>
-0||s.filter)?i.length:s.cost?.rows,{line:c=0,column:d=0}=s,u=t.get(c);if(l===void 0||c===0)return o(s,i);!u||d<u.column?t.set(c,{column:d,count:l}):u?.column===
-d&&(u.count+=l),o(s,i)},o=(s,a)=>{let i=a?.filter(l=>typeof l=="object"&&l!==null);for(let l of s.steps??[])r(l,i?.length?i:void 0)};for(let s of e)r(s,[n]);return new Map(
-[...t].map(([s,{count:a}])=>[s,a]))}var Zo=e=>Pn(e).find(({step:n})=>n.cost?.rows===0)?.step;function Xo(e,n){let t=new Map(n.predicates.map(o=>[o.predicate,o])),{tokens:r}=xe(e);return r.flatMap((o,s)=>{let a=Et(o.text);if(o.role!=="predicate"||a===""||
-a.startsWith("dgraph."))return[];let i={from:o.from,to:o.to,severity:"warning"},l=t.get(a);if(!l){let u=El(a,[...t.keys()]);return[{...i,message:`The schema has\
- no predicate ${a}.${u?` Did you mean ${u}?`:""}`}]}let d=o.place==="arguments"&&r[s-1]?.text==="("&&r[s-3]?.text===":"&&r[s-4]?.text==="func"?Kt(r[s-2].text.toLowerCase(),
-l.tokenizer??[]):void 0;return d?[{...i,message:`${r[s-2].text} at the root needs an index on ${a}: ${d.slice(0,4).join(", ")}.`}]:[]})}function ea(e,n){let{tokens:t}=xe(
-e),o=t.filter((s,a)=>s.role==="predicate"&&t[a-2]?.role==="function"&&t[a+1]?.text===",").filter(s=>!s.text.includes("@")).map(s=>Et(s.text));return n.predicates.
-filter(s=>s.lang&&o.includes(s.predicate)).map(s=>s.predicate)}function El(e,n){let t=n.map(r=>[Ll(e.toLowerCase(),r.toLowerCase()),r]).sort((r,o)=>r[0]-o[0])[0];
-return t&&t[0]<=2?t[1]:void 0}function Ll(e,n){if(Math.abs(e.length-n.length)>2)return 3;let t=Array.from({length:n.length+1},(r,o)=>o);for(let r=1;r<=e.length;r++){
-let o=[r];for(let s=1;s<=n.length;s++)o.push(Math.min(o[s-1]+1,t[s]+1,t[s-1]+ +(e[r-1]!==n[s-1])));t=o}return t[n.length]}import{h as ge,useState as ta}from"../lib/preact.js";function na({current:e,open:n}){let[t,r]=ta(!1),[o,s]=ta(""),a=he.value,i=a.filter(l=>(!t||l.saved)&&l.text.toLowerCase().includes(o.toLowerCase()));return a.length===
-0?null:ge("section",{class:"history","aria-label":"History"},ge("div",{class:"row"},ge("button",{"aria-pressed":!t,onClick:()=>r(!1)},"History"),ge("button",{"a\
-ria-pressed":t,onClick:()=>r(!0)},"Saved"),ge("span",{class:"fill"}),t&&i.length>0&&ge("button",{onClick:()=>Rl(i)},"Export"),ge("input",{type:"search","aria-la\
-bel":"Search the history",placeholder:"Search",value:o,onInput:l=>s(l.currentTarget.value)})),ge("ol",null,i.slice(0,100).map(l=>ge("li",{class:l.text===e?"on":
-""},ge("button",{class:"cut",title:l.text,onClick:()=>n(l)},Me(l.text)),ge("span",{class:l.error?"bad":"dim"},l.error?/line \d+/.exec(l.error)?.[0]??"failed":l.
-milliseconds!==void 0&&`${l.milliseconds.toFixed(1)} ms`),l.saved&&ge("button",{"aria-label":`Remove ${Me(l.text)} from the saved queries`,onClick:()=>{tn(l.text,
-l.values,!1)}},"\u2605"))),i.length===0&&ge("li",{class:"dim"},t?"Save keeps the query of the current tab here.":"Nothing found")))}function Rl(e){let n=e.map(t=>t.
-text.trimStart().startsWith("#")?t.text:`# ${Me(t.text)}
-${t.text}`).join(`
+K(a.last_at)]),o=Et("div",{class:"views wrap",role:"tablist","aria-label":"Order"},Object.keys(Wr).map(a=>Et("button",{role:"tab","aria-selected":t===a,onClick:()=>n(
+a)},a)));return Et(ae,{title:"Queries",live:e},Et(pe,{title:"Queries by shape",columns:["Shape","Count","Failed","Total ms","Mean ms","Longest ms","Edges read",
+"Last"],rows:s,empty:"No queries yet.",tools:o},Et("p",{class:"notice small dim"},"The first 50 of the Alpha that serves this page, since its start. \u2248 marks est\
+imates from a sample.")))}import{h as Gn}from"../lib/preact.js";import{computed as Dc,h as Q,useEffect as qc,useMemo as Qr,useState as Fc}from"../lib/preact.js";var _n=(e,t=0)=>e.flatMap(n=>[{step:n,depth:t},..._n(n.steps??[],t+1)]);function Oa(e,t){let n=new Map,r=(o,a)=>{let i=a?.flatMap(m=>m[o.name]??[]),l=i&&(i.length>
+0||o.filter)?i.length:o.cost?.rows,{line:c=0,column:d=0}=o,u=n.get(c);if(l===void 0||c===0)return s(o,i);!u||d<u.column?n.set(c,{column:d,count:l}):u?.column===
+d&&(u.count+=l),s(o,i)},s=(o,a)=>{let i=a?.filter(l=>typeof l=="object"&&l!==null);for(let l of o.steps??[])r(l,i?.length?i:void 0)};for(let o of e)r(o,[t]);return new Map(
+[...n].map(([o,{count:a}])=>[o,a]))}var Pa=e=>_n(e).find(({step:t})=>t.cost?.rows===0)?.step;var vc=50,Ea={OPTIONAL:"OPTIONAL MATCH",ORDER:"ORDER BY",STARTS:"STARTS WITH",ENDS:"ENDS WITH"};function La(e,t,n,r){let s=Dt(e.slice(0,t)),o=s.at(-1)?.to===t?s.
+at(-1):void 0;if(o&&/string|comment|number/.test(o.kind)||o?.kind==="name"&&o.text.split("`").length%2===1)return;let a=o&&o.kind!=="symbol"?o.from:t,i=e.slice(
+a,t),l=s.filter(f=>f.to<=a&&f.kind!=="comment"),c=/[\p{L}\p{N}_.]*$/u.exec(e.slice(0,t))[0],d=/\bCALL\s+$/i.test(e.slice(0,t-c.length)),u=r.filter(f=>f.isProcedure===
+d).map(f=>({label:f.name,apply:`${f.name}(`,detail:d?"procedure":"function",info:f.description})),m=c.slice(0,c.lastIndexOf(".")+1);if(d||m.length>2&&u.some(f=>f.
+label.startsWith(m)))return{from:t-c.length,suggestions:In(u,c)};if(i.startsWith("$")){let f=ln(e).filter(w=>w!==i);return{from:a,suggestions:In(f.map(Ra),i)}}let p=yc(
+l,n);if(p)return{from:a,suggestions:In(p,an(i))};let x=hc(l).map(f=>({label:f,detail:"variable"}));if(x.some(f=>f.label===i)||i===""&&l.at(-1)?.text==="(")return;
+let S=l.at(-1)?.text.toUpperCase()==="AS";if(Xe.has(i.toUpperCase())&&!(i.toUpperCase()in Ea)&&!/^co/i.test(i))return;let A=S?[]:[...x,...[...Xe].map(f=>Ra(Ea[f]??
+f)),...l.length>0?u:[]];return{from:a,suggestions:In(A,i).filter(f=>f.label.toLowerCase().startsWith(i.toLowerCase()))}}var Ra=e=>({label:e});function In(e,t){let n=t.
+toLowerCase(),r=s=>Number(s.label.toLowerCase().startsWith(n))+ +(s.label===t);return e.filter(s=>s.label.toLowerCase().includes(n)).sort((s,o)=>r(o)-r(s)).slice(
+0,vc)}function yc(e,t){let n=[];e.forEach((p,x)=>{/^[([{]$/.test(p.text)?n.push(x):/^[)\]}]$/.test(p.text)&&n.pop()});let r=n.at(-1)??-1,[s,o,a]=[e[r-1]?.text??
+"",e[r]?.text,e.at(-1)?.text],i=o==="{"&&!Xe.has(s.toUpperCase())&&s!==")",l=(p,x)=>({label:p,apply:et(p),detail:x}),c=a===":"||/^[|&!]$/.test(a??"")&&e.slice(r+
+1).some(p=>p.text===":");if(c&&o==="["&&s==="-")return t.predicates.filter(p=>p.type==="uid").map(p=>l(p.predicate,"relationship type"));if(c&&!i&&(a===":"||o!==
+"["))return t.types.map(p=>l(p.name,"label"));if(a!=="."&&!(i&&(a==="{"||a===",")))return;let d=e.at(-2)?.text,u=a==="."?e.find((p,x)=>e[x-2]?.text===d&&e[x-1].
+text===":")?.text:s,m=new Set(t.types.find(p=>p.name===an(u??""))?.fields.map(p=>p.name));return t.predicates.filter(p=>p.type!=="uid"&&p.type!=="password").sort(
+(p,x)=>Number(m.has(x.predicate))-Number(m.has(p.predicate))).flatMap(p=>(p.lang?[`${p.predicate}@en`,p.predicate]:[p.predicate]).map(x=>l(x,p.list?`[${p.type}]`:
+p.type)))}function hc(e){let t=(n,r)=>n.kind==="word"&&(e[r-1]?.text.toUpperCase()==="AS"||/^[([]$/.test(e[r-1]?.text??"")&&/^[):\]{*]$/.test(e[r+1]?.text??""));
+return[...new Set(e.filter(t).map(n=>n.text))]}function Ma(e,t,n){let r=t-/[\w.]*$/.exec(e.slice(0,t))[0].length,s=/^[\w.]+(?=\s*\()/.exec(e.slice(r))?.[0],o=s?
+n.find(a=>a.name.toLowerCase()===s.toLowerCase()):void 0;return o&&{from:r,to:r+o.name.length,text:o.description}}function Aa(e,t){let n=new Map(t.predicates.map(s=>[s.predicate,s])),{tokens:r}=ke(e);return r.flatMap((s,o)=>{let a=_t(s.text);if(s.role!=="predicate"||a===""||
+a.startsWith("dgraph."))return[];let i={from:s.from,to:s.to,severity:"warning"},l=n.get(a);if(!l){let u=xc(a,[...n.keys()]);return[{...i,message:`The schema has\
+ no predicate ${a}.${u?` Did you mean ${u}?`:""}`}]}let d=s.place==="arguments"&&r[o-1]?.text==="("&&r[o-3]?.text===":"&&r[o-4]?.text==="func"?sn(r[o-2].text.toLowerCase(),
+l.tokenizer??[]):void 0;return d?[{...i,message:`${r[o-2].text} at the root needs an index on ${a}: ${d.slice(0,4).join(", ")}.`}]:[]})}function ja(e,t){let{tokens:n}=ke(
+e),s=n.filter((o,a)=>o.role==="predicate"&&n[a-2]?.role==="function"&&n[a+1]?.text===",").filter(o=>!o.text.includes("@")).map(o=>_t(o.text));return t.predicates.
+filter(o=>o.lang&&s.includes(o.predicate)).map(o=>o.predicate)}function xc(e,t){let n=t.map(r=>[kc(e.toLowerCase(),r.toLowerCase()),r]).sort((r,s)=>r[0]-s[0])[0];
+return n&&n[0]<=2?n[1]:void 0}function kc(e,t){if(Math.abs(e.length-t.length)>2)return 3;let n=Array.from({length:t.length+1},(r,s)=>s);for(let r=1;r<=e.length;r++){
+let s=[r];for(let o=1;o<=t.length;o++)s.push(Math.min(s[o-1]+1,n[o]+1,n[o-1]+ +(e[r-1]!==t[o-1])));n=s}return n[t.length]}import{h as be,useState as _a}from"../lib/preact.js";function Ia({current:e,open:t}){let[n,r]=_a(!1),[s,o]=_a(""),a=we.value,i=a.filter(l=>(!n||l.saved)&&l.text.toLowerCase().includes(s.toLowerCase()));return a.length===
+0?null:be("section",{class:"history","aria-label":"History"},be("div",{class:"row"},be("button",{"aria-pressed":!n,onClick:()=>r(!1)},"History"),be("button",{"a\
+ria-pressed":n,onClick:()=>r(!0)},"Saved"),be("span",{class:"fill"}),n&&i.length>0&&be("button",{onClick:()=>$c(i)},"Export"),be("input",{type:"search","aria-la\
+bel":"Search the history",placeholder:"Search",value:s,onInput:l=>o(l.currentTarget.value)})),be("ol",null,i.slice(0,100).map(l=>be("li",{class:l.text===e?"on":
+""},be("button",{class:"cut",title:l.text,onClick:()=>t(l)},Ae(l.text)),be("span",{class:l.error?"bad":"dim"},l.error?/line \d+/.exec(l.error)?.[0]??"failed":l.
+milliseconds!==void 0&&`${l.milliseconds.toFixed(1)} ms`),l.saved&&be("button",{"aria-label":`Remove ${Ae(l.text)} from the saved queries`,onClick:()=>{mn(l.text,
+l.values,!1)}},"\u2605"))),i.length===0&&be("li",{class:"dim"},n?"Save keeps the query of the current tab here.":"Nothing found")))}function $c(e){let t=e.map(r=>J(
+r.text)||r.text.trimStart().startsWith("#")?r.text:`# ${Ae(r.text)}
+${r.text}`).join(`
 
-`);yt(e.length===1?`${Me(e[0].text).replace(/\W+/g,"-")}.dql`:"queries.dql",n)}import{computed as ca,h as w,signal as ql,useMemo as Il}from"../lib/preact.js";import{h as j}from"../lib/preact.js";function ra({plan:e,goToLine:n}){let t=Pn(e),r=Math.max(0,...t.map(({step:s})=>s.cost?.time_ns??0)),o=r>0;return j("div",{class:"plan",tabIndex:0,role:"region",
-"aria-label":"Plan"},j("table",null,j("thead",null,j("tr",null,j("th",null,"Step"),j("th",null,"Operation"),o&&j("th",null,"Time"),o&&j("th",{class:"number"},"R\
-ows"),o&&j("th",{class:"number"},"Lists read"),o&&j("th",{class:"number"},"Rounds"))),j("tbody",null,t.map(({step:s,depth:a})=>{let{cost:i}=s,l=i?.time_ns===r&&
-o;return j("tr",{class:l?"slowest":""},j("td",{style:{paddingLeft:`${12+a*16}px`}},s.line?j("button",{class:"mono",onClick:()=>n(s.line)},s.name):j("code",null,
-s.name)),j("td",null,s.operation,s.filter&&j("span",{class:"dim"}," filter ",s.filter),s.after?.length?j("span",{class:"dim"}," after ",s.after.join(", ")):null,
-s.notes?.map(c=>j("div",{class:"dim"},c))),i&&j("td",{class:"time"},j("i",{style:{width:`${Math.max(2,60*i.time_ns/r)}px`}}),(i.time_ns/1e6).toFixed(2)," ms",l&&
-j("b",null," slowest")),i&&j("td",{class:"number"},i.rows.toLocaleString("en")),i&&j("td",{class:"number"},i.lists.toLocaleString("en")),i&&j("td",{class:"numbe\
-r"},i.rounds))}))))}import{h as ee,useEffect as sa,useMemo as oa,useState as Ml}from"../lib/preact.js";var Qe=1e3,Cn=5e3,Pr=2e4;function aa({result:e}){let n=oa(()=>pn(e.data,ye),[e]),[t,r]=Ml(Qe);return sa(()=>r(Qe),[e]),n.nodes.size===0?ee("div",{class:"empty"},
-ee("h2",null,"No graph"),ee("p",{class:"dim"},"The result contains no nodes. The table and JSON show its values.")):n.nodes.size>Qe&&t===Qe?ee(jl,{graph:n,draw:r}):
-ee(_l,{graph:n,limit:Math.min(t,Cn)})}function jl({graph:e,draw:n}){let t=e.nodes.size<=Cn&&e.edges.size<=Pr;return ee("div",{class:"empty"},ee("h2",null,e.nodes.
-size.toLocaleString("en")," nodes and ",e.edges.size.toLocaleString("en")," edges"),ee("p",{class:"dim"},mn(e).slice(0,8).map(([r,o])=>`${o.toLocaleString("en")}\
- ${r}`).join(", ")),ee("div",{class:"row"},ee("button",{class:"framed",onClick:()=>n(Qe+1)},"Draw the ",Qe.toLocaleString("en")," with the most edges"),ee("butt\
-on",{class:"framed",onClick:()=>n(Cn)},t?"Draw all":`Draw ${Cn.toLocaleString("en")}`)))}function _l({graph:e,limit:n}){let t=oa(()=>{let s=e.nodes.size<=n&&e.edges.
-size<=Pr;return new xt(s?e:Zs(e,n===Qe+1?Qe:n,Pr))},[e,n]);sa(()=>{t.complete().catch(()=>{})},[t]);let r=t.graph.value,o=e.nodes.size-r.nodes.size;return ee("d\
-iv",{class:"view"},o>0&&ee("p",{class:"notice dim"},"A sample: ",o.toLocaleString("en")," nodes with fewer edges are not drawn."),t.notice.value&&ee("p",{class:"\
-notice",role:"status"},t.notice.value),ee(kt,{graph:r,selected:t.selected.value,select:(s,a)=>{a?t.expand(s):t.select(s)},expand:s=>{t.expand(s)},hide:s=>t.hide(
-s),panel:ee(vn,{exploration:t})}))}import{h as re,useMemo as On,useState as Cr}from"../lib/preact.js";function ia({data:e,withUids:n}){let t=On(()=>or(e),[e]),[r,o]=Cr(),[s,a]=Cr({column:-1,descending:!1}),[i,l]=Cr(""),c=(r&&t.find(b=>b.join()===r.join()))??Qs(e),
-d=On(()=>Vs(e,c,n,ye),[e,c.join(),n]),u=On(()=>{let b=i?d.rows.filter(E=>E.some(f=>W(f).toLowerCase().includes(i.toLowerCase()))):d.rows;return{columns:d.columns,
-rows:s.column<0?b:Ks(b,s.column,s.descending)}},[d,s,i]),m=On(()=>({gridTemplateColumns:`${d.columns.map((b,E)=>Al(b.name,d.rows,E)).join(" ")} 1fr`}),[d]),p=b=>a(
-s.column===b?{column:s.descending?-1:b,descending:!0}:{column:b,descending:!1}),N=re("div",{role:"row",class:"header",style:m},u.columns.map((b,E)=>{let f=s.column===
-E?s.descending?"descending":"ascending":void 0;return re("div",{role:"columnheader",class:b.isNumber?"number":"","aria-sort":f},re("button",{onClick:()=>p(E)},b.
-name,f&&(s.descending?" \u2193":" \u2191")))}));return re("div",{class:"view"},re("div",{class:"tools"},t.length>1&&re("select",{"aria-label":"List",value:c.join(
+`),n=e.length===1?Ae(e[0].text).replace(/\W+/g,"-"):"queries";e.every(r=>J(r.text))?ot(`${n}.cypher`,e.map(r=>`${r.text}
+;
+`).join(`
+`)):ot(`${n}.dql`,t)}import{computed as za,h as y,signal as Ec,useMemo as Ua}from"../lib/preact.js";import{h as R}from"../lib/preact.js";function Da({plan:e,goToLine:t}){let n=_n(e),r=Math.max(0,...n.map(({step:a})=>a.cost?.time_ns??0)),s=r>0,o=n.some(({step:a})=>a.estimate!==void 0);return R("di\
+v",{class:"plan",tabIndex:0,role:"region","aria-label":"Plan"},R("table",null,R("thead",null,R("tr",null,R("th",null,"Step"),R("th",null,"Operation"),o&&R("th",
+{class:"number"},"Estimated rows"),s&&R("th",null,"Time"),s&&R("th",{class:"number"},"Rows"),s&&R("th",{class:"number"},"Lists read"),s&&R("th",{class:"number"},
+"Rounds"))),R("tbody",null,n.map(({step:a,depth:i})=>{let{cost:l}=a,c=l?.time_ns===r&&s;return R("tr",{class:c?"slowest":""},R("td",{style:{paddingLeft:`${12+i*
+16}px`}},a.line?R("button",{class:"mono",onClick:()=>t(a.line)},a.name):R("code",null,a.name)),R("td",null,a.operation,a.filter&&R("span",{class:"dim"}," filter\
+ ",a.filter),a.after?.length?R("span",{class:"dim"}," after ",a.after.join(", ")):null,a.notes?.map(d=>R("div",{class:"dim"},d))),o&&R("td",{class:"number"},a.estimate?.
+toLocaleString("en")),l&&R("td",{class:"time"},R("i",{style:{width:`${Math.max(2,60*l.time_ns/r)}px`}}),(l.time_ns/1e6).toFixed(2)," ms",c&&R("b",null," slowest")),
+l&&R("td",{class:"number"},l.rows.toLocaleString("en")),l&&R("td",{class:"number"},l.lists.toLocaleString("en")),l&&R("td",{class:"number"},l.rounds))}))))}import{h as ee,useEffect as qa,useMemo as Fa,useState as Sc}from"../lib/preact.js";var He=1e3,Dn=5e3,zr=2e4;function Ur({result:e}){let t=Fa(()=>kn(e,he),[e]),[n,r]=Sc(He);return qa(()=>r(He),[e]),t.nodes.size===0?ee("div",{class:"empty"},ee("\
+h2",null,"No graph"),ee("p",{class:"dim"},"The result contains no nodes. The table and JSON show its values.")):t.nodes.size>He&&n===He?ee(Tc,{graph:t,draw:r}):
+ee(Nc,{graph:t,limit:Math.min(n,Dn)})}function Tc({graph:e,draw:t}){let n=e.nodes.size<=Dn&&e.edges.size<=zr;return ee("div",{class:"empty"},ee("h2",null,e.nodes.
+size.toLocaleString("en")," nodes and ",e.edges.size.toLocaleString("en")," edges"),ee("p",{class:"dim"},$n(e).slice(0,8).map(([r,s])=>`${s.toLocaleString("en")}\
+ ${r}`).join(", ")),ee("div",{class:"row"},ee("button",{class:"framed",onClick:()=>t(He+1)},"Draw the ",He.toLocaleString("en")," with the most edges"),ee("butt\
+on",{class:"framed",onClick:()=>t(Dn)},n?"Draw all":`Draw ${Dn.toLocaleString("en")}`)))}function Nc({graph:e,limit:t}){let n=Fa(()=>{let o=e.nodes.size<=t&&e.edges.
+size<=zr;return new Ct(o?e:Oo(e,t===He+1?He:t,zr))},[e,t]);qa(()=>{n.complete().catch(()=>{})},[n]);let r=n.graph.value,s=e.nodes.size-r.nodes.size;return ee("d\
+iv",{class:"view"},s>0&&ee("p",{class:"notice dim"},"A sample: ",s.toLocaleString("en")," nodes with fewer edges are not drawn."),n.notice.value&&ee("p",{class:"\
+notice",role:"status"},n.notice.value),ee(Ot,{graph:r,selected:n.selected.value,select:(o,a)=>{a?n.expand(o):n.select(o)},expand:o=>{n.expand(o)},hide:o=>n.hide(
+o),panel:ee(Cn,{exploration:n})}))}import{h as te,useMemo as qn,useState as Jr}from"../lib/preact.js";function Ga({data:e,withUids:t}){let n=qn(()=>vr(e),[e]),[r,s]=Jr(),o=(r&&n.find(i=>i.join()===r.join()))??ho(e),a=qn(()=>xo(e,o,t,he),[e,o.join(),t]);return te(
+Br,{whole:a,path:o},n.length>1&&te("select",{"aria-label":"List",value:o.join(`
+`),onChange:i=>s(i.currentTarget.value.split(`
+`))},n.map(i=>te("option",{value:i.join(`
+`)},i.join(" \u203A ")))))}function Br({whole:e,path:t,children:n}){let[r,s]=Jr({column:-1,descending:!1}),[o,a]=Jr(""),i=qn(()=>{let u=o?e.rows.filter(m=>m.some(
+p=>U(p).toLowerCase().includes(o.toLowerCase()))):e.rows;return{columns:e.columns,rows:r.column<0?u:$o(u,r.column,r.descending)}},[e,r,o]),l=qn(()=>({gridTemplateColumns:`${e.
+columns.map((u,m)=>Cc(e,m)).join(" ")} 1fr`}),[e]),c=u=>s(r.column===u?{column:r.descending?-1:u,descending:!0}:{column:u,descending:!1}),d=te("div",{role:"row",
+class:"header",style:l},i.columns.map((u,m)=>{let p=r.column===m?r.descending?"descending":"ascending":void 0;return te("div",{role:"columnheader",class:u.isNumber?
+"number":"","aria-sort":p},te("button",{onClick:()=>c(m)},u.name,p&&(r.descending?" \u2193":" \u2191")))}));return te("div",{class:"view"},te("div",{class:"tool\
+s"},n,te("input",{type:"search","aria-label":"Filter rows",placeholder:"Filter",value:o,onInput:u=>a(u.currentTarget.value)}),te("span",{class:"dim"},i.rows.length.
+toLocaleString("en")," rows"),te("span",{class:"fill"}),te("button",{onClick:()=>navigator.clipboard.writeText(hr(i))},"Copy"),te("button",{onClick:()=>ot(`${t.
+join("-")}.csv`,`\uFEFF${hr(i)}`,"text/csv")},"CSV")),te(St,{label:t.join(" \u203A "),count:i.rows.length,height:29,header:d,render:u=>te("div",{role:"row",key:u,
+"aria-rowindex":u+1,style:l},i.rows[u].map((m,p)=>te("div",{role:"cell",class:i.columns[p].isNumber?"number":"",title:U(m).length>40?U(m):void 0},U(m))))}))}function Cc({
+columns:e,rows:t},n){let{name:r,isNumber:s}=e[n],o=t.slice(0,200).reduce((a,i)=>Math.max(a,U(i[n]).length),r.length+2);return`${Math.min(n===e.length-1?720:360,
+Math.max(64,24+o*(s?8.6:7.2)))}px`}import{h as Hr,useEffect as Oc,useState as Pc}from"../lib/preact.js";function Wa({started:e,cancel:t}){let[n,r]=Pc(Date.now());Oc(()=>{let o=setInterval(()=>r(Date.
+now()),200);return()=>clearInterval(o)},[]);let s=(n-e)/1e3;return s<.2?null:Hr("div",{class:"notice",role:"status"},Hr("p",{class:"dim"},"Running",s>=2?` for ${Math.
+floor(s)} s`:"","\u2026"),t&&s>=2&&Hr("button",{class:"framed",onClick:t},"Cancel"))}var Rc=["Graph","Table","JSON","Plan"],Xt=Ec(void 0),Ja=za(()=>kn(me.value.result,he)),mt=za(()=>{let{result:e,plan:t}=me.value;return e?Xt.value??(Ja.value[e.rows?
+"nodes":"edges"].size>0?"Graph":"Table"):t?"Plan":Xt.value??"Graph"});function Ba(){let e=me.value,{result:t,error:n,started:r,pending:s,message:o,plan:a}=e,i=mt.
+value==="Plan"?a!==void 0:t!==void 0;return y("section",{class:"panel","aria-label":"Result"},y("div",{class:"head wrap"},y("div",{class:"views",role:"tablist",
+"aria-label":"View"},Rc.map(l=>y("button",{role:"tab","aria-selected":mt.value===l,onClick:()=>Xt.value=l},l))),y("span",{class:"fill"}),t&&y(Lc,{result:t})),r&&
+y(Wa,{started:r,cancel:ea}),n&&y(Mc,{error:n,text:e.text}),!n&&(s??t)?.warnings.map(l=>y("p",{class:"notice",role:"status",key:l},"Warning: ",l,".")),s&&y(Ac,{change:s}),
+o&&y("p",{class:"notice",role:"status"},o),y("div",{class:`result ${n?"stale":""}`},i?y(jc,{run:e}):!r&&!n&&!s&&!o&&y(Ic,null)))}function Lc({result:e}){let t=Ja.
+value;return y("p",{class:"summary",role:"status"},t.nodes.size>0&&y("span",null,y("b",null,t.nodes.size.toLocaleString("en"))," nodes, ",y("b",null,t.edges.size.
+toLocaleString("en"))," edges"," "),"in ",y("b",null,e.milliseconds.toFixed(1)," ms"))}function Mc({error:e,text:t}){let n=e instanceof z?e.line:0,r=e instanceof
+z&&e.class==="exhausted",s=()=>{navigator.clipboard.writeText(`${e.message}
+
+${t}
+
+${navigator.userAgent}`)};return y("div",{class:"notice error",role:"alert"},y("p",null,e.message,r&&!J(t)&&`
+Request less: add (first: 100) to the edge with the most results.`),n>0&&y("button",{onClick:()=>Fn(n)},"Go to line ",n),y("button",{onClick:s},"Copy report"))}
+function Ac({change:e}){let t=Object.keys(e.uids).length;return y("div",{class:"notice",role:"status"},y("p",null,"This changes ",y("b",null,e.edges.toLocaleString(
+"en"))," ",e.edges===1?"value or edge":"values and edges",e.predicates.length>0&&` of ${e.predicates.join(", ")}`,t>0&&`, and adds ${t} ${t===1?"node":"nodes"}`,
+". Nothing is saved yet."),y("button",{class:"run",onClick:()=>{Lr(!0)}},"Change data"),y("button",{onClick:()=>{Lr(!1)}},"Discard"))}function jc({run:e}){let t=Ua(
+()=>ke(e.text).tokens.some(o=>o.text==="uid"&&o.place==="body"&&o.role==="keyword"),[e.text]);if(mt.value==="Plan")return y(Da,{plan:e.plan,goToLine:Fn});let{data:n,
+plan:r,rows:s}=e.result;return s?y(_c,{result:e.result,rows:s}):mt.value==="JSON"?y(Yt,{data:n,withUids:t}):Object.values(n).every(o=>o.length===0)?y(Ha,{result:e.
+result,text:e.text}):mt.value==="Graph"?y(Ur,{result:e.result,key:r}):y(Ga,{data:n,withUids:t})}function _c({result:e,rows:t}){let n=Ua(()=>To(t),[t]);return mt.
+value==="JSON"?y(Yt,{data:t,withUids:!0}):t.rows.length===0?y(Ha,{result:e,text:""}):mt.value==="Graph"?y(Ur,{result:e,key:e.plan}):y(Br,{whole:n,path:["rows"],
+key:t.columns.join()})}function Ha({result:e,text:t}){let n=Pa(e.plan),{unknownPredicates:r}=e;return y("div",{class:"empty"},y("h2",null,"Nothing found"),r.length>
+0&&y("p",null,"No predicate has the name ",r.join(", "),"."),ja(t,C.value).map(s=>y("p",null,y("code",null,s)," searches only values without a language. Write ",
+y("code",null,s,"@en")," for English, or ",y("code",null,s,"@.")," ","for any language.")),n&&y("p",{class:"dim"},y("code",null,n.name)," is the first step with\
+out a result: ",n.operation,n.filter&&`, filter ${n.filter}`,"."),n?.line&&y("button",{class:"framed",onClick:()=>Fn(n.line)},"Go to line ",n.line))}function Ic(){
+let e=Ms(C.value);if(!De.value)return null;let t=n=>{fe(n),_e()};return y("div",{class:"empty"},y("h2",null,e.length>0?"Ask the database":"The database is empty"),
+y("p",{class:"dim"},e.length>0?"Write a query in DQL or Cypher, or begin with one of these.":"Import a file in Data, write a mutation, or take the tour with an \
+example."),e.map(({title:n,text:r})=>y("button",{class:"framed",onClick:()=>t(r)},n)),(e.length===0||B.value.has("director.film"))&&y("a",{class:"button",href:"\
+#tour"},"Take the tour, five minutes"))}var Gc=Dc(()=>X.value.text),Qa;function Fn(e){let t=X.value.text.split(`
+`),n=t.slice(0,e-1).reduce((s,o)=>s+o.length+1,0),r=/^\s*/.exec(t[e-1]??"")[0].length;Qa?.select(n+r,n+(t[e-1]?.length??0))}function Va(){let e=X.value,{error:t,
+text:n,result:r}=me.value,s=cn(e.text),o=J(e.text);qc(()=>{o&&Ko().catch(()=>{})},[o]);let a=n===e.text,i=Qr(()=>{let d=De.value&&!s&&!o?Aa(e.text,C.value):[];return t instanceof
+z&&a?[...d,...Jc(t,n)]:d},[t,e.text,C.value]),l=Qr(()=>a&&r&&!t?Oa(r.plan,r.data):new Map,[r,a,t]);return Q("section",{class:"panel","aria-label":"Query"},Q(Rn,
+{text:Gc,label:"DQL or Cypher",cypher:{isCypher:J,keywords:Xe},marks:i,counts:l,onChange:d=>Pn({text:d}),onRun:()=>{_e()},suggest:(d,u)=>J(d)?La(d,u,C.value,Kt.
+value):ds(d,u,C.value),explain:(d,u)=>J(d)?Ma(d,u,Kt.value):ms(d,u,C.value),onReady:d=>Qa=d}),Q(Wc,null),Q("div",{class:"bar"},Q("button",{class:"run",onClick:()=>{
+_e()}},s?"Preview":"Run"," ",Q("kbd",null,"Ctrl \u21B5")),!s&&Q("button",{onClick:()=>{Xt.value="Plan",_e(!0)}},"Explain"),Q("span",{class:"fill"}),Q(zc,null),Q(
+Uc,null)),Q(Ia,{current:e.text,open:d=>fe(d.text,d.values)}))}function Wc(){let{text:e,values:t}=X.value,n=Qr(()=>dn(e),[e]);return Q("div",{class:"parameters"},
+n.map(({name:r,type:s,initial:o,required:a})=>Q("label",{key:r},Q("code",null,r),Q("input",{value:t[r]??"",placeholder:o,required:a,spellcheck:!1,inputMode:s===
+"int"||s==="float"?"decimal":void 0,onInput:i=>Pn({values:{...X.value.values,[r]:i.currentTarget.value}}),onKeyDown:i=>i.key==="Enter"&&!i.ctrlKey&&!i.metaKey&&
+void _e()}),Q("span",{class:"small dim"},s))))}function zc(){let{text:e,values:t}=X.value,n=we.value.some(r=>r.text===e&&r.saved);return Q("button",{disabled:e.
+trim()==="","aria-pressed":n,onClick:()=>{mn(e,t,!n)}},n?"Saved \u2605":"Save")}function Uc(){let[e,t]=Fc(""),n=ta(X.value);return Q("button",{onClick:()=>{navigator.
+clipboard.writeText(n).then(()=>t(n))}},e===n?"Copied":"Copy link")}function Jc(e,t){if(e.line===0)return[];if(J(t))return[{...vs(t,e.line,e.column),severity:"e\
+rror",message:e.message}];let r=t.split(`
+`).slice(0,e.line-1).reduce((a,i)=>a+i.length+1,0),s=Math.max(0,Math.min(r+Math.max(0,e.column-1),t.length-1)),o=ke(t).tokens.find(a=>a.from<=s&&s<a.to);return[
+{from:o?.from??s,to:o?.to??s+1,severity:"error",message:e.message}]}function Ka(){return Gn("main",{class:"query"},Gn("h1",{class:"hidden"},"Query"),Gn(Va,null),Gn(Ba,null))}import{h as $,signal as ed,useEffect as ii,useMemo as td,useState as zn}from"../lib/preact.js";var Ya=["string","int","float","bigfloat","bool","datetime","geo","password","float32vector","default","uid"];function Za(e){let t=["exact","hash","term","fullt\
+ext","search","trigram","ngram","sha256"];return{string:t,default:t,datetime:["year","month","day","hour"]}[e]??(["int","float","bigfloat","bool","geo"].includes(
+e)?[e]:[])}var Wn=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function Vr(e){let t=[e.tokenizer?.length?`@index(${e.tokenizer.join(", ")})`:"",e.reverse&&"@reverse",e.count&&
+"@count",e.lang&&"@lang",e.unique?"@unique":e.upsert&&"@upsert",e.no_conflict&&"@noconflict",e.owns&&"@owns",e.crdt&&`@crdt(${e.crdt})`].filter(Boolean);return`${Wn(
+e.predicate)}: ${e.list?`[${e.type}]`:e.type} ${t.map(n=>`${n} `).join("")}.`}function Xa(e){let t=(e.unique??[]).map(n=>`@unique(${n.map(Wn).join(", ")}) `).join(
+"");return`type ${Wn(e.name)} ${t}{
+${e.fields.map(n=>`  ${Wn(n.name)}
+`).join("")}}`}import{h as P,useEffect as si,useRef as Hc,useState as en}from"../lib/preact.js";import{signal as Bc}from"../lib/preact.js";async function ei(e,t){return(await h("/alter?dryRun=true",{type:"application/dql",body:e,signal:t})).data}async function ti(e){await h("/alter?runInBackground=\
+true",{type:"application/dql",body:e}),await $e(),Yr()}async function ni(e,t){await h("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:t}:
+{dropOp:"TYPE",dropValue:t})}),await $e()}var Kr=Bc(new Map);async function Yr(){for(;;){let[e]=await h("/health").catch(()=>[]),t=new Map((e?.indexing??[]).map(
+n=>[n,0]));for(let n of e?.builds??[])t.set(n.predicate,n.done);if(Kr.value=t,t.size===0)return;await new Promise(n=>setTimeout(n,500))}}async function ri(e){let t=new Map;
+for(let n=0;n<e.length;n+=50){let r=e.slice(n,n+50),s=r.map((a,i)=>`p${i}(func: has(${E(a.predicate)}${a.lang?"@.":""})) { count(uid) }`),o=await re(`{ ${s.join(
 `
-`),onChange:b=>o(b.currentTarget.value.split(`
-`))},t.map(b=>re("option",{value:b.join(`
-`)},b.join(" \u203A ")))),re("input",{type:"search","aria-label":"Filter rows",placeholder:"Filter",value:i,onInput:b=>l(b.currentTarget.value)}),re("span",{class:"\
-dim"},u.rows.length.toLocaleString("en")," rows"),re("span",{class:"fill"}),re("button",{onClick:()=>navigator.clipboard.writeText(ar(u))},"Copy"),re("button",{
-onClick:()=>yt(`${c.join("-")}.csv`,`\uFEFF${ar(u)}`,"text/csv")},"CSV")),re(vt,{label:c.join(" \u203A "),count:u.rows.length,height:29,header:N,render:b=>re("d\
-iv",{role:"row",key:b,"aria-rowindex":b+1,style:m},u.rows[b].map((E,f)=>re("div",{role:"cell",class:u.columns[f].isNumber?"number":"",title:W(E).length>40?W(E):
-void 0},W(E))))}))}function Al(e,n,t){let r=n.slice(0,200).reduce((o,s)=>Math.max(o,W(s[t]).length),e.length+2);return`${Math.min(360,Math.max(64,24+r*7.2))}px`}import{h as Or,useEffect as Dl,useState as Fl}from"../lib/preact.js";function la({started:e,cancel:n}){let[t,r]=Fl(Date.now());Dl(()=>{let s=setInterval(()=>r(Date.
-now()),200);return()=>clearInterval(s)},[]);let o=(t-e)/1e3;return o<.2?null:Or("div",{class:"notice",role:"status"},Or("p",{class:"dim"},"Running",o>=2?` for ${Math.
-floor(o)} s`:"","\u2026"),n&&o>=2&&Or("button",{class:"framed",onClick:n},"Cancel"))}var Gl=["Graph","Table","JSON","Plan"],En=ql(void 0),da=ca(()=>pn(pe.value.result?.data??{},ye)),Ut=ca(()=>En.value??(da.value.edges.size>0||!pe.value.result?"G\
-raph":"Table"));function ua(){let e=pe.value,{result:n,error:t,started:r,pending:o,message:s,plan:a}=e,i=Ut.value==="Plan"?a!==void 0:n!==void 0;return w("secti\
-on",{class:"panel","aria-label":"Result"},w("div",{class:"head wrap"},w("div",{class:"views",role:"tablist","aria-label":"View"},Gl.map(l=>w("button",{role:"tab",
-"aria-selected":Ut.value===l,onClick:()=>En.value=l},l))),w("span",{class:"fill"}),n&&w(zl,{result:n})),r&&w(la,{started:r,cancel:$o}),t&&w(Wl,{error:t,text:e.text}),
-!t&&(o??n)?.warnings.map(l=>w("p",{class:"notice",role:"status",key:l},"Warning: ",l,".")),o&&w(Bl,{change:o}),s&&w("p",{class:"notice",role:"status"},s),w("div",
-{class:`result ${t?"stale":""}`},i?w(Ul,{run:e}):!r&&!t&&!o&&!s&&w(Jl,null)))}function zl({result:e}){let n=da.value;return w("p",{class:"summary",role:"status"},
-n.nodes.size>0&&w("span",null,w("b",null,n.nodes.size.toLocaleString("en"))," nodes, ",w("b",null,n.edges.size.toLocaleString("en"))," edges"," "),"in ",w("b",null,
-e.milliseconds.toFixed(1)," ms"))}function Wl({error:e,text:n}){let t=e instanceof J?e.line:0,r=e instanceof J&&e.class==="exhausted",o=()=>{navigator.clipboard.
-writeText(`${e.message}
-
-${n}
-
-${navigator.userAgent}`)};return w("div",{class:"notice error",role:"alert"},w("p",null,e.message,r&&`
-Request less: add (first: 100) to the edge with the most results.`),t>0&&w("button",{onClick:()=>Ln(t)},"Go to line ",t),w("button",{onClick:o},"Copy report"))}
-function Bl({change:e}){let n=Object.keys(e.uids).length;return w("div",{class:"notice",role:"status"},w("p",null,"This changes ",w("b",null,e.edges.toLocaleString(
-"en"))," ",e.edges===1?"value or edge":"values and edges",e.predicates.length>0&&` of ${e.predicates.join(", ")}`,n>0&&`, and adds ${n} ${n===1?"node":"nodes"}`,
-". Nothing is saved yet."),w("button",{class:"run",onClick:()=>{br(!0)}},"Change data"),w("button",{onClick:()=>{br(!1)}},"Discard"))}function Ul({run:e}){let n=Il(
-()=>xe(e.text).tokens.some(o=>o.text==="uid"&&o.place==="body"&&o.role==="keyword"),[e.text]);if(Ut.value==="Plan")return w(ra,{plan:e.plan,goToLine:Ln});let{data:t,
-plan:r}=e.result;return Ut.value==="JSON"?w($n,{data:t,withUids:n}):Object.values(t).every(o=>o.length===0)?w(Ql,{result:e.result,text:e.text}):Ut.value==="Grap\
-h"?w(aa,{result:e.result,key:r}):w(ia,{data:t,withUids:n})}function Ql({result:e,text:n}){let t=Zo(e.plan),{unknownPredicates:r}=e;return w("div",{class:"empty"},
-w("h2",null,"Nothing found"),r.length>0&&w("p",null,"No predicate has the name ",r.join(", "),"."),ea(n,P.value).map(o=>w("p",null,w("code",null,o)," searches o\
-nly values without a language. Write ",w("code",null,o,"@en")," for English, or ",w("code",null,o,"@.")," ","for any language.")),t&&w("p",{class:"dim"},w("code",
-null,t.name)," is the first step without a result: ",t.operation,t.filter&&`, filter ${t.filter}`,"."),t?.line&&w("button",{class:"framed",onClick:()=>Ln(t.line)},
-"Go to line ",t.line))}function Jl(){let e=is(P.value);if(!De.value)return null;let n=t=>{me(t),_e()};return w("div",{class:"empty"},w("h2",null,e.length>0?"Ask\
- the database":"The database is empty"),w("p",{class:"dim"},e.length>0?"Write a query, or begin with one of these.":"Import a file in Data, write a mutation, or\
- take the tour with an example."),e.map(({title:t,text:r})=>w("button",{class:"framed",onClick:()=>n(r)},t)),(e.length===0||B.value.has("director.film"))&&w("a",
-{class:"button",href:"#tour"},"Take the tour, five minutes"))}var Kl=Vl(()=>X.value.text),pa;function Ln(e){let n=X.value.text.split(`
-`),t=n.slice(0,e-1).reduce((o,s)=>o+s.length+1,0),r=/^\s*/.exec(n[e-1]??"")[0].length;pa?.select(t+r,t+(n[e-1]?.length??0))}function ma(){let e=X.value,{error:n,
-text:t,result:r}=pe.value,o=Lt(e.text),s=t===e.text,a=Er(()=>{let c=De.value&&!o?Xo(e.text,P.value):[];return n instanceof J&&s?[...c,...ec(n,t)]:c},[n,e.text,P.
-value]),i=Er(()=>s&&r&&!n?Yo(r.plan,r.data):new Map,[r,s,n]);return Q("section",{class:"panel","aria-label":"Query"},Q(xn,{text:Kl,label:"DQL",marks:a,counts:i,
-onChange:c=>hn({text:c}),onRun:()=>{_e()},suggest:(c,d)=>Br(c,d,P.value),explain:(c,d)=>Jr(c,d,P.value),onReady:c=>pa=c}),Q(Yl,null),Q("div",{class:"bar"},Q("bu\
-tton",{class:"run",onClick:()=>{_e()}},o?"Preview":"Run"," ",Q("kbd",null,"Ctrl \u21B5")),!o&&Q("button",{onClick:()=>{En.value="Plan",_e(!0)}},"Explain"),Q("sp\
-an",{class:"fill"}),Q(Zl,null),Q(Xl,null)),Q(na,{current:e.text,open:c=>me(c.text,c.values)}))}function Yl(){let{text:e,values:n}=X.value,t=Er(()=>Yt(e),[e]);return Q(
-"div",{class:"parameters"},t.map(({name:r,type:o,initial:s,required:a})=>Q("label",{key:r},Q("code",null,r),Q("input",{value:n[r]??"",placeholder:s,required:a,spellcheck:!1,
-inputMode:o==="int"||o==="float"?"decimal":void 0,onInput:i=>hn({values:{...X.value.values,[r]:i.currentTarget.value}}),onKeyDown:i=>i.key==="Enter"&&!i.ctrlKey&&
-!i.metaKey&&void _e()}),Q("span",{class:"small dim"},o))))}function Zl(){let{text:e,values:n}=X.value,t=he.value.some(r=>r.text===e&&r.saved);return Q("button",
-{disabled:e.trim()==="","aria-pressed":t,onClick:()=>{tn(e,n,!t)}},t?"Saved \u2605":"Save")}function Xl(){let[e,n]=Hl(""),t=So(X.value);return Q("button",{onClick:()=>{
-navigator.clipboard.writeText(t).then(()=>n(t))}},e===t?"Copied":"Copy link")}function ec(e,n){if(e.line===0)return[];let r=n.split(`
-`).slice(0,e.line-1).reduce((a,i)=>a+i.length+1,0),o=Math.max(0,Math.min(r+Math.max(0,e.column-1),n.length-1)),s=xe(n).tokens.find(a=>a.from<=o&&o<a.to);return[
-{from:s?.from??o,to:s?.to??o+1,severity:"error",message:e.message}]}function fa(){return Rn("main",{class:"query"},Rn("h1",{class:"hidden"},"Query"),Rn(ma,null),Rn(ua,null))}import{h as $,signal as cc,useEffect as Ta,useMemo as dc,useState as jn}from"../lib/preact.js";var ga=["string","int","float","bigfloat","bool","datetime","geo","password","float32vector","default","uid"];function ba(e){let n=["exact","hash","term","fullt\
-ext","search","trigram","ngram","sha256"];return{string:n,default:n,datetime:["year","month","day","hour"]}[e]??(["int","float","bigfloat","bool","geo"].includes(
-e)?[e]:[])}var Mn=e=>/^[\w.-]+$/.test(e)?e:`<${e}>`;function Lr(e){let n=[e.tokenizer?.length?`@index(${e.tokenizer.join(", ")})`:"",e.reverse&&"@reverse",e.count&&
-"@count",e.lang&&"@lang",e.unique?"@unique":e.upsert&&"@upsert",e.no_conflict&&"@noconflict",e.owns&&"@owns",e.crdt&&`@crdt(${e.crdt})`].filter(Boolean);return`${Mn(
-e.predicate)}: ${e.list?`[${e.type}]`:e.type} ${n.map(t=>`${t} `).join("")}.`}function va(e){let n=(e.unique??[]).map(t=>`@unique(${t.map(Mn).join(", ")}) `).join(
-"");return`type ${Mn(e.name)} ${n}{
-${e.fields.map(t=>`  ${Mn(t.name)}
-`).join("")}}`}import{h as O,useEffect as ka,useRef as nc,useState as Qt}from"../lib/preact.js";import{signal as tc}from"../lib/preact.js";async function ya(e,n){return(await k("/alter?dryRun=true",{type:"application/dql",body:e,signal:n})).data}async function ha(e){await k("/alter?runInBackground=\
-true",{type:"application/dql",body:e}),await ke(),Mr()}async function wa(e,n){await k("/alter",{type:"application/json",body:JSON.stringify(e==="dropAttr"?{dropAttr:n}:
-{dropOp:"TYPE",dropValue:n})}),await ke()}var Rr=tc(new Map);async function Mr(){for(;;){let[e]=await k("/health").catch(()=>[]),n=new Map((e?.indexing??[]).map(
-t=>[t,0]));for(let t of e?.builds??[])n.set(t.predicate,t.done);if(Rr.value=n,n.size===0)return;await new Promise(t=>setTimeout(t,500))}}async function xa(e){let n=new Map;
-for(let t=0;t<e.length;t+=50){let r=e.slice(t,t+50),o=r.map((a,i)=>`p${i}(func: has(${L(a.predicate)}${a.lang?"@.":""})) { count(uid) }`),s=await Z(`{ ${o.join(
-`
-`)} }`,{timeout:"2s"}).catch(()=>{});s&&r.forEach((a,i)=>n.set(a.predicate,Number(s.data[`p${i}`]?.[0]?.count??0)))}return n}function $a({edited:e,close:n}){let[t,r]=Qt("predicate"in e?e.predicate:void 0),o="text"in e?e.text:Lr(e.predicate),[s,a]=Qt(o),[i,l]=Qt(),[c,d]=Qt(""),u="predi\
-cate"in e&&e.isNew,m="title"in e?e.title:u?"New predicate":`Change ${e.predicate.predicate}`,p="predicate"in e&&!u?ze(rr,e.predicate.predicate):ze(rr);ka(()=>{if(l(
-void 0),d(""),!p||s===o||t?.predicate==="")return;let x=new AbortController,S=setTimeout(()=>{ya(s,x.signal).then(Ae=>{l(Ae),ae.value={kind:"previewed",subject:s}},
-Ae=>!x.signal.aborted&&d(Ae.message))},150);return()=>{clearTimeout(S),x.abort()}},[s]);let N=x=>{let S={...t,...x};x.type&&Object.assign(S,{tokenizer:[],lang:S.
-lang&&S.type==="string",reverse:S.reverse&&S.type==="uid",owns:S.owns&&S.type==="uid",list:S.list&&S.type!=="bool"&&S.type!=="password"}),r(S),a(Lr(S))},b=()=>{
-ha(s).then(()=>n(e),x=>d(x.message))},E=nc(null);ka(()=>{E.current?.scrollIntoView({block:"nearest"}),E.current?.contains(document.activeElement)||E.current?.focus()},
-[]);let f=i?.predicates.find(x=>x.refusal);return O("section",{class:"panel change",ref:E,tabIndex:-1,"aria-label":m},O("div",{class:"head"},O("h2",null,m),O("s\
-pan",{class:"fill"}),!u&&p&&O(oc,{edited:e,close:()=>n(e),fail:d}),O("button",{"aria-label":"Close",onClick:()=>n(e)},"\xD7")),O("div",{class:"form"},t&&O(sc,{predicate:t,
-isNew:u,change:N}),O("textarea",{class:"mono","aria-label":"Schema text",rows:t?1:8,value:s,spellcheck:!1,onInput:x=>{a(x.currentTarget.value),r(void 0)}}),O("d\
-iv",{class:"row wrap",role:"status"},c&&O("p",{class:"bad"},c),f&&O("p",{class:"bad"},f.refusal," ",f.node&&O("a",{href:`#explore?node=${f.node}`},"Show the nod\
-e")),!p&&O("p",{class:"dim"},"You may read this definition, but not change it."),i&&!f&&O("p",{class:"dim"},rc(i))),O("div",{class:"row"},O("button",{class:"run",
-disabled:!i||f!==void 0||!p,onClick:b},"Apply"),O("button",{onClick:()=>{navigator.clipboard.writeText(s)}},"Copy text"))))}function rc({predicates:e,types:n,seconds:t}){
-let r=e.reduce((s,a)=>s+a.values,0);if(e.length===0&&n.length===0)return"This changes nothing.";let o=e.flatMap(s=>s.builds??[]);return r===0?"This takes effect\
- immediately.":`Reads ${r.toLocaleString("en")} values${o.length>0?` to build ${o.join(", ")}`:""}, in ${_t(t)}. Queries and changes continue.`}function sc({predicate:e,
-isNew:n,change:t}){let r=Nn(),o=ba(e.type),s=e.tokenizer??[],a=c=>e.type==="datetime"?[]:s.filter(d=>d!==c),i=c=>t({tokenizer:s.includes(c)?a(c):[...a(c),c]}),l=(c,d)=>O(
-"label",{class:"row"},O("input",{type:"checkbox",checked:!!e[c],onChange:()=>t({[c]:!e[c]})}),d);return O("div",{class:"row wrap choices-row"},n&&O("label",{class:"\
-row"},"Name ",O("input",{class:"mono",ref:r,value:e.predicate,onInput:c=>t({predicate:c.currentTarget.value})})),O("label",{class:"row"},"Type"," ",O("select",{
-value:e.type,onChange:c=>t({type:c.currentTarget.value})},ga.map(c=>O("option",null,c)))),!["bool","password"].includes(e.type)&&l("list","list"),e.type==="stri\
-ng"&&!e.list&&l("lang","languages"),e.type==="uid"?[l("reverse","reverse"),l("count","count")]:null,o.length>0&&O("fieldset",{class:"row wrap"},O("legend",null,
-"Index"),o.map(c=>O("label",{class:"row"},O("input",{type:"checkbox",checked:s.includes(c),onChange:()=>i(c)}),c))),s.length>0&&l("unique","unique"))}function oc({
-edited:e,close:n,fail:t}){let[r,o]=Qt(),s="predicate"in e?e.predicate.predicate:/^type <?([^>\s{]+)/.exec(e.text)?.[1]??"",a="text"in e;if(s===""||"title"in e&&
-e.title==="New type")return null;if(r===void 0)return O("button",{class:"danger",onClick:()=>o("")},"Drop\u2026");let i=()=>{wa(a?"dropType":"dropAttr",s).then(
-n,l=>t(l.message))};return O("span",{class:"row"},O("input",{"aria-label":`Type ${s} to delete it${a?"":" with all its data"}`,placeholder:`Type ${s}`,value:r,onInput:l=>o(
-l.currentTarget.value)}),O("button",{class:"danger",disabled:r!==s,onClick:i},"Drop ",a?"the type":"it with all data"))}import{h as Je,useEffect as ac,useState as jr}from"../lib/preact.js";var ic="no type";async function lc(e){let n=e.flatMap(a=>a.fields.filter(i=>B.value.get(i.name)?.type==="uid").map(i=>[a.name,i.name])),t=n.map(([a,i],l)=>{let[
-c,d]=[L(i),B.value.get(i).list?"(first: 5)":""];return`e${l}(func: type(${L(a)}), first: 50) @filter(has(${c})) { to: ${c} ${d} { uid dgraph.type } }`}),r=t.length>
-0?(await Z(`{ ${t.join(`
-`)} }`,{timeout:"10s"})).data:{},o=new Map;for(let[a,[i,l]]of n.entries()){let c=(r[`e${a}`]??[]).flatMap(d=>Be(d.to));for(let d of new Set(c.flatMap(u=>u["dgra\
-ph.type"]??[ic]))){let u=o.get(`${i} ${d}`);o.set(`${i} ${d}`,{from:i,to:d,name:u?`${u.name}, ${l}`:l})}}let s=[...e.map(a=>a.name),...[...o.values()].map(a=>a.
-to)];return{nodes:new Map(s.map(a=>[a,{uid:a,label:a,type:a,edge:""}])),edges:o}}function Sa({edit:e}){let{types:n}=P.value,[t,r]=jr(),[o,s]=jr(""),[a,i]=jr();if(ac(
-()=>{lc(n).then(r,d=>s(d.message))},[n]),!t||n.length===0)return Je("p",{class:"empty dim"},o||(t?"The schema has no types to draw.":"Loading\u2026"));let l=n.find(
-d=>d.name===a),c=l&&Je("aside",{class:"node","aria-label":"Selected type"},Je("h2",{class:"cut"},l.name),Je("dl",null,l.fields.map(({name:d})=>Je("div",null,Je(
-"dt",null,d),Je("dd",null,[...t.edges.values()].filter(u=>u.from===l.name&&u.name.split(", ").includes(d)).map(u=>`\u2192 ${u.to}`).join(" ")||B.value.get(d)?.type)))));
-return Je(kt,{graph:t,selected:a?[a]:[],select:i,expand:()=>l&&e(l),panel:c})}var be=cc(void 0),uc={predicate:{predicate:"",type:"string"},isNew:!0},Na=e=>be.value={title:`Type ${e.name}`,text:va(e)},pc=e=>{be.value===e&&(be.value=void 0)};
-function Pa(){let[e,n]=jn(""),[t,r]=jn("List"),[o,s]=jn(new Map),[a,i]=jn(new Map),{predicates:l,types:c}=P.value;Ta(()=>{Mr()},[]),Ta(()=>{xa(l).then(s,()=>{}),
-nr().then(u=>i(new Map(u.map(m=>[m.predicate,m.bytes??0]))),()=>{})},[l]);let d=dc(()=>l.filter(u=>u.predicate.toLowerCase().includes(e.toLowerCase())),[l,e]);return $(
-"main",{class:`schema ${be.value?"editing":""}`},$("section",{class:"panel","aria-label":"Predicates"},$("div",{class:"head"},$("h1",null,"Schema"),$("div",{class:"\
-views",role:"tablist","aria-label":"View"},["List","Graph"].map(u=>$("button",{role:"tab","aria-selected":t===u,onClick:()=>r(u)},u))),$("input",{type:"search",
-hidden:t!=="List","aria-label":"Find a predicate",placeholder:"Find a predicate",value:e,onInput:u=>n(u.currentTarget.value)}),$("span",{class:"dim"},l.length,"\
- predicates"),$("span",{class:"fill"}),$("button",{class:"framed",onClick:()=>be.value=uc},"New predicate")),t==="Graph"&&$(Sa,{edit:Na}),$("div",{class:"scroll",
-hidden:t!=="List",tabIndex:0,role:"region","aria-label":"List of predicates"},$("table",{class:"list"},$("thead",null,$("tr",null,$("th",null,"Predicate"),$("th",
-null,"Type"),$("th",null,"Index"),$("th",null,"Other"),$("th",{class:"number"},"Nodes"),$("th",{class:"number"},"Size"))),$("tbody",null,d.map(u=>$(mc,{key:u.predicate,
-predicate:u,count:o.get(u.predicate),bytes:a.get(u.predicate)})))),l.length===0&&$("p",{class:"empty dim"},"The database has no predicates yet. The first write \
+`)} }`,{timeout:"2s"}).catch(()=>{});o&&r.forEach((a,i)=>t.set(a.predicate,Number(o.data[`p${i}`]?.[0]?.count??0)))}return t}function oi({edited:e,close:t}){let[n,r]=en("predicate"in e?e.predicate:void 0),s="text"in e?e.text:Vr(e.predicate),[o,a]=en(s),[i,l]=en(),[c,d]=en(""),u="predi\
+cate"in e&&e.isNew,m="title"in e?e.title:u?"New predicate":`Change ${e.predicate.predicate}`,p="predicate"in e&&!u?ze(gr,e.predicate.predicate):ze(gr);si(()=>{if(l(
+void 0),d(""),!p||o===s||n?.predicate==="")return;let w=new AbortController,T=setTimeout(()=>{ei(o,w.signal).then(Ie=>{l(Ie),ie.value={kind:"previewed",subject:o}},
+Ie=>!w.signal.aborted&&d(Ie.message))},150);return()=>{clearTimeout(T),w.abort()}},[o]);let x=w=>{let T={...n,...w};w.type&&Object.assign(T,{tokenizer:[],lang:T.
+lang&&T.type==="string",reverse:T.reverse&&T.type==="uid",owns:T.owns&&T.type==="uid",list:T.list&&T.type!=="bool"&&T.type!=="password"}),r(T),a(Vr(T))},S=()=>{
+ti(o).then(()=>t(e),w=>d(w.message))},A=Hc(null);si(()=>{A.current?.scrollIntoView({block:"nearest"}),A.current?.contains(document.activeElement)||A.current?.focus()},
+[]);let f=i?.predicates.find(w=>w.refusal);return P("section",{class:"panel change",ref:A,tabIndex:-1,"aria-label":m},P("div",{class:"head"},P("h2",null,m),P("s\
+pan",{class:"fill"}),!u&&p&&P(Kc,{edited:e,close:()=>t(e),fail:d}),P("button",{"aria-label":"Close",onClick:()=>t(e)},"\xD7")),P("div",{class:"form"},n&&P(Vc,{predicate:n,
+isNew:u,change:x}),P("textarea",{class:"mono","aria-label":"Schema text",rows:n?1:8,value:o,spellcheck:!1,onInput:w=>{a(w.currentTarget.value),r(void 0)}}),P("d\
+iv",{class:"row wrap",role:"status"},c&&P("p",{class:"bad"},c),f&&P("p",{class:"bad"},f.refusal," ",f.node&&P("a",{href:`#explore?node=${f.node}`},"Show the nod\
+e")),!p&&P("p",{class:"dim"},"You may read this definition, but not change it."),i&&!f&&P("p",{class:"dim"},Qc(i))),P("div",{class:"row"},P("button",{class:"run",
+disabled:!i||f!==void 0||!p,onClick:S},"Apply"),P("button",{onClick:()=>{navigator.clipboard.writeText(o)}},"Copy text"))))}function Qc({predicates:e,types:t,seconds:n}){
+let r=e.reduce((o,a)=>o+a.values,0);if(e.length===0&&t.length===0)return"This changes nothing.";let s=e.flatMap(o=>o.builds??[]);return r===0?"This takes effect\
+ immediately.":`Reads ${r.toLocaleString("en")} values${s.length>0?` to build ${s.join(", ")}`:""}, in ${Gt(n)}. Queries and changes continue.`}function Vc({predicate:e,
+isNew:t,change:n}){let r=jn(),s=Za(e.type),o=e.tokenizer??[],a=c=>e.type==="datetime"?[]:o.filter(d=>d!==c),i=c=>n({tokenizer:o.includes(c)?a(c):[...a(c),c]}),l=(c,d)=>P(
+"label",{class:"row"},P("input",{type:"checkbox",checked:!!e[c],onChange:()=>n({[c]:!e[c]})}),d);return P("div",{class:"row wrap choices-row"},t&&P("label",{class:"\
+row"},"Name ",P("input",{class:"mono",ref:r,value:e.predicate,onInput:c=>n({predicate:c.currentTarget.value})})),P("label",{class:"row"},"Type"," ",P("select",{
+value:e.type,onChange:c=>n({type:c.currentTarget.value})},Ya.map(c=>P("option",null,c)))),!["bool","password"].includes(e.type)&&l("list","list"),e.type==="stri\
+ng"&&!e.list&&l("lang","languages"),e.type==="uid"?[l("reverse","reverse"),l("count","count")]:null,s.length>0&&P("fieldset",{class:"row wrap"},P("legend",null,
+"Index"),s.map(c=>P("label",{class:"row"},P("input",{type:"checkbox",checked:o.includes(c),onChange:()=>i(c)}),c))),o.length>0&&l("unique","unique"))}function Kc({
+edited:e,close:t,fail:n}){let[r,s]=en(),o="predicate"in e?e.predicate.predicate:/^type <?([^>\s{]+)/.exec(e.text)?.[1]??"",a="text"in e;if(o===""||"title"in e&&
+e.title==="New type")return null;if(r===void 0)return P("button",{class:"danger",onClick:()=>s("")},"Drop\u2026");let i=()=>{ni(a?"dropType":"dropAttr",o).then(
+t,l=>n(l.message))};return P("span",{class:"row"},P("input",{"aria-label":`Type ${o} to delete it${a?"":" with all its data"}`,placeholder:`Type ${o}`,value:r,onInput:l=>s(
+l.currentTarget.value)}),P("button",{class:"danger",disabled:r!==o,onClick:i},"Drop ",a?"the type":"it with all data"))}import{h as Qe,useEffect as Yc,useState as Zr}from"../lib/preact.js";var Zc="no type";async function Xc(e){let t=e.flatMap(a=>a.fields.filter(i=>B.value.get(i.name)?.type==="uid").map(i=>[a.name,i.name])),n=t.map(([a,i],l)=>{let[
+c,d]=[E(i),B.value.get(i).list?"(first: 5)":""];return`e${l}(func: type(${E(a)}), first: 50) @filter(has(${c})) { to: ${c} ${d} { uid dgraph.type } }`}),r=n.length>
+0?(await re(`{ ${n.join(`
+`)} }`,{timeout:"10s"})).data:{},s=new Map;for(let[a,[i,l]]of t.entries()){let c=(r[`e${a}`]??[]).flatMap(d=>Je(d.to));for(let d of new Set(c.flatMap(u=>u["dgra\
+ph.type"]??[Zc]))){let u=s.get(`${i} ${d}`);s.set(`${i} ${d}`,{from:i,to:d,name:u?`${u.name}, ${l}`:l})}}let o=[...e.map(a=>a.name),...[...s.values()].map(a=>a.
+to)];return{nodes:new Map(o.map(a=>[a,{uid:a,label:a,type:a,edge:""}])),edges:s}}function ai({edit:e}){let{types:t}=C.value,[n,r]=Zr(),[s,o]=Zr(""),[a,i]=Zr();if(Yc(
+()=>{Xc(t).then(r,d=>o(d.message))},[t]),!n||t.length===0)return Qe("p",{class:"empty dim"},s||(n?"The schema has no types to draw.":"Loading\u2026"));let l=t.find(
+d=>d.name===a),c=l&&Qe("aside",{class:"node","aria-label":"Selected type"},Qe("h2",{class:"cut"},l.name),Qe("dl",null,l.fields.map(({name:d})=>Qe("div",null,Qe(
+"dt",null,d),Qe("dd",null,[...n.edges.values()].filter(u=>u.from===l.name&&u.name.split(", ").includes(d)).map(u=>`\u2192 ${u.to}`).join(" ")||B.value.get(d)?.type)))));
+return Qe(Ot,{graph:n,selected:a?[a]:[],select:i,expand:()=>l&&e(l),panel:c})}var ve=ed(void 0),nd={predicate:{predicate:"",type:"string"},isNew:!0},li=e=>ve.value={title:`Type ${e.name}`,text:Xa(e)},rd=e=>{ve.value===e&&(ve.value=void 0)};
+function ci(){let[e,t]=zn(""),[n,r]=zn("List"),[s,o]=zn(new Map),[a,i]=zn(new Map),{predicates:l,types:c}=C.value;ii(()=>{Yr()},[]),ii(()=>{ri(l).then(o,()=>{}),
+fr().then(u=>i(new Map(u.map(m=>[m.predicate,m.bytes??0]))),()=>{})},[l]);let d=td(()=>l.filter(u=>u.predicate.toLowerCase().includes(e.toLowerCase())),[l,e]);return $(
+"main",{class:`schema ${ve.value?"editing":""}`},$("section",{class:"panel","aria-label":"Predicates"},$("div",{class:"head"},$("h1",null,"Schema"),$("div",{class:"\
+views",role:"tablist","aria-label":"View"},["List","Graph"].map(u=>$("button",{role:"tab","aria-selected":n===u,onClick:()=>r(u)},u))),$("input",{type:"search",
+hidden:n!=="List","aria-label":"Find a predicate",placeholder:"Find a predicate",value:e,onInput:u=>t(u.currentTarget.value)}),$("span",{class:"dim"},l.length,"\
+ predicates"),$("span",{class:"fill"}),$("button",{class:"framed",onClick:()=>ve.value=nd},"New predicate")),n==="Graph"&&$(ai,{edit:li}),$("div",{class:"scroll",
+hidden:n!=="List",tabIndex:0,role:"region","aria-label":"List of predicates"},$("table",{class:"list"},$("thead",null,$("tr",null,$("th",null,"Predicate"),$("th",
+null,"Type"),$("th",null,"Index"),$("th",null,"Other"),$("th",{class:"number"},"Nodes"),$("th",{class:"number"},"Size"))),$("tbody",null,d.map(u=>$(sd,{key:u.predicate,
+predicate:u,count:s.get(u.predicate),bytes:a.get(u.predicate)})))),l.length===0&&$("p",{class:"empty dim"},"The database has no predicates yet. The first write \
 defines them, or a new one here."))),$("section",{class:"panel types","aria-label":"Types"},$("div",{class:"head"},$("h2",null,"Types"),$("span",{class:"fill"}),
-$("button",{onClick:()=>be.value={title:"New type",text:`type Name {
+$("button",{onClick:()=>ve.value={title:"New type",text:`type Name {
   
-}`}},"New type")),$("ul",{class:"scroll"},c.map(u=>$("li",{key:u.name},$("button",{onClick:()=>Na(u)},u.name),$("ul",null,u.fields.map(m=>$("li",{class:"mono"},
-m.name))))),c.length===0&&$("li",{class:"dim"},"A type is a list of predicates. It gives nodes a colour, and expand(_all_) its meaning."))),be.value&&$($a,{key:JSON.
-stringify(be.value),edited:be.value,close:pc}))}function mc({predicate:e,count:n,bytes:t}){let r=Rr.value.get(e.predicate),o=be.value&&"predicate"in be.value&&be.
-value.predicate===e,s=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict",e.owns&&"owns"].filter(Boolean);return $(
-"tr",{class:o?"on":""},$("td",null,$("button",{class:"mono",onClick:()=>be.value={predicate:e,isNew:!1}},e.predicate)),$("td",null,e.list?`[${e.type}]`:e.type,e.
-lang&&"@"),$("td",null,e.tokenizer?.join(" "),r!==void 0&&$("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),$("td",{class:"dim"},s.join(" ")),$("t\
-d",{class:"number"},n?.toLocaleString("en")),$("td",{class:"number"},t?V(t):""))}import{h as ve,useState as vc}from"../lib/preact.js";async function Ca(){await k("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await ke()}import{computed as fc,effect as gc,signal as bc}from"../lib/preact.js";var _n=e=>()=>{me(e),ie.value="editor",F("query")},_r=e=>pe.value.result?.data[e]??[],An=(e,n)=>ae.value?.kind===e&&ae.value.subject.includes(n),Re=[{title:"Ask",
-text:"A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:_n(`# Who directed the most films?
+}`}},"New type")),$("ul",{class:"scroll"},c.map(u=>$("li",{key:u.name},$("button",{onClick:()=>li(u)},u.name),$("ul",null,u.fields.map(m=>$("li",{class:"mono"},
+m.name))))),c.length===0&&$("li",{class:"dim"},"A type is a list of predicates. It gives nodes a colour, and expand(_all_) its meaning."))),ve.value&&$(oi,{key:JSON.
+stringify(ve.value),edited:ve.value,close:rd}))}function sd({predicate:e,count:t,bytes:n}){let r=Kr.value.get(e.predicate),s=ve.value&&"predicate"in ve.value&&ve.
+value.predicate===e,o=[e.reverse&&"reverse",e.count&&"count",e.unique?"unique":e.upsert&&"upsert",e.no_conflict&&"noconflict",e.owns&&"owns"].filter(Boolean);return $(
+"tr",{class:s?"on":""},$("td",null,$("button",{class:"mono",onClick:()=>ve.value={predicate:e,isNew:!1}},e.predicate)),$("td",null,e.list?`[${e.type}]`:e.type,e.
+lang&&"@"),$("td",null,e.tokenizer?.join(" "),r!==void 0&&$("progress",{"aria-label":`Index of ${e.predicate}`,value:r})),$("td",{class:"dim"},o.join(" ")),$("t\
+d",{class:"number"},t?.toLocaleString("en")),$("td",{class:"number"},n?V(n):""))}import{h as ye,useState as ld}from"../lib/preact.js";async function di(){await h("/v1/example",{method:"POST",type:"application/json",body:"{}"}),await $e()}import{computed as od,effect as ad,signal as id}from"../lib/preact.js";var Un=e=>()=>{fe(e),le.value="editor",D("query")},Xr=e=>me.value.result?.data[e]??[],Jn=(e,t)=>ie.value?.kind===e&&ie.value.subject.includes(t),Me=[{title:"Ask",
+text:"A query names the fields that you want. The result has the same shape.",action:{label:"Write a query",run:Un(`# Who directed the most films?
 {
   var(func: has(director.film)) { n as count(director.film) }
   prolific(func: uid(n), orderdesc: val(n), first: 3) {
@@ -759,9 +820,9 @@ text:"A query names the fields that you want. The result has the same shape.",ac
     films: val(n)
   }
 }
-`)},tasks:[{text:"Run it with Ctrl Enter, and open Table.",isDone:()=>_r("prolific").length>0},{text:"Change first: 3 to 5, and run it again.",isDone:()=>_r("pr\
+`)},tasks:[{text:"Run it with Ctrl Enter, and open Table.",isDone:()=>Xr("prolific").length>0},{text:"Change first: 3 to 5, and run it again.",isDone:()=>Xr("pr\
 olific").length>=5}]},{title:"See",text:"Edges lead from node to node. Nested braces follow them, and a tilde follows an edge backwards.",action:{label:"Write t\
-he next query",run:_n(`# What became of Kurosawa's films?
+he next query",run:Un(`# What became of Kurosawa's films?
 {
   kurosawa(func: eq(name@en, "Akira Kurosawa")) {
     name@en
@@ -774,12 +835,12 @@ he next query",run:_n(`# What became of Kurosawa's films?
     }
   }
 }
-`)},tasks:[{text:"Run it, and open Graph.",isDone:()=>_r("kurosawa").length>0},{text:"Click on a node, or go to the graph with Tab and press an arrow key. The p\
-anel shows everything about the node.",isDone:()=>ae.value?.kind==="selected"}]},{title:"Walk",text:"You need no query to look around. Explore begins with one n\
-ode, and each click adds neighbours.",action:{label:"Open Explore",run:()=>F("explore")},tasks:[{text:"Find \u201CJohn Sturges\u201D, and show his films: press E, or clic\
-k on director.film.",isDone:()=>An("expanded","John Sturges")},{text:"Which actors played for him and for Sergio Leone? Find \u201CSergio Leone\u201D, and ask how he is c\
-onnected to John Sturges.",isDone:()=>An("connected","Sergio Leone")&&An("connected","John Sturges")}]},{title:"Change",text:"A change is written as facts: subj\
-ect, predicate, object. This one adds you as a critic with a rating for a film.",action:{label:"Write the change",run:_n(`# Rate a film
+`)},tasks:[{text:"Run it, and open Graph.",isDone:()=>Xr("kurosawa").length>0},{text:"Click on a node, or go to the graph with Tab and press an arrow key. The p\
+anel shows everything about the node.",isDone:()=>ie.value?.kind==="selected"}]},{title:"Walk",text:"You need no query to look around. Explore begins with one n\
+ode, and each click adds neighbours.",action:{label:"Open Explore",run:()=>D("explore")},tasks:[{text:"Find \u201CJohn Sturges\u201D, and show his films: press E, or clic\
+k on director.film.",isDone:()=>Jn("expanded","John Sturges")},{text:"Which actors played for him and for Sergio Leone? Find \u201CSergio Leone\u201D, and ask how he is c\
+onnected to John Sturges.",isDone:()=>Jn("connected","Sergio Leone")&&Jn("connected","John Sturges")}]},{title:"Change",text:"A change is written as facts: subj\
+ect, predicate, object. This one adds you as a critic with a rating for a film.",action:{label:"Write the change",run:Un(`# Rate a film
 upsert {
   query { film as var(func: eq(name@en, "Yojimbo")) }
   mutation {
@@ -790,81 +851,81 @@ upsert {
     }
   }
 }
-`)},tasks:[{text:"Preview it with Ctrl Enter. Nothing is saved until you press Change data.",isDone:()=>/^Saved/.test(pe.value.message??"")},{text:"Press Ctrl K\
-, and find \u201CYou\u201D in the graph.",isDone:()=>An("selected","You")}]},{title:"Look inside",text:"The plan shows what a query costs, and which index it us\
-es.",action:{label:"Write a search",run:_n(`# Films with both words
+`)},tasks:[{text:"Preview it with Ctrl Enter. Nothing is saved until you press Change data.",isDone:()=>/^Saved/.test(me.value.message??"")},{text:"Press Ctrl K\
+, and find \u201CYou\u201D in the graph.",isDone:()=>Jn("selected","You")}]},{title:"Look inside",text:"The plan shows what a query costs, and which index it us\
+es.",action:{label:"Write a search",run:Un(`# Films with both words
 {
   q(func: allofterms(name@en, "apollo men")) {
     name@en
     directed_by { name@en }
   }
 }
-`)},tasks:[{text:"Run it, and open Plan. The first step searches \u201Cby index\u201D.",isDone:()=>pe.value.text.includes("allofterms")&&pe.value.result!==void 0},
-{text:"In Schema, choose name, and remove the index term. Do not apply it: without this index, the server would refuse the query.",isDone:()=>ae.value?.kind==="\
-previewed"&&ae.value.subject.startsWith("name:")&&!ae.value.subject.includes("term")}]}],Oa="dragg.tour",it=bc(JSON.parse(localStorage.getItem(Oa)??"null")??{chapter:-1,
-done:[]});it.subscribe(e=>localStorage.setItem(Oa,JSON.stringify(e)));var Ar=fc(()=>Re[it.value.chapter]);function Jt(e){ae.value=void 0,it.value={chapter:e<Re.
-length?e:-1,done:[]}}gc(()=>{let e=Ar.value,{chapter:n,done:t}=it.value,r=e?.tasks.map((o,s)=>t[s]===!0||(s===0||t[s-1]===!0)&&o.isDone())??[];r.some((o,s)=>o!==
-(t[s]??!1))&&(it.value={chapter:n,done:r})});function Ea(){let[e,n]=vc(""),t=B.value.has("director.film"),r=s=>{Jt(s);let{action:a}=Re[s];a?a.run():F("query")},o=()=>{n("Loading\u2026"),Ca().then(()=>r(0),
-s=>n(s.message))};return ve("main",null,ve("section",{class:"panel","aria-label":"Tour"},ve("div",{class:"empty"},ve("h1",null,"From zero to your own query in f\
-ive minutes"),t?ve("p",null,"Each step happens on the real pages. You can leave at any time."):ve("p",null,"The tour uses an example with about 1,150 films, the\
-ir directors and some actors."," ",P.value.predicates.length>0&&"It adds them to your database, with the predicates that the page Schema then shows."),ve("ol",{
-class:"chapters"},Re.map((s,a)=>ve("li",null,ve("button",{disabled:!t,onClick:()=>r(a)},a+1,". ",s.title),ve("span",{class:"dim"},s.text)))),t?ve("button",{class:"\
-run",onClick:()=>r(0)},"Start"):ve("button",{class:"run",onClick:o},"Load the example and start"),e&&ve("p",{role:"status"},e))))}import{h as ce}from"../lib/preact.js";var Dn=async(e,n={})=>(await k("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:n})})).data,La=async()=>D.value?Dn("{ users: queryUser {\
- name groups { name } } groups: queryGroup { name rules { predicate permission } } }"):null,Dr=(e,n)=>Dn(`mutation ($input: [Add${e}Input!]!) { add${e}(input: $\
-input) { __typename } }`,{input:[n]}),Tt=(e,n,t)=>Dn(`mutation ($input: Update${e}Input!) { update${e}(input: $input) { __typename } }`,{input:{filter:{name:{eq:n}},
-...t}}),Ra=(e,n)=>Dn(`mutation ($name: String!) { delete${e}(filter: { name: { eq: $name } }) { msg } }`,{name:n});var Fr=["none","alter","write","write, alter","read","read, alter","read, write","read, write, alter"];function Ma(){let e=K(La,10),{value:n,act:t}=e,[r,o]=[n?.
-users.map(d=>d.name)??[],n?.groups.map(d=>d.name)??[]],s=(d,u,m)=>ce("span",{class:"item"},d,Ge.value&&ce("button",{"aria-label":`Remove ${d} from ${u}`,onClick:()=>confirm(
-`Remove ${d} from ${u}?`)&&t(m)},"\xD7")),a=(d,u)=>r.includes(d)?Tt("User",d,{set:{password:u}}):Promise.reject(new Error(`There is no user ${d}.`)),i=(d,u)=>Ge.
-value&&u!==(d==="User"?"groot":"guardians")&&ce(et,{name:u,effect:"This cannot be undone.",remove:()=>t(()=>Ra(d,u))}),l=n?.users.map(({name:d,groups:u})=>[d,u?.
-map(m=>s(m.name,d,()=>Tt("User",d,{remove:{groups:[m]}}))),i("User",d)]),c=n?.groups.map(({name:d,rules:u})=>[d,d==="guardians"?"everything":u?.map(m=>s(`${m.predicate}\
-: ${Fr[m.permission]}`,d,()=>Tt("Group",d,{remove:{rules:[m.predicate]}}))),i("Group",d)]);return n===null?ce(oe,{title:"Users",live:e},ce("p",{class:"panel not\
-ice"},"The database has no access control, and so no users. The flag --access turns it on.")):ce(oe,{title:"Users",live:e},ce(ue,{title:"Users",columns:["Name",
-"Groups","Action"],rows:l,empty:"None."},Ge.value?[ce(je,{action:"Add user",act:t,fields:[["Name",""],["Password",""]],change:(d,u)=>Dr("User",{name:d,password:u})}),
-ce(je,{action:"Add to group",act:t,fields:[["User",["",...r]],["Group",["",...o]]],change:(d,u)=>Tt("User",d,{set:{groups:[{name:u}]}})}),ce(je,{action:"Set pas\
-sword",act:t,fields:[["User",""],["Password",""]],change:a})]:ce("p",{class:"notice dim"},"Only guardians see and change other users.")),ce(ue,{title:"Groups",columns:[
-"Name","Permissions","Action"],rows:c,empty:"None."},Ge.value&&[ce(je,{action:"Add group",act:t,fields:[["Name",""]],change:d=>Dr("Group",{name:d})}),ce(je,{action:"\
-Set permission",act:t,fields:[["Group",["",...o]],["Predicate","name, or dgraph.all"],["Permission",["",...Fr.slice(1)]]],change:(d,u,m)=>Tt("Group",d,{set:{rules:[
-{predicate:u,permission:Fr.indexOf(m)}]}})})]))}import{Fragment as Da,h as _}from"../lib/preact.js";import{h as lt}from"../lib/preact.js";var yc={query:"M4 5l4 5-4 5M10 15h6",graphql:"M10 3l6 3.5v7L10 17l-6-3.5v-7zM10 3L4 13.5h12z",explore:"M5 6a2 2 0 1 0 .01 \
+`)},tasks:[{text:"Run it, and open Plan. The first step searches \u201Cby index\u201D.",isDone:()=>me.value.text.includes("allofterms")&&me.value.result!==void 0},
+{text:"In Schema, choose name, and remove the index term. Do not apply it: without this index, the server would refuse the query.",isDone:()=>ie.value?.kind==="\
+previewed"&&ie.value.subject.startsWith("name:")&&!ie.value.subject.includes("term")}]}],ui="dragg.tour",ft=id(JSON.parse(localStorage.getItem(ui)??"null")??{chapter:-1,
+done:[]});ft.subscribe(e=>localStorage.setItem(ui,JSON.stringify(e)));var es=od(()=>Me[ft.value.chapter]);function tn(e){ie.value=void 0,ft.value={chapter:e<Me.
+length?e:-1,done:[]}}ad(()=>{let e=es.value,{chapter:t,done:n}=ft.value,r=e?.tasks.map((s,o)=>n[o]===!0||(o===0||n[o-1]===!0)&&s.isDone())??[];r.some((s,o)=>s!==
+(n[o]??!1))&&(ft.value={chapter:t,done:r})});function pi(){let[e,t]=ld(""),n=B.value.has("director.film"),r=o=>{tn(o);let{action:a}=Me[o];a?a.run():D("query")},s=()=>{t("Loading\u2026"),di().then(()=>r(0),
+o=>t(o.message))};return ye("main",null,ye("section",{class:"panel","aria-label":"Tour"},ye("div",{class:"empty"},ye("h1",null,"From zero to your own query in f\
+ive minutes"),n?ye("p",null,"Each step happens on the real pages. You can leave at any time."):ye("p",null,"The tour uses an example with about 1,150 films, the\
+ir directors and some actors."," ",C.value.predicates.length>0&&"It adds them to your database, with the predicates that the page Schema then shows."),ye("ol",{
+class:"chapters"},Me.map((o,a)=>ye("li",null,ye("button",{disabled:!n,onClick:()=>r(a)},a+1,". ",o.title),ye("span",{class:"dim"},o.text)))),n?ye("button",{class:"\
+run",onClick:()=>r(0)},"Start"):ye("button",{class:"run",onClick:s},"Load the example and start"),e&&ye("p",{role:"status"},e))))}import{h as de}from"../lib/preact.js";var Bn=async(e,t={})=>(await h("/admin",{type:"application/json",body:JSON.stringify({query:e,variables:t})})).data,mi=async()=>I.value?Bn("{ users: queryUser {\
+ name groups { name } } groups: queryGroup { name rules { predicate permission } } }"):null,ts=(e,t)=>Bn(`mutation ($input: [Add${e}Input!]!) { add${e}(input: $\
+input) { __typename } }`,{input:[t]}),Rt=(e,t,n)=>Bn(`mutation ($input: Update${e}Input!) { update${e}(input: $input) { __typename } }`,{input:{filter:{name:{eq:t}},
+...n}}),fi=(e,t)=>Bn(`mutation ($name: String!) { delete${e}(filter: { name: { eq: $name } }) { msg } }`,{name:t});var ns=["none","alter","write","write, alter","read","read, alter","read, write","read, write, alter"];function gi(){let e=Y(mi,10),{value:t,act:n}=e,[r,s]=[t?.
+users.map(d=>d.name)??[],t?.groups.map(d=>d.name)??[]],o=(d,u,m)=>de("span",{class:"item"},d,We.value&&de("button",{"aria-label":`Remove ${d} from ${u}`,onClick:()=>confirm(
+`Remove ${d} from ${u}?`)&&n(m)},"\xD7")),a=(d,u)=>r.includes(d)?Rt("User",d,{set:{password:u}}):Promise.reject(new Error(`There is no user ${d}.`)),i=(d,u)=>We.
+value&&u!==(d==="User"?"groot":"guardians")&&de(rt,{name:u,effect:"This cannot be undone.",remove:()=>n(()=>fi(d,u))}),l=t?.users.map(({name:d,groups:u})=>[d,u?.
+map(m=>o(m.name,d,()=>Rt("User",d,{remove:{groups:[m]}}))),i("User",d)]),c=t?.groups.map(({name:d,rules:u})=>[d,d==="guardians"?"everything":u?.map(m=>o(`${m.predicate}\
+: ${ns[m.permission]}`,d,()=>Rt("Group",d,{remove:{rules:[m.predicate]}}))),i("Group",d)]);return t===null?de(ae,{title:"Users",live:e},de("p",{class:"panel not\
+ice"},"The database has no access control, and so no users. The flag --access turns it on.")):de(ae,{title:"Users",live:e},de(pe,{title:"Users",columns:["Name",
+"Groups","Action"],rows:l,empty:"None."},We.value?[de(je,{action:"Add user",act:n,fields:[["Name",""],["Password",""]],change:(d,u)=>ts("User",{name:d,password:u})}),
+de(je,{action:"Add to group",act:n,fields:[["User",["",...r]],["Group",["",...s]]],change:(d,u)=>Rt("User",d,{set:{groups:[{name:u}]}})}),de(je,{action:"Set pas\
+sword",act:n,fields:[["User",""],["Password",""]],change:a})]:de("p",{class:"notice dim"},"Only guardians see and change other users.")),de(pe,{title:"Groups",columns:[
+"Name","Permissions","Action"],rows:c,empty:"None."},We.value&&[de(je,{action:"Add group",act:n,fields:[["Name",""]],change:d=>ts("Group",{name:d})}),de(je,{action:"\
+Set permission",act:n,fields:[["Group",["",...s]],["Predicate","name, or dgraph.all"],["Permission",["",...ns.slice(1)]]],change:(d,u,m)=>Rt("Group",d,{set:{rules:[
+{predicate:u,permission:ns.indexOf(m)}]}})})]))}import{Fragment as hi,h as j}from"../lib/preact.js";import{h as gt}from"../lib/preact.js";var cd={query:"M4 5l4 5-4 5M10 15h6",graphql:"M10 3l6 3.5v7L10 17l-6-3.5v-7zM10 3L4 13.5h12z",explore:"M5 6a2 2 0 1 0 .01 \
 0M15 5a2 2 0 1 0 .01 0M11 15a2 2 0 1 0 .01 0M7 8h6M6 10l4 5M14 9l-2 6",schema:"M3 5h14M3 10h14M3 15h9",data:"M4 5c0-2.7 12-2.7 12 0s-12 2.7-12 0v10c0 2.7 12 2.7\
- 12 0V5M4 10c0 2.7 12 2.7 12 0",cluster:"M4 4h12v5H4zM4 11h12v5H4zM7 6.5h.1M7 13.5h.1",tour:"M10 3l2 5 5 2-5 2-2 5-2-5-5-2 5-2z"},ja=({name:e})=>lt("svg",{viewBox:"\
-0 0 20 20","aria-hidden":"true"},lt("path",{d:yc[e]})),_a=()=>lt("svg",{viewBox:"0 0 24 24","aria-hidden":"true"},lt("path",{d:"M5 4h6.5a8 8 0 0 1 0 16H5z"}),lt(
-"circle",{cx:"5",cy:"4",r:"2.4"}),lt("circle",{cx:"5",cy:"20",r:"2.4"}),lt("circle",{cx:"19.5",cy:"12",r:"2.4"}));import{h as ct,signal as hc,useEffect as qr,useMemo as wc,useRef as xc,useState as Ir}from"../lib/preact.js";var Nt=hc(!1);function Aa({entries:e,find:n}){let t=xc(
-null),[r,o]=Ir(""),[s,a]=Ir([]),[i,l]=Ir(0),c=wc(e,[]),d=r.trim().toLowerCase(),m=[...c.filter(b=>`${b.label} ${b.detail}`.toLowerCase().includes(d)).slice(0,s.
-length>0?8:50),...s];qr(()=>t.current?.showModal(),[]),qr(()=>{l(0);let b=setTimeout(()=>{(d.length>1?n(r).catch(()=>[]):Promise.resolve([])).then(a)},80);return()=>clearTimeout(
-b)},[r]),qr(()=>document.getElementById(`found-${i}`)?.scrollIntoView({block:"nearest"}),[i]);let p=b=>{b&&(t.current?.close(),b.open())},N=b=>{let E={ArrowDown:1,
-ArrowUp:-1}[b.key];if(E)l((i+E+m.length)%Math.max(m.length,1));else if(b.key==="Enter")p(m[i]);else return;b.preventDefault()};return ct("dialog",{class:"palett\
-e",ref:t,"aria-label":"Find",onClose:()=>Nt.value=!1,onClick:b=>b.target===b.currentTarget&&t.current?.close()},ct("input",{role:"combobox","aria-expanded":"tru\
-e","aria-controls":"found","aria-activedescendant":`found-${i}`,"aria-label":"Find a node, page or command",placeholder:"Find a node, page or command",value:r,onInput:b=>o(
-b.currentTarget.value),onKeyDown:N}),ct("ul",{id:"found",role:"listbox","aria-label":"Found"},m.map((b,E)=>ct("li",{id:`found-${E}`,role:"option","aria-selected":E===
-i,onClick:()=>p(b)},ct("b",{class:"cut"},b.label),ct("span",null,b.detail))),m.length===0&&ct("li",{role:"option","aria-selected":"false"},"Nothing found")))}function Fa({pages:e,current:n,tabs:t,addTab:r,children:o}){let s=Oe.value?Se.value.length>0?Dt(Se.value):"":"no response";return _(Da,null,Oe.value?Se.value.length>
-0&&_(Ss,{all:Se.value}):_("div",{class:"strip",role:"alert"},_("b",null,"No response from ",location.host,".")," Your text is kept. Trying again every second."),
-_("nav",{class:"pages","aria-label":"Pages"},_("a",{class:"logo",href:"#query","aria-label":"Dragg"},_(_a,null)),e.map(({name:a,title:i})=>_(Da,{key:a},a==="tou\
-r"&&_("span",{class:"fill"}),_("a",{href:`#${a}`,"aria-current":n===a?"page":void 0},_(ja,{name:a}),i)))),_("header",{class:"top"},_("ul",{class:"tabs","aria-la\
-bel":"Open queries"},t.map(a=>_("li",{class:a.isCurrent?"on":""},_("button",{class:"cut","aria-current":a.isCurrent?"true":void 0,onClick:a.open},a.name),t.length>
-1&&_("button",{class:"close","aria-label":`Close ${a.name}`,onClick:a.close},"\xD7")))),_("button",{"aria-label":"New query",onClick:r},"+"),_("span",{class:"fi\
-ll"}),_("button",{class:"find",onClick:()=>Nt.value=!0},"Find a node, page or command ",_("kbd",null,"Ctrl K")),D.value&&_("button",{onClick:Yr},"Log out ",D.value.
-user),_("span",{class:`status ${s&&"lost"}`},_("i",null),_("span",null,location.hostname,", ",s||"connected"))),o)}import{h as Ve,signal as kc,useEffect as $c,useRef as Sc}from"../lib/preact.js";var Vt=kc(!1),Tc=[["Ctrl K","Find a node, page, predicate, saved query or comman\
+ 12 0V5M4 10c0 2.7 12 2.7 12 0",cluster:"M4 4h12v5H4zM4 11h12v5H4zM7 6.5h.1M7 13.5h.1",tour:"M10 3l2 5 5 2-5 2-2 5-2-5-5-2 5-2z"},bi=({name:e})=>gt("svg",{viewBox:"\
+0 0 20 20","aria-hidden":"true"},gt("path",{d:cd[e]})),vi=()=>gt("svg",{viewBox:"0 0 24 24","aria-hidden":"true"},gt("path",{d:"M5 4h6.5a8 8 0 0 1 0 16H5z"}),gt(
+"circle",{cx:"5",cy:"4",r:"2.4"}),gt("circle",{cx:"5",cy:"20",r:"2.4"}),gt("circle",{cx:"19.5",cy:"12",r:"2.4"}));import{h as bt,signal as dd,useEffect as rs,useMemo as ud,useRef as pd,useState as ss}from"../lib/preact.js";var Lt=dd(!1);function yi({entries:e,find:t}){let n=pd(
+null),[r,s]=ss(""),[o,a]=ss([]),[i,l]=ss(0),c=ud(e,[]),d=r.trim().toLowerCase(),m=[...c.filter(S=>`${S.label} ${S.detail}`.toLowerCase().includes(d)).slice(0,o.
+length>0?8:50),...o];rs(()=>n.current?.showModal(),[]),rs(()=>{l(0);let S=setTimeout(()=>{(d.length>1?t(r).catch(()=>[]):Promise.resolve([])).then(a)},80);return()=>clearTimeout(
+S)},[r]),rs(()=>document.getElementById(`found-${i}`)?.scrollIntoView({block:"nearest"}),[i]);let p=S=>{S&&(n.current?.close(),S.open())},x=S=>{let A={ArrowDown:1,
+ArrowUp:-1}[S.key];if(A)l((i+A+m.length)%Math.max(m.length,1));else if(S.key==="Enter")p(m[i]);else return;S.preventDefault()};return bt("dialog",{class:"palett\
+e",ref:n,"aria-label":"Find",onClose:()=>Lt.value=!1,onClick:S=>S.target===S.currentTarget&&n.current?.close()},bt("input",{role:"combobox","aria-expanded":"tru\
+e","aria-controls":"found","aria-activedescendant":`found-${i}`,"aria-label":"Find a node, page or command",placeholder:"Find a node, page or command",value:r,onInput:S=>s(
+S.currentTarget.value),onKeyDown:x}),bt("ul",{id:"found",role:"listbox","aria-label":"Found"},m.map((S,A)=>bt("li",{id:`found-${A}`,role:"option","aria-selected":A===
+i,onClick:()=>p(S)},bt("b",{class:"cut"},S.label),bt("span",null,S.detail))),m.length===0&&bt("li",{role:"option","aria-selected":"false"},"Nothing found")))}function wi({pages:e,current:t,tabs:n,addTab:r,children:s}){let o=Ee.value?Te.value.length>0?zt(Te.value):"":"no response";return j(hi,null,Ee.value?Te.value.length>
+0&&j(Ks,{all:Te.value}):j("div",{class:"strip",role:"alert"},j("b",null,"No response from ",location.host,".")," Your text is kept. Trying again every second."),
+j("nav",{class:"pages","aria-label":"Pages"},j("a",{class:"logo",href:"#query","aria-label":"Dragg"},j(vi,null)),e.map(({name:a,title:i})=>j(hi,{key:a},a==="tou\
+r"&&j("span",{class:"fill"}),j("a",{href:`#${a}`,"aria-current":t===a?"page":void 0},j(bi,{name:a}),i)))),j("header",{class:"top"},j("ul",{class:"tabs","aria-la\
+bel":"Open queries"},n.map(a=>j("li",{class:a.isCurrent?"on":""},j("button",{class:"cut","aria-current":a.isCurrent?"true":void 0,onClick:a.open},a.name),n.length>
+1&&j("button",{class:"close","aria-label":`Close ${a.name}`,onClick:a.close},"\xD7")))),j("button",{"aria-label":"New query",onClick:r},"+"),j("span",{class:"fi\
+ll"}),j("button",{class:"find",onClick:()=>Lt.value=!0},"Find a node, page or command ",j("kbd",null,"Ctrl K")),I.value&&j("button",{onClick:xs},"Log out ",I.value.
+user),j("span",{class:`status ${o&&"lost"}`},j("i",null),j("span",null,location.hostname,", ",o||"connected"))),s)}import{h as Ve,signal as md,useEffect as fd,useRef as gd}from"../lib/preact.js";var nn=md(!1),bd=[["Ctrl K","Find a node, page, predicate, saved query or comman\
 d"],["Ctrl Enter","Run the query"],["Ctrl Space","Suggest words"],["Ctrl /","Turn lines into comments"],["Arrows","In a graph: follow an edge in that direction"],
 ["E or Enter","In a graph: show the neighbours of the selected node"],["H","In a graph: hide the selected node"],["+ \u2212 F","In a graph: zoom, and show every\
-thing"],["Esc","Close, or select nothing"]];function qa(){let e=Sc(null);return $c(()=>e.current?.showModal(),[]),Ve("dialog",{ref:e,"aria-label":"Keys",onClose:()=>Vt.
-value=!1},Ve("div",{class:"body"},Ve("h2",null,"Keys"),Ve("dl",{class:"keys"},Tc.map(([n,t])=>[Ve("dt",null,n),Ve("dd",null,t)])),Ve("form",{method:"dialog",class:"\
-row"},Ve("button",{class:"framed"},"Close"))))}import{h as de,useRef as Nc}from"../lib/preact.js";function Ia(){let e=Nc(null),n=Ar.value;if(!n)return null;let{chapter:t,done:r}=it.value,o=n.tasks.every((i,l)=>r[l]),s=t===Re.length-1,a=()=>{Jt(t+1),e.current?.
-focus()};return de("aside",{class:"tour panel","aria-label":"Tour"},de("div",{class:"head"},de("span",{class:"dim"},t+1," of ",Re.length),de("span",{class:"fill"}),
-de("button",{"aria-label":"Leave the tour",onClick:()=>Jt(Re.length)},"\xD7")),de("div",{class:"steps",role:"status"},de("h2",null,n.title),de("p",null,n.text),
-n.action&&de("button",{class:"framed",ref:e,onClick:n.action.run},n.action.label),de("ol",null,n.tasks.map((i,l)=>de("li",{class:r[l]?"done":""},de("i",{"aria-l\
-abel":r[l]?"Done":"To do",role:"img"},r[l]?"\u2713":l+1),de("span",null,i.text)))),de("button",{class:o?"run":"",onClick:a},s?"Finish":o?`Next: ${Re[t+1].title}`:
-"Skip this step")))}var Ht=[{name:"query",title:"Query",page:fa},{name:"graphql",title:"GraphQL",page:Jo},{name:"explore",title:"Explore",page:Po},{name:"schema",title:"Schema",page:Pa},
-{name:"data",title:"Data",page:mo},{name:"cluster",title:"Cluster",page:Is},{name:"tour",title:"Tour",page:Ea}],Ga=[{name:"queries",title:"Queries",page:Ko},{name:"\
-backups",title:"Backups",page:Eo},{name:"feeds",title:"Feeds",page:Lo},{name:"adapters",title:"Adapters",page:fs},{name:"users",title:"Users",page:Ma}];function Ec(){
-let e=[...Ht,...Ga,{name:"node",title:"Node",page:Ho}].find(t=>t.name===se.value.page)??Ht[0];Oc(()=>{document.title=`${e.name==="query"?gr(X.value):e.title} \xB7 \
-Dragg`});let n=U.value.map(t=>({name:gr(t),isCurrent:e.name==="query"&&t.id===X.value.id,open:()=>{Ue.value=t.id,F("query")},close:()=>ko(t.id)}));return dt(Fa,
-{pages:Ht,current:Ht.includes(e)?e.name:"cluster",tabs:n,addTab:za},Xe.value?dt(Vo,null):dt(e.page,null),dt(Ia,null),Vt.value&&dt(qa,null),Nt.value&&dt(Aa,{entries:Lc,
-find:Rc}))}function za(){me(""),F("query")}function Lc(){let e=[["Run the query","Ctrl \u21B5",()=>{_e()}],["New query","",za],["Show all keys","?",()=>Vt.value=
-!0],["Light theme","",()=>tt.value="light"],["Dark theme","",()=>tt.value="dark"],["Theme of the system","",()=>tt.value="system"]],n=he.value.filter(r=>r.saved).
-map(r=>({label:Me(r.text),detail:"saved query",open:()=>(me(r.text,r.values),F("query"))})),t=P.value.predicates.map(r=>({label:r.predicate,detail:Zt(r),open:()=>(me(
-Hn(r.predicate)),F("query"))}));return[...[...Ht,...Ga].map(({name:r,title:o})=>({label:o,detail:"page",open:()=>F(r)})),...e.map(([r,o,s])=>({label:r,detail:o||
-"command",open:s})),...n,...t]}async function Rc(e){return(await en(e)).map(({uid:t,label:r,type:o})=>({label:r,detail:o||t,open:()=>(ie.value="graph",F("explor\
-e",{node:t}))}))}addEventListener("keydown",e=>{(e.ctrlKey||e.metaKey)&&e.key.toLowerCase()==="k"&&(e.preventDefault(),Nt.value=!0);let n=e.composedPath()[0];e.
-key==="?"&&!n.isContentEditable&&!/^(INPUT|TEXTAREA|SELECT)$/.test(n.tagName)&&(Vt.value=!0)});function Wa(){let{page:e,parameters:n}=se.value,t=n.get("text");e!==
-"query"||t===null||(me(t,JSON.parse(n.get("values")??"{}")),nn("query"))}Wa();addEventListener("hashchange",Wa);Cc(dt(Ec,null),document.body);cs();Pc(()=>{!Oe.value||
-Xe.value&&!D.value||(ke().catch(()=>{}),Ds().catch(()=>{}))});Ts();
+thing"],["Esc","Close, or select nothing"]];function xi(){let e=gd(null);return fd(()=>e.current?.showModal(),[]),Ve("dialog",{ref:e,"aria-label":"Keys",onClose:()=>nn.
+value=!1},Ve("div",{class:"body"},Ve("h2",null,"Keys"),Ve("dl",{class:"keys"},bd.map(([t,n])=>[Ve("dt",null,t),Ve("dd",null,n)])),Ve("form",{method:"dialog",class:"\
+row"},Ve("button",{class:"framed"},"Close"))))}import{h as ue,useRef as vd}from"../lib/preact.js";function ki(){let e=vd(null),t=es.value;if(!t)return null;let{chapter:n,done:r}=ft.value,s=t.tasks.every((i,l)=>r[l]),o=n===Me.length-1,a=()=>{tn(n+1),e.current?.
+focus()};return ue("aside",{class:"tour panel","aria-label":"Tour"},ue("div",{class:"head"},ue("span",{class:"dim"},n+1," of ",Me.length),ue("span",{class:"fill"}),
+ue("button",{"aria-label":"Leave the tour",onClick:()=>tn(Me.length)},"\xD7")),ue("div",{class:"steps",role:"status"},ue("h2",null,t.title),ue("p",null,t.text),
+t.action&&ue("button",{class:"framed",ref:e,onClick:t.action.run},t.action.label),ue("ol",null,t.tasks.map((i,l)=>ue("li",{class:r[l]?"done":""},ue("i",{"aria-l\
+abel":r[l]?"Done":"To do",role:"img"},r[l]?"\u2713":l+1),ue("span",null,i.text)))),ue("button",{class:s?"run":"",onClick:a},o?"Finish":s?`Next: ${Me[n+1].title}`:
+"Skip this step")))}var rn=[{name:"query",title:"Query",page:Ka},{name:"graphql",title:"GraphQL",page:Sa},{name:"explore",title:"Explore",page:sa},{name:"schema",title:"Schema",page:ci},
+{name:"data",title:"Data",page:Wo},{name:"cluster",title:"Cluster",page:mo},{name:"tour",title:"Tour",page:pi}],$i=[{name:"queries",title:"Queries",page:Ca},{name:"\
+backups",title:"Backups",page:ia},{name:"feeds",title:"Feeds",page:la},{name:"adapters",title:"Adapters",page:Fs},{name:"users",title:"Users",page:gi}];function xd(){
+let e=[...rn,...$i,{name:"node",title:"Node",page:Na}].find(n=>n.name===oe.value.page)??rn[0];wd(()=>{document.title=`${e.name==="query"?Rr(X.value):e.title} \xB7 \
+Dragg`});let t=H.value.map(n=>({name:Rr(n),isCurrent:e.name==="query"&&n.id===X.value.id,open:()=>{Be.value=n.id,D("query")},close:()=>Xo(n.id)}));return vt(wi,
+{pages:rn,current:rn.includes(e)?e.name:"cluster",tabs:t,addTab:Si},nt.value?vt(Ta,null):vt(e.page,null),vt(ki,null),nn.value&&vt(xi,null),Lt.value&&vt(yi,{entries:kd,
+find:$d}))}function Si(){fe(""),D("query")}function kd(){let e=[["Run the query","Ctrl \u21B5",()=>{_e()}],["New query","",Si],["Show all keys","?",()=>nn.value=
+!0],["Light theme","",()=>st.value="light"],["Dark theme","",()=>st.value="dark"],["Theme of the system","",()=>st.value="system"]],t=we.value.filter(r=>r.saved).
+map(r=>({label:Ae(r.text),detail:"saved query",open:()=>(fe(r.text,r.values),D("query"))})),n=C.value.predicates.map(r=>({label:r.predicate,detail:on(r),open:()=>(fe(
+ir(r.predicate)),D("query"))}));return[...[...rn,...$i].map(({name:r,title:s})=>({label:s,detail:"page",open:()=>D(r)})),...e.map(([r,s,o])=>({label:r,detail:s||
+"command",open:o})),...t,...n]}async function $d(e){return(await pn(e)).map(({uid:n,label:r,type:s})=>({label:r,detail:s||n,open:()=>(le.value="graph",D("explor\
+e",{node:n}))}))}addEventListener("keydown",e=>{(e.ctrlKey||e.metaKey)&&e.key.toLowerCase()==="k"&&(e.preventDefault(),Lt.value=!0);let t=e.composedPath()[0];e.
+key==="?"&&!t.isContentEditable&&!/^(INPUT|TEXTAREA|SELECT)$/.test(t.tagName)&&(nn.value=!0)});function Ti(){let{page:e,parameters:t}=oe.value,n=t.get("text");e!==
+"query"||n===null||(fe(n,JSON.parse(t.get("values")??"{}")),fn("query"))}Ti();addEventListener("hashchange",Ti);hd(vt(xd,null),document.body);js();yd(()=>{!Ee.value||
+nt.value&&!I.value||($e().catch(()=>{}),co().catch(()=>{}))});Ys();

@@ -1,6 +1,6 @@
 import { effect, h, render, useEffect } from "../lib/preact.js";
 import { describe } from "./dql/complete.ts";
-import { titleOf } from "./dql/read.ts";
+import { titleOf } from "./state/language.ts";
 import { sampleOf } from "./state/examples.ts";
 import { entries as history, loadHistory } from "./state/history.ts";
 import { AdaptersPage } from "./pages/adapters.tsx";

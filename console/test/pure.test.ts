@@ -6,6 +6,8 @@ import { edgeOf, graphOf, merge } from "../src/answer/graph.ts";
 import { linesOf, withoutUids } from "../src/answer/json.ts";
 import { csvOf, tableOf, usualPath } from "../src/answer/table.ts";
 import { countsByLine } from "../src/answer/plan.ts";
+import { graphOfRows, tableOfRows } from "../src/answer/rows.ts";
+import { isCypher } from "../src/cypher/read.ts";
 import { check, untaggedSearches } from "../src/dql/check.ts";
 import { suggest } from "../src/dql/complete.ts";
 import { definitionOf, typeText } from "../src/dql/definition.ts";
@@ -230,4 +232,18 @@ test("a rewritten definition keeps its directives", () => {
   assert.equal(definitionOf({ predicate: "p", type: "uid", list: true, owns: true, crdt: "orset" }), "p: [uid] @owns @crdt(orset) .");
   const type = { name: "T", fields: [{ name: "a" }, { name: "b:c" }], unique: [["a", "b:c"], ["a"]] };
   assert.equal(typeText(type), "type T @unique(a, <b:c>) @unique(a) {\n  a\n  <b:c>\n}");
+});
+
+test("the language of a query is known from its beginning", () => {
+  for (const text of ["ma", "MATCH (n {a: 1})", " // a\n", "return {a: 1}", "MTACH (n)"]) assert.ok(isCypher(text), text);
+  for (const text of ["", "{ q(func: has(a)) { a } }", "# match\n{", "que", "schema {}", "qurey q($a: int) { q(func: uid($a))", "upsert {"])
+    assert.ok(!isCypher(text), text);
+});
+
+test("a map in the rows of Cypher is never taken for a node", () => {
+  const node = { $type: "node", id: "0x1", labels: ["A b"], properties: { n: "it's" } };
+  const edge = { $type: "relationship", type: "T", start: "0x2", end: "0x1", properties: {} };
+  const rows = { columns: ["a", "b"], rows: [[{ $type: "map", value: { $type: "node", id: "0x9" } }, [{ node, edge }]]] };
+  assert.deepEqual([...graphOfRows(rows, () => "").nodes.keys()], ["0x1", "0x2"]);
+  assert.deepEqual(tableOfRows(rows).rows, [["{`$type`: 'node', id: '0x9'}", "[{node: (:`A b` {n: 'it\\'s'}), edge: [:T]}]"]]);
 });

@@ -1,5 +1,6 @@
 // The graph that a result contains, or that the user has explored.
-import type { Node } from "../server/query.ts";
+import type { Node, Result } from "../server/query.ts";
+import { graphOfRows } from "./rows.ts";
 import { nodesOf } from "./table.ts";
 
 export interface GraphNode {
@@ -75,6 +76,10 @@ export function graphOf(data: Record<string, Node[]>, labelOf: (node: Node) => s
   for (const [name, list] of Object.entries(data)) for (const node of nodesOf(list)) visit(node, name);
   return merge(emptyGraph, [...nodes.values()], edges);
 }
+
+/** graphOfResult returns the graph of a result in either language. */
+export const graphOfResult = (result: Result | undefined, labelOf: (node: Node) => string): Graph =>
+  result?.rows ? graphOfRows(result.rows, labelOf) : graphOf(result?.data ?? {}, labelOf);
 
 /** without returns a graph without a node and its edges. */
 export function without(graph: Graph, uid: string): Graph {

@@ -23,7 +23,7 @@ export function linesOf(value: unknown, folded: ReadonlySet<string>): Line[] {
   const lines: Line[] = [];
   const add = (value: unknown, key: string, path: string, depth: number, end: string) => {
     const line = { path, depth, key, foldable: false, folded: false };
-    if (typeof value !== "object" || value === null) {
+    if (typeof value !== "object" || value === null || value instanceof Number) {
       lines.push({ ...line, text: JSON.stringify(value) + end, kind: typeof value === "string" ? "string" : "number" });
       return;
     }

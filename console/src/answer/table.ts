@@ -11,7 +11,8 @@ export interface Table {
 
 const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null && !Array.isArray(value);
 
-const isNumber = (value: unknown): value is number | bigint => typeof value === "number" || typeof value === "bigint";
+export const isNumber = (value: unknown): value is number | bigint =>
+  typeof value === "number" || typeof value === "bigint" || value instanceof Number;
 
 /** nodesOf returns the nodes under a key, or [] if the key has values. A geographic shape is a value. */
 export function nodesOf(value: unknown): Node[] {
@@ -63,9 +64,13 @@ export function tableOf(data: Record<string, unknown>, path: Path, withUids: boo
   const rows = lists.flatMap(({ parent, nodes }) =>
     nodes.map((node) => [...(withParent ? [labelOf(parent!)] : []), ...names.map((name) => cellOf(node[name], withUids))]),
   );
-  const all = withParent ? [path.at(-2)!, ...names] : names;
+  return withColumns(withParent ? [path.at(-2)!, ...names] : names, rows);
+}
+
+/** withColumns returns the table with the given names of columns. */
+export function withColumns(names: string[], rows: unknown[][]): Table {
   return {
-    columns: all.map((name, i) => ({
+    columns: names.map((name, i) => ({
       name,
       isNumber: rows.some((r) => r[i] != null) && rows.every((r) => r[i] == null || isNumber(r[i])),
     })),
@@ -89,7 +94,7 @@ function cellOf(value: unknown, withUids: boolean): unknown {
 /** textOf returns a value for people. It shows a time at midnight as a date. */
 export function textOf(value: unknown): string {
   if (value == null) return "";
-  if (typeof value === "object") return JSON.stringify(value);
+  if (typeof value === "object" && !isNumber(value)) return JSON.stringify(value);
   return String(value).replace(/^(\d{4}-\d\d-\d\d)T00:00:00Z$/, "$1");
 }
 

@@ -1,8 +1,12 @@
-import { computed, h, useMemo, useState } from "../../lib/preact.js";
+import { computed, h, useEffect, useMemo, useState } from "../../lib/preact.js";
 import { countsByLine } from "../answer/plan.ts";
+import * as cypherWords from "../cypher/complete.ts";
+import { isCypher, keywords, tokenAt } from "../cypher/read.ts";
 import { check } from "../dql/check.ts";
 import { explain, suggest } from "../dql/complete.ts";
-import { isMutation, parametersOf, read } from "../dql/read.ts";
+import { read } from "../dql/read.ts";
+import { callables, loadCallables } from "../server/cypher.ts";
+import { isMutation, parametersOf } from "../state/language.ts";
 import type { Editor, Mark } from "../widgets/editor.ts";
 import { entries, setSaved } from "../state/history.ts";
 import { EditorView } from "../parts/editor_view.tsx";
@@ -28,9 +32,11 @@ export function QueryPanel() {
   const query = current.value;
   const { error, text, result } = currentRun.value;
   const isChange = isMutation(query.text);
+  const inCypher = isCypher(query.text);
+  useEffect(() => void (inCypher && loadCallables().catch(() => {})), [inCypher]); // the other words are suggested without them
   const isSame = text === query.text; // the run belongs to this text
   const marks = useMemo(() => {
-    const own = schemaLoaded.value && !isChange ? check(query.text, schema.value) : [];
+    const own = schemaLoaded.value && !isChange && !inCypher ? check(query.text, schema.value) : [];
     return error instanceof ServerError && isSame ? [...own, ...markOf(error, text)] : own;
   }, [error, query.text, schema.value]);
   const counts = useMemo(
@@ -45,13 +51,16 @@ export function QueryPanel() {
     <section class="panel" aria-label="Query">
       <EditorView
         text={currentText}
-        label="DQL"
+        label="DQL or Cypher"
+        cypher={{ isCypher, keywords }}
         marks={marks}
         counts={counts}
         onChange={(text) => edit({ text })}
         onRun={() => void run()}
-        suggest={(text, at) => suggest(text, at, schema.value)}
-        explain={(text, at) => explain(text, at, schema.value)}
+        suggest={(text, at) =>
+          isCypher(text) ? cypherWords.suggest(text, at, schema.value, callables.value) : suggest(text, at, schema.value)
+        }
+        explain={(text, at) => (isCypher(text) ? cypherWords.explain(text, at, callables.value) : explain(text, at, schema.value))}
         onReady={(e) => (editor = e)}
       />
       <Parameters />
@@ -117,6 +126,7 @@ function CopyButton() {
 /** markOf returns the word at the place that an error names. */
 function markOf(error: ServerError, text: string): Mark[] {
   if (error.line === 0) return [];
+  if (isCypher(text)) return [{ ...tokenAt(text, error.line, error.column), severity: "error", message: error.message }];
   const lines = text.split("\n");
   const start = lines.slice(0, error.line - 1).reduce((n, l) => n + l.length + 1, 0);
   const from = Math.max(0, Math.min(start + Math.max(0, error.column - 1), text.length - 1));

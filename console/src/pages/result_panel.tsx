@@ -1,5 +1,8 @@
 import { computed, h, signal, useMemo } from "../../lib/preact.js";
-import { graphOf } from "../answer/graph.ts";
+import { graphOfResult } from "../answer/graph.ts";
+import { tableOfRows } from "../answer/rows.ts";
+import { isCypher } from "../cypher/read.ts";
+import type { Rows } from "../server/cypher.ts";
 import { firstEmpty } from "../answer/plan.ts";
 import { untaggedSearches } from "../dql/check.ts";
 import { read } from "../dql/read.ts";
@@ -7,7 +10,7 @@ import { examplesOf } from "../state/examples.ts";
 import { JSONView } from "../parts/json_view.tsx";
 import { PlanView } from "../parts/plan_view.tsx";
 import { ResultGraph } from "../parts/result_graph.tsx";
-import { TableView } from "../parts/table_view.tsx";
+import { SortedTable, TableView } from "../parts/table_view.tsx";
 import { Waiting } from "../parts/waiting.tsx";
 import { ServerError } from "../server/http.ts";
 import type { PendingChange, Result } from "../server/query.ts";
@@ -18,10 +21,14 @@ import { goToLine } from "./query_panel.tsx";
 const views = ["Graph", "Table", "JSON", "Plan"] as const;
 type View = (typeof views)[number];
 
-/** chosenView is the view that the user has chosen. Without a choice, a result with edges is a graph, and others are a table. */
+/** chosenView is the view that the user has chosen. Without a choice, a result with edges or Cypher's nodes is a graph, others a table. */
 export const chosenView = signal<View | undefined>(undefined);
-const currentGraph = computed(() => graphOf(currentRun.value.result?.data ?? {}, labelOf));
-const view = computed<View>(() => chosenView.value ?? (currentGraph.value.edges.size > 0 || !currentRun.value.result ? "Graph" : "Table"));
+const currentGraph = computed(() => graphOfResult(currentRun.value.result, labelOf));
+const view = computed<View>(() => {
+  const { result, plan } = currentRun.value;
+  if (!result) return plan ? "Plan" : (chosenView.value ?? "Graph");
+  return chosenView.value ?? (currentGraph.value[result.rows ? "nodes" : "edges"].size > 0 ? "Graph" : "Table");
+});
 
 /** ResultPanel shows the latest result of the current query. */
 export function ResultPanel() {
@@ -85,7 +92,7 @@ function ErrorNotice({ error, text }: { error: Error; text: string }) {
     <div class="notice error" role="alert">
       <p>
         {error.message}
-        {isTooLarge && "\nRequest less: add (first: 100) to the edge with the most results."}
+        {isTooLarge && !isCypher(text) && "\nRequest less: add (first: 100) to the edge with the most results."}
       </p>
       {line > 0 && <button onClick={() => goToLine(line)}>Go to line {line}</button>}
       <button onClick={report}>Copy report</button>
@@ -117,10 +124,20 @@ function ResultView({ run }: { run: Run }) {
     [run.text],
   );
   if (view.value === "Plan") return <PlanView plan={run.plan!} goToLine={goToLine} />;
-  const { data, plan } = run.result!;
+  const { data, plan, rows } = run.result!;
+  if (rows) return <RowsView result={run.result!} rows={rows} />;
   if (view.value === "JSON") return <JSONView data={data} withUids={withUids} />;
   if (Object.values(data).every((list) => list.length === 0)) return <NothingFound result={run.result!} text={run.text} />;
   return view.value === "Graph" ? <ResultGraph result={run.result!} key={plan} /> : <TableView data={data} withUids={withUids} />;
+}
+
+/** RowsView shows the result of a Cypher statement. */
+function RowsView({ result, rows }: { result: Result; rows: Rows }) {
+  const table = useMemo(() => tableOfRows(rows), [rows]);
+  if (view.value === "JSON") return <JSONView data={rows} withUids />;
+  if (rows.rows.length === 0) return <NothingFound result={result} text="" />;
+  if (view.value === "Graph") return <ResultGraph result={result} key={result.plan} />;
+  return <SortedTable whole={table} path={["rows"]} key={rows.columns.join()} />;
 }
 
 /** NothingFound names the first step without a result. */
@@ -165,7 +182,7 @@ function Start() {
       <h2>{examples.length > 0 ? "Ask the database" : "The database is empty"}</h2>
       <p class="dim">
         {examples.length > 0
-          ? "Write a query, or begin with one of these."
+          ? "Write a query in DQL or Cypher, or begin with one of these."
           : "Import a file in Data, write a mutation, or take the tour with an example."}
       </p>
       {examples.map(({ title, text }) => (

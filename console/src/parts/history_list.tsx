@@ -1,5 +1,6 @@
 import { h, useState } from "../../lib/preact.js";
-import { titleOf } from "../dql/read.ts";
+import { isCypher } from "../cypher/read.ts";
+import { titleOf } from "../state/language.ts";
 import { entries, type Entry, setSaved } from "../state/history.ts";
 import { download } from "./files.ts";
 
@@ -58,6 +59,10 @@ export function HistoryList({ current, open }: { current: string; open: (entry: 
 
 /** exportAll saves queries as a text file. */
 function exportAll(saved: Entry[]): void {
-  const text = saved.map((e) => (e.text.trimStart().startsWith("#") ? e.text : `# ${titleOf(e.text)}\n${e.text}`)).join("\n\n");
-  download(saved.length === 1 ? `${titleOf(saved[0]!.text).replace(/\W+/g, "-")}.dql` : "queries.dql", text);
+  const text = saved
+    .map((e) => (isCypher(e.text) || e.text.trimStart().startsWith("#") ? e.text : `# ${titleOf(e.text)}\n${e.text}`))
+    .join("\n\n");
+  const name = saved.length === 1 ? titleOf(saved[0]!.text).replace(/\W+/g, "-") : "queries";
+  if (saved.every((e) => isCypher(e.text))) download(`${name}.cypher`, saved.map((e) => `${e.text}\n;\n`).join("\n"));
+  else download(`${name}.dql`, text);
 }

@@ -7,6 +7,7 @@ export function PlanView({ plan, goToLine }: { plan: Step[]; goToLine: (line: nu
   const rows = rowsOf(plan);
   const slowest = Math.max(0, ...rows.map(({ step }) => step.cost?.time_ns ?? 0));
   const isRun = slowest > 0;
+  const hasEstimates = rows.some(({ step }) => step.estimate !== undefined);
   return (
     <div class="plan" tabIndex={0} role="region" aria-label="Plan">
       <table>
@@ -14,6 +15,7 @@ export function PlanView({ plan, goToLine }: { plan: Step[]; goToLine: (line: nu
           <tr>
             <th>Step</th>
             <th>Operation</th>
+            {hasEstimates && <th class="number">Estimated rows</th>}
             {isRun && <th>Time</th>}
             {isRun && <th class="number">Rows</th>}
             {isRun && <th class="number">Lists read</th>}
@@ -43,6 +45,7 @@ export function PlanView({ plan, goToLine }: { plan: Step[]; goToLine: (line: nu
                     <div class="dim">{note}</div>
                   ))}
                 </td>
+                {hasEstimates && <td class="number">{step.estimate?.toLocaleString("en")}</td>}
                 {cost && (
                   <td class="time">
                     <i style={{ width: `${Math.max(2, (60 * cost.time_ns) / slowest)}px` }} />

@@ -1,5 +1,5 @@
 import { h, useEffect, useMemo, useState } from "../../lib/preact.js";
-import { type Graph, graphOf, groupsOf, sample } from "../answer/graph.ts";
+import { type Graph, graphOfResult, groupsOf, sample } from "../answer/graph.ts";
 import { Exploration } from "../state/exploration.ts";
 import type { Result } from "../server/query.ts";
 import { labelOf } from "../server/schema.ts";
@@ -12,7 +12,7 @@ const maxEdges = 20_000;
 
 /** ResultGraph draws the nodes and edges of a result. */
 export function ResultGraph({ result }: { result: Result }) {
-  const whole = useMemo(() => graphOf(result.data, labelOf), [result]);
+  const whole = useMemo(() => graphOfResult(result, labelOf), [result]);
   const [limit, setLimit] = useState(usualNodes);
   useEffect(() => setLimit(usualNodes), [result]);
   if (whole.nodes.size === 0) {

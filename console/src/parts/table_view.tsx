@@ -1,4 +1,4 @@
-import { h, useMemo, useState } from "../../lib/preact.js";
+import { type ComponentChildren, h, useMemo, useState } from "../../lib/preact.js";
 import { csvOf, type Path, pathsOf, sortRows, type Table, tableOf, textOf, usualPath } from "../answer/table.ts";
 import type { Node } from "../server/query.ts";
 import { labelOf } from "../server/schema.ts";
@@ -10,22 +10,34 @@ interface Properties {
   withUids: boolean;
 }
 
-/** TableView shows one list of a result as a table that can be sorted and filtered. */
+/** TableView shows one list of a result as a table. */
 export function TableView({ data, withUids }: Properties) {
   const paths = useMemo(() => pathsOf(data), [data]);
   const [chosen, choose] = useState<Path>();
-  const [order, setOrder] = useState({ column: -1, descending: false });
-  const [filter, setFilter] = useState("");
   const path = (chosen && paths.find((p) => p.join() === chosen.join())) ?? usualPath(data);
   const whole = useMemo(() => tableOf(data, path, withUids, labelOf), [data, path.join(), withUids]);
+  return (
+    <SortedTable whole={whole} path={path}>
+      {paths.length > 1 && (
+        <select aria-label="List" value={path.join("\n")} onChange={(e) => choose(e.currentTarget.value.split("\n"))}>
+          {paths.map((p) => (
+            <option value={p.join("\n")}>{p.join(" › ")}</option>
+          ))}
+        </select>
+      )}
+    </SortedTable>
+  );
+}
+
+/** SortedTable shows a table that can be sorted and filtered. path names it, and the children are further tools. */
+export function SortedTable({ whole, path, children }: { whole: Table; path: Path; children?: ComponentChildren }) {
+  const [order, setOrder] = useState({ column: -1, descending: false });
+  const [filter, setFilter] = useState("");
   const table = useMemo<Table>(() => {
     const rows = filter ? whole.rows.filter((r) => r.some((v) => textOf(v).toLowerCase().includes(filter.toLowerCase()))) : whole.rows;
     return { columns: whole.columns, rows: order.column < 0 ? rows : sortRows(rows, order.column, order.descending) };
   }, [whole, order, filter]);
-  const widths = useMemo(
-    () => ({ gridTemplateColumns: `${whole.columns.map((c, i) => widthOf(c.name, whole.rows, i)).join(" ")} 1fr` }),
-    [whole],
-  );
+  const widths = useMemo(() => ({ gridTemplateColumns: `${whole.columns.map((_, i) => widthOf(whole, i)).join(" ")} 1fr` }), [whole]);
 
   const sortBy = (column: number) =>
     setOrder(order.column === column ? { column: order.descending ? -1 : column, descending: true } : { column, descending: false });
@@ -47,13 +59,7 @@ export function TableView({ data, withUids }: Properties) {
   return (
     <div class="view">
       <div class="tools">
-        {paths.length > 1 && (
-          <select aria-label="List" value={path.join("\n")} onChange={(e) => choose(e.currentTarget.value.split("\n"))}>
-            {paths.map((p) => (
-              <option value={p.join("\n")}>{p.join(" › ")}</option>
-            ))}
-          </select>
-        )}
+        {children}
         <input
           type="search"
           aria-label="Filter rows"
@@ -90,7 +96,8 @@ export function TableView({ data, withUids }: Properties) {
   );
 }
 
-function widthOf(name: string, rows: unknown[][], column: number): string {
+function widthOf({ columns, rows }: Table, column: number): string {
+  const { name, isNumber } = columns[column]!;
   const longest = rows.slice(0, 200).reduce((n, row) => Math.max(n, textOf(row[column]).length), name.length + 2);
-  return `${Math.min(360, Math.max(64, 24 + longest * 7.2))}px`;
+  return `${Math.min(column === columns.length - 1 ? 720 : 360, Math.max(64, 24 + longest * (isNumber ? 8.6 : 7.2)))}px`;
 }

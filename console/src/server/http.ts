@@ -65,10 +65,12 @@ async function fetchOnce(path: string, request: Request): Promise<Response> {
   }
 }
 
+const rawJSON = (text: string) => (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON(text);
+
 // Makes JSON.stringify write the digits of a bigint.
 Object.defineProperty(BigInt.prototype, "toJSON", {
   value(this: bigint) {
-    return (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON(String(this));
+    return rawJSON(String(this));
   },
 });
 
@@ -77,10 +79,30 @@ function keepDigits(_: string, value: unknown, { source = "" } = {}): unknown {
   return typeof value === "number" && !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value;
 }
 
+/** WholeFloat is a float such as 1.0, which a number would show as an integer. */
+class WholeFloat extends Number {
+  constructor(private readonly source: string) {
+    super(source);
+  }
+  override toString() {
+    return this.source;
+  }
+  toJSON() {
+    return rawJSON(this.source);
+  }
+}
+
+/** keepTypes is like keepDigits, and also keeps floats apart from integers. */
+function keepTypes(key: string, value: unknown, { source = "" } = {}): unknown {
+  return Number.isInteger(value) && /[.e]/.test(source) ? new WholeFloat(source) : keepDigits(key, value, { source });
+}
+
 async function readJSON(response: Response): Promise<unknown> {
   const text = await response.text();
   try {
-    const mayRound = /^\/(query|mutate|graphql)/.test(new URL(response.url).pathname) && /\d{16}/.test(text);
+    const path = new URL(response.url).pathname;
+    if (path === "/cypher" && /\d{16}|\d\.0\b|\de\+/.test(text)) return JSON.parse(text, keepTypes);
+    const mayRound = /^\/(query|mutate|graphql)/.test(path) && /\d{16}/.test(text);
     return text === "" ? {} : JSON.parse(text, mayRound ? keepDigits : undefined);
   } catch {
     return { errors: [{ message: text.slice(0, 1000) }] };

@@ -1,4 +1,5 @@
 // Queries, and changes of data.
+import type { Rows } from "./cypher.ts";
 import { send } from "./http.ts";
 
 /** Node is an object of a result: values, edges to other nodes, and the uid that debug=true adds. */
@@ -13,6 +14,7 @@ export interface Step {
   filter?: string;
   after?: string[];
   notes?: string[];
+  estimate?: number; // of the rows
   line?: number;
   column?: number;
   cost?: { rows: number; lists: number; cache_hits: number; rounds: number; time_ns: number };
@@ -21,6 +23,7 @@ export interface Step {
 
 export interface Result {
   data: Record<string, Node[]>;
+  rows?: Rows; // replaces data for Cypher
   milliseconds: number; // on the server
   plan: Step[];
   unknownPredicates: string[];
@@ -40,7 +43,7 @@ interface Response {
 }
 
 /** maxResponseBytes limits responses, so that the page stays usable. */
-const maxResponseBytes = 16 << 20;
+export const maxResponseBytes = 16 << 20;
 
 export interface QueryOptions {
   values?: Record<string, string>; // of the variables, by name with "$"

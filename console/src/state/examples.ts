@@ -1,4 +1,5 @@
 // Queries that fit the schema of the database, for those who do not know yet what to ask.
+import { quoteName as quoteCypher } from "../cypher/read.ts";
 import { fieldOf, nameFields } from "../server/find.ts";
 import { type Schema, labelPredicates, predicates, quoteName } from "../server/schema.ts";
 
@@ -7,7 +8,7 @@ export interface Example {
   text: string;
 }
 
-/** examplesOf returns up to three queries. */
+/** examplesOf returns up to three queries in DQL, and one in Cypher. */
 export function examplesOf(schema: Schema): Example[] {
   const name = nameFields();
   const edges = schema.predicates.filter((p) => p.type === "uid");
@@ -51,7 +52,11 @@ export function examplesOf(schema: Schema): Example[] {
     const { predicate } = schema.predicates[0];
     examples.push({ title: `Ten nodes with ${predicate}`, text: sampleOf(predicate) });
   }
-  return examples.slice(0, 3);
+  if (most) {
+    const title = `Follow ${most.predicate} with Cypher`;
+    examples.push({ title, text: `// ${title}\nMATCH path = ()-[:${quoteCypher(most.predicate)}]->()\nRETURN path\nLIMIT 25\n` });
+  }
+  return examples;
 }
 
 /** sampleOf returns a query for some nodes with a predicate. */

@@ -1,6 +1,8 @@
 // The open queries, their results, and how they are kept.
 import { computed, signal } from "../../lib/preact.js";
-import { isMutation, parametersOf, titleOf } from "../dql/read.ts";
+import { isCypher, isExplained } from "../cypher/read.ts";
+import { runCypher } from "../server/cypher.ts";
+import { isMutation, parametersOf, titleOf } from "./language.ts";
 import { remember } from "./history.ts";
 import { endChange, type PendingChange, prepareChange, type Result, runQuery, type Step } from "../server/query.ts";
 import { loadSchema } from "../server/schema.ts";
@@ -83,13 +85,16 @@ export async function run(explain = false): Promise<void> {
   };
   if (last?.pending) void endChange(last.pending, false).catch(() => {}); // the server discards it after a while
   runs.value = { ...runs.value, [id]: { text, result: last?.result, plan: last?.plan, started: Date.now(), abort } };
+  const execute = isCypher(text) ? runCypher : runQuery;
   try {
     if (isMutation(text)) {
       set({ pending: await prepareChange(text, abort.signal) });
+    } else if (isCypher(text) && isExplained(text)) {
+      set({ result: undefined, plan: (await execute(text, { values, explain: true, signal: abort.signal })).plan });
     } else if (explain) {
-      set({ plan: (await runQuery(text, { values, explain, signal: abort.signal })).plan });
+      set({ plan: (await execute(text, { values, explain, signal: abort.signal })).plan });
     } else {
-      const result = await runQuery(text, { values, signal: abort.signal });
+      const result = await execute(text, { values, signal: abort.signal });
       set({ result, plan: result.plan });
       void remember({ text, values, milliseconds: result.milliseconds });
     }

@@ -53,6 +53,8 @@ export interface Mark {
 export interface EditorOptions {
   text: string;
   label: string; // for screen readers
+  /** cypher lets the editor change to this language for the texts that are written in it. */
+  cypher?: { isCypher: (text: string) => boolean; keywords: ReadonlySet<string> };
   onChange: (text: string) => void;
   onRun: () => void;
   suggest: (text: string, at: number) => { from: number; suggestions: Suggestion[] } | undefined;
@@ -89,6 +91,45 @@ const dql = StreamLanguage.define<{ afterColon: boolean }>({
   },
   languageData: { commentTokens: { line: "#" }, closeBrackets: { brackets: ["(", "{", "[", '"', "<"] } },
 });
+
+/** cypherLanguage returns the highlighting of Cypher. Its state has the end of an open string or comment, and the open brackets. */
+const cypherLanguage = (keywords: ReadonlySet<string>) =>
+  StreamLanguage.define<{ end: string; brackets: string; previous: string }>({
+    name: "cypher",
+    startState: () => ({ end: "", brackets: "", previous: "" }),
+    token(stream, state) {
+      if (!state.end) {
+        if (stream.eatSpace()) return null;
+        if (stream.match(/\/\/.*/)) return "comment";
+        if (stream.match(/["']|\/\*/)) state.end = stream.current().replace("/*", "*/");
+      }
+      if (state.end) {
+        const style = state.end === "*/" ? "comment" : "string";
+        while (state.end && !stream.eol()) {
+          if (stream.match(state.end)) state.end = "";
+          else if (stream.next() === "\\" && style === "string") stream.next();
+        }
+        state.previous = "";
+        return style;
+      }
+      const { previous } = state;
+      state.previous = "";
+      if (stream.match(/\$(?:`[^`]*`?|[\p{L}\p{N}_]*)/u)) return "variableName";
+      if (stream.match(/\d\w*(?:\.\d\w*)?/)) return "number";
+      if (stream.match(/[a-z][\w.]*(?=\()/i)) return keywords.has(stream.current()) ? "keyword" : "typeName";
+      if (stream.match(/`[^`]*`?|[\p{L}_][\p{L}\p{N}_]*/u)) {
+        const isKeyword = previous !== "." && keywords.has(stream.current().toUpperCase());
+        if (isKeyword && /^(?:MATCH|WITH|RETURN)$/i.test(stream.current())) state.brackets = state.brackets.replace(/\{$/, "("); // no map
+        if (previous === ":" && !state.brackets.endsWith("{")) return "labelName";
+        return isKeyword ? "keyword" : null;
+      }
+      state.previous = stream.next()!;
+      if ("([{".includes(state.previous)) state.brackets += state.previous;
+      if (")]}".includes(state.previous)) state.brackets = state.brackets.slice(0, -1);
+      return null;
+    },
+    languageData: { commentTokens: { line: "//" }, closeBrackets: { brackets: ["(", "{", "[", '"', "'", "`"] } },
+  });
 
 const colours = HighlightStyle.define([
   { tag: tags.comment, color: "var(--dim)", fontStyle: "italic" },
@@ -178,6 +219,9 @@ export function createEditor(host: HTMLElement, options: EditorOptions): Editor 
   const parent = root.appendChild(document.createElement("div"));
   parent.style.height = "100%";
   const label = new Compartment();
+  const language = new Compartment();
+  const cypher = options.cypher && cypherLanguage(options.cypher.keywords);
+  const languageOf = (text: string) => (cypher && options.cypher?.isCypher(text) ? cypher : dql);
   const view = new EditorView({
     parent,
     root,
@@ -201,7 +245,11 @@ export function createEditor(host: HTMLElement, options: EditorOptions): Editor 
         highlightActiveLineGutter(),
         EditorView.lineWrapping,
         indentUnit.of("  "),
-        dql,
+        language.of(languageOf(options.text)),
+        EditorState.transactionExtender.of(({ docChanged, newDoc, startState }) => {
+          const next = docChanged && cypher && languageOf(newDoc.toString());
+          return next && next !== language.get(startState) ? { effects: language.reconfigure(next) } : null;
+        }),
         syntaxHighlighting(colours),
         theme,
         label.of(
@@ -227,9 +275,13 @@ export function createEditor(host: HTMLElement, options: EditorOptions): Editor 
 
   function completions(text: string, at: number, explicit: boolean) {
     const found = options.suggest(text, at);
-    if (!found || (!explicit && found.from === at && !/[@$(~:]\s?$/.test(text.slice(0, at)))) return null;
+    const inCypher = languageOf(text) === cypher;
+    const trigger = inCypher ? /[:.]$/ : /[@$(~:]\s?$/;
+    if (!found || (!explicit && found.from === at && !trigger.test(text.slice(0, at)))) return null;
     return {
       from: found.from,
+      to: inCypher && text[found.from] === "`" && text[at] === "`" ? at + 1 : at, // the editor has closed the name
+      filter: !inCypher,
       options: found.suggestions.map((s, i) => ({
         label: s.label,
         detail: s.detail,
@@ -237,7 +289,7 @@ export function createEditor(host: HTMLElement, options: EditorOptions): Editor 
         boost: -i / 100,
         apply: (view: EditorView, _: unknown, from: number, to: number) => insert(view, s.apply ?? s.label, from, to),
       })),
-      validFor: /^[\w.~$@:-]*$/,
+      validFor: inCypher || (cypher && found.from === 0) ? undefined : /^[\w.~$@:-]*$/, // the first word can change the language
     };
   }
 
