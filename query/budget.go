@@ -23,6 +23,17 @@ func (b *Budget) Part() *Budget { return &Budget{limit: math.MaxInt64, whole: b}
 // Used returns the number of bytes in use.
 func (b *Budget) Used() int64 { return b.used.Load() }
 
+// Reserve reserves n bytes, or returns the error of a limit if the budget is exhausted. A nil budget is unlimited.
+func (b *Budget) Reserve(n int) error {
+	if !b.reserve(n) {
+		return b.exhaustedError()
+	}
+	return nil
+}
+
+// Release releases n reserved bytes.
+func (b *Budget) Release(n int) { b.release(n) }
+
 // reserve reserves n bytes, or returns false if the budget is exhausted. A nil budget is unlimited.
 func (b *Budget) reserve(n int) bool {
 	if b == nil {

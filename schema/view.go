@@ -75,6 +75,21 @@ func TypeDefinitions(ns graph.Namespace) graph.Predicate {
 	return graph.Predicate{Namespace: ns, Name: "~types"}
 }
 
+// PredicateList returns a predicate that cannot exist. It stands for the list of the predicates of a namespace.
+func PredicateList(ns graph.Namespace) graph.Predicate {
+	return graph.Predicate{Namespace: ns, Name: "~predicates"}
+}
+
+// ListForRead returns the visible predicates of the view's namespace, for a query that reads all of them. It reports PredicateList as
+// a miss, because a predicate that is defined later could change the result of the query.
+func (s Snapshot) ListForRead() []*Predicate {
+	ns := s.Resolve("").Namespace
+	if s.misses != nil {
+		s.misses.AddMiss(PredicateList(ns))
+	}
+	return slices.DeleteFunc(s.Predicates(), func(p *Predicate) bool { return p.Name.Namespace != ns })
+}
+
 // ReportingMisses returns s, whose lookups report to r if a predicate does not exist. The lookup of a type reports TypeDefinitions.
 func (s Snapshot) ReportingMisses(r MissRecorder) Snapshot {
 	s.misses = r

@@ -106,6 +106,9 @@ func (r *replica) marksOf(a *pb.AlterRequest) (marks mark.Set) {
 		case slices.Contains(slices.Concat(fieldsOf(types)...), p): // expand has skipped the field without a read
 			whole[p.Namespace] = true
 		}
+		if r.machine.Tablet(p) == nil {
+			marks = append(marks, uint64(mark.Of(schema.PredicateList(p.Namespace))))
+		}
 	}
 	for ns := range whole { // marks.Add would replace too many predicates by mark.Everything
 		marks = append(marks, uint64(mark.Of(schema.TypeDefinitions(ns))))

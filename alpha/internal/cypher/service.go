@@ -1,27 +1,61 @@
-// Package cypher is the front end of transactions for the language Cypher.
+// Package cypher is the front end of transactions for the language Cypher. Bolt, HTTP and gRPC all call Service.Run.
+//
+// A statement passes these packages:
+//
+//	syntax  parses it
+//	check   binds its variables, and finds the errors that the text shows
+//	plan    chooses operators, with statistics from store
+//	exec    runs them on batches of rows, with the packages function and procedure
+//	store   turns their reads into tasks, which it gives to transaction.Txn.Reader
+//
+// The reader is the only way to the data, so permissions, rules, the audit log and the read set apply as they do to DQL.
 package cypher
 
 import (
+	"cmp"
 	"context"
+	"time"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/cypher/exec"
+	"dragg/alpha/internal/cypher/plan"
+	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/transaction"
 )
-
-// Service executes statements. It is safe for concurrent use.
-type Service struct{ runner *transaction.Runner }
 
 // Config has the dependencies of a Service.
 type Config struct {
 	Runner  *transaction.Runner
 	Version string // version of the program
+
+	// Procedures are added to the built-in ones. Only tests set them, and Tuning.
+	Procedures []*procedure.Procedure
+	Tuning     plan.Tuning
+}
+
+// Service executes statements. It is safe for concurrent use.
+type Service struct {
+	cfg        Config
+	catalog    *procedure.Catalog
+	statistics store.Statistics
+	plans      planCache
 }
 
 // New returns a Service.
-func New(c Config) *Service { return &Service{runner: c.Runner} }
+func New(c Config) *Service {
+	c.Tuning.BatchRows = cmp.Or(c.Tuning.BatchRows, exec.DefaultBatchRows)
+	return &Service{cfg: c, catalog: procedure.NewCatalog(c.Procedures...)}
+}
 
 // Run executes a statement, and passes its result to out. status.Of returns the code and the position of its error.
 func (s *Service) Run(ctx context.Context, sender access.Identity, req *Request, out Output) (Summary, error) {
-	return Summary{}, status.New(status.Unsupported, "the executor is missing")
+	st := &statement{service: s, req: req, out: out, startTime: time.Now()}
+	outcome, err := s.cfg.Runner.Do(ctx, sender, req.Options, st)
+	if err != nil {
+		return Summary{}, status.Locate(err, req.Text)
+	}
+	st.summary.Outcome = outcome
+	return st.summary, nil
 }

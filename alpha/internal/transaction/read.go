@@ -46,6 +46,8 @@ type Reader struct {
 	Schema schema.Snapshot
 	// Runner executes tasks at Txn.StartTs.
 	Runner task.Runner
+	// User is the sender; nil if access control was never enabled.
+	User *access.User
 }
 
 // Reader returns the snapshot of the transaction, with its writes so far. The result is valid until the next call of Write.
@@ -75,7 +77,17 @@ func (t *Txn) Reader(ctx context.Context) (_ Reader, err error) {
 	if t.user != nil {
 		runner = &access.Guard{User: t.user, Schema: visible, Runner: runner, Logger: r.Logger}
 	}
-	return Reader{Schema: visible, Runner: t.sample.Watch(t.predicates.Watch(runner))}, nil
+	return Reader{Schema: visible, Runner: t.sample.Watch(t.predicates.Watch(runner)), User: t.user}, nil
+}
+
+// Estimates returns a reader for the statistics of a planner. It obeys the permissions, but it also reads the graph nodes that rules hide,
+// and its tasks are not in the read set. So its results must influence only the speed of a query. The request must have called Reader.
+func (t *Txn) Estimates() Reader {
+	r := Reader{Schema: t.user.View(t.runner.replica.Schema(), access.Read), Runner: &t.view.stored, User: t.user}
+	if t.user != nil {
+		r.Runner = &access.Guard{User: t.user, Schema: r.Schema, Runner: r.Runner, Logger: t.runner.replica.Logger}
+	}
+	return r
 }
 
 // CheckFinds returns an error if a query that selects the targets of a write has not found the named predicates because the user may not

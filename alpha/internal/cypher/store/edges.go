@@ -1,0 +1,240 @@
+package store
+
+import (
+	"cmp"
+	"slices"
+
+	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/syntax"
+	"dragg/graph"
+	"dragg/posting/uidset"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+var allFacets = &task.Facets{All: true}
+
+// Relationships selects the relationships of a node.
+type Relationships struct {
+	Types     []string // nil for all types
+	Direction syntax.Direction
+	// WithProperties requests the properties. The result may still lack them.
+	WithProperties bool
+}
+
+// Adjacency contains the relationships of some nodes that have one type and direction. Those of the i-th node are
+// [Offsets[i], Offsets[i+1]) of Targets and Facets. The targets of a node are in ascending order.
+type Adjacency struct {
+	Type       string
+	IsIncoming bool
+	Offsets    []uint32
+	Targets    []graph.UID
+	Facets     [][]graph.Facet // nil if the properties were not read
+}
+
+// side is a type of relationships in one direction.
+type side struct {
+	*schema.Predicate
+	isIncoming bool
+}
+
+func (g *Graph) sides(r *Relationships) (list []side) {
+	for _, p := range g.Types(r.Types) {
+		if r.Direction != syntax.Incoming {
+			list = append(list, side{p, false})
+		}
+		if r.Direction != syntax.Outgoing {
+			list = append(list, side{p, true})
+		}
+	}
+	return list
+}
+
+// needsScan reports whether the tablet has no lists for a side.
+func (s side) needsScan() bool { return s.isIncoming && !HasReverse(s.Predicate) }
+
+// Edges returns the relationships of nodes, which must be ascending without duplicates. Without a direction, a relationship from a node
+// to itself occurs twice. The result may omit the relationships to other nodes than those of among, unless that is empty.
+func (g *Graph) Edges(nodes []graph.UID, r *Relationships, among uidset.Set) ([]Adjacency, error) {
+	sides := g.sides(r)
+	if err := g.Meter.CheckSize(4 * len(sides) * len(nodes)); err != nil { // the offsets of the results, which no task limits
+		return nil, err
+	}
+	if err := g.transpose(sides); err != nil {
+		return nil, err
+	}
+	batch := make([]task.Task, 0, len(sides))
+	for _, s := range sides {
+		if s.needsScan() {
+			continue
+		}
+		t := task.Task{Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Within: among}
+		if r.WithProperties {
+			t.Facets = allFacets
+		}
+		batch = append(batch, t)
+	}
+	results, err := g.Run(batch...)
+	if err != nil {
+		return nil, err
+	}
+	list := make([]Adjacency, 0, len(sides))
+	for _, s := range sides {
+		a := Adjacency{Type: s.Name.Name, IsIncoming: s.isIncoming}
+		if s.needsScan() {
+			a.Offsets, a.Targets = g.transposed[a.Type].rows(nodes)
+			err = cmp.Or(err, g.Meter.Borrow(task.TargetBytes*len(a.Targets)))
+		} else {
+			a.Offsets, a.Targets, a.Facets = results[0].Offsets, results[0].Targets, results[0].Facets
+			results = results[1:]
+		}
+		if len(a.Targets) > 0 {
+			list = append(list, a)
+		}
+	}
+	return list, err
+}
+
+// Degrees returns the number of relationships of each node, as Edges would return them.
+func (g *Graph) Degrees(nodes []graph.UID, r *Relationships) ([]int64, error) {
+	sides := g.sides(r)
+	if err := g.transpose(sides); err != nil {
+		return nil, err
+	}
+	degrees := make([]int64, len(nodes))
+	var batch []task.Task
+	for _, s := range sides {
+		if !s.needsScan() {
+			batch = append(batch, task.Task{Kind: task.Counts, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes})
+			continue
+		}
+		for i, u := range nodes {
+			degrees[i] += int64(len(g.transposed[s.Name.Name].into(u)))
+		}
+	}
+	if err := g.Meter.CheckSize(8 * len(batch) * len(nodes)); err != nil {
+		return nil, err
+	}
+	results, err := g.Run(batch...)
+	for i := range results {
+		for n, count := range results[i].Counts {
+			degrees[n] += count
+		}
+	}
+	return degrees, err
+}
+
+// transposed contains all edges of a predicate without @reverse, by their ends.
+type transposed struct{ edges []edge }
+
+type edge struct{ start, end graph.UID }
+
+// into returns the edges that lead to a node.
+func (t *transposed) into(u graph.UID) []edge {
+	first, _ := slices.BinarySearchFunc(t.edges, u, func(e edge, u graph.UID) int { return cmp.Compare(e.end, u) })
+	end := first
+	for end < len(t.edges) && t.edges[end].end == u {
+		end++
+	}
+	return t.edges[first:end]
+}
+
+func (t *transposed) rows(nodes []graph.UID) (offsets []uint32, starts []graph.UID) {
+	offsets = make([]uint32, 1, len(nodes)+1)
+	for _, u := range nodes {
+		for _, e := range t.into(u) {
+			starts = append(starts, e.start)
+		}
+		offsets = append(offsets, uint32(len(starts)))
+	}
+	return offsets, starts
+}
+
+// transpose reads all edges of the sides that need a scan, once for each statement.
+func (g *Graph) transpose(sides []side) error {
+	var missing []*schema.Predicate
+	for _, s := range sides {
+		if s.needsScan() && g.transposed[s.Name.Name] == nil {
+			missing = append(missing, s.Predicate)
+			g.notify(status.NoIndex, "the statement reads all relationships of the type %s to follow them backwards: "+
+				"add @reverse to the predicate in the schema", s.Name.Name)
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	lists := make([]transposed, len(missing))
+	err := g.EachEdges(missing, nil, func(i int, starts []graph.UID, res *task.Result) error {
+		if err := cmp.Or(g.Meter.CountEdges(len(res.Targets)), g.Meter.Hold(task.TargetBytes*len(res.Targets))); err != nil {
+			return err
+		}
+		for n, start := range starts {
+			for _, end := range res.Targets[res.Offsets[n]:res.Offsets[n+1]] {
+				lists[i].edges = append(lists[i].edges, edge{start, end})
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if g.transposed == nil {
+		g.transposed = map[string]*transposed{}
+	}
+	for i, p := range missing {
+		slices.SortFunc(lists[i].edges, func(a, b edge) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.start, b.start)) })
+		g.transposed[p.Name.Name] = &lists[i]
+	}
+	return nil
+}
+
+// scanNodes is the number of nodes whose edges a scan reads in one round, for all predicates together.
+const scanNodes = 1 << 16
+
+// EachEdges calls visit for all edges of some predicates, in pieces. i is the index of the predicate. facets may be nil. The edges do not
+// count for the limit unless visit counts them, and visit must not keep borrowed memory.
+func (g *Graph) EachEdges(list []*schema.Predicate, facets *task.Facets, visit func(i int, starts []graph.UID, res *task.Result) error) error {
+	mark := g.Meter.Mark()
+	defer g.Meter.ReturnTo(mark)
+	batch := make([]task.Task, len(list))
+	for i, p := range list {
+		batch[i] = hasTask(p, false)
+	}
+	found, err := g.Run(batch...)
+	if err != nil {
+		return err
+	}
+	sets := make([]uidset.Set, len(list))
+	for i := range found {
+		sets[i] = found[i].Set
+	}
+	for after := make([]graph.UID, len(list)); ; {
+		var indexes []int
+		batch, room, mark := batch[:0], scanNodes, g.Meter.Mark()
+		for i := 0; i < len(list) && room > 0; i++ {
+			if starts := sets[i].AppendAfter(nil, after[i], room); len(starts) > 0 {
+				batch = append(batch, task.Task{Kind: task.Edges, Predicate: list[i].Name, Frontier: starts, Facets: facets})
+				indexes, after[i], room = append(indexes, i), starts[len(starts)-1], room-len(starts)
+			}
+		}
+		results, err := g.run(task.Limits{Bytes: g.Meter.limits().Bytes}, batch)
+		if err != nil || len(batch) == 0 {
+			return err
+		}
+		for n, i := range indexes {
+			if err := visit(i, batch[n].Frontier, &results[n]); err != nil {
+				return err
+			}
+		}
+		g.Meter.ReturnTo(mark)
+	}
+}
+
+// hasTask returns the search for the nodes with a value in any language, or with an edge.
+func hasTask(p *schema.Predicate, isIncoming bool) task.Task {
+	t := task.Task{Kind: task.Match, Root: true, Predicate: p.Name, Reverse: isIncoming, Func: task.Func{Name: task.Has}}
+	if p.Lang {
+		t.Langs = []string{"."}
+	}
+	return t
+}

@@ -1,0 +1,170 @@
+// Package store presents the tablets as a graph of nodes and relationships, for one statement. It reads only through tasks.
+//
+//   - A node is a uid with a label, a value, or an edge in either direction. Its labels are its values of dgraph.type.
+//   - A property is a predicate with values. A value with a language has the key name@en. A list is in ascending order.
+//   - A type of relationships is a predicate with edges, and their facets are the properties.
+//
+// Passwords, the facets of values, and the predicates and types of the system are invisible. So are the predicates that the user may
+// not read. Each method sends its tasks together, so that the number of rounds does not depend on the number of nodes.
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"dragg/alpha/internal/cypher/status"
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+// Config has the dependencies of a Graph.
+type Config struct {
+	Schema schema.Snapshot // the part that the user may read
+	Runner task.Runner
+	ReadTs graph.Timestamp
+	Meter  *Meter
+	// IsDistributed reports that a round may call other groups.
+	IsDistributed bool
+}
+
+// Graph is a snapshot of the data. It is not safe for concurrent use. After an error of one of its methods, the statement must end,
+// unless the error is that of a limit.
+type Graph struct {
+	Config
+	ctx context.Context // a Graph does not outlive its statement
+
+	// Rounds and Lists are the numbers of batches and of posting lists so far.
+	Rounds, Lists int64
+	Notifications []status.Notification
+
+	all        []*schema.Predicate // result of predicates; nil until it is needed
+	transposed map[string]*transposed
+}
+
+// New returns a Graph that reads until ctx ends.
+func New(ctx context.Context, c Config) *Graph { return &Graph{Config: c, ctx: ctx} }
+
+// Context returns the context of the statement.
+func (g *Graph) Context() context.Context { return g.ctx }
+
+// Run executes one round. The memory of its results is borrowed from the meter.
+func (g *Graph) Run(batch ...task.Task) ([]task.Result, error) { return g.run(g.Meter.limits(), batch) }
+
+func (g *Graph) run(limits task.Limits, batch []task.Task) ([]task.Result, error) {
+	if len(batch) == 0 {
+		return nil, nil
+	}
+	for i := range batch {
+		batch[i].Limits = limits
+	}
+	g.Rounds++
+	results, err := g.Runner.Run(g.ctx, g.ReadTs, batch)
+	if err != nil {
+		return nil, err
+	}
+	bytes := 0
+	for i := range results {
+		g.Lists += int64(results[i].Lists)
+		bytes += results[i].Bytes()
+	}
+	return results, g.Meter.Borrow(bytes)
+}
+
+// maxNotifications limits the notifications about the data of a statement.
+const maxNotifications = 20
+
+func (g *Graph) notify(code status.Code, format string, args ...any) {
+	if len(g.Notifications) == maxNotifications {
+		return
+	}
+	n := status.Notification{Code: code, Message: fmt.Sprintf(format, args...), Offset: status.NoOffset}
+	if !slices.Contains(g.Notifications, n) {
+		g.Notifications = append(g.Notifications, n)
+	}
+}
+
+func isVisible(p *schema.Predicate) bool {
+	return !schema.IsReserved(p.Name.Name) && p.Type != types.Password
+}
+
+// predicate returns the definition of a visible predicate, or nil. A permission for only the reverse edges does not suffice, because the
+// result of a statement must not depend on the direction in which its plan reads.
+func (g *Graph) predicate(name string) *schema.Predicate {
+	if p, ok := g.Schema.Attr(name, false); ok && isVisible(p) {
+		return p
+	}
+	return nil
+}
+
+// Predicates returns all visible predicates in the order of their names. The caller must not change the slice.
+func (g *Graph) Predicates() []*schema.Predicate {
+	if g.all == nil {
+		g.all = slices.DeleteFunc(g.Schema.ListForRead(), func(p *schema.Predicate) bool { return !isVisible(p) })
+	}
+	return g.all
+}
+
+// Property is the place of the values with one key.
+type Property struct {
+	*schema.Predicate
+	Langs []string // the language of the key, or nil
+}
+
+// Property returns the place of a key, and false if no node can have the key.
+func (g *Graph) Property(key string) (Property, bool) {
+	name, lang, hasLang := strings.Cut(key, "@")
+	p := Property{Predicate: g.predicate(name)}
+	if p.Predicate == nil || p.IsUID() || hasLang && (!p.Lang || lang == "" || lang == "*" || lang == ".") {
+		return Property{}, false
+	}
+	if hasLang {
+		p.Langs = []string{lang}
+	}
+	return p, true
+}
+
+// Types returns the predicates of some types of relationships, without those that do not exist. If names is nil, it returns all.
+func (g *Graph) Types(names []string) (list []*schema.Predicate) {
+	if names == nil {
+		return slices.DeleteFunc(slices.Clone(g.Predicates()), func(p *schema.Predicate) bool { return !p.IsUID() })
+	}
+	for _, name := range names {
+		if p := g.predicate(name); p != nil && p.IsUID() {
+			list = append(list, p)
+		}
+	}
+	return list
+}
+
+// HasReverse reports whether the tablet of a predicate can return the edges that lead to a node.
+func HasReverse(p *schema.Predicate) bool { return p.Reverse && p.IndexReady(schema.BuildingReverse) }
+
+// NoteUnknownType adds a notification if no relationship can have a type.
+func (g *Graph) NoteUnknownType(name string) {
+	if p := g.predicate(name); p == nil || !p.IsUID() {
+		g.notify(status.UnknownType, "no relationship has the type %.100s%s", name, g.otherCase(name))
+	}
+}
+
+// noteUnknownKey adds a notification about a key that Property does not know, or whose values all may have a language.
+func (g *Graph) noteUnknownKey(key string) {
+	if p := g.predicate(key); p != nil && p.IsUID() {
+		g.notify(status.UnknownProperty, "%.100s is a type of relationships, and not a property: write (a)-[:%.100s]->(b)", key, key)
+		return
+	}
+	g.notify(status.UnknownProperty, "no node has the property %.100s%s", key, g.otherCase(key))
+}
+
+// otherCase returns a hint if a predicate has the same name in another case.
+func (g *Graph) otherCase(name string) string {
+	for _, other := range []string{strings.ToLower(name), strings.ToUpper(name)} {
+		if other != name && g.predicate(other) != nil {
+			return ": did you mean " + other + "?"
+		}
+	}
+	return ""
+}

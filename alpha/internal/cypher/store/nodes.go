@@ -1,0 +1,164 @@
+package store
+
+import (
+	"slices"
+
+	"dragg/graph"
+	"dragg/graph/types"
+	"dragg/posting/uidset"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+// Unlabeled is the type that makes a node exist although it has no label, value or edge.
+const Unlabeled = graph.Reserved + "node"
+
+// WithLabel returns the nodes that have at least one of some labels. If first is above 0, it may return only so many of the lowest uids.
+func (g *Graph) WithLabel(labels []string, first int) (uidset.Set, error) {
+	labels = slices.DeleteFunc(slices.Clone(labels), schema.IsReserved)
+	if len(labels) == 0 {
+		return uidset.Set{}, nil
+	}
+	t := g.labelTask(labels...)
+	t.Page.First = first
+	return g.union(t)
+}
+
+// union returns the nodes that at least one of some searches finds.
+func (g *Graph) union(batch ...task.Task) (uidset.Set, error) {
+	results, err := g.Run(batch...)
+	if err != nil || len(results) == 0 {
+		return uidset.Set{}, err
+	}
+	if len(results) == 1 {
+		return results[0].Set, nil
+	}
+	sets := make([]uidset.Set, len(results))
+	for i := range results {
+		sets[i] = results[i].Set
+	}
+	return uidset.Or(sets...), nil
+}
+
+// WithRelationships returns the nodes that have some of the selected relationships. first is as in WithLabel.
+func (g *Graph) WithRelationships(r *Relationships, first int) (uidset.Set, error) {
+	sides := g.sides(r)
+	if err := g.transpose(sides); err != nil {
+		return uidset.Set{}, err
+	}
+	var batch []task.Task
+	var ends uidset.Builder
+	for _, s := range sides {
+		if !s.needsScan() {
+			t := hasTask(s.Predicate, s.isIncoming)
+			t.Page.First = first
+			batch = append(batch, t)
+			continue
+		}
+		for _, e := range g.transposed[s.Name.Name].edges {
+			ends.Add(e.end)
+		}
+	}
+	set, err := g.union(batch...)
+	return uidset.Or(set, ends.Set()), err
+}
+
+// FirstNodes returns some nodes, as many as first for each predicate. It is cheap, and suffices for MATCH (n) RETURN n LIMIT 25.
+func (g *Graph) FirstNodes(first int) (uidset.Set, error) {
+	var batch []task.Task
+	for _, p := range g.Predicates() {
+		t := hasTask(p, false)
+		t.Page.First = first
+		batch = append(batch, t)
+	}
+	return g.union(batch...)
+}
+
+// AllNodes returns all nodes. No record stands for a node, so it merges the keys of all predicates.
+func (g *Graph) AllNodes() (uidset.Set, error) {
+	var all uidset.Set
+	var withoutReverse []*schema.Predicate
+	var batch []task.Task
+	for _, p := range g.Predicates() {
+		batch = append(batch, hasTask(p, false))
+		if p.IsUID() && HasReverse(p) {
+			batch = append(batch, hasTask(p, true))
+		} else if p.IsUID() {
+			withoutReverse = append(withoutReverse, p)
+		}
+	}
+	const searchesPerRound = 32 // limits the memory, because each search can return all nodes
+	for searches := range slices.Chunk(batch, searchesPerRound) {
+		mark := g.Meter.Mark()
+		set, err := g.union(searches...)
+		if err != nil {
+			return set, err
+		}
+		all = uidset.Or(all, set)
+		g.Meter.ReturnTo(mark)
+	}
+	err := g.EachEdges(withoutReverse, nil, func(_ int, _ []graph.UID, res *task.Result) error {
+		all = uidset.Or(all, uidset.FromUnsorted(slices.Clone(res.Targets)))
+		return nil
+	})
+	if err != nil {
+		return all, err
+	}
+	typed, err := g.union(task.Task{Kind: task.Match, Root: true, Predicate: g.labelTask().Predicate, Func: task.Func{Name: task.Has}})
+	if err != nil {
+		return all, err
+	}
+	labeled, err := g.labeled(uidset.AndNot(typed, all).Slice())
+	return uidset.Or(all, uidset.FromSorted(labeled)), err
+}
+
+// labeled returns those of some nodes that have a type which makes them exist. The nodes of the system, such as users, have none.
+func (g *Graph) labeled(nodes []graph.UID) (list []graph.UID, err error) {
+	if len(nodes) == 0 {
+		return nil, nil
+	}
+	results, err := g.Run(task.Task{Kind: task.Values, Predicate: g.labelTask().Predicate, Frontier: nodes})
+	if err != nil {
+		return nil, err
+	}
+	counts := func(v types.Value) bool { return !schema.IsReserved(v.Str()) || v.Str() == Unlabeled }
+	for i, u := range nodes {
+		if res := &results[0]; slices.ContainsFunc(res.Values[res.Offsets[i]:res.Offsets[i+1]], counts) {
+			list = append(list, u)
+		}
+	}
+	return list, nil
+}
+
+// Existing returns those of some uids that are nodes. The uids must be ascending without duplicates.
+func (g *Graph) Existing(uids []graph.UID) (uidset.Set, error) {
+	labeled, err := g.labeled(uids)
+	rest := uidset.Difference(nil, uids, labeled)
+	if err != nil || len(rest) == 0 {
+		return uidset.FromSorted(labeled), err
+	}
+	var batch []task.Task
+	var withoutReverse []*schema.Predicate
+	for _, p := range g.Predicates() {
+		batch = append(batch, hasTask(p, false))
+		if p.IsUID() && HasReverse(p) {
+			batch = append(batch, hasTask(p, true))
+		} else if p.IsUID() {
+			withoutReverse = append(withoutReverse, p)
+		}
+	}
+	for i := range batch {
+		batch[i].Root, batch[i].Frontier = false, rest
+	}
+	found, err := g.union(batch...)
+	found = uidset.Or(found, uidset.FromSorted(labeled))
+	if err != nil || found.Len() == len(uids) {
+		return found, err
+	}
+	wanted := uidset.FromSorted(rest)
+	err = g.EachEdges(withoutReverse, nil, func(_ int, _ []graph.UID, res *task.Result) error {
+		found = uidset.Or(found, uidset.And(wanted, uidset.FromUnsorted(slices.Clone(res.Targets))))
+		return nil
+	})
+	return found, err
+}
