@@ -92,7 +92,7 @@ type Catalog struct{ byName map[string]*Procedure }
 // NewCatalog returns a catalog with the built-in procedures and further ones.
 func NewCatalog(further ...*Procedure) *Catalog {
 	c := &Catalog{byName: map[string]*Procedure{}}
-	for _, p := range slices.Concat(builtIn(), further) {
+	for _, p := range slices.Concat(schemaProcedures(), systemProcedures(), algorithms(), searches(), further) {
 		c.byName[p.Name] = p
 	}
 	return c
@@ -122,4 +122,10 @@ func (c *Catalog) All() []*Procedure {
 	return slices.SortedFunc(maps.Values(c.byName), func(a, b *Procedure) int { return strings.Compare(a.Name, b.Name) })
 }
 
-func builtIn() []*Procedure { return nil }
+// fields returns results of the same kinds.
+func fields(kinds value.Kinds, names ...string) (list []Field) {
+	for _, name := range names {
+		list = append(list, Field{Name: name, Kinds: kinds})
+	}
+	return list
+}

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"maps"
 	"slices"
 
 	"dragg/graph"
@@ -161,4 +162,41 @@ func (g *Graph) Existing(uids []graph.UID) (uidset.Set, error) {
 		return nil
 	})
 	return found, err
+}
+
+// Labels returns the labels that at least one node has, in ascending order. It reads the labels of all nodes.
+func (g *Graph) Labels() ([]string, error) {
+	typed, err := g.union(task.Task{Kind: task.Match, Root: true, Predicate: g.labelTask().Predicate, Func: task.Func{Name: task.Has}})
+	if err != nil {
+		return nil, err
+	}
+	seen := map[string]bool{}
+	for nodes := range slices.Chunk(typed.Slice(), scanNodes) {
+		mark := g.Meter.Mark()
+		results, err := g.Run(task.Task{Kind: task.Values, Predicate: g.labelTask().Predicate, Frontier: nodes})
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range results[0].Values {
+			seen[v.Str()] = true
+		}
+		g.Meter.ReturnTo(mark)
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(seen)), schema.IsReserved), nil
+}
+
+// InUse returns the visible predicates that have data, in the order of their names.
+func (g *Graph) InUse() (list []*schema.Predicate, err error) {
+	batch := make([]task.Task, len(g.Predicates()))
+	for i, p := range g.Predicates() {
+		batch[i] = hasTask(p, false)
+		batch[i].Page.First = 1
+	}
+	results, err := g.Run(batch...)
+	for i := range results {
+		if !results[i].Set.IsEmpty() {
+			list = append(list, g.Predicates()[i])
+		}
+	}
+	return list, err
 }
