@@ -4,6 +4,7 @@ package systest
 
 import (
 	"bufio"
+	"encoding/json"
 	"net/http"
 	"os"
 	"os/exec"
@@ -68,6 +69,7 @@ func startFilms(t *testing.T) *Dragg {
 func TestModel(t *testing.T) {
 	d := startFilms(t)
 	t.Run("reads", func(t *testing.T) { testModelReads(t, d) })
+	t.Run("Cypher", func(t *testing.T) { testModelWritesCypher(t, d) })
 	t.Run("cannot write", func(t *testing.T) { testModelCannotWrite(t, d) })
 	t.Run("over HTTP", func(t *testing.T) { testModelOverHTTP(t, d) })
 }
@@ -260,5 +262,37 @@ func testModelOverHTTP(t *testing.T, d *Dragg) {
 	out, err := exec.Command(d.Bin, "mcp", "--alpha", d.GRPC(), "--listen", "0.0.0.0:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "--listen-token-file") {
 		t.Errorf("without a token, an open port: %v %s", err, out)
+	}
+}
+
+// The schema tool describes the data with patterns, and the example of the tool for Cypher works. Numbers keep their types.
+func testModelWritesCypher(t *testing.T, d *Dragg) {
+	c := connectModel(t, &sdk.CommandTransport{Command: exec.Command(d.Bin, "mcp", "--alpha", d.GRPC(), "--max-rows", "2")})
+	defer c.Close()
+	list, err := c.ListTools(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	example := ""
+	for _, tool := range list.Tools {
+		example += regexp.MustCompile(`(?m)^MATCH .*`).FindString(tool.Description)
+	}
+	described, _ := c.call(t, "schema", map[string]any{"language": "cypher"})
+	for _, want := range []string{"\n(:Film {", "`name@en`: STRING", "\n(:Person)-[:`director.film`]->(:Film)\n", "example: MATCH (n:Film)"} {
+		if !strings.Contains(described, want) {
+			t.Errorf("want %q in the schema\n%s", want, described)
+		}
+	}
+	for _, use := range []struct{ query, parameters, want string }{
+		{example, `{"start": "Yojimbo"}`, `{"rows":[{"director":"Akira Kurosawa","films":1}]}`},
+		{"RETURN $a AS a, $b AS b, 3 AS c", `{"a": 1.0, "b": 9007199254740993}`, `{"rows":[{"a":1.0,"b":9007199254740993,"c":3}]}`},
+		{"UNWIND [1, 2, 3] AS i RETURN i", `{}`, "cut: rows shows 2 of 3 elements; for the others, use SKIP and LIMIT"},
+		{"RETURN\n x", `{}`, "line 2 column 2: "},
+		{"CREATE (n:Film)", `{}`, "only reads"},
+	} {
+		got, _ := c.call(t, "cypher", map[string]any{"query": use.query, "parameters": json.RawMessage(use.parameters)})
+		if !strings.Contains(got, use.want) {
+			t.Errorf("%s: want %q in\n%s", use.query, use.want, got)
+		}
 	}
 }

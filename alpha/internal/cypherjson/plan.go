@@ -37,7 +37,8 @@ func stepsUpTo(last *cypher.Step, withCosts bool) (steps []step) {
 			s.Cost = &cost{Rows: last.Rows, Lists: last.Lists, Rounds: last.Rounds, TimeNs: last.Time.Nanoseconds()}
 		}
 		inputs := last.Inputs
-		if last = nil; len(inputs) > 0 {
+		last = nil
+		if len(inputs) > 0 && s.Operator != "Union" { // a union has no previous step, only its branches
 			last, inputs = inputs[0], inputs[1:]
 		}
 		for _, inner := range inputs {

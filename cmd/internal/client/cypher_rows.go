@@ -100,7 +100,7 @@ func writeRowsAsTable(out io.Writer, result []byte) error {
 }
 
 // maxColumnWidth is the width up to which a table pads its cells. A wider cell is not cut, but moves the rest of its row.
-const maxColumnWidth = 80
+const maxColumnWidth = 160
 
 // writeTable writes a table with a line below its header. It changes the cells. w must keep its errors.
 func writeTable(w io.Writer, header []string, rows [][]string, isRightAligned func(column int) bool) {
