@@ -73,7 +73,7 @@ func TestGoldenAccess(t *testing.T) {
 }
 
 // serveTCP serves the gRPC API of a database on a local port, for clients that need an address.
-func serveTCP(t *testing.T, d *embedded.Database) string {
+func serveTCP(t testing.TB, d *embedded.Database) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

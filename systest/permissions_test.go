@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"github.com/neo4j/neo4j-go-driver/v5/neo4j"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials"
@@ -191,7 +192,7 @@ func compare(t *testing.T, table map[string]string, name string, permitted []str
 	delete(table, name)
 }
 
-// Every HTTP route and gRPC method of both servers refuses everybody whom the table of permissions does not list.
+// Every HTTP route and gRPC method of both servers, and the Bolt port, refuses everybody whom the table of permissions does not list.
 func TestPermissions(t *testing.T) {
 	d := startDatabase(t, alpha.Config{})
 	conn, err := grpc.NewClient(serveTCP(t, d), grpc.WithTransportCredentials(insecure.NewCredentials()))
@@ -241,6 +242,24 @@ func TestPermissions(t *testing.T) {
 		if len(table) > 0 {
 			t.Errorf("these methods do not exist: %q", slices.Sorted(maps.Keys(table)))
 		}
+	})
+	t.Run("Bolt", func(t *testing.T) {
+		table, address := map[string]string{"ROUTE": clients, "RUN": clients}, serveBolt(t, d)
+		var routed, run []string
+		for sender, header := range senders {
+			auth := neo4j.BearerAuth(strings.TrimPrefix(header[1], "Bearer "))
+			if sender == stranger {
+				auth = neo4j.NoAuth()
+			}
+			if boltDriver(t, "neo4j://"+address, auth).VerifyConnectivity(t.Context()) == nil {
+				routed = append(routed, sender)
+			}
+			if _, err := runOnce(t.Context(), boltDriver(t, "bolt://"+address, auth), "RETURN 1"); err == nil {
+				run = append(run, sender)
+			}
+		}
+		compare(t, table, "ROUTE", routed)
+		compare(t, table, "RUN", run)
 	})
 }
 
