@@ -27,8 +27,9 @@ type client struct {
 	tls    *tls.ConnectionState // nil if the connection is not encrypted
 }
 
-// handshakeTimeout limits the time from the start of a connection until it has a version.
-const handshakeTimeout = 5 * time.Second
+// handshakeTimeout limits the time until a connection has a version. The first TLS handshake of a Java program takes seconds
+// on a busy machine.
+const handshakeTimeout = 30 * time.Second
 
 // The first bytes of a connection.
 const (
