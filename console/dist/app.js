@@ -674,12 +674,12 @@ ${r.text}`).join(`
 `).join(`
 `)):ot(`${n}.dql`,t)}import{computed as za,h as y,signal as Ec,useMemo as Ua}from"../lib/preact.js";import{h as R}from"../lib/preact.js";function Da({plan:e,goToLine:t}){let n=_n(e),r=Math.max(0,...n.map(({step:a})=>a.cost?.time_ns??0)),s=r>0,o=n.some(({step:a})=>a.estimate!==void 0);return R("di\
 v",{class:"plan",tabIndex:0,role:"region","aria-label":"Plan"},R("table",null,R("thead",null,R("tr",null,R("th",null,"Step"),R("th",null,"Operation"),o&&R("th",
-{class:"number"},"Estimated rows"),s&&R("th",null,"Time"),s&&R("th",{class:"number"},"Rows"),s&&R("th",{class:"number"},"Lists read"),s&&R("th",{class:"number"},
-"Rounds"))),R("tbody",null,n.map(({step:a,depth:i})=>{let{cost:l}=a,c=l?.time_ns===r&&s;return R("tr",{class:c?"slowest":""},R("td",{style:{paddingLeft:`${12+i*
-16}px`}},a.line?R("button",{class:"mono",onClick:()=>t(a.line)},a.name):R("code",null,a.name)),R("td",null,a.operation,a.filter&&R("span",{class:"dim"}," filter\
- ",a.filter),a.after?.length?R("span",{class:"dim"}," after ",a.after.join(", ")):null,a.notes?.map(d=>R("div",{class:"dim"},d))),o&&R("td",{class:"number"},a.estimate?.
-toLocaleString("en")),l&&R("td",{class:"time"},R("i",{style:{width:`${Math.max(2,60*l.time_ns/r)}px`}}),(l.time_ns/1e6).toFixed(2)," ms",c&&R("b",null," slowest")),
-l&&R("td",{class:"number"},l.rows.toLocaleString("en")),l&&R("td",{class:"number"},l.lists.toLocaleString("en")),l&&R("td",{class:"number"},l.rounds))}))))}import{h as ee,useEffect as qa,useMemo as Fa,useState as Sc}from"../lib/preact.js";var He=1e3,Dn=5e3,zr=2e4;function Ur({result:e}){let t=Fa(()=>kn(e,he),[e]),[n,r]=Sc(He);return qa(()=>r(He),[e]),t.nodes.size===0?ee("div",{class:"empty"},ee("\
+{class:"number"},"Estimate"),s&&R("th",null,"Time"),s&&R("th",{class:"number"},"Rows"),s&&R("th",{class:"number"},"Lists read"),s&&R("th",{class:"number"},"Roun\
+ds"))),R("tbody",null,n.map(({step:a,depth:i})=>{let{cost:l}=a,c=l?.time_ns===r&&s;return R("tr",{class:c?"slowest":""},R("td",{style:{paddingLeft:`${12+i*16}px`}},
+a.line?R("button",{class:"mono",onClick:()=>t(a.line)},a.name):R("code",null,a.name)),R("td",null,a.operation,a.filter&&R("span",{class:"dim"}," filter ",a.filter),
+a.after?.length?R("span",{class:"dim"}," after ",a.after.join(", ")):null,a.notes?.map(d=>R("div",{class:"dim"},d))),o&&R("td",{class:"number"},a.estimate?.toLocaleString(
+"en")),l&&R("td",{class:"time"},R("i",{style:{width:`${Math.max(2,60*l.time_ns/r)}px`}}),(l.time_ns/1e6).toFixed(2)," ms",c&&R("b",null," slowest")),l&&R("td",{
+class:"number"},l.rows.toLocaleString("en")),l&&R("td",{class:"number"},l.lists.toLocaleString("en")),l&&R("td",{class:"number"},l.rounds))}))))}import{h as ee,useEffect as qa,useMemo as Fa,useState as Sc}from"../lib/preact.js";var He=1e3,Dn=5e3,zr=2e4;function Ur({result:e}){let t=Fa(()=>kn(e,he),[e]),[n,r]=Sc(He);return qa(()=>r(He),[e]),t.nodes.size===0?ee("div",{class:"empty"},ee("\
 h2",null,"No graph"),ee("p",{class:"dim"},"The result contains no nodes. The table and JSON show its values.")):t.nodes.size>He&&n===He?ee(Tc,{graph:t,draw:r}):
 ee(Nc,{graph:t,limit:Math.min(n,Dn)})}function Tc({graph:e,draw:t}){let n=e.nodes.size<=Dn&&e.edges.size<=zr;return ee("div",{class:"empty"},ee("h2",null,e.nodes.
 size.toLocaleString("en")," nodes and ",e.edges.size.toLocaleString("en")," edges"),ee("p",{class:"dim"},$n(e).slice(0,8).map(([r,s])=>`${s.toLocaleString("en")}\

@@ -45,7 +45,8 @@ func planText(resp *api.Response) (string, error) {
 func planRows(steps []cypherStep, first, rest string, isProfile bool) (rows [][]string) {
 	for _, s := range steps {
 		row := []string{first + s.Operator, s.EstimatedRows.String()}
-		if c := s.Cost; isProfile {
+		if isProfile {
+			c := s.Cost
 			row = append(row, strconv.Itoa(c.Rows), strconv.Itoa(c.Lists), strconv.Itoa(c.Rounds), c.Time.Round(time.Microsecond).String())
 		}
 		rows, first = append(rows, append(row, s.Details)), rest

@@ -76,8 +76,8 @@ func (n *Names) Complete(before string) (kept string, words []string) {
 	case typed != "":
 		words = startingWith(typed, strings.Fields(keywords), func(s string) string { return s })
 	}
-	if functions := startingWith(name, n.Functions, func(s string) string { return s + "(" }); len(words) == 0 && name != "" {
-		return before[:len(before)-len(name)], functions
+	if len(words) == 0 && name != "" {
+		return before[:len(before)-len(name)], startingWith(name, n.Functions, func(s string) string { return s + "(" })
 	}
 	return kept, words
 }

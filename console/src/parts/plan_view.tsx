@@ -15,7 +15,7 @@ export function PlanView({ plan, goToLine }: { plan: Step[]; goToLine: (line: nu
           <tr>
             <th>Step</th>
             <th>Operation</th>
-            {hasEstimates && <th class="number">Estimated rows</th>}
+            {hasEstimates && <th class="number">Estimate</th>}
             {isRun && <th>Time</th>}
             {isRun && <th class="number">Rows</th>}
             {isRun && <th class="number">Lists read</th>}
