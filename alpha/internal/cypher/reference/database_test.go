@@ -31,7 +31,11 @@ type database struct {
 
 func newDatabase(t *testing.T) *database {
 	t.Helper()
-	db := embedded.ForTest(t)
+	return useDatabase(t, embedded.ForTest(t))
+}
+
+func useDatabase(t *testing.T, db *embedded.Database) *database {
+	t.Helper()
 	first, err := db.Lease(t.Context(), 100_000)
 	must(t, err)
 	return &database{db, graph.UID(first)}

@@ -4,7 +4,58 @@ import (
 	"errors"
 	"math/rand/v2"
 	"testing"
+
+	"dragg/alpha"
+	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypher/plan"
+	"dragg/internal/seed"
+	"dragg/systest/embedded"
 )
+
+// TestRandomStatements compares the executor with the interpreter. Each statement runs with and without indexes and reverse edges, in
+// batches of several sizes, with all rewrites, with none, and without each one.
+func TestRandomStatements(t *testing.T) {
+	db := newDatabase(t)
+	for _, number := range seed.Series(t, seed.Rounds(8, 400)) {
+		db.compareRandomCase(t, number)
+	}
+}
+
+// TestRandomStatementsInGroups is like TestRandomStatements for three groups, in which the executor reads more in each round.
+func TestRandomStatementsInGroups(t *testing.T) {
+	db := useDatabase(t, embedded.GroupsForTest(t, alpha.Config{}, 3, nil).Database)
+	for _, number := range seed.Series(t, seed.Rounds(2, 50)) {
+		db.compareRandomCase(t, ^number)
+	}
+}
+
+func (db *database) compareRandomCase(t *testing.T, number uint64) {
+	t.Helper()
+	g := db.newGraph()
+	c := newRandomCase(t, number, g)
+	hasFailed := map[int]bool{}
+	for l, layout := range c.layouts {
+		must(t, db.load(t.Context(), g, layout))
+		for i, s := range c.statements {
+			for _, tuning := range tunings(i+l, len(c.layouts)) {
+				service := db.service(cypher.Config{Tuning: tuning})
+				if problem := s.judge(execute(t.Context(), service, s.text, randomParameters)); problem != "" && !hasFailed[i] {
+					hasFailed[i] = true
+					t.Errorf("%s\n\n%s\nwith %+v and %+v: %s", c.create, s.text, tuning, layout, problem)
+				}
+			}
+		}
+	}
+}
+
+// tunings returns the settings for the n-th run. So many consecutive runs contain all settings.
+func tunings(n, runs int) []plan.Tuning {
+	list := []plan.Tuning{{}, {BatchRows: 1 + n%2}, {BatchRows: n % 3, Disabled: plan.AllRewrites}}
+	for bit := n % runs; 1<<bit <= plan.AllRewrites; bit += runs {
+		list = append(list, plan.Tuning{BatchRows: (n + bit) % 3, Disabled: 1 << bit})
+	}
+	return list
+}
 
 // randomCase is a random graph with random statements.
 type randomCase struct {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/internal/dataset"
@@ -105,7 +106,25 @@ var indexedLayout = layout{
 	directives: "@reverse",
 }
 
+// config returns the settings of a service that has the procedures of the scenario.
 func (s *scenario) config() (c cypher.Config) {
+	fields := func(columns []column) (list []procedure.Field) {
+		for _, c := range columns {
+			list = append(list, procedure.Field{Name: c.name, Kinds: c.kinds})
+		}
+		return list
+	}
+	for _, p := range s.procedures {
+		call := func(_ *procedure.Context, args []value.Value, emit procedure.Emit) error {
+			for _, row := range p.call(args) {
+				if err := emit(row...); err != nil {
+					return err
+				}
+			}
+			return nil
+		}
+		c.Procedures = append(c.Procedures, &procedure.Procedure{Name: p.name, Args: fields(p.inputs), Results: fields(p.outputs), Call: call})
+	}
 	return c
 }
 
