@@ -3,6 +3,7 @@ package reference
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -18,7 +19,7 @@ const (
 func (g *generator) match() string {
 	outer, style := g.style, fixedLength
 	defer func() { g.style = outer }()
-	if g.chance(50) {
+	if g.chance(60) {
 		g.style = cmp.Or(outer, pick(g.Rand, withStars, withQuantifiers))
 		style = g.style
 	}
@@ -32,12 +33,31 @@ func (g *generator) match() string {
 	var paths []string
 	for more := true; more; more = len(paths) < 3 && g.chance(20) {
 		path := g.chain(before, style, pick(g.Rand, 0, 1, 1, 1, 1, 2, 2, 3))
-		if g.chance(12) {
+		if g.chance(20) {
 			path = g.define(aPath) + " = " + path
 		}
 		paths = append(paths, path)
 	}
+	if g.find(aPath, relationshipList) != "" && g.chance(40) {
+		return "MATCH " + strings.Join(paths, ", ") + " WHERE " + g.pathCondition()
+	}
 	return "MATCH " + strings.Join(paths, ", ") + g.where(45)
+}
+
+// pathCondition returns a condition on a whole path or list of relationships, of which the scope must have one.
+func (g *generator) pathCondition() string {
+	list, s := g.find(aPath, relationshipList), aRelationship
+	if slices.Contains(g.scope, variable{list, aPath}) {
+		if g.chance(30) {
+			return "length(" + list + ")" + g.oneOf(" < ", " <= ", " <= ", " > ", " = ") + g.oneOf("0", "1", "2", "2", "3")
+		}
+		s = pick(g.Rand, aNode, aRelationship)
+		list = map[sort]string{aNode: "nodes(", aRelationship: "relationships("}[s] + list + ")"
+	}
+	e := g.fresh(s).name
+	test := fmt.Sprintf(g.oneOf("%s.i >= 1", "%s.id <> 2", "%s.id > 0", "%s.s IS NULL", "%s.i = "+g.integer(0), "%s.id < "+g.integer(0)), e)
+	return fmt.Sprintf("%s(%s IN %s WHERE %s)", g.oneOf("all", "all", "none", "none", "any"), e, list, test) +
+		g.maybe(25, func() string { return " AND " + g.either(g.pathCondition, func() string { return g.condition(0) }) })
 }
 
 // chain returns a path with so many links. before has the variables of the earlier clauses.
@@ -46,7 +66,12 @@ func (g *generator) chain(before *generator, style patternStyle, links int) stri
 	for range links {
 		switch {
 		case style == withStars && g.chance(70):
-			name := g.maybe(35, func() string { return g.define(relationshipList) })
+			name := g.maybe(15, func() string { return before.find(relationshipList) })
+			if name != "" {
+				before.scope = nil // a clause must not use it twice
+			} else if g.chance(35) {
+				name = g.define(relationshipList)
+			}
 			text += g.arrow(name + g.oneOf("", ":R", ":R", ":R|S") + g.oneOf("*", "*0..", "*2", "*..2", "*0..1", "*1..3", "*2..3", "*2..", "*0") +
 				g.oneOf("", "", "", "", " {i: 1}"))
 		case style == withQuantifiers && g.chance(70):
@@ -115,10 +140,12 @@ func (g *generator) group(before *generator) string {
 	if g.chance(45) {
 		return g.relationship(before, relationshipList) + quantifier
 	}
-	in := before.inner()
-	first := len(in.scope)
+	in := pick(g.Rand, before, before, g).inner()
+	first, name := len(in.scope), ""
 	node := func() string {
-		name := g.maybe(50, func() string { return in.define(aNode) })
+		if name == "" || g.chance(90) {
+			name = g.maybe(50, func() string { return in.define(aNode) })
+		}
 		return "(" + name + g.maybe(20, g.labels) + g.filter(before, variable{name, aNode}) + ")"
 	}
 	text := node()
@@ -156,20 +183,27 @@ func (g *generator) matchWithSelector() string {
 	before := g.inner()
 	start, end := g.ends()
 	if g.chance(10) {
-		end, g.scope = start, append(before.inner().scope, variable{start, aNode})
+		g.scope = slices.DeleteFunc(g.scope, func(v variable) bool { return v.name == end && !slices.Contains(before.scope, v) })
+		end = start
 	}
 	in, p := g.inner(), g.fresh(aPath)
 	middle := in.group(before)
 	if g.chance(35) {
-		middle += "(" + g.maybe(50, func() string { return in.define(aNode) }) + g.maybe(40, g.labels) + ")" +
+		name := g.either(func() string { return "" }, func() string { return before.find(aNode) }, func() string { return in.define(aNode) })
+		middle += "(" + name + g.maybe(40, g.labels) + ")" +
 			g.either(func() string { return in.group(before) }, func() string { return in.arrow(in.types()) })
 	}
 	path := "(" + start + g.maybe(20, g.labels) + ")" + middle + "(" + end + g.maybe(20, g.labels) + ")"
-	if g.chance(25) {
-		path = "(" + path + " WHERE " + in.condition(0) + ")"
-	}
-	selector := g.oneOf("ALL SHORTEST", "SHORTEST 2 GROUPS", "ALL", "ANY SHORTEST", "SHORTEST 1", "SHORTEST 3", "ANY", "ANY 2")
+	selector := g.oneOf("ALL SHORTEST", "ALL SHORTEST", "SHORTEST 2 GROUPS", "ALL", "ANY SHORTEST", "SHORTEST 1", "SHORTEST 3", "ANY", "ANY 2")
 	text := "MATCH " + p.name + " = " + selector + " " + path
+	switch n := g.IntN(10); {
+	case n < 2:
+		text = "MATCH " + p.name + " = " + selector + " (" + path + " WHERE " + in.condition(0) + ")"
+	case n < 4:
+		whole := in.inner()
+		whole.scope = append(whole.scope, p)
+		text = "MATCH " + selector + " (" + p.name + " = " + path + " WHERE " + whole.pathCondition() + ")"
+	}
 	switch {
 	case selector == "ANY" || selector == "ANY 2":
 		return text + g.where(25)
@@ -183,14 +217,13 @@ func (g *generator) matchWithSelector() string {
 func (g *generator) matchShortestPath() string {
 	start, end := g.ends()
 	p, function := g.fresh(aPath), g.oneOf("shortestPath", "allShortestPaths")
-	length, differs := g.oneOf("*", "*..3", "*1..2", "*0..", "*0..2"), ""
+	length, differs := g.oneOf("*", "*", "*..3", "*1..2", "*0..", "*0..2", ""), ""
 	if !strings.HasPrefix(length, "*0") {
 		differs = " WHERE " + start + " <> " + end // otherwise Neo4j fails
 	}
-	condition := g.maybe(45, func() string {
-		return " WHERE " + fmt.Sprintf(g.oneOf("all(e IN relationships(%s) WHERE e.i >= 1)", "none(e IN nodes(%s) WHERE e:C)",
-			"length(%s) > 1", "any(e IN nodes(%s) WHERE e.b)"), p.name)
-	})
+	whole := g.inner()
+	whole.scope = append(whole.scope, p)
+	condition := g.maybe(55, func() string { return " WHERE " + whole.pathCondition() })
 	text := fmt.Sprintf("MATCH (%s%s), (%s)%s WITH * MATCH %s = %s((%[1]s)%[7]s(%[3]s))%[8]s", start, g.maybe(25, g.labels), end, differs,
 		p.name, function, g.arrow(g.oneOf("", "", ":R", ":R|S")+length), condition)
 	return text + g.showPath(p, function == "allShortestPaths")

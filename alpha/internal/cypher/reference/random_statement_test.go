@@ -129,7 +129,7 @@ func (g *generator) where(percent int) string {
 
 func (g *generator) clauses() string {
 	list := []string{g.either(g.match, g.match, g.match, g.match, g.match, func() string { return g.unwind() + "\n" + g.match() })}
-	for range g.IntN(max(1, 4-2*g.depth)) {
+	for range max(0, g.IntN(5)-1-2*g.depth) + g.IntN(4)/3 {
 		switch n := g.IntN(10); {
 		case n < 2:
 			list = append(list, g.match())

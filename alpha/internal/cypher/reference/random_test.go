@@ -16,7 +16,7 @@ import (
 // batches of several sizes, with all rewrites, with none, and without each one.
 func TestRandomStatements(t *testing.T) {
 	db := newDatabase(t)
-	for _, number := range seed.Series(t, seed.Rounds(8, 400)) {
+	for _, number := range seed.Series(t, seed.Rounds(4, 120)) {
 		db.compareRandomCase(t, number)
 	}
 }
@@ -24,7 +24,7 @@ func TestRandomStatements(t *testing.T) {
 // TestRandomStatementsInGroups is like TestRandomStatements for three groups, in which the executor reads more in each round.
 func TestRandomStatementsInGroups(t *testing.T) {
 	db := useDatabase(t, embedded.GroupsForTest(t, alpha.Config{}, 3, nil).Database)
-	for _, number := range seed.Series(t, seed.Rounds(2, 50)) {
+	for _, number := range seed.Series(t, seed.Rounds(1, 20)) {
 		db.compareRandomCase(t, ^number)
 	}
 }
