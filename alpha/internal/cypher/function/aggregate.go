@@ -177,7 +177,7 @@ func continuousPercentile(a *Accumulator) (value.Value, error) {
 	position := a.x * float64(a.Count-1)
 	below, above := math.Floor(position), math.Ceil(position)
 	if below == above {
-		return value.OfFloat(a.list[int(below)].Float()), nil
+		return a.list[int(below)], nil
 	}
 	return value.OfFloat(a.list[int(below)].Float()*(above-position) + a.list[int(above)].Float()*(position-below)), nil
 }

@@ -74,7 +74,7 @@ func toInteger(v value.Value) (value.Value, error) {
 	if v.Kind() == value.Float {
 		return truncate(v.Float()), nil
 	}
-	text := strings.TrimSpace(v.Str())
+	text := v.Str() // unlike toFloat, Neo4j's toInteger accepts no white space
 	if whole, decimals, _ := strings.Cut(text, "."); strings.Trim(decimals, "0123456789") == "" { // a float has fewer digits
 		if i, err := strconv.ParseInt(whole, 10, 64); err == nil {
 			return value.OfInt(i), nil

@@ -132,7 +132,7 @@ func (t table) extend(names []string, isOptional bool, more func(row) []row) tab
 
 // query runs all parts of a query on the same input. The variables of outer remain visible after WITH.
 func (in *interpreter) query(q *syntax.Query, input table, outer row) (all table) {
-	for _, clauses := range q.Parts {
+	for i, clauses := range q.Parts {
 		t := input
 		for _, c := range clauses {
 			t = in.clause(c, t, outer, len(clauses) == 1)
@@ -146,7 +146,10 @@ func (in *interpreter) query(q *syntax.Query, input table, outer row) (all table
 		default:
 			t.names = nil
 		}
-		all.names, all.rows = t.names, append(all.rows, t.rows...)
+		if i == 0 {
+			all.names = t.names
+		}
+		all.rows = append(all.rows, t.rows...)
 	}
 	if len(q.Parts) > 1 && !q.KeepsDuplicates {
 		all.rows = firstOfEach(all.rows, func(r row) []value.Value { return r.values(all.names) })

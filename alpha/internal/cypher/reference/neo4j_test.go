@@ -19,8 +19,8 @@ import (
 	"dragg/systest/servers"
 )
 
-// TestRandomStatementsInNeo4j compares a real Neo4j with the interpreter and the executor, on the first graphs and statements of
-// TestRandomStatements. Neo4j refuses a few valid statements, such as those that order distinct paths by their nodes.
+// TestRandomStatementsInNeo4j compares a real Neo4j with the interpreter and the executor, on the statements of TestChosenStatements and
+// on some of TestRandomStatements. Neo4j refuses a few valid random statements, such as those that order distinct paths by their nodes.
 func TestRandomStatementsInNeo4j(t *testing.T) {
 	driver, err := bolt.NewDriverWithContext("bolt://"+servers.StartNeo4j(t), bolt.NoAuth(), func(c *config.Config) {
 		c.TelemetryDisabled = true
@@ -29,9 +29,14 @@ func TestRandomStatementsInNeo4j(t *testing.T) {
 	defer func() { must(t, driver.Close(t.Context())) }()
 	session := driver.NewSession(t.Context(), bolt.SessionConfig{})
 	db, counts := newDatabase(t), map[string]int{}
-	for _, number := range seed.Series(t, 20) {
+	for i, number := range seed.Series(t, 16) {
 		g := db.newGraph()
-		c := newRandomCase(t, number, g)
+		var c randomCase
+		if i == 0 {
+			c = readChosenCase(t, g)
+		} else {
+			c = newRandomCase(t, number, g)
+		}
 		must(t, db.load(t.Context(), g, indexedLayout))
 		for _, text := range []string{"MATCH (n) DETACH DELETE n", c.create} {
 			_, err := runInNeo4j(t.Context(), session, text)
@@ -43,18 +48,22 @@ func TestRandomStatementsInNeo4j(t *testing.T) {
 				continue
 			}
 			theirs, err := runInNeo4j(t.Context(), session, s.text)
-			if refusal, ok := errors.AsType[*bolt.Neo4jError](err); ok && status.Code(refusal.Code) == status.Syntax {
-				counts["refused"]++
-				t.Logf("Neo4j refuses a statement: %s", refusal.Msg)
-				continue
+			if failure, ok := errors.AsType[*bolt.Neo4jError](err); ok {
+				if i > 0 && (failure.Code == string(status.Syntax) || failure.Code == "Neo.DatabaseError.General.UnknownError") {
+					counts["refused"]++
+					t.Logf("Neo4j refuses a statement: %s", failure.Msg)
+					continue
+				}
+				err = status.New(status.Code(failure.Code), "%s", failure.Msg)
 			}
 			problem := s.judge(theirs, err)
-			if problem == "" {
-				s.want = theirs
-				problem = s.judge(execute(t.Context(), db.service(cypher.Config{}), s.text, randomParameters))
-			}
 			if problem != "" {
-				t.Errorf("%s\n\n%s\n%s", c.create, s.text, problem)
+				t.Errorf("%s\n\n%s\nNeo4j differs from the interpreter: %s", c.create, s.text, problem)
+				continue
+			}
+			s.want = theirs
+			if problem := s.judge(execute(t.Context(), db.service(cypher.Config{}), s.text, randomParameters)); problem != "" {
+				t.Errorf("%s\n\n%s\nthe executor differs from Neo4j: %s", c.create, s.text, problem)
 				continue
 			}
 			counts["equal"]++

@@ -99,7 +99,7 @@ func (g *generator) condition(levels int) string {
 	case n < 5 && g.find(aNode, aRelationship) != "":
 		return g.search()
 	case n < 6 && node != "":
-		return node + g.labels()
+		return "(" + node + g.labels() + ")"
 	case n < 8 && node != "" && g.find(aNode) != node:
 		return fmt.Sprintf(g.oneOf("%s = %s", "%s <> %s", "%s <> %s", "id(%s) = id(%s)", "elementId(%s) IN [elementId(%s), 'none']",
 			"%s.i = %s.i", "%s.i = %s.id", "%s.s < %s.s", "%s IN [%s]"), node, g.find(aNode))

@@ -140,7 +140,10 @@ func (g *generator) group(before *generator) string {
 	if g.chance(45) {
 		return g.relationship(before, relationshipList) + quantifier
 	}
-	in := pick(g.Rand, before, before, g).inner()
+	in := before.inner()
+	if name := g.find(aNode); name != "" && g.chance(35) { // it may belong to the same clause
+		in.scope = append(in.scope, variable{name, aNode})
+	}
 	first, name := len(in.scope), ""
 	node := func() string {
 		if name == "" || g.chance(90) {
@@ -224,7 +227,7 @@ func (g *generator) matchShortestPath() string {
 	whole := g.inner()
 	whole.scope = append(whole.scope, p)
 	condition := g.maybe(55, func() string { return " WHERE " + whole.pathCondition() })
-	text := fmt.Sprintf("MATCH (%s%s), (%s)%s WITH * MATCH %s = %s((%[1]s)%[7]s(%[3]s))%[8]s", start, g.maybe(25, g.labels), end, differs,
+	text := fmt.Sprintf("MATCH (%s%s), (%s) WITH *%s MATCH %s = %s((%[1]s)%[7]s(%[3]s))%[8]s", start, g.maybe(25, g.labels), end, differs,
 		p.name, function, g.arrow(g.oneOf("", "", ":R", ":R|S")+length), condition)
 	return text + g.showPath(p, function == "allShortestPaths")
 }

@@ -2,12 +2,15 @@ package reference
 
 import (
 	"errors"
+	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"dragg/alpha"
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/internal/cypher/plan"
+	"dragg/alpha/internal/cypher/status"
 	"dragg/internal/seed"
 	"dragg/systest/embedded"
 )
@@ -17,7 +20,8 @@ import (
 func TestRandomStatements(t *testing.T) {
 	db := newDatabase(t)
 	for _, number := range seed.Series(t, seed.Rounds(4, 120)) {
-		db.compareRandomCase(t, number)
+		g := db.newGraph()
+		db.compare(t, g, newRandomCase(t, number, g))
 	}
 }
 
@@ -25,14 +29,14 @@ func TestRandomStatements(t *testing.T) {
 func TestRandomStatementsInGroups(t *testing.T) {
 	db := useDatabase(t, embedded.GroupsForTest(t, alpha.Config{}, 3, nil).Database)
 	for _, number := range seed.Series(t, seed.Rounds(1, 20)) {
-		db.compareRandomCase(t, ^number)
+		g := db.newGraph()
+		db.compare(t, g, newRandomCase(t, ^number, g))
 	}
 }
 
-func (db *database) compareRandomCase(t *testing.T, number uint64) {
+// compare runs the statements of a case on its graph g.
+func (db *database) compare(t *testing.T, g *Graph, c randomCase) {
 	t.Helper()
-	g := db.newGraph()
-	c := newRandomCase(t, number, g)
 	hasFailed := map[int]bool{}
 	for l, layout := range c.layouts {
 		must(t, db.load(t.Context(), g, layout))
@@ -69,6 +73,7 @@ type expectation struct {
 	text       string
 	want       Result
 	comparison comparison
+	wantCode   string // the end of the code if the statement must fail, such as SyntaxError
 	// isForNeo4j is false if Neo4j is known to be wrong for such statements.
 	isForNeo4j bool
 }
@@ -90,7 +95,9 @@ func newRandomCase(t *testing.T, number uint64, g *Graph) randomCase {
 		case err != nil:
 			t.Fatalf("%s\n\n%s\nfails in the interpreter: %v", c.create, text, err)
 		case len(want.Rows) > 0 || r.IntN(6) == 0:
-			c.statements = append(c.statements, expectation{text, want, comparison{ignoresRowOrder: !isOrdered}, !d.aggregatesInExpression})
+			c.statements = append(c.statements, expectation{
+				text: text, want: want, comparison: comparison{ignoresRowOrder: !isOrdered}, isForNeo4j: !d.aggregatesInExpression,
+			})
 		}
 	}
 	return c
@@ -98,8 +105,13 @@ func newRandomCase(t *testing.T, number uint64, g *Graph) randomCase {
 
 // judge describes how an outcome differs from the expected one, or returns "".
 func (e expectation) judge(got Result, err error) string {
-	if err != nil {
-		return err.Error()
+	switch {
+	case err != nil && e.wantCode != "" && strings.HasSuffix(string(status.Of(err).Code), "."+e.wantCode):
+		return ""
+	case err != nil:
+		return fmt.Sprintf("%s: %v", status.Of(err).Code, err)
+	case e.wantCode != "":
+		return fmt.Sprintf("got the rows %v, want %s", got.Rows, e.wantCode)
 	}
 	return e.comparison.difference(got, e.want)
 }

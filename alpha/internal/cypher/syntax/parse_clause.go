@@ -140,6 +140,8 @@ func (p *parser) item() *Item {
 		item.Variable, item.HasAlias = p.variable(), true
 	case item.Expr.Op == Variable:
 		item.Variable = &Expr{Op: Variable, Pos: pos, Name: item.Expr.Name}
+	case item.Expr.Op == MapProjection: // n {.name} means n {.name} AS n
+		item.Variable, item.HasAlias = &Expr{Op: Variable, Pos: pos, Name: item.Expr.Args[0].Name}, true
 	default:
 		item.Variable = &Expr{Op: Variable, Pos: pos, Name: p.since(pos)}
 	}
