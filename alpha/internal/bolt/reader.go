@@ -127,12 +127,14 @@ func (r *reader) readMessage(source *bufio.Reader, in *input) error {
 			break
 		}
 		r.received += n // an empty chunk between messages only keeps the connection alive
+		if r.received > admission.SmallRequest && !r.awaitLogin() {
+			return errLargeBeforeLogin
+		}
 		if in.refusal == nil && r.received > cap(data) {
-			if data, err = r.grow(data, in); err != nil {
-				return err
-			}
+			data, in.refusal = r.grow(data, in)
 		}
 		if in.refusal != nil {
+			in.release()
 			_, err = source.Discard(n)
 		} else {
 			data = data[:r.received]
@@ -152,25 +154,20 @@ func (r *reader) readMessage(source *bufio.Reader, in *input) error {
 
 var errLargeBeforeLogin = errors.New("a large message needs a login")
 
-// grow returns data with space for r.received bytes. If it may not allocate them, it returns nil and sets in.refusal.
+// grow returns data with space for r.received bytes, which it reserves for in.
 func (r *reader) grow(data []byte, in *input) ([]byte, error) {
-	size := max(r.received, min(2*cap(data), r.maxBytes))
-	if r.received > admission.SmallRequest && !r.awaitLogin() {
-		return nil, errLargeBeforeLogin
-	}
-	switch {
-	case r.received > r.maxBytes:
-		in.refusal = status.New(status.LimitExceeded, "the request is larger than the limit of %d bytes, which --limit-request-size sets",
+	if r.received > r.maxBytes {
+		return nil, status.New(status.LimitExceeded, "the request is larger than the limit of %d bytes, which --limit-request-size sets",
 			r.maxBytes)
-	case size > admission.SmallRequest:
+	}
+	size := max(r.received, min(2*cap(data), r.maxBytes))
+	if size > admission.SmallRequest {
 		if in.memory == nil {
 			in.memory = r.memory.NewReservation(r.host)
 		}
-		in.refusal = in.memory.GrowTo(int64(size + cap(data))) // the old and the new buffer exist during the copy
-	}
-	if in.refusal != nil {
-		in.release()
-		return nil, nil
+		if err := in.memory.GrowTo(int64(size + cap(data))); err != nil { // the old and the new buffer exist during the copy
+			return nil, err
+		}
 	}
 	return append(make([]byte, 0, size), data...), nil
 }

@@ -140,7 +140,7 @@ func (s *session) decode(in *input) (packstream.Message, error) {
 	m, err := packstream.Decode(in.data, func(bytes int64) error {
 		in.bytes = bytes + int64(len(in.data))
 		switch budget := s.reader.memory; {
-		case s.login == nil && (bytes > admission.SmallRequest || in.memory != nil):
+		case s.login == nil && max(bytes, int64(len(in.data))) > admission.SmallRequest:
 			return errLargeBeforeLogin
 		case bytes <= admission.SmallRequest:
 			return nil
