@@ -23,6 +23,7 @@ var (
 	keep   = flag.String("keep", "", "directory that keeps the loaded databases for the next run")
 	turn   = flag.Duration("turn", 200*time.Millisecond, "time for which a system repeats a question before the next system continues")
 	only   = flag.String("only", "", "regular expression that selects questions")
+	others = flag.String("others", "", "regular expression that selects the systems besides Dragg")
 )
 
 const (
@@ -52,13 +53,17 @@ type system struct {
 // BenchmarkBeside asks all systems the same questions with one client, checks that their results agree, and prints a table in Markdown.
 // The systems take turns, so that other load on the machine affects all of them equally.
 func BenchmarkBeside(b *testing.B) {
-	systems := []*system{
-		{name: "Dragg", open: openDragg, warmCalls: starts, maxWarmUp: 3 * time.Second},
+	withDQL := &system{name: "Dragg", open: openDragg, warmCalls: starts, maxWarmUp: 3 * time.Second}
+	systems := selectSystems(b, []*system{
+		withDQL,
 		{name: "Neo4j", open: openNeo4j, warmCalls: 20_000, maxWarmUp: 9 * time.Second}, // its code is compiled while it runs
 		{name: "FalkorDB", open: openFalkorDB, warmCalls: starts, maxWarmUp: time.Second},
 		{name: "Ladybug", open: openLadybug, warmCalls: starts, maxWarmUp: time.Second},
-	}
-	openAll(b, systems)
+	})
+	openAll(b, systems, strconv.Itoa(*people), &source{dir: b.TempDir()})
+	withCypher := *withDQL
+	withCypher.name, withCypher.database = draggWithCypher, withDQL.database.(*dragg).overBolt(b)
+	systems = slices.Insert(systems, 1, &withCypher)
 	selected, err := regexp.Compile(*only)
 	must(b, err)
 	var table [][]*cell
@@ -81,10 +86,21 @@ func BenchmarkBeside(b *testing.B) {
 	fmt.Print(markdown(b, systems, table))
 }
 
-// openAll starts the systems, and loads those that are not kept from an earlier run.
-func openAll(b *testing.B, systems []*system) {
+// draggWithCypher is the column for Dragg over Bolt. Cypher only reads there.
+const draggWithCypher = "Dragg, Cypher"
+
+// selectSystems returns the first system, and the others that the flag selects.
+func selectSystems(b *testing.B, systems []*system) []*system {
 	b.Helper()
-	root, files := filepath.Join(cmp.Or(*keep, b.TempDir()), strconv.Itoa(*people)), &source{b.TempDir()}
+	selected, err := regexp.Compile(*others)
+	must(b, err)
+	return slices.DeleteFunc(systems, func(s *system) bool { return s.name != "Dragg" && !selected.MatchString(s.name) })
+}
+
+// openAll starts the systems, and loads those that are not kept from an earlier run.
+func openAll(b *testing.B, systems []*system, name string, files *source) {
+	b.Helper()
+	root := filepath.Join(cmp.Or(*keep, b.TempDir()), name)
 	for _, s := range systems {
 		dir, began := filepath.Join(root, strings.ToLower(s.name)), time.Now()
 		if exists(dir + ".loaded") {
@@ -115,6 +131,9 @@ func warmUp(b *testing.B, systems []*system, q question) (row []*cell) {
 	b.Helper()
 	results := map[string]string{}
 	for _, s := range systems {
+		if s.name == draggWithCypher && q.mutation != "" {
+			continue
+		}
 		var candidates []*cell
 		for _, text := range q.texts(s.name) {
 			c := &cell{system: s, question: q, text: text, results: results}
@@ -200,6 +219,9 @@ func checkWrites(b *testing.B, systems []*system) {
 	b.Helper()
 	write, read := smallWrite(), writtenValue()
 	for _, s := range systems {
+		if s.name == draggWithCypher {
+			continue
+		}
 		p := write.parameters(0)
 		_, _, err := s.execute(b.Context(), write, write.texts(s.name)[0], p)
 		must(b, err)
@@ -218,8 +240,7 @@ func markdown(b *testing.B, systems []*system, table [][]*cell) string {
 	for _, s := range systems {
 		header, memory = append(header, s.name), append(memory, fmt.Sprintf("%d MiB", s.residentBytes(b)>>20))
 	}
-	line := func(cells []string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
-	lines := []string{"\n", line(header), strings.Repeat("|---", len(header)) + "|\n"}
+	lines := []string{"\n", tableLine(header), strings.Repeat("|---", len(header)) + "|\n"}
 	for _, row := range table {
 		cells := []string{row[0].question.name}
 		for _, c := range row {
@@ -229,10 +250,15 @@ func markdown(b *testing.B, systems []*system, table [][]*cell) string {
 			}
 			cells = append(cells, latency+" ("+milliseconds(c.used/time.Duration(len(c.times)))+")")
 		}
-		lines = append(lines, line(cells))
+		if len(row) < len(systems) {
+			cells = slices.Insert(cells, 2, "")
+		}
+		lines = append(lines, tableLine(cells))
 	}
-	return strings.Join(append(lines, line(memory), "\n"), "")
+	return strings.Join(append(lines, tableLine(memory), "\n"), "")
 }
+
+func tableLine(cells []string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
 
 // milliseconds returns a duration with at least two significant digits.
 func milliseconds(d time.Duration) string {

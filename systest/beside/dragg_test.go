@@ -17,12 +17,14 @@ import (
 
 	"dragg/systest"
 	"dragg/systest/bench"
+	"dragg/systest/ldbc"
 )
 
 // dragg is dragg up, called with the standard client over gRPC.
 type dragg struct {
 	process
 	client *systest.Client
+	bolt   string // address
 }
 
 func openDragg(b *testing.B, dir string, from *source) database {
@@ -32,6 +34,9 @@ func openDragg(b *testing.B, dir string, from *source) database {
 	limit := fmt.Sprintf("--memory-limit=%dMiB", memoryMiB)
 	if from != nil {
 		schema := writeFile(b, filepath.Join(from.dir, "schema"), bench.TypedSchema, "visits: int .")
+		if from.network != nil {
+			writeFile(b, schema, ldbc.Schema)
+		}
 		run(b, exec.CommandContext(b.Context(), bin, "bulk", "--data", dir, "-s", schema, "-f", from.nquads(b), limit))
 	}
 	server := &systest.Dragg{Bin: bin, Data: dir, Args: []string{limit, "--log-level", "warn"}}
@@ -43,7 +48,19 @@ func openDragg(b *testing.B, dir string, from *source) database {
 	client, err := server.Client()
 	must(b, err)
 	b.Cleanup(client.Close)
-	return &dragg{process(server.PID()), client}
+	return &dragg{process(server.PID()), client, server.Bolt()}
+}
+
+// openDraggWithCypher starts dragg up, and calls it like Neo4j.
+func openDraggWithCypher(b *testing.B, dir string, from *source) database {
+	b.Helper()
+	return openDragg(b, dir, from).(*dragg).overBolt(b)
+}
+
+// overBolt returns the same server with Neo4j's client.
+func (d *dragg) overBolt(b *testing.B) *neo4j {
+	b.Helper()
+	return &neo4j{process: d.process, session: openSession(b, d.bolt)}
 }
 
 func (d *dragg) execute(ctx context.Context, q question, text string, p parameters) (rows [][]any, elapsed time.Duration, err error) {

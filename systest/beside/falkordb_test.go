@@ -37,21 +37,28 @@ func openFalkorDB(b *testing.B, dir string, from *source) database {
 		"--bind", "127.0.0.1", "--port", port, "--save", "",
 		"--appendonly", "yes", "--appendfsync", "always", "--auto-aof-rewrite-percentage", "0",
 		"--loadmodule", filepath.Join(home, "node_modules", "@falkordblite", "linux-x64", "bin", "falkordb.so"),
-		"CMD_INFO", "no"))} // no stream of telemetry
+		"CMD_INFO", "no", // no stream of telemetry
+		"TIMEOUT", strconv.FormatInt(slowCall.Milliseconds(), 10)))}
 	f.awaitServer(b, "FalkorDB accepts connections", func() (err error) {
 		f.conn, err = redis.Dial("tcp", "127.0.0.1:"+port)
 		return err
 	})
 	b.Cleanup(func() { must(b, f.conn.Close()) })
 	f.awaitStatus(b, "\nloading:0")
-	if from != nil {
+	if from != nil && from.network != nil {
+		f.loadNetwork(b, from.network)
+		for _, index := range ldbcIndexes() {
+			_, _, err := f.execute(b.Context(), smallWrite(), "CREATE INDEX FOR (n:"+index[0]+") ON (n."+index[1]+")", nil)
+			must(b, err)
+		}
+	} else if from != nil {
 		f.load(b, from)
 		_, _, err := f.execute(b.Context(), smallWrite(), "CREATE INDEX FOR (p:Person) ON (p.handle)", nil)
 		must(b, err)
 	}
 	f.awaitServer(b, "FalkorDB has its index", func() error {
 		rows, _, err := f.execute(b.Context(), question{}, "CALL db.indexes() YIELD status", nil)
-		if status := canonical(rows, true); err == nil && status != "OPERATIONAL" {
+		if status := canonical(rows, true); err == nil && strings.Count(status, "OPERATIONAL") != len(rows) {
 			return errors.New(status)
 		}
 		return err

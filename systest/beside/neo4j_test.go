@@ -39,22 +39,35 @@ func openNeo4j(b *testing.B, dir string, from *source) database {
 	}
 	n := &neo4j{process: startServer(b, dir,
 		java(dir, "org.neo4j.server.CommunityEntryPoint", "--home-dir="+dir, "--config-dir="+filepath.Join(dir, "conf")))}
-	driver, err := bolt.NewDriverWithContext("bolt://"+address, bolt.NoAuth(), func(c *config.Config) { c.TelemetryDisabled = true })
-	must(b, err)
-	b.Cleanup(func() { must(b, driver.Close(context.Background())) })
-	n.session = driver.NewSession(b.Context(), bolt.SessionConfig{DatabaseName: "neo4j"})
+	n.session = openSession(b, address)
 	execute := func(text string) error {
 		_, _, err := n.execute(b.Context(), question{}, text, nil)
 		return err
 	}
 	n.awaitServer(b, "Neo4j is ready", func() error { return execute("RETURN 1") })
-	if from != nil {
+	if from != nil && from.network != nil {
+		for _, index := range ldbcIndexes() {
+			if index[1] == "id" {
+				must(b, execute("CREATE CONSTRAINT FOR (n:"+index[0]+") REQUIRE n.id IS UNIQUE"))
+			} else {
+				must(b, execute("CREATE INDEX FOR (n:"+index[0]+") ON (n."+index[1]+")"))
+			}
+		}
+	} else if from != nil {
 		must(b, execute("CREATE CONSTRAINT FOR (p:Person) REQUIRE p.handle IS UNIQUE"))
 		must(b, execute("CREATE INDEX FOR (p:Person) ON (p.last)"))
 		must(b, execute("CREATE INDEX FOR (m:Message) ON (m.score)"))
 	}
 	must(b, execute("CALL db.awaitIndexes(3600)"))
 	return n
+}
+
+func openSession(b *testing.B, address string) bolt.SessionWithContext {
+	b.Helper()
+	driver, err := bolt.NewDriverWithContext("bolt://"+address, bolt.NoAuth(), func(c *config.Config) { c.TelemetryDisabled = true })
+	must(b, err)
+	b.Cleanup(func() { must(b, driver.Close(context.Background())) })
+	return driver.NewSession(b.Context(), bolt.SessionConfig{DatabaseName: "neo4j"})
 }
 
 // java returns a command that runs a class with those options of Neo4j's distribution that concern speed.
@@ -74,6 +87,10 @@ func java(home string, args ...string) *exec.Cmd {
 func importNeo4j(b *testing.B, dir string, from *source) {
 	b.Helper()
 	args := []string{"org.neo4j.cli.AdminTool", "database", "import", "full", "neo4j"}
+	if from.network != nil {
+		run(b, java(dir, append(args, from.networkFiles(b)...)...))
+		return
+	}
 	for _, t := range tables() {
 		var header []string
 		for _, c := range t.columns {

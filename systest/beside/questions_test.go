@@ -5,6 +5,7 @@ package beside
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"time"
 )
 
@@ -155,6 +156,13 @@ func (q question) texts(system string) []string {
 		return []string{q.dql}
 	}
 	if texts, ok := q.dialects[system]; ok {
+		return texts
+	}
+	if system == draggWithCypher { // the names of types are in lower case there
+		var texts []string
+		for _, text := range q.cypher {
+			texts = append(texts, strings.NewReplacer("KNOWS", "knows", "AUTHOR", "author").Replace(text))
+		}
 		return texts
 	}
 	return q.cypher

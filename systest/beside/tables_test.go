@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"dragg/systest/bench"
+	"dragg/systest/ldbc"
 )
 
 // table is a kind of node or edge of the social graph, as the other systems load it: a CSV file without a header and without quotes.
@@ -46,6 +47,8 @@ func tables() []table {
 // source creates the input files of the loaders when they are first needed.
 type source struct {
 	dir string
+	// network replaces the social graph, unless it is nil.
+	network *ldbc.Network
 }
 
 // nquads returns the path of the graph as N-Quads.
@@ -55,7 +58,11 @@ func (s source) nquads(b *testing.B) string {
 	if !exists(path) {
 		f, err := os.Create(path)
 		must(b, err)
-		must(b, bench.Social{People: *people, Typed: true}.Write(f))
+		if s.network != nil {
+			must(b, s.network.WriteNQuads(f))
+		} else {
+			must(b, bench.Social{People: *people, Typed: true}.Write(f))
+		}
 		must(b, f.Close())
 	}
 	return path
