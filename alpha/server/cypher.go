@@ -141,10 +141,6 @@ func (s *Server) runCypher(
 	if err != nil {
 		return nil, err
 	}
-	if opts.Strict && len(summary.Notifications) > 0 {
-		first := summary.Notifications[0]
-		return nil, status.Locate(status.At(first.Offset, status.Semantic, "%s (strict makes this warning an error)", first.Message), req.Query)
-	}
 	resp := &api.Response{
 		Txn:     &api.TxnContext{StartTs: uint64(summary.StartTs), Hash: summary.Token},
 		Latency: &api.Latency{AssignTimestampNs: uint64(summary.StartLatency), TotalNs: uint64(time.Since(startTime))},

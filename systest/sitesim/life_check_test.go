@@ -138,7 +138,10 @@ func (l *life) compare(ctx context.Context, s *site, m *model, predicate string,
 	if err != nil {
 		return err
 	}
-	if err := got.differ(want); err != nil || !isIndexed || !d.isPlain() && d.typ != "uid" {
+	if err := got.differ(want); err != nil {
+		return err
+	}
+	if err := l.compareCypher(ctx, s, predicate, d, want); err != nil || !isIndexed || !d.isPlain() && d.typ != "uid" {
 		return err
 	}
 	maps.DeleteFunc(want, func(f fact, _ string) bool { return f.lang != "" || f.value == longText })

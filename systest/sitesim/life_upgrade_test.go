@@ -88,7 +88,7 @@ func runUpgradedLife(t *testing.T, release string, script []string) {
 		t.Fatal(err)
 	}
 	u := &upgradedLife{
-		life: &life{baseDir: t.TempDir()}, current: current, released: systest.BinaryOf(release, current),
+		life: &life{baseDir: t.TempDir(), lacksCypher: true}, current: current, released: systest.BinaryOf(release, current),
 		clusters: map[*site]*systest.Cluster{}, stale: map[string]bool{},
 	}
 	hasFaults := release == "a988e687"

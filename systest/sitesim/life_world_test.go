@@ -34,6 +34,7 @@ type life struct {
 	worlds         int  // number of sets of sites so far
 	markers        int  // number of calls of awaitExchange so far
 	baseDir        string
+	lacksCypher    bool // a release without Cypher may serve the requests
 
 	model       *model           // the data after the sites have exchanged everything
 	cut         *cut             // nil if all sites are connected

@@ -82,6 +82,11 @@ func (s *statement) Execute(ctx context.Context, t *transaction.Txn) error {
 		return err
 	}
 	s.summary.Notifications, s.summary.IsProfile = slices.Concat(c.notifications, g.Notifications), isProfile && !isExplain
+	for _, n := range s.summary.Notifications {
+		if err := t.Warn(n.Message); err != nil {
+			return status.At(n.Offset, status.Semantic, "%v", err)
+		}
+	}
 	if isExplain || isProfile {
 		s.summary.Plan = explain(c, s.costs, reader.User.HasNodeRules())
 	}

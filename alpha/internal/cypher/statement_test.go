@@ -215,3 +215,23 @@ func TestStatements(t *testing.T) {
 		}
 	}
 }
+
+// Notifications explain results that are empty because of a name, and reads that a change of the schema would avoid.
+func TestNotifications(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, townSchema, townData+`<0x1> <motto> "hi"@en .`)
+	for text, want := range map[string]string{
+		"MATCH (n:Person) RETURN n.motto":                       "",
+		"MATCH (n:Admin) RETURN n.motto":                        "the values of motto have languages: name one, as in n.`motto@en`",
+		"MATCH (n {motto: 'hi'}) RETURN n":                      "the values of motto have languages",
+		"MATCH (n:Admin) RETURN n.Name":                         "no node has the property Name: did you mean name?",
+		"MATCH (n:Admin)-[:knows]->(m) RETURN m":                "no relationship has the type knows: did you mean KNOWS?",
+		"MATCH (c:City) WITH c MATCH (c)<--(m) RETURN count(m)": "reads all relationships of the type LIVES_IN",
+	} {
+		_, summary := answerOf(t, serviceOf(d), access.System(0), readOnly(text))
+		if got := fmt.Sprint(summary.Notifications); !strings.Contains(got, want) || want == "" && got != "[]" {
+			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
+	}
+}

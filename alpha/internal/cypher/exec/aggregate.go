@@ -102,6 +102,14 @@ func (a *aggregation) groupCount() (int, error) {
 }
 
 func (a *aggregation) push(b *batch) (err error) {
+	mark, args := a.meter.Mark(), make([][]column, len(a.Calls))
+	err = a.fetch(b, a.Fetch.names)
+	for i := 0; i < len(args) && err == nil; i++ {
+		args[i], err = a.evalAll(b, a.Calls[i].Expr.Args)
+	}
+	if err != nil {
+		return a.halve(b, mark, err, a.push)
+	}
 	var groups rowMap
 	if len(a.Keys) == 0 {
 		groups = a.origins(b)
@@ -111,12 +119,9 @@ func (a *aggregation) push(b *batch) (err error) {
 	if _, err := a.groupCount(); err != nil {
 		return err
 	}
-	if err := a.fetch(b, a.Fetch.names); err != nil {
-		return err
-	}
 	for i, item := range a.Calls {
 		if len(item.Expr.Args) > 0 {
-			err = a.accumulate(b, groups, item.Expr, &a.calls[i])
+			err = a.accumulate(b, groups, item.Expr, args[i], &a.calls[i])
 		} else {
 			countRows(b, groups, weightsOf(b, a.Weight), a.calls[i].accumulators)
 		}
@@ -134,11 +139,7 @@ func countRows(b *batch, groups rowMap, weights column, accumulators []function.
 }
 
 // accumulate adds the rows of a batch to one aggregate.
-func (a *aggregation) accumulate(b *batch, groups rowMap, e *syntax.Expr, c *aggregateCall) error {
-	args, err := a.evalAll(b, e.Args)
-	if err != nil {
-		return err
-	}
+func (a *aggregation) accumulate(b *batch, groups rowMap, e *syntax.Expr, args []column, c *aggregateCall) error {
 	definition, values, parameters := e.Binding.(*function.Aggregate), args[0], args[len(args)-1]
 	isDistinct, hasGroups, kept := e.Flag && !definition.IgnoresDuplicates, len(a.Keys) > 0 || a.outer.n > 1, 0
 	for row := range b.n {

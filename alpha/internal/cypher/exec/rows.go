@@ -22,7 +22,9 @@ type Filter struct {
 }
 
 func (o *Filter) open(f *frame, out *outlet) (stage, error) {
-	return stage{push: func(b *batch) (err error) {
+	var push func(*batch) error
+	push = func(input *batch) (err error) {
+		b, mark := input, f.meter.Mark()
 		if f.Graph.IsDistributed {
 			err = f.fetch(b, o.Fetch.names)
 		}
@@ -30,10 +32,11 @@ func (o *Filter) open(f *frame, out *outlet) (stage, error) {
 			b, err = f.where(b, o.Conditions[i])
 		}
 		if err != nil {
-			return err
+			return f.halve(input, mark, err, push)
 		}
 		return out.send(b)
-	}}, nil
+	}
+	return stage{push: push}, nil
 }
 
 // Project adds a column for each item.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"dragg/alpha/internal/cypher/status"
@@ -36,22 +37,20 @@ type Adjacency struct {
 type side struct {
 	*schema.Predicate
 	isIncoming bool
+	needsScan  bool // the tablet has no lists for it
 }
 
 func (g *Graph) sides(r *Relationships) (list []side) {
 	for _, p := range g.Types(r.Types) {
 		if r.Direction != syntax.Incoming {
-			list = append(list, side{p, false})
+			list = append(list, side{Predicate: p})
 		}
 		if r.Direction != syntax.Outgoing {
-			list = append(list, side{p, true})
+			list = append(list, side{Predicate: p, isIncoming: true, needsScan: !g.hasReverse(p)})
 		}
 	}
 	return list
 }
-
-// needsScan reports whether the tablet has no lists for a side.
-func (s side) needsScan() bool { return s.isIncoming && !HasReverse(s.Predicate) }
 
 // Edges returns the relationships of nodes, which must be ascending without duplicates. Without a direction, a relationship from a node
 // to itself occurs twice. The result may omit the relationships to other nodes than those of among, unless that is empty.
@@ -65,7 +64,7 @@ func (g *Graph) Edges(nodes []graph.UID, r *Relationships, among uidset.Set) ([]
 	}
 	batch := make([]task.Task, 0, len(sides))
 	for _, s := range sides {
-		if s.needsScan() {
+		if s.needsScan {
 			continue
 		}
 		t := task.Task{Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Within: among}
@@ -75,13 +74,16 @@ func (g *Graph) Edges(nodes []graph.UID, r *Relationships, among uidset.Set) ([]
 		batch = append(batch, t)
 	}
 	results, err := g.Run(batch...)
+	if errors.Is(err, errNoReverse) {
+		return g.Edges(nodes, r, among)
+	}
 	if err != nil {
 		return nil, err
 	}
 	list := make([]Adjacency, 0, len(sides))
 	for _, s := range sides {
 		a := Adjacency{Type: s.Name.Name, IsIncoming: s.isIncoming}
-		if s.needsScan() {
+		if s.needsScan {
 			a.Offsets, a.Targets = g.transposed[a.Type].rows(nodes)
 			err = cmp.Or(err, g.Meter.Borrow(task.TargetBytes*len(a.Targets)))
 		} else {
@@ -104,7 +106,7 @@ func (g *Graph) Degrees(nodes []graph.UID, r *Relationships) ([]int64, error) {
 	degrees := make([]int64, len(nodes))
 	var batch []task.Task
 	for _, s := range sides {
-		if !s.needsScan() {
+		if !s.needsScan {
 			batch = append(batch, task.Task{Kind: task.Counts, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes})
 			continue
 		}
@@ -116,6 +118,9 @@ func (g *Graph) Degrees(nodes []graph.UID, r *Relationships) ([]int64, error) {
 		return nil, err
 	}
 	results, err := g.Run(batch...)
+	if errors.Is(err, errNoReverse) {
+		return g.Degrees(nodes, r)
+	}
 	for i := range results {
 		for n, count := range results[i].Counts {
 			degrees[n] += count
@@ -154,7 +159,7 @@ func (t *transposed) rows(nodes []graph.UID) (offsets []uint32, starts []graph.U
 func (g *Graph) transpose(sides []side) error {
 	var missing []*schema.Predicate
 	for _, s := range sides {
-		if s.needsScan() && g.transposed[s.Name.Name] == nil {
+		if s.needsScan && g.transposed[s.Name.Name] == nil {
 			missing = append(missing, s.Predicate)
 			g.notify(status.NoIndex, "the statement reads all relationships of the type %s to follow them backwards: "+
 				"add @reverse to the predicate in the schema", s.Name.Name)

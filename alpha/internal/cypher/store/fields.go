@@ -3,6 +3,7 @@ package store
 import (
 	"slices"
 
+	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -53,8 +54,22 @@ func (g *Graph) ReadFields(reads []Read) error {
 			return err
 		}
 		fillValues(r.Values, p.List, &results[i])
+		if len(results[i].Values) == 0 {
+			g.noteLanguages(p, task.Task{Kind: task.Match, Predicate: p.Name, Frontier: r.Nodes, Func: task.Func{Name: task.Has}})
+		}
 	}
 	return nil
+}
+
+// noteLanguages is called if a search has found no value of a property. It adds a notification if the search finds one with a language.
+func (g *Graph) noteLanguages(p Property, search task.Task) {
+	if !p.Lang || p.Langs != nil || slices.Contains(g.triedLanguages, p.Name) {
+		return
+	}
+	g.triedLanguages, search.Langs = append(g.triedLanguages, p.Name), []string{"."}
+	if found, err := g.union(search); err == nil && !found.IsEmpty() { // a failure only costs the hint
+		g.notify(status.UnknownProperty, "the values of %.100s have languages: name one, as in n.`%.100[1]s@en`", p.Name.Name)
+	}
 }
 
 // taskFor returns the task for a read. If it returns false, the read is complete without one.

@@ -10,6 +10,7 @@ package store
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"dragg/alpha/internal/cypher/status"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/fault"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -43,6 +45,9 @@ type Graph struct {
 
 	all        []*schema.Predicate // result of predicates; nil until it is needed
 	transposed map[string]*transposed
+	// withoutReverse contains the predicates whose reverse edges have turned out to be missing.
+	withoutReverse []graph.Predicate
+	triedLanguages []graph.Predicate // see noteLanguages
 }
 
 // New returns a Graph that reads until ctx ends.
@@ -64,7 +69,7 @@ func (g *Graph) run(limits task.Limits, batch []task.Task) ([]task.Result, error
 	g.Rounds++
 	results, err := g.Runner.Run(g.ctx, g.ReadTs, batch)
 	if err != nil {
-		return nil, err
+		return nil, g.explain(err, batch)
 	}
 	bytes := 0
 	for i := range results {
@@ -140,8 +145,34 @@ func (g *Graph) Types(names []string) (list []*schema.Predicate) {
 	return list
 }
 
-// HasReverse reports whether the tablet of a predicate can return the edges that lead to a node.
-func HasReverse(p *schema.Predicate) bool { return p.Reverse && p.IndexReady(schema.BuildingReverse) }
+// hasReverse reports whether the tablet of a predicate can return the edges that lead to a node.
+func (g *Graph) hasReverse(p *schema.Predicate) bool {
+	return p.Reverse && p.IndexReady(schema.BuildingReverse) && !slices.Contains(g.withoutReverse, p.Name)
+}
+
+// errNoReverse reports that a round has failed because hasReverse was wrong. It has been corrected, so the caller can begin again.
+var errNoReverse = errors.New("a tablet lacks its reverse edges")
+
+// explain returns the error for a round that has failed. The schema can have @reverse although the snapshot is older than these edges, or
+// although the replica of another group is still building them. The plan has chosen the direction, so the statement must not fail then.
+func (g *Graph) explain(failure error, batch []task.Task) error {
+	var probes []task.Task
+	for i := range batch {
+		if batch[i].Reverse {
+			probes = append(probes, task.Task{Kind: task.Edges, Predicate: batch[i].Predicate, Reverse: true, Optional: true, Frontier: []graph.UID{graph.MaxUID}})
+		}
+	}
+	if probes == nil || fault.ClassOf(failure) == fault.Exhausted || fault.ClassOf(failure) == fault.Unavailable {
+		return failure
+	}
+	results, _ := g.Runner.Run(g.ctx, g.ReadTs, probes) // after an error, the first one is the better explanation
+	for i := range results {
+		if results[i].Offsets == nil {
+			g.withoutReverse, failure = append(g.withoutReverse, probes[i].Predicate), errNoReverse
+		}
+	}
+	return failure
+}
 
 // NoteUnknownType adds a notification if no relationship can have a type.
 func (g *Graph) NoteUnknownType(name string) {
@@ -150,7 +181,7 @@ func (g *Graph) NoteUnknownType(name string) {
 	}
 }
 
-// noteUnknownKey adds a notification about a key that Property does not know, or whose values all may have a language.
+// noteUnknownKey adds a notification about a key that Property does not know.
 func (g *Graph) noteUnknownKey(key string) {
 	if p := g.predicate(key); p != nil && p.IsUID() {
 		g.notify(status.UnknownProperty, "%.100s is a type of relationships, and not a property: write (a)-[:%.100s]->(b)", key, key)

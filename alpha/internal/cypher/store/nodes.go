@@ -1,6 +1,7 @@
 package store
 
 import (
+	"errors"
 	"maps"
 	"slices"
 
@@ -50,7 +51,7 @@ func (g *Graph) WithRelationships(r *Relationships, first int) (uidset.Set, erro
 	var batch []task.Task
 	var ends uidset.Builder
 	for _, s := range sides {
-		if !s.needsScan() {
+		if !s.needsScan {
 			t := hasTask(s.Predicate, s.isIncoming)
 			t.Page.First = first
 			batch = append(batch, t)
@@ -61,6 +62,9 @@ func (g *Graph) WithRelationships(r *Relationships, first int) (uidset.Set, erro
 		}
 	}
 	set, err := g.union(batch...)
+	if errors.Is(err, errNoReverse) {
+		return g.WithRelationships(r, first)
+	}
 	return uidset.Or(set, ends.Set()), err
 }
 
@@ -75,23 +79,30 @@ func (g *Graph) FirstNodes(first int) (uidset.Set, error) {
 	return g.union(batch...)
 }
 
-// AllNodes returns all nodes. No record stands for a node, so it merges the keys of all predicates.
-func (g *Graph) AllNodes() (uidset.Set, error) {
-	var all uidset.Set
-	var withoutReverse []*schema.Predicate
-	var batch []task.Task
+// searchesForNodes returns the searches for the nodes with a value or an edge, and the predicates whose ends they do not find.
+func (g *Graph) searchesForNodes() (batch []task.Task, withoutReverse []*schema.Predicate) {
 	for _, p := range g.Predicates() {
 		batch = append(batch, hasTask(p, false))
-		if p.IsUID() && HasReverse(p) {
+		if p.IsUID() && g.hasReverse(p) {
 			batch = append(batch, hasTask(p, true))
 		} else if p.IsUID() {
 			withoutReverse = append(withoutReverse, p)
 		}
 	}
+	return batch, withoutReverse
+}
+
+// AllNodes returns all nodes. No record stands for a node, so it merges the keys of all predicates.
+func (g *Graph) AllNodes() (uidset.Set, error) {
+	var all uidset.Set
+	batch, withoutReverse := g.searchesForNodes()
 	const searchesPerRound = 32 // limits the memory, because each search can return all nodes
 	for searches := range slices.Chunk(batch, searchesPerRound) {
 		mark := g.Meter.Mark()
 		set, err := g.union(searches...)
+		if errors.Is(err, errNoReverse) {
+			return g.AllNodes()
+		}
 		if err != nil {
 			return set, err
 		}
@@ -138,20 +149,14 @@ func (g *Graph) Existing(uids []graph.UID) (uidset.Set, error) {
 	if err != nil || len(rest) == 0 {
 		return uidset.FromSorted(labeled), err
 	}
-	var batch []task.Task
-	var withoutReverse []*schema.Predicate
-	for _, p := range g.Predicates() {
-		batch = append(batch, hasTask(p, false))
-		if p.IsUID() && HasReverse(p) {
-			batch = append(batch, hasTask(p, true))
-		} else if p.IsUID() {
-			withoutReverse = append(withoutReverse, p)
-		}
-	}
+	batch, withoutReverse := g.searchesForNodes()
 	for i := range batch {
 		batch[i].Root, batch[i].Frontier = false, rest
 	}
 	found, err := g.union(batch...)
+	if errors.Is(err, errNoReverse) {
+		return g.Existing(uids)
+	}
 	found = uidset.Or(found, uidset.FromSorted(labeled))
 	if err != nil || found.Len() == len(uids) {
 		return found, err

@@ -75,6 +75,9 @@ func (g *Graph) Seek(key string, values []value.Value, inList bool, labels []str
 		t.Root, t.Frontier = false, nodes.Slice()
 	}
 	nodes, err = g.union(t)
+	if err == nil && nodes.IsEmpty() {
+		g.noteLanguages(p, t)
+	}
 	return nodes, isExact, err
 }
 

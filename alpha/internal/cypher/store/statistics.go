@@ -137,7 +137,7 @@ func (e Estimator) NodesWith(r *Relationships) (nodes, lists float64) {
 		}
 		holders := e.HolderCount(s.Predicate)
 		nodes, lists = nodes+holders, lists+holders/4
-		if s.needsScan() {
+		if s.needsScan {
 			lists += 2 * holders
 		}
 	}
@@ -160,7 +160,7 @@ func (e Estimator) population(label string, p *schema.Predicate) estimate {
 func (e Estimator) Degree(label string, r *Relationships) (degree, scanned float64) {
 	sides := e.sides(r)
 	for i, s := range sides {
-		if s.needsScan() {
+		if s.needsScan {
 			scanned += e.HolderCount(s.Predicate)
 		}
 		if i < mostSampled {
@@ -174,8 +174,8 @@ func (e Estimator) Degree(label string, r *Relationships) (degree, scanned float
 }
 
 func (e Estimator) degree(label string, s side) float64 {
-	if s.needsScan() {
-		return e.degree("", side{s.Predicate, false})
+	if s.needsScan {
+		return e.degree("", side{Predicate: s.Predicate})
 	}
 	key := subject{measure: meanDegree, label: label[:min(len(label), maxNameBytes)], predicate: s.Name.Name, isIncoming: s.isIncoming}
 	return e.cached(key, func() (estimate, int, error) {
