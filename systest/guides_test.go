@@ -28,6 +28,7 @@ func TestGuides(t *testing.T) {
 		{"monitoring", 1, 6},
 		{"install", 1, 4},
 		{"mcp", 2, 3},
+		{"cypher", 1, 8},
 	} {
 		t.Run(guide.name, func(t *testing.T) {
 			t.Parallel()

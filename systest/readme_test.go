@@ -27,7 +27,7 @@ func runTutorial(t *testing.T, d *Dragg) {
 	t.Helper()
 	term := newTerminal(t, d.offset, d.Data)
 	query, _ := readmeBlocks(t)
-	term.check(t, query.script, `{…"count(director.film)": 11…}`)
+	term.check(t, query.script, `{…"count(director.film)": 11…}…count(film)…11…(1 row)`)
 	term.follow(t, readPage(t, "docs/tutorial.md"), 8)
 }
 
@@ -41,9 +41,9 @@ func TestReadmeCluster(t *testing.T) {
 		until grep -q Ctrl-C up.log; do kill -0 $!; sleep 0.1; done
 		` + query.script
 	term := newTerminal(t, ports.Offset(t, 2), t.TempDir())
-	term.check(t, makeRun, `{…"count(director.film)": 11…}`)
+	term.check(t, makeRun, `{…"count(director.film)": 11…}…(1 row)`)
 	term.check(t, cluster.script, cluster.shown)
-	term.check(t, makeRun, `{…"count(director.film)": 11…}`)
+	term.check(t, makeRun, `{…"count(director.film)": 11…}…(1 row)`)
 }
 
 // The commands and the Go program of docs/clients.md work as the page says.

@@ -30,8 +30,8 @@ func chapters() []chapter {
 	return []chapter{
 		{"Start", []string{"README.md", "docs/install.md", "docs/tutorial.md", "docs/console.md", "docs/from-dgraph.md"}},
 		{"Use", []string{
-			"docs/clients.md", "docs/dql.md", "docs/schema-and-mutations.md", "docs/search.md", "docs/algorithms.md", "docs/graphql.md",
-			"docs/import.md", "docs/changes.md", "docs/adapters.md", "docs/mcp.md",
+			"docs/clients.md", "docs/dql.md", "docs/cypher.md", "docs/schema-and-mutations.md", "docs/search.md", "docs/algorithms.md",
+			"docs/graphql.md", "docs/import.md", "docs/changes.md", "docs/adapters.md", "docs/mcp.md",
 		}},
 		{"Operate", []string{"docs/cluster.md", "docs/backup.md", "docs/monitoring.md", "docs/security.md", "docs/sites.md"}},
 		{"Reference", []string{
