@@ -148,11 +148,13 @@ func (s source) networkFiles(b *testing.B) (args []string) {
 		}
 		fmt.Fprintln(out, header)
 		for _, r := range t.Rows {
-			if fmt.Fprint(out, r.From); t.Labels == nil {
+			fmt.Fprint(out, r.From)
+			if t.Labels == nil {
 				fmt.Fprint(out, ",", r.To)
 			}
 			for _, v := range r.Values {
-				if fmt.Fprint(out, ","); v != nil {
+				fmt.Fprint(out, ",")
+				if v != nil {
 					fmt.Fprint(out, v)
 				}
 			}

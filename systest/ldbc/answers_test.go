@@ -49,7 +49,8 @@ func TestQuestions(t *testing.T) {
 			text, err := ReadQuery(queries, q.Query)
 			must(t, err)
 			if got, want := q.ask(t, session, corrections.Replace(text)), q.expected(); !slices.Equal(got, want) {
-				if wrong[q.Query]++; wrong[q.Query] == 1 {
+				wrong[q.Query]++
+				if wrong[q.Query] == 1 {
 					t.Errorf("%s %v in %d groups:\n%s\nwant\n%s", q.Query, q.Params, groups, strings.Join(got, "\n"), strings.Join(want, "\n"))
 				}
 			}

@@ -103,9 +103,13 @@ func (g *generator) addStatic() (employers, schools []int) {
 	return g.addNamed("Company", companies, "IS_LOCATED_IN", g.countries), g.addNamed("University", universities, "IS_LOCATED_IN", g.cities)
 }
 
-func (g *generator) address() string { return fmt.Sprintf("10.%d.%d.%d", g.IntN(256), g.IntN(256), g.IntN(256)) }
+func (g *generator) address() string {
+	return fmt.Sprintf("10.%d.%d.%d", g.IntN(256), g.IntN(256), g.IntN(256))
+}
 
-func (g *generator) browser() string { return []string{"Firefox", "Chrome", "Safari", "Opera"}[g.IntN(4)] }
+func (g *generator) browser() string {
+	return []string{"Firefox", "Chrome", "Safari", "Opera"}[g.IntN(4)]
+}
 
 func (g *generator) addPerson(employers, schools []int) {
 	name, birthday := fmt.Sprint("First", g.IntN(firstNames)), (3650+g.Int64N(3650))*day

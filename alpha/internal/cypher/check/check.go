@@ -1,7 +1,7 @@
 // Package check finds the errors that the text of a statement shows, and binds its names.
 //
-// It completes the syntax tree in place. Each definition of a variable gets a slot, and each use the slot of its definition. A variable that
-// only renames another one shares its slot. Calls of aggregates move from the items of a projection to its list of aggregates.
+// It completes the syntax tree in place. Each definition of a variable gets a slot, and each use the slot of its definition. A variable
+// that only renames another one shares its slot. Calls of aggregates move from the items of a projection to its list of aggregates.
 //
 // Types are sets of kinds. An expression is refused only if none of its possible kinds fits; the executor checks each value again.
 package check
@@ -81,7 +81,9 @@ func Statement(s *syntax.Statement, catalog *procedure.Catalog) (*Info, error) {
 	return c.Info, c.err
 }
 
-func (c *checker) failAt(pos int, format string, args ...any) { c.fail(status.At(pos, status.Syntax, format, args...)) }
+func (c *checker) failAt(pos int, format string, args ...any) {
+	c.fail(status.At(pos, status.Syntax, format, args...))
+}
 
 func (c *checker) fail(err error) {
 	if c.err == nil {

@@ -238,7 +238,8 @@ func (c *checker) aggregate(e *syntax.Expr, a *function.Aggregate) staticType {
 	c.aggregateRefusal = "an aggregate cannot contain another one: compute the inner one in a WITH before"
 	result := typeOf(a.Result)
 	for i, arg := range e.Args {
-		if t := c.expect(arg, a.Args[i]); e.Name == "collect" {
+		t := c.expect(arg, a.Args[i])
+		if e.Name == "collect" {
 			result = listOf(t.kinds)
 		}
 		arg.Walk(func(part *syntax.Expr) bool {

@@ -87,7 +87,9 @@ func (c *checker) item(item *syntax.Item, needsValue bool) {
 	}
 }
 
-func isAggregate(e *syntax.Expr) bool { return e.Op == syntax.Function && function.LookupAggregate(e.Name) != nil }
+func isAggregate(e *syntax.Expr) bool {
+	return e.Op == syntax.Function && function.LookupAggregate(e.Name) != nil
+}
 
 func hasAggregate(e *syntax.Expr) (found bool) {
 	e.Walk(func(part *syntax.Expr) bool {

@@ -82,9 +82,13 @@ func (x *Execution) combine(b *batch, e *syntax.Expr, args []column) (column, er
 	case syntax.Function:
 		return x.call(b, e.Binding.(*function.Function), args)
 	case syntax.List:
-		return x.eachRow(args, func(v values) (value.Value, error) { return value.OfList(slices.Clone(v)), x.meter.Borrow(value.Size * len(v)) })
+		return x.eachRow(args, func(v values) (value.Value, error) {
+			return value.OfList(slices.Clone(v)), x.meter.Borrow(value.Size * len(v))
+		})
 	case syntax.Map:
-		return x.eachRow(args, func(v values) (value.Value, error) { return value.OfMap(e.Keys, v), x.meter.Borrow(entryBytes * len(v)) })
+		return x.eachRow(args, func(v values) (value.Value, error) {
+			return value.OfMap(e.Keys, v), x.meter.Borrow(entryBytes * len(v))
+		})
 	case syntax.MapProjection:
 		return x.mapProjection(e, args)
 	case syntax.Index:

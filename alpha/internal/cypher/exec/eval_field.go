@@ -41,7 +41,9 @@ func FetchFor(list ...*syntax.Expr) (f Fetch) {
 	return f
 }
 
-func fieldOf(slot int, field store.Field) columnName { return columnName{slot: slot, isField: true, field: field} }
+func fieldOf(slot int, field store.Field) columnName {
+	return columnName{slot: slot, isField: true, field: field}
+}
 
 // fetch adds the columns of fields to a batch, in one round. It skips the variables that contain other values than nodes and null.
 func (x *Execution) fetch(b *batch, names []columnName) error {

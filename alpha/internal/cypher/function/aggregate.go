@@ -43,26 +43,44 @@ var aggregates = func() map[string]*Aggregate {
 	const summable = value.Numbers | value.Durations
 	anything, number, fraction := []value.Kinds{value.Any}, []value.Kinds{value.Numbers}, []value.Kinds{value.Numbers, value.Numbers}
 	return map[string]*Aggregate{
-		"count": {Name: "count", Description: "Counts the rows, or the values that are not null.", Args: anything, Result: value.Ints,
+		"count": {
+			Name: "count", Description: "Counts the rows, or the values that are not null.", Args: anything, Result: value.Ints,
 			add:    func(*Accumulator, value.Value, value.Value) error { return nil },
-			result: func(a *Accumulator) (value.Value, error) { return value.OfInt(a.Count), nil }},
-		"collect": {Name: "collect", Description: "Returns the values that are not null as a list.", Args: anything, Result: value.Lists,
-			KeepsValues: true, add: addToList, result: func(a *Accumulator) (value.Value, error) { return value.OfList(a.list), nil }},
-		"min": {Name: "min", Description: "Returns the first value in the order of ORDER BY.", Args: anything, Result: value.Any,
-			IgnoresDuplicates: true, add: keepExtreme(-1), result: kept},
-		"max": {Name: "max", Description: "Returns the last value in the order of ORDER BY.", Args: anything, Result: value.Any,
-			IgnoresDuplicates: true, add: keepExtreme(1), result: kept},
+			result: func(a *Accumulator) (value.Value, error) { return value.OfInt(a.Count), nil },
+		},
+		"collect": {
+			Name: "collect", Description: "Returns the values that are not null as a list.", Args: anything, Result: value.Lists,
+			KeepsValues: true, add: addToList, result: func(a *Accumulator) (value.Value, error) { return value.OfList(a.list), nil },
+		},
+		"min": {
+			Name: "min", Description: "Returns the first value in the order of ORDER BY.", Args: anything, Result: value.Any,
+			IgnoresDuplicates: true, add: keepExtreme(-1), result: kept,
+		},
+		"max": {
+			Name: "max", Description: "Returns the last value in the order of ORDER BY.", Args: anything, Result: value.Any,
+			IgnoresDuplicates: true, add: keepExtreme(1), result: kept,
+		},
 		"sum": {Name: "sum", Description: "Returns the sum.", Args: []value.Kinds{summable}, Result: summable, add: addToSum, result: sum},
-		"avg": {Name: "avg", Description: "Returns the mean.", Args: []value.Kinds{summable}, Result: value.Floats | value.Durations,
-			add: addToMean, result: mean},
-		"stdev": {Name: "stDev", Description: "Returns the standard deviation of a sample.", Args: number, Result: value.Floats,
-			add: addToDeviation, result: deviation(1)},
-		"stdevp": {Name: "stDevP", Description: "Returns the standard deviation of a population.", Args: number, Result: value.Floats,
-			add: addToDeviation, result: deviation(0)},
-		"percentilecont": {Name: "percentileCont", Description: "Returns a percentile, interpolated between two values.", Args: fraction,
-			Result: value.Numbers, KeepsValues: true, add: addToPercentile, result: continuousPercentile},
-		"percentiledisc": {Name: "percentileDisc", Description: "Returns the nearest value to a percentile.", Args: fraction,
-			Result: value.Numbers, KeepsValues: true, add: addToPercentile, result: discretePercentile},
+		"avg": {
+			Name: "avg", Description: "Returns the mean.", Args: []value.Kinds{summable}, Result: value.Floats | value.Durations,
+			add: addToMean, result: mean,
+		},
+		"stdev": {
+			Name: "stDev", Description: "Returns the standard deviation of a sample.", Args: number, Result: value.Floats,
+			add: addToDeviation, result: deviation(1),
+		},
+		"stdevp": {
+			Name: "stDevP", Description: "Returns the standard deviation of a population.", Args: number, Result: value.Floats,
+			add: addToDeviation, result: deviation(0),
+		},
+		"percentilecont": {
+			Name: "percentileCont", Description: "Returns a percentile, interpolated between two values.", Args: fraction,
+			Result: value.Numbers, KeepsValues: true, add: addToPercentile, result: continuousPercentile,
+		},
+		"percentiledisc": {
+			Name: "percentileDisc", Description: "Returns the nearest value to a percentile.", Args: fraction,
+			Result: value.Numbers, KeepsValues: true, add: addToPercentile, result: discretePercentile,
+		},
 	}
 }()
 

@@ -74,7 +74,8 @@ func toInteger(v value.Value) (value.Value, error) {
 	if v.Kind() == value.Float {
 		return truncate(v.Float()), nil
 	}
-	text := v.Str() // unlike toFloat, Neo4j's toInteger accepts no white space
+	// Unlike toFloat, Neo4j's toInteger accepts no white space.
+	text := v.Str()
 	if whole, decimals, _ := strings.Cut(text, "."); strings.Trim(decimals, "0123456789") == "" { // a float has fewer digits
 		if i, err := strconv.ParseInt(whole, 10, 64); err == nil {
 			return value.OfInt(i), nil

@@ -14,10 +14,12 @@ import (
 func mathFunctions() []*Function {
 	const number, float = value.Numbers, value.Floats
 	ofFloat := func(name, result string, compute func(float64) float64) *Function {
-		return define(name, float, "Returns "+result+".", unary(func(v value.Value) value.Value { return value.OfFloat(compute(v.Float())) }), number)
+		body := unary(func(v value.Value) value.Value { return value.OfFloat(compute(v.Float())) })
+		return define(name, float, "Returns "+result+".", body, number)
 	}
 	nullary := func(name, result string, compute func() float64) *Function {
-		return define(name, float, "Returns "+result+".", func(*Context, []value.Value) (value.Value, error) { return value.OfFloat(compute()), nil })
+		body := func(*Context, []value.Value) (value.Value, error) { return value.OfFloat(compute()), nil }
+		return define(name, float, "Returns "+result+".", body)
 	}
 	return []*Function{
 		define("abs", number, "Returns the absolute value.", abs, number),

@@ -85,7 +85,8 @@ func resultOfKinds(op syntax.Op, a, b value.Kind) value.Kind {
 		return value.String
 	case isSum && b == value.Duration && (value.Instants | value.Durations).Has(a), isProduct && a == value.Duration && value.Numbers.Has(b):
 		return a
-	case op == syntax.Add && a == value.Duration && value.Instants.Has(b), op == syntax.Multiply && b == value.Duration && value.Numbers.Has(a):
+	case op == syntax.Add && a == value.Duration && value.Instants.Has(b),
+		op == syntax.Multiply && b == value.Duration && value.Numbers.Has(a):
 		return b
 	}
 	return value.Null

@@ -44,7 +44,9 @@ func mapText(convert func(string) string) Body {
 	}
 }
 
-func isASCII(s string) bool { return !strings.ContainsFunc(s, func(r rune) bool { return r >= utf8.RuneSelf }) }
+func isASCII(s string) bool {
+	return !strings.ContainsFunc(s, func(r rune) bool { return r >= utf8.RuneSelf })
+}
 
 func toLower(s string) string {
 	if isASCII(s) {
@@ -149,4 +151,6 @@ func isNormalized(_ *Context, args []value.Value) (value.Value, error) {
 	return value.OfBool(normalForms[args[1].Str()].IsNormalString(args[0].Str())), nil
 }
 
-func randomUUID(*Context, []value.Value) (value.Value, error) { return value.OfString(uuid.NewString()), nil }
+func randomUUID(*Context, []value.Value) (value.Value, error) {
+	return value.OfString(uuid.NewString()), nil
+}

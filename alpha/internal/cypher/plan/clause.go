@@ -119,7 +119,9 @@ func isSingleRow(c *syntax.Projection) bool {
 	return len(c.Aggregates) > 0 && !slices.ContainsFunc(c.Items, func(item *syntax.Item) bool { return !item.HasAggregate })
 }
 
-func aggregateOf(item *syntax.Item) *function.Aggregate { return item.Expr.Binding.(*function.Aggregate) }
+func aggregateOf(item *syntax.Item) *function.Aggregate {
+	return item.Expr.Binding.(*function.Aggregate)
+}
 
 // optional adds the steps that build adds. If isOptional is set, a row for which they find nothing stays, with null in some slots.
 func (p *pipeline) optional(isOptional bool, slots []int, build func(*pipeline)) {

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -46,7 +45,7 @@ func (p *pipeline) pattern(t *pattern, conditions []*syntax.Expr, pos int) {
 	t.analyze(conditions)
 	moves, ok := t.order(p.rows)
 	if !ok {
-		p.err = cmp.Or(p.err, error(status.At(pos, status.Syntax, "the conditions inside of the pattern depend on each other: move one to WHERE")))
+		p.err = status.At(pos, status.Syntax, "the conditions inside of the pattern depend on each other: move one to WHERE")
 		return
 	}
 	var done []*edge
@@ -105,7 +104,9 @@ func (p *pipeline) follow(t *pattern, m *move, done []*edge) {
 		op := p.repeat(e.group, span, others)
 		p.add(op, "Repeat", p.describeEdge(e, span)).Inner = []*exec.Plan{op.Body.Plan}
 	default:
-		op := &exec.Expand{Relationships: m.relationships(0), From: from.slot, To: to.slot, Relationship: span.List, IsInto: m.isInto, Others: others}
+		op := &exec.Expand{
+			Relationships: m.relationships(0), From: from.slot, To: to.slot, Relationship: span.List, IsInto: m.isInto, Others: others,
+		}
 		name := "Expand"
 		if m.isInto {
 			name = "ExpandInto"
@@ -202,7 +203,7 @@ func describeRelationships(name string, r *store.Relationships) string {
 	if r.Types != nil {
 		name += ":" + quoteNames(r.Types)
 	}
-	return [...]string{syntax.Either: "-[" + name + "]-", syntax.Outgoing: "-[" + name + "]->", syntax.Incoming: "<-[" + name + "]-"}[r.Direction]
+	return fmt.Sprintf([...]string{syntax.Either: "-[%s]-", syntax.Outgoing: "-[%s]->", syntax.Incoming: "<-[%s]-"}[r.Direction], name)
 }
 
 func quoteNames(names []string) string {

@@ -139,7 +139,8 @@ func (s *search) appendSuccessors(list []*move, m *move) []*move {
 			}
 			next := &move{previous: m, start: start, bound: m.bound.with(n.bit), rows: m.filteredRows * max(start.nodes, 1)}
 			next.cost = start.cost + m.filteredRows*start.rowCost
-			if s.finish(next); best == nil || next.rank() < best.rank() {
+			s.finish(next)
+			if best == nil || next.rank() < best.rank() {
 				best = next
 			}
 		}

@@ -246,7 +246,9 @@ func (t *pattern) setRelationship(e *edge, link *syntax.Link) []*syntax.Expr {
 	e.relationships, e.isWanted = []store.Relationships{t.relationshipsOf(link)}, link.Labels != nil && alternatives(link.Labels) == nil
 	if !t.isNew(v.Slot) {
 		ends := syntax.NewExpr(syntax.List, v.Pos, call("startnode", v), call("endnode", v))
-		e.left.starts, e.right.starts = append(e.left.starts, t.identityStart(e.left, ends)), append(e.right.starts, t.identityStart(e.right, ends))
+		for _, n := range []*node{e.left, e.right} {
+			n.starts = append(n.starts, t.identityStart(n, ends))
+		}
 	}
 	return t.bindSlot(e, v)
 }

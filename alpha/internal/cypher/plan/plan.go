@@ -54,7 +54,7 @@ type Plan struct {
 	Types []string
 }
 
-// planner keeps its first error and continues, so its callers need not check.
+// planner keeps an error and continues, so its callers need not check.
 type planner struct {
 	*check.Info
 	estimator store.Estimator
@@ -102,7 +102,9 @@ type pipeline struct {
 	isOrdered bool
 }
 
-func (p *planner) newPipeline(rows float64) *pipeline { return &pipeline{planner: p, plan: &exec.Plan{}, rows: rows} }
+func (p *planner) newPipeline(rows float64) *pipeline {
+	return &pipeline{planner: p, plan: &exec.Plan{}, rows: rows}
+}
 
 // add appends a step. exprs are the expressions that the operator evaluates; each may be nil.
 func (p *pipeline) add(op exec.Operator, name string, details func() string, exprs ...*syntax.Expr) *exec.Step {
@@ -128,7 +130,8 @@ func (p *pipeline) subqueryExpr(e *syntax.Expr) *exec.Plan {
 	inner := p.query(e.Query, p.rows, e.Op == syntax.Exists)
 	s := &exec.Subquery{Plan: inner.plan}
 	clauses := e.Query.Parts[0]
-	if _, isMatch := clauses[len(clauses)-1].(*syntax.Match); e.Op == syntax.Collect {
+	_, isMatch := clauses[len(clauses)-1].(*syntax.Match)
+	if e.Op == syntax.Collect {
 		s.Column = e.Query.Columns[0].Slot
 	} else if isMatch {
 		s.Weight = inner.countLastStep(nil, e.Op == syntax.Exists)

@@ -186,7 +186,8 @@ func (p *pipeline) sort(c *syntax.Projection, slots []int, pending []*syntax.Ite
 	p.add(op, name, func() string {
 		texts := make([]string, len(op.Keys))
 		for i, key := range op.Keys {
-			if texts[i] = key.Expr.String(); key.IsDescending {
+			texts[i] = key.Expr.String()
+			if key.IsDescending {
 				texts[i] += " DESC"
 			}
 		}

@@ -42,7 +42,8 @@ func algorithms() (list []*Procedure) {
 		{"louvain", "Finds communities by their modularity.", community, []string{"weight", "iterations", "resolution"}, louvain},
 		{"labelPropagation", "Finds communities by passing labels.", community, []string{"weight", "iterations"}, labelPropagation},
 		{
-			"distances", "Computes the distances from the nodes of from.", Field{Name: "distance", Kinds: value.Numbers},
+			"distances", "Computes the distances from the nodes of from.",
+			Field{Name: "distance", Kinds: value.Numbers},
 			[]string{"directed", "weight", "from"},
 			distances,
 		},

@@ -13,7 +13,8 @@ import (
 )
 
 func searches() []*Procedure {
-	node, property, count := Field{Name: "node", Kinds: value.Nodes}, Field{Name: "property", Kinds: value.Strings}, Field{Name: "count", Kinds: value.Ints}
+	node := Field{Name: "node", Kinds: value.Nodes}
+	property, count := Field{Name: "property", Kinds: value.Strings}, Field{Name: "count", Kinds: value.Ints}
 	return []*Procedure{{
 		Name: "search.text", Description: "Finds the nodes whose texts fit some words best, the best first. Options: labels, nodes.",
 		Args:    []Field{property, {Name: "words", Kinds: value.Strings}, count, optionsArgument},
@@ -29,7 +30,8 @@ func searches() []*Procedure {
 
 func textTask(p store.Property, words value.Value, count int) (task.Task, error) {
 	if _, ok := p.Tokenizer(tok.Search); !ok {
-		return task.Task{}, status.New(status.ProcedureFailed, "%s has no complete index for words: add @index(search) in the schema", p.Name.Name)
+		return task.Task{}, status.New(status.ProcedureFailed,
+			"%s has no complete index for words: add @index(search) in the schema", p.Name.Name)
 	}
 	t := task.Task{Kind: task.Search, Predicate: p.Name, Langs: p.Langs, Func: task.Func{Name: task.SearchText, Args: []string{words.Str()}}}
 	t.Page.First = count
@@ -44,7 +46,8 @@ func vectorTask(p store.Property, list value.Value, count int) (task.Task, error
 	case err == nil && len(vector) == 0:
 		err = status.New(status.ProcedureFailed, "the vector is empty")
 	}
-	return task.Task{Kind: task.Nearest, Predicate: p.Name, Search: &task.VectorSearch{K: count, Vector: vector, MaxDistance: math.Inf(1)}}, err
+	search := &task.VectorSearch{K: count, Vector: vector, MaxDistance: math.Inf(1)}
+	return task.Task{Kind: task.Nearest, Predicate: p.Name, Search: search}, err
 }
 
 // ranking returns the body of a search. Its options select the nodes before it ranks them.

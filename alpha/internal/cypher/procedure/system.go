@@ -30,12 +30,14 @@ func systemProcedures() []*Procedure {
 	}, {
 		Name: "dbms.showCurrentUser", Description: "Returns the user of the request, with the user groups as roles.",
 		Results: slices.Concat(fields(text, "username"), fields(list, "roles", "flags")),
-		Call: func(c *Context, _ []value.Value, emit Emit) error { return emit(of(c.User), value.OfStrings(c.Groups), value.OfList(nil)) },
+		Call: func(c *Context, _ []value.Value, emit Emit) error {
+			return emit(of(c.User), value.OfStrings(c.Groups), value.OfList(nil))
+		},
 	}, {
 		Name: "show current user", Results: slices.Concat(fields(text, "user"), fields(list, "roles")),
 		Call: func(c *Context, _ []value.Value, emit Emit) error { return emit(of(c.User), value.OfStrings(c.Groups)) },
 	}, {
-		Name: "show databases", // both names mean the namespace of the user
+		Name:    "show databases", // both names mean the namespace of the user
 		Results: slices.Concat(fields(text, "name", "type", "currentStatus"), fields(list, "aliases"), fields(flag, "default", "home")),
 		Call: func(_ *Context, _ []value.Value, emit Emit) error {
 			if err := emit(of("neo4j"), of("standard"), of("online"), value.OfList(nil), yes, yes); err != nil {
@@ -65,12 +67,14 @@ func showFunctions(_ *Context, _ []value.Value, emit Emit) (err error) {
 	add := func(name, description string, args []value.Kinds, optional int, result value.Kinds, isAggregate bool) {
 		texts := make([]string, len(args))
 		for i, kinds := range args {
-			if texts[i] = kinds.String(); i >= len(args)-optional {
+			texts[i] = kinds.String()
+			if i >= len(args)-optional {
 				texts[i] = "[" + texts[i] + "]"
 			}
 		}
 		signature := name + "(" + strings.Join(texts, "; ") + ") :: " + result.String()
-		rows = append(rows, []value.Value{value.OfString(name), value.OfString(description), value.OfString(signature), value.OfBool(isAggregate)})
+		of := value.OfString
+		rows = append(rows, []value.Value{of(name), of(description), of(signature), value.OfBool(isAggregate)})
 	}
 	for f := range function.All() {
 		if f.Description != "" { // the others implement operators

@@ -198,7 +198,9 @@ const scanNodes = 1 << 16
 
 // EachEdges calls visit for all edges of some predicates, in pieces. i is the index of the predicate. facets may be nil. The edges do not
 // count for the limit unless visit counts them, and visit must not keep borrowed memory.
-func (g *Graph) EachEdges(list []*schema.Predicate, facets *task.Facets, visit func(i int, starts []graph.UID, res *task.Result) error) error {
+func (g *Graph) EachEdges(
+	list []*schema.Predicate, facets *task.Facets, visit func(i int, starts []graph.UID, res *task.Result) error,
+) error {
 	mark := g.Meter.Mark()
 	defer g.Meter.ReturnTo(mark)
 	batch := make([]task.Task, len(list))

@@ -99,7 +99,8 @@ func (g *Graph) propertyOf(f Field) (Property, bool) {
 
 // labelTask returns the search for the nodes with one of some labels.
 func (g *Graph) labelTask(labels ...string) task.Task {
-	return task.Task{Kind: task.Match, Root: true, Predicate: g.Schema.Resolve(schema.TypePredicate), Func: task.Func{Name: task.Eq, Args: labels}}
+	p := g.Schema.Resolve(schema.TypePredicate)
+	return task.Task{Kind: task.Match, Root: true, Predicate: p, Func: task.Func{Name: task.Eq, Args: labels}}
 }
 
 // markMembers sets the value of each node to whether a subset of the nodes contains it.

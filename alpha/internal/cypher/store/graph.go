@@ -159,7 +159,9 @@ func (g *Graph) explain(failure error, batch []task.Task) error {
 	var probes []task.Task
 	for i := range batch {
 		if batch[i].Reverse {
-			probes = append(probes, task.Task{Kind: task.Edges, Predicate: batch[i].Predicate, Reverse: true, Optional: true, Frontier: []graph.UID{graph.MaxUID}})
+			probes = append(probes, task.Task{
+				Kind: task.Edges, Predicate: batch[i].Predicate, Reverse: true, Optional: true, Frontier: []graph.UID{graph.MaxUID},
+			})
 		}
 	}
 	if probes == nil || fault.ClassOf(failure) == fault.Exhausted || fault.ClassOf(failure) == fault.Unavailable {

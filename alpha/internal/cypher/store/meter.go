@@ -47,7 +47,9 @@ func (m *Meter) limits() task.Limits {
 }
 
 // CheckSize returns an error if a single value of the given size exceeds the limit.
-func (m *Meter) CheckSize(bytes int) error { return task.Quota{Limit: m.maxBytes}.Check(bytes, task.QuotaBytes) }
+func (m *Meter) CheckSize(bytes int) error {
+	return task.Quota{Limit: m.maxBytes}.Check(bytes, task.QuotaBytes)
+}
 
 // Hold reserves memory until Release is called.
 func (m *Meter) Hold(bytes int) error {

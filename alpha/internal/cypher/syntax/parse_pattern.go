@@ -36,7 +36,9 @@ func (p *parser) path() *Path {
 	return path
 }
 
-func (p *parser) isShortestPath() bool { return p.is("shortestPath", "(") || p.is("allShortestPaths", "(") }
+func (p *parser) isShortestPath() bool {
+	return p.is("shortestPath", "(") || p.is("allShortestPaths", "(")
+}
 
 // selector reads ANY, ALL SHORTEST, SHORTEST 3 GROUPS and the like. ANY selects the shortest paths, because they are found first.
 func (p *parser) selector() (s *Selector) {

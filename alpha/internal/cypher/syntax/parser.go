@@ -190,7 +190,9 @@ func (p *parser) fail(err error) {
 	p.i = len(p.tokens) - 1
 }
 
-func (p *parser) failAt(pos int, format string, args ...any) { p.fail(status.At(pos, status.Syntax, format, args...)) }
+func (p *parser) failAt(pos int, format string, args ...any) {
+	p.fail(status.At(pos, status.Syntax, format, args...))
+}
 
 // expected reports that the current token is not the described one.
 func (p *parser) expected(description string) {
