@@ -85,8 +85,12 @@ func (in *interpreter) selectPaths(p *syntax.Path, where *syntax.Expr, before at
 		return all
 	}
 	all = slices.DeleteFunc(all, func(a attempt) bool {
-		isCycle := len(a.path) > 1 && a.path[0] == a.last()
-		return !a.isValid() || p.Selector.IsFunction && (isCycle || !in.holds(where, scope{row: a.row}))
+		if !p.Selector.IsFunction {
+			return !a.isValid()
+		}
+		g := p.Links[0].Group
+		allowsCycles := g != nil && g.Min == 0
+		return !a.isValid() || a.path[0] == a.last() && !allowsCycles || !in.holds(where, scope{row: a.row})
 	})
 	slices.SortStableFunc(all, func(a, b attempt) int { return len(a.path) - len(b.path) })
 	for _, group := range groupsOf(all, func(a attempt) []value.Value { return []value.Value{a.path[0], a.last()} }) {

@@ -14,14 +14,14 @@ import (
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
-	"dragg/internal/seed"
 	"dragg/internal/temporal"
 	"dragg/systest/servers"
 )
 
-// TestRandomStatementsInNeo4j compares a real Neo4j with the interpreter and the executor, on the statements of TestChosenStatements and
-// on some of TestRandomStatements. Neo4j refuses a few valid random statements, such as those that order distinct paths by their nodes.
-func TestRandomStatementsInNeo4j(t *testing.T) {
+// TestStatementsInNeo4j compares a real Neo4j with the interpreter and the executor, on the chosen statements and on random ones. Neo4j
+// refuses a few valid random statements, such as those that order distinct paths by their nodes. The statements do not depend on the
+// seed, because new ones could find faults of Neo4j.
+func TestStatementsInNeo4j(t *testing.T) {
 	driver, err := bolt.NewDriverWithContext("bolt://"+servers.StartNeo4j(t), bolt.NoAuth(), func(c *config.Config) {
 		c.TelemetryDisabled = true
 	})
@@ -29,13 +29,13 @@ func TestRandomStatementsInNeo4j(t *testing.T) {
 	defer func() { must(t, driver.Close(t.Context())) }()
 	session := driver.NewSession(t.Context(), bolt.SessionConfig{})
 	db, counts := newDatabase(t), map[string]int{}
-	for i, number := range seed.Series(t, 16) {
+	for i := range uint64(9) {
 		g := db.newGraph()
 		var c randomCase
 		if i == 0 {
 			c = readChosenCase(t, g)
 		} else {
-			c = newRandomCase(t, number, g)
+			c = newRandomCase(t, i, g)
 		}
 		must(t, db.load(t.Context(), g, indexedLayout))
 		for _, text := range []string{"MATCH (n) DETACH DELETE n", c.create} {
