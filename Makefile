@@ -34,6 +34,10 @@ beside: build ## speed next to Neo4j, FalkorDB and Ladybug, PEOPLE=500000; KEEP=
 	$(GO) test -tags systest -timeout 2h -run '^$$' -bench Beside -benchtime 1x ./systest/beside \
 	  -args -people $(PEOPLE) -keep "$(abspath $(KEEP))"
 
+ldbc: build ## LDBC's queries in Cypher on a million nodes, next to Neo4j and FalkorDB; needs TEST_DATA
+	tools/install-servers --counterparts
+	$(GO) test -tags systest -timeout 2h -run '^$$' -bench LDBC -benchtime 1x ./systest/beside -args -keep "$(abspath $(KEEP))"
+
 large: build ## the life of a database with 100 million N-Quads, in an hour; KEEP=dir keeps the loaded database
 	$(GO) test -tags systest -timeout 0 -run '^$$' -bench Large -benchtime 1x -v ./systest/bench -args -large-data "$(abspath $(KEEP))"
 

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,7 +90,7 @@ func measureQuery(b *testing.B, s *system, text string, sets []parameters, resul
 			ctx, cancel := context.WithTimeout(b.Context(), 3*slowCall)
 			rows, elapsed, err := s.execute(ctx, question{}, text, used)
 			cancel()
-			switch got := canonical(rows, false); {
+			switch got := canonical(sortLists(rows), false); {
 			case err != nil && s.name == "Dragg":
 				b.Fatal(err)
 			case err != nil:
@@ -100,7 +101,7 @@ func measureQuery(b *testing.B, s *system, text string, sets []parameters, resul
 			case s.name == "Dragg":
 				results[i] = got
 			case s.name == "Neo4j" && got != results[i]:
-				b.Errorf("Neo4j returns\n%.1000s\nbut Dragg\n%.1000s\nfor %v and %s", got, results[i], used, text)
+				b.Errorf("Neo4j returns\n%.1000s\nbut Dragg\n%.1000s\nfor %v and %.40s", got, results[i], used, text)
 				failure = "differs"
 			case len(rows) != strings.Count(results[i], "\n")+min(1, len(results[i])): // FalkorDB's client returns lists as text
 				failure = "differs"
@@ -120,6 +121,18 @@ func measureQuery(b *testing.B, s *system, text string, sets []parameters, resul
 		sum += pass()
 	}
 	return sum / time.Duration(max(1, passes)*len(sets)), failure
+}
+
+// sortLists sorts the lists in some rows, because collect does not specify their order.
+func sortLists(rows [][]any) [][]any {
+	for _, row := range rows {
+		for _, cell := range row {
+			if list, ok := cell.([]any); ok {
+				slices.SortFunc(list, func(a, b any) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+			}
+		}
+	}
+	return rows
 }
 
 // ldbcIndexes returns the label and the property of each index in LDBC's implementation for Neo4j.

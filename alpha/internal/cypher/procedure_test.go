@@ -129,6 +129,7 @@ func TestPlans(t *testing.T) {
 		{"MATCH (a:Person) WHERE a.name STARTS WITH 'p12' RETURN a", "IndexRange Filter"},
 		{"MATCH (a:Person), (b:Person) WHERE a.motto = b.motto RETURN a", "LabelScan IndexSeek Filter"},
 		{"MATCH (a:Person) RETURN count(a)", "CountNodes Aggregate Project"},
+		{"MATCH (a:Person) RETURN avg(a.age)", "Summarize Project"},
 		{"MATCH (a:Person)-[:KNOWS]->(b) RETURN a, count(b)", "LabelScan CountRelationships Aggregate Project"},
 		{"MATCH ({name: $n})-[:KNOWS*]-(b) RETURN DISTINCT b", "IndexSeek Reach Distinct"},
 		{"MATCH (a:Person) RETURN a.name ORDER BY a.age LIMIT 3", "LabelScan Top Project"},

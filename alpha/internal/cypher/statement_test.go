@@ -159,6 +159,14 @@ MATCH (a {name: 'Ann'})-[:KNOWS]-()-[:KNOWS]-(a) RETURN count(*) => 2
 MATCH ()-[r {since: 2001}]->() WITH r MATCH (a)-[r]-(b) RETURN a.name, b.name => 'Ann' 'Bob'; 'Bob' 'Ann'
 MATCH (n:Person)-[:KNOWS]->(m) RETURN n.name, count(m) => 'Ann' 2; 'Bob' 1; 'Cy' 2; 'Di' 1
 MATCH (n:Person) RETURN count(*) => 4
+MATCH (n:Person) RETURN count(n), count(n.age), sum(n.age), avg(n.age), min(n.age), max(n.height) => 4 3 100 33.333333333333336 30 1.5
+MATCH (n:City) RETURN count(n.age), sum(n.age), avg(n.height), max(n.age) => 0 0 null null
+MATCH (n:Person) RETURN min(n.name), count(n.tags) => 'Ann' 2
+MATCH (n:Person|City) RETURN n.age, count(*) => 30 2; 40 1; null 2
+MATCH (n:Person) RETURN n.tags, count(n) => ['a', 'z'] 1; ['a'] 1; null 2
+UNWIND [1, 2] AS i RETURN COLLECT { MATCH (n:Person) RETURN sum(n.age) + i } => [101]; [102]
+MATCH (:Admin)-[r:KNOWS]->(b) WHERE r.since > 2001.5 AND 2010 >= r.since RETURN b.name => 'Cy'
+MATCH ()-[r:KNOWS]->(b) WHERE r.since = '2001' RETURN b.name =>
 MATCH (n:Nobody) RETURN count(*), sum(n.age), collect(n) => 0 0 []
 MATCH (n:Person) RETURN n.name, COUNT { (n)--() }, EXISTS { (n)-[:LIVES_IN]->(:City) } => 'Ann' 4 true; 'Bob' 3 true; 'Cy' 5 false; 'Di' 2 false
 MATCH (n:Person) WHERE NOT (n)-[:LIVES_IN]->() RETURN n.name => 'Di'

@@ -116,7 +116,7 @@ func (c *checker) extractAggregates(p *syntax.Projection, e **syntax.Expr) {
 		return
 	}
 	if findAggregate(p, *e) == nil {
-		p.Aggregates = append(p.Aggregates, &syntax.Item{Expr: *e, Variable: c.NewSlot((*e).String())})
+		p.Aggregates = append(p.Aggregates, &syntax.Item{Expr: *e, Variable: c.NewSlot((*e).Name)})
 	}
 	*e = findAggregate(p, *e)
 }

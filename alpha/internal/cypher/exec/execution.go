@@ -116,8 +116,8 @@ func (x *Execution) Run(p *Plan, slots []int, emit func(row []value.Value) error
 	return x.run(p, &batch{n: 1}, output)
 }
 
-// halve processes both halves of a batch separately if the work for all of it has exceeded a limit. Otherwise, it returns the failure.
-// mark is that of the meter before that work.
+// halve processes both halves of a batch separately if the work for all of it has exceeded a limit. Otherwise, it returns the failure,
+// which may be nil. mark is that of the meter before that work.
 func (x *Execution) halve(b *batch, mark int, failure error, process func(*batch) error) error {
 	if b.n == 1 || fault.ClassOf(failure) != fault.Exhausted {
 		return failure

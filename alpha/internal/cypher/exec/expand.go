@@ -19,6 +19,26 @@ type Expand struct {
 	IsInto bool
 	// Others are the slots with relationships, lists of them or trails that the relationship must differ from.
 	Others []int
+
+	// The remaining fields only permit the omission of rows that later steps would remove.
+
+	// Closing is a relationship that the next step requires between another bound node and To. It may be nil.
+	Closing *Closing
+	// Comparisons must be true for the relationship.
+	Comparisons []Comparison
+}
+
+// Closing is a relationship that closes a cycle, as seen from the node in the slot From.
+type Closing struct {
+	store.Relationships
+	From int
+}
+
+// Comparison compares a property of a relationship with a literal or a parameter.
+type Comparison struct {
+	Key   string
+	Op    syntax.Op
+	Value *syntax.Expr
 }
 
 // expansion is the state of an Expand for one batch.
@@ -34,31 +54,68 @@ type expansion struct {
 
 func (o *Expand) open(f *frame, out *outlet) (stage, error) {
 	var push func(b *batch) error
-	push = func(b *batch) (err error) {
-		e := expansion{Expand: o, frame: f}
-		if e.sources, err = b.patternNodes(o.From); err != nil || len(e.sources.uids) == 0 {
-			return err
-		}
-		var among uidset.Set
-		to := o.To
-		if o.IsInto {
-			if e.targets, err = b.patternNodes(o.To); err != nil || len(e.targets.uids) == 0 {
-				return err
-			}
-			among, to = uidset.FromSorted(e.targets.uids), 0
-		}
-		mark := f.meter.Mark()
-		lists, err := f.Graph.Edges(e.sources.uids, &o.Relationships, among)
-		if err != nil {
+	push = func(b *batch) error {
+		e, mark := expansion{Expand: o, frame: f}, f.meter.Mark()
+		lists, err := e.read(b)
+		if err != nil || len(lists) == 0 {
 			return f.halve(b, mark, err, push)
 		}
 		for _, slot := range o.Others {
 			e.others = append(e.others, b.column(slot))
 		}
-		e.rows = newCollector(out, b, to, o.Relationship)
+		e.rows = newCollector(out, b, o.To, o.Relationship)
+		if o.IsInto {
+			e.rows.slots[0] = 0
+		}
 		return e.rows.close(e.join(b, lists))
 	}
 	return stage{push: push}, nil
+}
+
+// An expansion between two bound nodes changes its direction if the other side has fewerNodes times fewer nodes. The lists of a closing
+// relationship are read if they have at most minClosingEdges, or closingEdgesPerNode for each list that they may shorten.
+const (
+	fewerNodes          = 4
+	minClosingEdges     = 1024
+	closingEdgesPerNode = 32
+)
+
+// read sets the nodes of a batch, and returns their relationships.
+func (e *expansion) read(b *batch) (lists []store.Adjacency, err error) {
+	if e.sources, err = b.patternNodes(e.From); err != nil || len(e.sources.uids) == 0 {
+		return nil, err
+	}
+	var hints store.Hints
+	selected := e.Relationships
+	switch {
+	case e.IsInto:
+		if e.targets, err = b.patternNodes(e.To); err != nil || len(e.targets.uids) == 0 {
+			return nil, err
+		}
+		reversed := selected
+		reversed.Direction = selected.Direction.Reversed()
+		if fewerNodes*len(e.targets.uids) < len(e.sources.uids) && e.Graph.HasLists(&reversed) {
+			e.sources, e.targets, selected = e.targets, e.sources, reversed
+		}
+		hints.Among = uidset.FromSorted(e.targets.uids)
+	case e.Closing != nil && len(b.nodes(e.Closing.From).uids) <= len(e.sources.uids):
+		limit := max(minClosingEdges, closingEdgesPerNode*len(e.sources.uids))
+		among, ok, err := e.Graph.Neighbors(b.nodes(e.Closing.From).uids, &e.Closing.Relationships, limit)
+		if err != nil || ok && among.IsEmpty() && b.nodes(e.Closing.From).other.IsNull() {
+			return nil, err
+		}
+		if ok {
+			hints.Among = among
+		}
+	}
+	for _, c := range e.Comparisons {
+		values, err := e.eval(b, c.Value)
+		if err != nil {
+			return nil, err
+		}
+		hints.Comparisons = append(hints.Comparisons, store.Comparison{Key: c.Key, Op: c.Op, Value: values[0]})
+	}
+	return e.Graph.Edges(e.sources.uids, &selected, &hints)
 }
 
 // join adds the relationships of each row.

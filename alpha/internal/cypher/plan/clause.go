@@ -44,7 +44,7 @@ func (p *planner) part(q *syntax.Query, clauses []syntax.Clause, rows float64, i
 		case *syntax.Match:
 			line.optional(c.IsOptional, c.Defines, func(inner *pipeline) { inner.match(c, duplicatesAreIgnored(clauses[i+1:], ignoresDuplicates)) })
 		case *syntax.Unwind:
-			line.rows *= listSize(c.List)
+			line.rows *= p.listSize(c.List)
 			details := func() string { return c.List.String() + " AS " + c.Variable.String() }
 			line.add(&exec.Unwind{List: c.List, Slot: c.Variable.Slot}, "Unwind", details, c.List)
 			wasOrdered = true

@@ -50,7 +50,8 @@ func (p *pipeline) pattern(t *pattern, conditions []*syntax.Expr, pos int) {
 	}
 	var done []*edge
 	bound, walks, open := t.bound, t.walks, t.conditions
-	for _, m := range append([]*move{nil}, moves...) {
+	for i, m := range append([]*move{nil}, moves...) {
+		var expand *exec.Expand
 		switch {
 		case m == nil:
 		case m.start != nil:
@@ -59,7 +60,7 @@ func (p *pipeline) pattern(t *pattern, conditions []*syntax.Expr, pos int) {
 			open = slices.DeleteFunc(open, func(c *condition) bool { return c == m.start.covers })
 		default:
 			p.rows, bound = m.rows, m.bound
-			p.follow(t, m, done)
+			expand = p.follow(t, m, done)
 			done = append(done, m.edge)
 		}
 		walks = slices.DeleteFunc(walks, func(w *walk) bool { return bound.contains(w.needs) && p.walk(w) })
@@ -73,12 +74,33 @@ func (p *pipeline) pattern(t *pattern, conditions []*syntax.Expr, pos int) {
 		if m != nil {
 			p.rows = m.filteredRows
 		}
+		if expand != nil && p.applies(Hints) {
+			t.addHints(expand, m, moves[i:], due)
+		}
 		p.filter(due...)
 	}
 }
 
-// follow adds the step for an edge. done contains the edges before it.
-func (p *pipeline) follow(t *pattern, m *move, done []*edge) {
+// addHints tells the operator of a move what the later moves and the conditions after it require.
+func (t *pattern) addHints(op *exec.Expand, m *move, later []*move, conditions []*syntax.Expr) {
+	for _, e := range conditions {
+		c, ok := t.comparisonIn(e, &node{bit: m.edge.bit, slot: m.edge.slot})
+		if _, isOrder := mirrored[c.op]; ok && isOrder && c.by == exec.ByProperty && !c.isList && c.value.Op < syntax.Variable {
+			op.Comparisons = append(op.Comparisons, exec.Comparison{Key: c.key, Op: c.op, Value: c.value})
+		}
+	}
+	if m.isInto || len(later) == 0 || !later[0].isInto || later[0].edge.group != nil || later[0].edge.selection != nil {
+		return
+	}
+	_, reached := m.ends()
+	closing := &move{edge: later[0].edge, isBackwards: later[0].edge.left == reached}
+	if from, to := closing.ends(); to == reached && from != reached {
+		op.Closing = &exec.Closing{Relationships: closing.relationships(0), From: from.slot}
+	}
+}
+
+// follow adds the step for an edge, and returns its operator if that is an Expand. done contains the edges before it.
+func (p *pipeline) follow(t *pattern, m *move, done []*edge) *exec.Expand {
 	e, others := m.edge, slices.Clone(t.others)
 	needsSlot, isAlone := e.isWanted || p.isUsed(e.slot) || slices.Contains(t.wanted, e.slot), len(others) == 0
 	for _, other := range t.edges {
@@ -112,7 +134,9 @@ func (p *pipeline) follow(t *pattern, m *move, done []*edge) {
 			name = "ExpandInto"
 		}
 		p.add(op, name, p.describeEdge(e, span))
+		return op
 	}
+	return nil
 }
 
 // repeat returns the operator that enumerates the paths of a group.

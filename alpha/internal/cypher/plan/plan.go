@@ -32,6 +32,10 @@ const (
 	PathConditions
 	// BreadthFirst finds shortest paths by a search instead of an enumeration.
 	BreadthFirst
+	// Hints lets tablets omit the relationships that a later condition or relationship would remove.
+	Hints
+	// Summaries lets tablets aggregate the properties of all nodes with a label.
+	Summaries
 	// AllRewrites contains all of the above.
 	AllRewrites = 1<<iota - 1
 )
@@ -62,12 +66,16 @@ type planner struct {
 	result    *Plan
 	// labels contains a label that the node in a slot is known to have, for estimates.
 	labels map[int]string
-	err    error
+	// sizes contains the estimated length of the list in a slot, if an aggregate has collected it.
+	sizes map[int]float64
+	err   error
 }
 
 // Build returns the plan for a checked statement. It adds the plans of subqueries to the syntax tree.
 func Build(s *syntax.Statement, info *check.Info, estimator store.Estimator, disabled Rewrite) (*Plan, error) {
-	p := &planner{Info: info, estimator: estimator, disabled: disabled, result: &Plan{}, labels: map[int]string{}}
+	p := &planner{
+		Info: info, estimator: estimator, disabled: disabled, result: &Plan{}, labels: map[int]string{}, sizes: map[int]float64{},
+	}
 	if info.IsVolatile { // the number of rows changes the number of random values
 		p.disabled |= Reachability
 	}

@@ -101,9 +101,15 @@ func (p *pipeline) aggregate(c *syntax.Projection, pending []*syntax.Item) []*sy
 	isAggregating := func(item *syntax.Item) bool { return item.HasAggregate }
 	p.project(slices.DeleteFunc(slices.Clone(pending), isAggregating))
 	exprs := expressionsOf(op.Calls)
-	op.Fetch, p.rows = exec.FetchFor(exprs...), max(1, math.Sqrt(p.rows))
+	rows := p.rows
+	op.Fetch, p.rows = exec.FetchFor(exprs...), max(1, math.Sqrt(rows))
 	if len(op.Keys) == 0 {
 		p.rows = 1
+	}
+	for _, item := range c.Items {
+		if item.HasAggregate && item.Expr.Op == syntax.Variable {
+			p.sizes[item.Variable.Slot] = max(1, rows/p.rows)
+		}
 	}
 	p.add(op, "Aggregate", func() string {
 		if len(op.Keys) == 0 {
@@ -111,7 +117,49 @@ func (p *pipeline) aggregate(c *syntax.Projection, pending []*syntax.Item) []*sy
 		}
 		return describeItems(c.Aggregates) + " by " + p.names(op.Keys...)()
 	}, exprs...)
+	if p.applies(Summaries) {
+		p.summarize(op)
+	}
 	return slices.DeleteFunc(pending, func(item *syntax.Item) bool { return !item.HasAggregate })
+}
+
+// summarize replaces a pipeline that only aggregates properties of the nodes with a label by one step, which lets the tablets do so.
+func (p *pipeline) summarize(aggregate *exec.Aggregate) {
+	steps := p.plan.Steps
+	scan, ok := steps[0].Operator.(*exec.Scan)
+	if !ok || scan.Labels == nil || scan.Weight != 0 || len(aggregate.Keys) > 1 || len(steps) != 2+len(aggregate.Keys) {
+		return
+	}
+	keyOf := func(e *syntax.Expr) string {
+		if e.Op != syntax.Property || e.Args[0].Slot != scan.Slot {
+			return ""
+		}
+		return e.Name
+	}
+	op := &exec.Summarize{Labels: scan.Labels, Otherwise: p.plan}
+	project, ok := steps[1].Operator.(*exec.Project)
+	if ok && len(project.Items) == 1 && project.Items[0].Variable.Slot == aggregate.Keys[0] {
+		op.GroupKey, op.GroupSlot = keyOf(project.Items[0].Expr), aggregate.Keys[0]
+	}
+	if len(aggregate.Keys) > 0 && op.GroupKey == "" {
+		return
+	}
+	for _, call := range aggregate.Calls {
+		e := call.Expr
+		total := exec.Total{Function: e.Name, Slot: call.Variable.Slot}
+		if countsNodes := e.Name == "count" && (len(e.Args) == 0 || e.Args[0].Slot == scan.Slot); !countsNodes {
+			total.Key = keyOf(e.Args[0])
+			if total.Key == "" || op.GroupKey != "" || !slices.Contains([]string{"count", "sum", "avg", "min", "max"}, e.Name) {
+				return
+			}
+		}
+		if e.Flag {
+			return
+		}
+		op.Totals = append(op.Totals, total)
+	}
+	p.plan = &exec.Plan{}
+	p.add(op, "Summarize", func() string { return steps[len(steps)-1].Details() + " for " + steps[0].Details() })
 }
 
 // countedSlots returns the variables that some aggregates count. ok is false unless each is count(*) or the count of a variable.

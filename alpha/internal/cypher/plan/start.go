@@ -35,7 +35,10 @@ const (
 )
 
 // listSize estimates the length of a list.
-func listSize(e *syntax.Expr) float64 {
+func (p *planner) listSize(e *syntax.Expr) float64 {
+	if size, ok := p.sizes[e.Slot]; ok {
+		return size
+	}
 	if e.Op == syntax.List {
 		return max(1, float64(len(e.Args)))
 	}
@@ -275,7 +278,7 @@ func (t *pattern) seek(n *node, c comparison) *start {
 		}
 	}
 	if c.isList {
-		s.nodes, s.rowCost, operator = s.nodes*listSize(c.value), s.rowCost*listSize(c.value), "IN"
+		s.nodes, s.rowCost, operator = s.nodes*t.listSize(c.value), s.rowCost*t.listSize(c.value), "IN"
 	} else if c.by == exec.ByElement {
 		operator = "contains"
 	}

@@ -7,7 +7,9 @@ import (
 
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/syntax"
+	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
+	"dragg/internal/fault"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -52,9 +54,73 @@ func (g *Graph) sides(r *Relationships) (list []side) {
 	return list
 }
 
+// Hints permit Edges to omit some relationships.
+type Hints struct {
+	// Among, unless it is empty, contains the other nodes of the relationships that are needed.
+	Among uidset.Set
+	// Comparisons are true for the relationships that are needed.
+	Comparisons []Comparison
+}
+
+// Comparison compares a property of a relationship with a value.
+type Comparison struct {
+	Key   string
+	Op    syntax.Op
+	Value value.Value
+}
+
+var facetFunctions = map[syntax.Op]task.FuncName{
+	syntax.Equal: task.Eq, syntax.Less: task.Lt, syntax.LessOrEqual: task.Le, syntax.Greater: task.Gt, syntax.GreaterOrEqual: task.Ge,
+}
+
+// facets returns the selection of all facets. Its filter has the comparisons for which the tablet finds at least the same edges.
+func (h *Hints) facets() *task.Facets {
+	const exactFloats = 1 << 53 // the tablet converts the argument to the type of each facet
+	var leaves []*task.FacetFilter
+	for _, c := range h.Comparisons {
+		switch v := c.Value; {
+		case v.Kind() == value.Int && v.Int() > -exactFloats && v.Int() < exactFloats, v.Kind() == value.String && !isUnsearchable(v.Str()):
+			leaves = append(leaves, &task.FacetFilter{Func: facetFunctions[c.Op], Key: c.Key, Arg: v.Text()})
+		}
+	}
+	if leaves == nil {
+		return allFacets
+	}
+	return &task.Facets{All: true, Filter: &task.FacetFilter{Op: task.And, Children: leaves}}
+}
+
+// HasLists reports whether the tablets can return some relationships of a node without a scan.
+func (g *Graph) HasLists(r *Relationships) bool {
+	return !slices.ContainsFunc(g.sides(r), func(s side) bool { return s.needsScan })
+}
+
+// Neighbors returns the nodes at the other end of the relationships of some nodes. ok is false if they have more than limit, or if
+// finding them needs a scan.
+func (g *Graph) Neighbors(nodes []graph.UID, r *Relationships, limit int) (set uidset.Set, ok bool, err error) {
+	var batch []task.Task
+	for _, s := range g.sides(r) {
+		if s.needsScan {
+			return set, false, nil
+		}
+		batch = append(batch, task.Task{
+			Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Page: graph.Page{First: limit + 1},
+		})
+	}
+	results, err := g.run(task.Limits{Edges: task.Quota{Limit: limit}, Bytes: g.Meter.limits().Bytes}, batch)
+	if errors.Is(err, errNoReverse) || fault.ClassOf(err) == fault.Exhausted {
+		return set, false, nil
+	}
+	var all []graph.UID
+	for i := range results {
+		all = append(all, results[i].Targets...)
+	}
+	ok = len(all) <= limit // a runner for rules has its own limits
+	return uidset.FromUnsorted(all), ok, err
+}
+
 // Edges returns the relationships of nodes, which must be ascending without duplicates. Without a direction, a relationship from a node
-// to itself occurs twice. The result may omit the relationships to other nodes than those of among, unless that is empty.
-func (g *Graph) Edges(nodes []graph.UID, r *Relationships, among uidset.Set) ([]Adjacency, error) {
+// to itself occurs twice.
+func (g *Graph) Edges(nodes []graph.UID, r *Relationships, hints *Hints) ([]Adjacency, error) {
 	sides := g.sides(r)
 	if err := g.Meter.CheckSize(4 * len(sides) * len(nodes)); err != nil { // the offsets of the results, which no task limits
 		return nil, err
@@ -67,15 +133,15 @@ func (g *Graph) Edges(nodes []graph.UID, r *Relationships, among uidset.Set) ([]
 		if s.needsScan {
 			continue
 		}
-		t := task.Task{Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Within: among}
+		t := task.Task{Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Within: hints.Among}
 		if r.WithProperties {
-			t.Facets = allFacets
+			t.Facets = hints.facets()
 		}
 		batch = append(batch, t)
 	}
 	results, err := g.Run(batch...)
 	if errors.Is(err, errNoReverse) {
-		return g.Edges(nodes, r, among)
+		return g.Edges(nodes, r, hints)
 	}
 	if err != nil {
 		return nil, err

@@ -110,7 +110,9 @@ func (p *parser) restOfChain(all []*Expr, op Op) *Expr {
 
 // localName returns a name for a variable that the parser introduces. It differs from those at other depths, and a statement cannot
 // contain it, because it is not UTF-8.
-func (p *parser) localName() string { return "\xff" + strings.Repeat("'", p.depth) }
+func (p *parser) localName() string { return string([]byte{localMark}) + strings.Repeat("'", p.depth) }
+
+const localMark = 0xff
 
 // isPlain reports whether an expression is a constant, a variable or a property of these, so that it can be evaluated twice.
 func isPlain(e *Expr) bool { return e.Op <= Variable || e.Op == Property && isPlain(e.Args[0]) }

@@ -18,6 +18,9 @@ func (e *Expr) String() string {
 		if e.Name == "" {
 			return fmt.Sprint("anon_", e.Slot)
 		}
+		if e.Name[0] == localMark {
+			return "it"
+		}
 		return value.QuoteName(e.Name)
 	case Property:
 		return e.Args[0].operand() + "." + value.QuoteName(e.Name)
