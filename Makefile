@@ -8,7 +8,7 @@ STAMP = -ldflags "-X dragg/cmd/internal/cli.commit=$(shell git rev-parse --short
 PEOPLE ?= 500000
 
 .DEFAULT_GOAL := help
-.PHONY: help build install run bench beside large compare proto proto-check dist docs commands openapi manifests
+.PHONY: help build install run bench beside ldbc large compare proto proto-check dist docs commands openapi manifests
 .PHONY: console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk

@@ -112,7 +112,14 @@ func TestBoltTransactionReadsOneSnapshot(t *testing.T) {
 		if err != nil || !open.Next(ctx) {
 			t.Fatal(err, open.Err())
 		}
+		began := map[string]bool{}
 		for range 2 {
+			clock, err := tx.Run(ctx, "RETURN toString(datetime.transaction())", nil)
+			text, err := rowsOf(ctx, clock, err)
+			began[text] = true
+			if err != nil || len(began) > 1 {
+				t.Errorf("%v: the transaction has the times %v, %v", metadata, began, err)
+			}
 			addPerson(t, db, 0, "Bob")
 			result, err := tx.Run(ctx, personNames, nil)
 			if got, err := rowsOf(ctx, result, err); err != nil || got != want {

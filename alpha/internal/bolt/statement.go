@@ -53,6 +53,9 @@ func (s *session) runStatement(in *input, text string, parameters, extra value.V
 		port: s.port, ctx: in.ctx, sender: sender, request: cypher.Request{Text: text, Parameters: parameters, Options: t.options},
 		database: t.database, notifications: t.notifications, began: time.Now(),
 	}
+	if s.tx != nil {
+		r.request.TransactionTime = s.tx.began
+	}
 	s.openResult(r)
 	r.advance()
 	if _, err := r.outcome(); err != nil && !r.hasColumns {

@@ -57,14 +57,15 @@ func TestHiddenDataChangesNoAnswer(t *testing.T) {
 	}
 	guarded, plain := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password}), embedded.ForTest(t)
 	data := regexp.MustCompile(`<0x(\d)>`).ReplaceAllString(townData, "<0x90$1>") // the lowest uids are those of users and groups
-	permissions := `_:g <dgraph.xid> "staff" .` + "\n"
-	for i, name := range strings.Fields("name age born tags motto secret home taste KNOWS LIVES_IN") {
+	permissions := `_:g <dgraph.xid> "staff" .` + "\n" + `_:n <dgraph.xid> "none" .` + "\n"
+	for i, name := range strings.Fields("name age born tags motto secret home taste KNOWS LIVES_IN dgraph.type") {
 		permissions += fmt.Sprintf("_:g <dgraph.acl.rule> _:r%d .\n_:r%[1]d <dgraph.rule.predicate> %q .\n_:r%[1]d <dgraph.rule.permission> \"4\" .\n", i, name)
 	}
 	fill(t, guarded, townSchema+"type Person {\nname\n}", data+permissions)
-	hash := sha256.Sum256([]byte("token"))
+	hash, other := sha256.Sum256([]byte("token")), sha256.Sum256([]byte("other"))
 	for _, change := range []*pb.AccessChange{
 		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"staff"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
+		{AddProgram: &pb.ProgramToken{Name: "other", Hash: other[:], Groups: []string{"none"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
 		{SetNodeRule: &pb.NodeRule{Group: "staff", Type: "Person", Filter: `not eq(name, "Cy")`}},
 	} {
 		if err := guarded.ChangeAccess(t.Context(), change); err != nil {
@@ -90,6 +91,15 @@ func TestHiddenDataChangesNoAnswer(t *testing.T) {
 	}
 	if _, summary := answerOf(t, limited, access.Program("token"), readOnly("EXPLAIN MATCH (n:Person) RETURN n")); summary.Plan.EstimatedRows >= 0 {
 		t.Errorf("a user with rules sees the estimate %v", summary.Plan.EstimatedRows)
+	}
+	for text, want := range map[string]string{ // without the permission for dgraph.type, a user can only test a given label
+		"MATCH (n) RETURN count(n)": "0", "CALL db.labels()": "", "MATCH (n:City) RETURN n, labels(n)": "() []",
+		"MATCH (n:City) WHERE id(n) = 0x905 RETURN count(n)": "1", "MATCH (n) WHERE id(n) = 0x905 RETURN count(n)": "0",
+		"MATCH (n:City) RETURN n:%": "Forbidden: % and labels from data need the permission to read dgraph.type: name the labels",
+	} {
+		if got, _ := answerOf(t, limited, access.Program("other"), readOnly(text)); got != want {
+			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
 	}
 	if got, _ := answerOf(t, limited, access.Client(""), readOnly("RETURN 1")); !strings.HasPrefix(got, "Unauthorized") {
 		t.Errorf("without a login: %s", got)
@@ -247,6 +257,15 @@ func (c *canceling) Row(context.Context, []value.Value) error {
 	return nil
 }
 
+// each returns a list of n texts, each with its number.
+func each(n int, format string) string {
+	texts := make([]string, n)
+	for i := range texts {
+		texts[i] = fmt.Sprintf(format, i)
+	}
+	return strings.Join(texts, ", ")
+}
+
 // Limits end a statement, a stream of rows needs little memory, and all memory is released afterwards.
 func TestLimits(t *testing.T) {
 	t.Parallel()
@@ -268,6 +287,16 @@ func TestLimits(t *testing.T) {
 		{"MATCH (a:Person), (b:Person) RETURN sum(a.age * b.age)", limits{MemoryBytes: 16 << 20}, "600250000"},
 		{"MATCH (a:Person)--(b) RETURN sum(size(range(1, 500 + b.age * 0)))", limits{MemoryBytes: 16 << 20}, "3000000"},
 		{"UNWIND range(1, 9000000000000) AS i RETURN sum(i % 2)", limits{Timeout: time.Millisecond}, "TransactionTimedOut"},
+		{"WITH range(1, 500000) AS l UNWIND range(1, 60000) AS i RETURN count(DISTINCT l)", limits{Timeout: 200 * time.Millisecond}, "TimedOut"},
+		{"RETURN reduce(s = 'a', i IN range(1, 22) | s + s) =~ '(.*a){500}b'", limits{Timeout: 200 * time.Millisecond}, "TimedOut"},
+		{"WITH reduce(s = 'a', i IN range(1, 21) | s + s) AS s RETURN btrim(s, replace(s, 'a', 'b') + 'a')", limits{}, "''"},
+		{"RETURN normalize(reduce(s = 'ﷺ', i IN range(1, 19) | s + s), NFKD)", limits{MemoryBytes: 16 << 20}, "bytes of memory"},
+		{"WITH " + each(900, "1 AS a%d") + strings.Repeat(" WITH *", 1900) + " RETURN a0", limits{}, "limit of 1000 columns in one clause, or"},
+		{"RETURN [" + each(100_000, "%d") + "]", limits{MemoryBytes: 16 << 20}, "pass values as parameters"},
+		{"MATCH (a:Person) WITH a LIMIT 9 MATCH (b:Person) RETURN size([" + each(200, "count(a.p%d)") + "])", limits{MemoryBytes: 16 << 20}, "200"},
+		{"UNWIND [1, 2] AS i CALL () { UNWIND range(1, 9000000000000) AS j RETURN j LIMIT 1 } RETURN j", limits{}, "1; 1"},
+		{"UNWIND ['p1', 'p500', 'x'] AS n RETURN EXISTS { ({name: n})-[*2..]-() }", limits{}, "false; true; true"},
+		{"MATCH (a:Person) WITH rand() < 0.5 AS heads, count(*) AS n RETURN count(n)", limits{}, "2"},
 		{"RETURN [[[[1]]]]", limits{Depth: 3}, "3 levels of nesting"},
 		{"RETURN 12345", limits{TextBytes: 10}, "limit of 10 bytes"},
 	} {

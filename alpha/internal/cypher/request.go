@@ -19,6 +19,8 @@ type Request struct {
 	Explain, Profile bool
 	// Options select the transaction and the limits. For a statement on its own, ReadOnly suffices.
 	Options transaction.Options
+	// TransactionTime is the result of datetime.transaction(). By default, it follows from Options.
+	TransactionTime time.Time
 }
 
 // Output receives the result of a statement while it runs. Its methods run on the goroutine of Service.Run. They may block, but the

@@ -99,8 +99,10 @@ func (s *statement) newExecution(g *store.Graph, reader transaction.Reader, t *t
 		Functions:  function.Context{StatementTime: s.startTime, TransactionTime: s.startTime},
 		Procedures: procedure.Context{Graph: g, Catalog: s.service.catalog, Version: s.service.cfg.Version},
 	}
-	if s.req.Options.StartTs != 0 {
-		x.Functions.TransactionTime = s.req.Options.StartTs.Time()
+	if o := &s.req.Options; !s.req.TransactionTime.IsZero() {
+		x.Functions.TransactionTime = s.req.TransactionTime
+	} else if !o.BestEffort && o.AsOf == 0 && (o.StartTs != 0 || !o.ReadOnly) { // the same for all requests of a transaction
+		x.Functions.TransactionTime = t.StartTs().Time()
 	}
 	if reader.User != nil {
 		x.Procedures.User, x.Procedures.Groups = reader.User.Name, reader.User.Groups
@@ -120,6 +122,9 @@ func (s *statement) compile(ctx context.Context, t *transaction.Txn, reader tran
 	}
 	if c := s.service.plans.get(key, s.startTime); c != nil && c.mode == syntax.Run && !s.req.Explain && !s.req.Profile {
 		return c, nil
+	}
+	if longest := limits.MemoryBytes / 2 / syntaxBytes; len(key.text) > longest {
+		return nil, fault.Limit(longest, "the statement exceeds the %d bytes that fit into the memory of a query: pass values as parameters")
 	}
 	if err := t.Memory().Grow(syntaxBytes * int64(len(key.text))); err != nil {
 		return nil, err
@@ -143,9 +148,7 @@ func (s *statement) compile(ctx context.Context, t *transaction.Txn, reader tran
 	if c.Plan, err = plan.Build(parsed, info, estimator, s.service.cfg.Tuning.Disabled); err != nil {
 		return nil, err
 	}
-	if ctx.Err() == nil { // otherwise, the estimates are missing
-		s.service.plans.put(key, c, s.startTime)
-	}
+	s.service.plans.put(key, c, s.startTime)
 	return c, nil
 }
 

@@ -61,6 +61,7 @@ type checker struct {
 	subqueries []openSubquery
 	// aggregateRefusal is the reason why the current expression must not contain an aggregate, or "".
 	aggregateRefusal string
+	items            int // of all projections so far
 	err              error
 }
 

@@ -8,10 +8,21 @@ import (
 	"dragg/alpha/internal/cypher/value"
 )
 
+// Limits of the items of projections, including those that * stands for.
+const (
+	maxColumns = 1000
+	maxItems   = 20_000
+)
+
 // projection checks WITH or RETURN, replaces the scope, and returns the new variables.
 func (c *checker) projection(p *syntax.Projection, at place) (columns []*syntax.Expr) {
 	before := c.scope
 	c.expandStar(p, at)
+	c.items += len(p.Items)
+	if len(p.Items) > maxColumns || c.items > maxItems {
+		c.failAt(p.Position(), "the statement exceeds the limit of %d columns in one clause, or %d in all of them", maxColumns, maxItems)
+		return nil
+	}
 	isAggregating := slices.ContainsFunc(p.Items, func(item *syntax.Item) bool { return hasAggregate(item.Expr) })
 	after := &scope{keepsOrder: before.keepsOrder && p.HasStar}
 	for _, item := range p.Items {
@@ -50,7 +61,7 @@ func (c *checker) projection(p *syntax.Projection, at place) (columns []*syntax.
 
 // expandStar adds an item for each variable that * stands for.
 func (c *checker) expandStar(p *syntax.Projection, at place) {
-	if !p.HasStar {
+	if !p.HasStar || len(p.Items) > maxColumns {
 		return
 	}
 	names := slices.Clone(c.scope.names)

@@ -20,10 +20,11 @@ type grouper struct {
 
 // numbers returns the group of each row. New groups get consecutive numbers.
 func (g *grouper) numbers(b *batch) ([]int32, error) {
-	columns, tuple := make([]column, len(g.slots)), make([]value.Value, len(g.slots), len(g.slots)+1)
-	for i, slot := range g.slots {
-		columns[i] = b.column(slot)
+	columns, err := g.columns(b, g.slots)
+	if err != nil {
+		return nil, err
 	}
+	tuple := make([]value.Value, len(g.slots), len(g.slots)+1)
 	if g.outer.n > 1 {
 		tuple = append(tuple, value.Value{})
 	}
@@ -43,7 +44,7 @@ func (g *grouper) numbers(b *batch) ([]int32, error) {
 		}
 		number, _ := g.table.Add(tuple...)
 		numbers[row] = int32(number)
-		if err := g.checkAt(row); err != nil {
+		if err := g.ctx.Err(); err != nil {
 			return nil, err
 		}
 	}
@@ -81,6 +82,7 @@ type aggregateCall struct {
 }
 
 func (o *Aggregate) open(f *frame, out *outlet) (stage, error) {
+	f.satisfied = nil
 	a := &aggregation{Aggregate: o, grouper: grouper{frame: f, slots: o.Keys}, calls: make([]aggregateCall, len(o.Calls))}
 	return stage{push: a.push, finish: func() error { return a.finish(out) }}, nil
 }
@@ -143,6 +145,9 @@ func (a *aggregation) accumulate(b *batch, groups rowMap, e *syntax.Expr, args [
 	definition, values, parameters := e.Binding.(*function.Aggregate), args[0], args[len(args)-1]
 	isDistinct, hasGroups, kept := e.Flag && !definition.IgnoresDuplicates, len(a.Keys) > 0 || a.outer.n > 1, 0
 	for row := range b.n {
+		if err := a.ctx.Err(); err != nil {
+			return err
+		}
 		v, group, isNew := values.at(row), groups.at(row), true
 		if isDistinct && hasGroups {
 			_, isNew = c.seen.Add(v, value.OfInt(int64(group)))

@@ -83,7 +83,7 @@ func (s *search) begin(last column) (pairs []pair) {
 func (s *search) advance(pairs []pair) (open []pair, err error) {
 	open = pairs[:0]
 	var growing []*tree
-	for i, p := range pairs {
+	for _, p := range pairs {
 		var t *tree
 		if p.to != nil {
 			t, err = s.meet(p)
@@ -91,7 +91,7 @@ func (s *search) advance(pairs []pair) (open []pair, err error) {
 			t, err = s.spread(p)
 		}
 		if err == nil {
-			err = s.x.checkAt(i)
+			err = s.x.ctx.Err()
 		}
 		switch {
 		case err != nil:

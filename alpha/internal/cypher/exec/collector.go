@@ -93,11 +93,11 @@ const maxBatchHeap = 16 << 20
 
 // addBatch adds all rows of a descendant of the parent, which has the columns of all slots.
 func (c *collector) addBatch(b *batch) error {
-	origins, columns, values := b.rowsIn(c.parent), make([]column, len(c.slots)), make([]value.Value, len(c.slots))
-	for i, slot := range c.slots {
-		columns[i] = b.column(slot)
+	origins, values := b.rowsIn(c.parent), make([]value.Value, len(c.slots))
+	columns, err := c.out.x.columns(b, c.slots)
+	if err == nil {
+		err = c.expect(b.n)
 	}
-	err := c.expect(b.n)
 	for row := 0; row < b.n && err == nil; row++ {
 		for i := range columns {
 			values[i] = columns[i].at(row)

@@ -1,6 +1,7 @@
 package exec
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -28,7 +29,7 @@ func (x *Execution) dispatch(b *batch, e *syntax.Expr) (column, error) {
 		v, _ := x.Parameters.Get(e.Name)
 		return column{v}, nil
 	case syntax.Variable:
-		return b.column(e.Slot), nil
+		return x.column(b, columnName{slot: e.Slot})
 	case syntax.Property:
 		return x.property(b, e.Args[0], e.Name)
 	case syntax.HasLabels:
@@ -97,7 +98,10 @@ func (x *Execution) combine(b *batch, e *syntax.Expr, args []column) (column, er
 		}
 		return x.eachRow(args, func(v values) (value.Value, error) { return function.Index(v[0], v[1]) })
 	case syntax.Slice:
-		return x.eachRow(args, func(v values) (value.Value, error) { return function.Slice(v[0], v[1], v[2]) })
+		return x.eachRow(args, func(v values) (value.Value, error) {
+			part, err := function.Slice(v[0], v[1], v[2])
+			return part, cmp.Or(err, x.meter.Borrow(value.Size*len(part.List())))
+		})
 	case syntax.Not:
 		return x.eachRow(args, func(v values) (value.Value, error) { return function.Not(v[0]) })
 	case syntax.Negate:
@@ -107,7 +111,7 @@ func (x *Execution) combine(b *batch, e *syntax.Expr, args []column) (column, er
 	case syntax.IsType:
 		return x.eachRow(args, func(v values) (value.Value, error) { return value.OfBool(e.Type.Has(v[0])), nil })
 	case syntax.In:
-		return x.eachRow(args, new(listSearch).contains)
+		return x.eachRow(args, (&listSearch{meter: x.meter}).contains)
 	}
 	return x.eachRow(args, func(v values) (value.Value, error) { return function.Binary(&x.Functions, e.Op, v[0], v[1]) })
 }
@@ -146,7 +150,7 @@ func (x *Execution) eachOf(n int, args []column, compute func([]value.Value) (va
 			err = x.checkValue(v)
 		}
 		if err == nil {
-			err = x.checkAt(i)
+			err = x.ctx.Err()
 		}
 		if err != nil {
 			return nil, err
@@ -175,14 +179,15 @@ func (x *Execution) call(b *batch, f *function.Function, args []column) (_ colum
 
 // resolve replaces each column by one whose nodes and relationships are resolved.
 func (x *Execution) resolve(detail store.Detail, columns []column) error {
+	plain := make([][]value.Value, len(columns))
 	for i, c := range columns {
-		resolved, err := x.Graph.Resolve(detail, c)
-		if err != nil {
-			return err
-		}
-		columns[i] = resolved[0]
+		plain[i] = c
 	}
-	return nil
+	resolved, err := x.Graph.Resolve(detail, plain...)
+	for i, c := range resolved {
+		columns[i] = c
+	}
+	return err
 }
 
 func (x *Execution) mapProjection(e *syntax.Expr, args []column) (column, error) {
@@ -208,6 +213,7 @@ func (x *Execution) mapProjection(e *syntax.Expr, args []column) (column, error)
 
 // listSearch implements IN. If consecutive rows have the same long list, it puts the list into a table.
 type listSearch struct {
+	meter   *store.Meter
 	list    value.Value
 	repeats int
 	table   value.Table
@@ -218,7 +224,7 @@ func (s *listSearch) contains(args []value.Value) (value.Value, error) {
 	const longList, manyRepeats = 8, 8
 	v, list := args[0], args[1]
 	if list != s.list {
-		*s = listSearch{list: list}
+		*s = listSearch{meter: s.meter, list: list}
 	}
 	s.repeats++
 	isPlain := !v.IsNull() && v.Depth() == 0 && (v.Kind() != value.Float || !math.IsNaN(v.Float())) // only then = is the same as equivalence
@@ -226,6 +232,9 @@ func (s *listSearch) contains(args []value.Value) (value.Value, error) {
 		return function.Binary(nil, syntax.In, v, list)
 	}
 	if s.table.Len() == 0 {
+		if err := s.meter.CheckSize(4 * value.Size * len(list.List())); err != nil {
+			return value.Value{}, err
+		}
 		for _, element := range list.List() {
 			s.table.Add(element)
 			s.hasNull = s.hasNull || element.IsNull()

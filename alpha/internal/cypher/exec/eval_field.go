@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"dragg/alpha/internal/cypher/function"
+	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypher/syntax"
 	"dragg/alpha/internal/cypher/value"
@@ -53,7 +54,9 @@ func (x *Execution) fetch(b *batch, names []columnName) error {
 		if b.has(name) || !b.has(columnName{slot: name.slot}) {
 			continue
 		}
-		if c := b.column(name.slot); c[0].Kind() > value.Null && c[0].Kind() != value.Node {
+		if c, err := x.column(b, columnName{slot: name.slot}); err != nil {
+			return err
+		} else if !c[0].IsNull() && c[0].Kind() != value.Node {
 			continue
 		}
 		if nodes := b.nodes(name.slot); nodes.other.IsNull() {
@@ -65,6 +68,9 @@ func (x *Execution) fetch(b *batch, names []columnName) error {
 	}
 	if len(reads) == 0 {
 		return nil
+	}
+	if err := x.meter.Borrow(value.Size * b.n * len(reads)); err != nil {
+		return err
 	}
 	if err := x.Graph.ReadFields(reads); err != nil {
 		return err
@@ -95,8 +101,11 @@ func (x *Execution) property(b *batch, subject *syntax.Expr, key string) (column
 		return nil, err
 	}
 	name := fieldOf(slot, store.Field{Name: key})
-	if c := b.find(name); c != nil {
-		return c.values, nil
+	if b.has(name) {
+		return x.column(b, name)
+	}
+	if err := x.meter.Borrow(value.Size * b.n); err != nil {
+		return nil, err
 	}
 	nodes := b.nodes(slot)
 	reads := []store.Read{{Field: name.field, Nodes: nodes.uids}}
@@ -157,7 +166,9 @@ func (x *Execution) hasLabels(b *batch, e *syntax.Expr) (column, error) {
 	}
 	tests := make([]column, len(fields))
 	for i, field := range fields {
-		tests[i] = own.find(field).values
+		if tests[i], err = x.column(own, field); err != nil {
+			return nil, err
+		}
 	}
 	if e.Labels.Op == syntax.LabelName {
 		return tests[0], nil
@@ -201,6 +212,9 @@ func (x *Execution) matchAllLabels(b *batch, subjects column, l *syntax.Labels) 
 		case value.Null:
 			return subject, nil
 		case value.Node:
+			if !x.Graph.ListsLabels() {
+				return subject, status.New(status.Forbidden, "%% and labels from data need the permission to read dgraph.type: name the labels")
+			}
 			return value.OfBool(satisfies(l, subject.Labels(), namesOf)), nil
 		case value.Relationship:
 			return value.OfBool(satisfies(l, []string{subject.Type()}, namesOf)), nil

@@ -220,16 +220,23 @@ func (x *Execution) subquery(b *batch, e *syntax.Expr) (column, error) {
 	}
 	counts, found := make([]int64, b.n), 0
 	allFound := errors.New("each row has a match")
-	err := x.run(s.Plan, b, func(rows *batch) error {
+	f := &frame{Execution: x, outer: b}
+	var satisfied []bool
+	if e.Op == syntax.Exists {
+		satisfied = make([]bool, b.n)
+	}
+	f.satisfied = satisfied
+	err := f.execute(s.Plan, func(rows *batch) error {
 		origins, weights := rows.rowsIn(b), weightsOf(rows, s.Weight)
 		for row := range rows.n {
 			origin := origins.at(row)
-			if counts[origin] == 0 {
+			if satisfied != nil && !satisfied[origin] {
+				satisfied[origin] = true
 				found++
 			}
 			counts[origin] += weights.at(row).Int()
 		}
-		if e.Op == syntax.Exists && found == b.n {
+		if found == b.n {
 			return allFound
 		}
 		return nil

@@ -12,6 +12,7 @@
 package exec
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -86,7 +87,7 @@ type Execution struct {
 // Run executes a plan, and passes the values of some slots in each row to emit. The nodes and relationships in them are resolved.
 func (x *Execution) Run(p *Plan, slots []int, emit func(row []value.Value) error) error {
 	x.ctx, x.meter = x.Graph.Context(), x.Graph.Meter
-	x.Functions.Reserve = x.meter.Borrow
+	x.Functions.Reserve = func(bytes int) error { return cmp.Or(x.ctx.Err(), x.meter.Borrow(bytes)) }
 	if x.Costs != nil {
 		x.start = time.Now()
 		defer x.switchTo(0)
@@ -94,18 +95,17 @@ func (x *Execution) Run(p *Plan, slots []int, emit func(row []value.Value) error
 	row := make([]value.Value, len(slots))
 	var output func(b *batch) error
 	output = func(b *batch) error {
-		columns := make([][]value.Value, len(slots))
-		for i, slot := range slots {
-			columns[i] = b.column(slot)
-		}
 		mark := x.meter.Mark()
-		columns, err := x.Graph.Resolve(store.Everything, columns...)
+		columns, err := x.columns(b, slots)
+		if err == nil {
+			err = x.resolve(store.Everything, columns)
+		}
 		if err != nil {
 			return x.halve(b, mark, err, output)
 		}
 		for n := 0; n < b.n && len(slots) > 0; n++ {
 			for i := range row {
-				row[i] = column(columns[i]).at(n)
+				row[i] = columns[i].at(n)
 			}
 			if err := emit(row); err != nil {
 				return err
@@ -119,7 +119,7 @@ func (x *Execution) Run(p *Plan, slots []int, emit func(row []value.Value) error
 // halve processes both halves of a batch separately if the work for all of it has exceeded a limit. Otherwise, it returns the failure,
 // which may be nil. mark is that of the meter before that work.
 func (x *Execution) halve(b *batch, mark int, failure error, process func(*batch) error) error {
-	if b.n == 1 || fault.ClassOf(failure) != fault.Exhausted {
+	if b.n == 1 || x.ctx.Err() != nil || fault.ClassOf(failure) != fault.Exhausted {
 		return failure
 	}
 	all := sequence(b.n)
@@ -139,6 +139,9 @@ type frame struct {
 	held  int // bytes that the operators hold until the run ends
 	// bound limits the Repeat operators of the plan; nil if it does not belong to a Select.
 	bound *lengthBound
+	// satisfied marks the outer rows that need no further results from the operator that is being opened. It may be nil. The operators
+	// are opened from the last to the first, so each one sets it for those before it.
+	satisfied []bool
 }
 
 // Error implements error. An operator returns its frame as an error if it needs no further rows, which ends the steps before it.
@@ -250,15 +253,22 @@ func (x *Execution) switchTo(id int) {
 	x.current = id
 }
 
-// rowsPerCheck is the number of rows of a loop between two checks of the context.
-const rowsPerCheck = 256
-
-// checkAt returns an error if the statement has ended. It checks only for some values of the counter of a loop.
-func (x *Execution) checkAt(i int) error {
-	if i%rowsPerCheck != rowsPerCheck-1 {
-		return nil
+// columns returns the columns of some variables. It borrows the memory of those that it must copy.
+func (x *Execution) columns(b *batch, slots []int) (columns []column, err error) {
+	columns = make([]column, len(slots))
+	for i := 0; i < len(slots) && err == nil; i++ {
+		columns[i], err = x.column(b, columnName{slot: slots[i]})
 	}
-	return x.ctx.Err()
+	return columns, err
+}
+
+func (x *Execution) column(b *batch, name columnName) (column, error) {
+	before := len(b.columns)
+	c := b.find(name).values
+	if len(b.columns) == before {
+		return c, nil
+	}
+	return c, x.meter.Borrow(value.Size * len(c))
 }
 
 // checkValue returns an error if a list or map that the statement has built exceeds a limit.

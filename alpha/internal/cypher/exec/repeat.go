@@ -71,16 +71,19 @@ type repetition struct {
 	input   *batch
 	last    column // nil unless IsInto is set
 	results *collector
-	steps   []value.Step // memory for the trails
+	// satisfied is frame.satisfied for this operator.
+	satisfied []bool
+	steps     []value.Step // memory for the trails
 }
 
 func (o *Repeat) open(f *frame, out *outlet) (stage, error) {
+	satisfied := f.satisfied
 	return stage{push: func(b *batch) error {
 		first, last, err := o.ends(b)
 		if err != nil {
 			return err
 		}
-		r := &repetition{Repeat: o, frame: f, input: b, last: last, results: o.collectorFor(b, out)}
+		r := &repetition{Repeat: o, frame: f, input: b, last: last, results: o.collectorFor(b, out), satisfied: satisfied}
 		paths := r.level(0)
 		for row := 0; row < b.n && err == nil; row++ {
 			if !first.at(row).IsNull() && (last == nil || !last.at(row).IsNull()) {
@@ -105,10 +108,22 @@ func (r *repetition) level(repetitions int) *collector {
 		if repetitions >= r.Max || r.bound.stops(r.frame, paths, (repetitions+1)*len(r.Body.Relationships)) {
 			return nil
 		}
+		if paths = r.unsatisfied(paths); paths.n == 0 {
+			return nil
+		}
 		return r.extend(paths, repetitions+1)
 	})
 	out.rows = r.results.out.rows
 	return newCollector(out, r.input, r.Body.From, r.Body.Trail)
+}
+
+// unsatisfied returns the paths whose outer rows need further results.
+func (r *repetition) unsatisfied(paths *batch) *batch {
+	if r.satisfied == nil || r.outer.n == 1 {
+		return paths
+	}
+	origins := r.origins(paths)
+	return paths.subset(slices.DeleteFunc(sequence(paths.n), func(row int32) bool { return r.satisfied[origins.at(int(row))] }))
 }
 
 func (r *repetition) emit(paths *batch) (err error) {

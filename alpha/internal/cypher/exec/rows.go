@@ -70,9 +70,10 @@ type Unwind struct {
 }
 
 func (o *Unwind) open(f *frame, out *outlet) (stage, error) {
+	satisfied := f.satisfied
 	return stage{push: func(b *batch) error {
 		if o.List.Op == syntax.Function && o.List.Name == "range" {
-			return status.Near(o.List.Pos, o.unwindRange(f, b, out))
+			return status.Near(o.List.Pos, o.unwindRange(f, b, out, satisfied))
 		}
 		lists, err := f.eval(b, o.List)
 		if err != nil {
@@ -83,8 +84,9 @@ func (o *Unwind) open(f *frame, out *outlet) (stage, error) {
 }
 
 // unwindRange produces the numbers of a range without creating its list.
-func (o *Unwind) unwindRange(f *frame, b *batch, out *outlet) error {
+func (o *Unwind) unwindRange(f *frame, b *batch, out *outlet, satisfied []bool) error {
 	columns, err := f.evalAll(b, o.List.Args)
+	origins := f.origins(b)
 	c, args := newCollector(out, b, o.Slot), make([]value.Value, len(columns))
 	for row := 0; row < b.n && err == nil; row++ {
 		for i := range args {
@@ -92,7 +94,7 @@ func (o *Unwind) unwindRange(f *frame, b *batch, out *outlet) error {
 		}
 		var r function.Range
 		r, err = function.RangeOf(args)
-		for i := uint64(0); i < r.Len && err == nil; i++ {
+		for i := uint64(0); i < r.Len && err == nil && (satisfied == nil || !satisfied[origins.at(row)]); i++ {
 			err = c.add(row, r.At(i))
 		}
 	}
@@ -127,7 +129,7 @@ func (o *Call) open(f *frame, out *outlet) (stage, error) {
 			if err == nil && len(o.Procedure.Results) == 0 {
 				err = c.add(row)
 			}
-			err = cmp.Or(err, f.checkAt(row))
+			err = cmp.Or(err, f.ctx.Err())
 		}
 		return c.close(status.Near(o.Pos, err))
 	}}, nil
@@ -187,7 +189,8 @@ type Limit struct{ Page }
 
 func (o *Limit) open(f *frame, out *outlet) (stage, error) {
 	start, end, err := o.bounds(f.Execution)
-	seen, complete := make([]int, f.outer.n), 0
+	seen, satisfied, complete := make([]int, f.outer.n), make([]bool, f.outer.n), 0
+	f.satisfied = satisfied
 	return stage{push: func(b *batch) error {
 		var rows []int32
 		origins := f.origins(b)
@@ -198,6 +201,7 @@ func (o *Limit) open(f *frame, out *outlet) (stage, error) {
 			}
 			*position++
 			if *position == max(end, 1) {
+				satisfied[origins.at(row)] = true
 				complete++
 			}
 		}

@@ -1,6 +1,7 @@
 package exec
 
 import (
+	"cmp"
 	"slices"
 
 	"dragg/alpha/internal/cypher/function"
@@ -52,9 +53,9 @@ func (o *Seek) open(f *frame, out *outlet) (stage, error) {
 			}
 			for _, v := range o.keysOf(wanted[row : row+1]) {
 				keys.Add(v)
-			}
-			if err := f.ctx.Err(); err != nil {
-				return err
+				if err := cmp.Or(f.ctx.Err(), f.meter.CheckSize(keys.Bytes())); err != nil {
+					return err
+				}
 			}
 		}
 		if err := f.meter.Borrow(keys.Bytes()); err != nil {
@@ -121,7 +122,7 @@ func (o *Seek) find(f *frame, keys *value.Table) ([][]graph.UID, error) {
 		return matches, nil
 	}
 	slices.Sort(uids)
-	existing, err := f.Graph.Existing(uids)
+	existing, err := f.Graph.Existing(uids, o.Labels)
 	for i, match := range matches {
 		if match != nil && !existing.Contains(match[0]) {
 			matches[i] = nil
@@ -168,7 +169,7 @@ func (o *Seek) join(b *batch, wanted column, keys *value.Table, matches [][]grap
 			}
 		}
 		if err == nil {
-			err = out.x.checkAt(row)
+			err = out.x.ctx.Err()
 		}
 	}
 	return c.close(err)

@@ -41,6 +41,7 @@ type sorter struct {
 const minTrimmedRows = 256
 
 func (o *Sort) open(f *frame, out *outlet) (_ stage, err error) {
+	f.satisfied = nil
 	s := &sorter{Sort: o, frame: f, trimAt: math.MaxInt}
 	s.start, s.end, err = o.bounds(f.Execution)
 	if s.end < math.MaxInt32 {
@@ -67,7 +68,7 @@ func (s *sorter) push(b *batch) (err error) {
 	bytes := b.n * (4 + value.Size*len(columns))
 	for i := range columns {
 		if i >= len(s.Keys) {
-			columns[i] = b.column(s.Slots[i-len(s.Keys)])
+			columns[i], err = s.column(b, columnName{slot: s.Slots[i-len(s.Keys)]})
 		} else if columns[i] == nil {
 			columns[i], err = s.eval(b, s.Keys[i].Expr)
 		}
@@ -105,8 +106,14 @@ func (s *sorter) candidates(b *batch) (*batch, column, error) {
 	if s.Keys[0].IsDescending {
 		sign = -1
 	}
+	compare := func(a, b value.Value) int {
+		if s.ctx.Err() != nil { // a comparison of long lists takes long
+			return 0
+		}
+		return sign * value.Order(a, b)
+	}
 	tighten := func() {
-		slices.SortFunc(s.firstKeys, func(a, b value.Value) int { return sign * value.Order(a, b) })
+		slices.SortFunc(s.firstKeys, compare)
 		s.firstKeys = s.firstKeys[:s.end]
 		s.cutoff, s.hasCutoff = s.firstKeys[s.end-1], true
 	}
@@ -114,7 +121,7 @@ func (s *sorter) candidates(b *batch) (*batch, column, error) {
 	for row, v := range keys {
 		order := -1
 		if s.hasCutoff {
-			order = sign * value.Order(v, s.cutoff)
+			order = compare(v, s.cutoff)
 		}
 		if order <= 0 {
 			rows = append(rows, int32(row))
@@ -128,7 +135,7 @@ func (s *sorter) candidates(b *batch) (*batch, column, error) {
 	}
 	if len(s.firstKeys) >= s.end {
 		tighten()
-		rows = slices.DeleteFunc(rows, func(row int32) bool { return sign*value.Order(keys[row], s.cutoff) > 0 })
+		rows = slices.DeleteFunc(rows, func(row int32) bool { return compare(keys[row], s.cutoff) > 0 })
 	}
 	if len(rows) == 0 {
 		return &batch{}, nil, nil
@@ -138,11 +145,10 @@ func (s *sorter) candidates(b *batch) (*batch, column, error) {
 
 // page returns the indexes of the rows from a position to the end of the page, for each origin, in their order.
 func (s *sorter) page(start int) ([]int32, error) {
-	order, width, steps := sequence(len(s.origins)), s.width(), 0
+	order, width := sequence(len(s.origins)), s.width()
 	var err error
 	slices.SortFunc(order, func(a, b int32) int {
-		steps++
-		if err = cmp.Or(err, s.checkAt(steps)); err != nil {
+		if err = cmp.Or(err, s.ctx.Err()); err != nil {
 			return 0
 		}
 		if s.origins[a] != s.origins[b] {

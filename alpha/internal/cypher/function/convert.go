@@ -42,7 +42,7 @@ func conversionFunctions() []*Function {
 			for i, v := range args[0].List() {
 				list[i] = orNull(v)
 			}
-			return value.OfList(list), ctx.reserve(uint64(len(list)), value.Size)
+			return value.OfList(list), ctx.reserve(uint64(len(list)), 2*value.Size)
 		}
 		one := func(_ *Context, args []value.Value) (value.Value, error) { return c.convert(args[0]) }
 		all = append(all,

@@ -19,7 +19,7 @@ type Context struct {
 	// StatementTime and TransactionTime are the times at which the statement and its transaction began.
 	StatementTime, TransactionTime time.Time
 	// Reserve returns an error if the statement may not allocate so many bytes. A function calls it before it creates a result that can
-	// be much larger than its arguments. It may be nil.
+	// be much larger than its arguments. It also fails if the statement has ended. It may be nil.
 	Reserve func(bytes int) error
 
 	patterns map[string]*regexp.Regexp

@@ -1,6 +1,8 @@
 package function
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"unicode/utf8"
 
@@ -20,7 +22,7 @@ func listFunctions() []*Function {
 		define("isEmpty", value.Bools, "Reports whether a list, map or string is empty.", unary(isEmpty), sequences|value.Maps),
 		define("head", value.Any, "Returns the first element.", element(0), value.Lists),
 		define("last", value.Any, "Returns the last element.", element(-1), value.Lists),
-		define("tail", value.Lists, "Returns all elements but the first.", unary(tail), value.Lists),
+		define("tail", value.Lists, "Returns all elements but the first.", tail, value.Lists),
 		define("reverse", sequences, "Returns a list or string in reverse order.", reverse, sequences),
 		define("range", value.Lists, "Returns the integers from a start to an end, including both, with a step.", integerRange,
 			value.Any, value.Any, value.Any).optional(1).takingNull(),
@@ -57,7 +59,10 @@ func element(index int64) Body {
 	return func(_ *Context, args []value.Value) (value.Value, error) { return Index(args[0], value.OfInt(index)) }
 }
 
-func tail(v value.Value) value.Value { return value.OfList(v.List()[min(1, len(v.List())):]) }
+func tail(c *Context, args []value.Value) (value.Value, error) {
+	rest, err := Slice(args[0], value.OfInt(1), value.OfInt(math.MaxInt64))
+	return rest, cmp.Or(err, c.reserve(uint64(len(rest.List())), value.Size))
+}
 
 func reverse(c *Context, args []value.Value) (value.Value, error) {
 	if err := c.reserve(uint64(value.Size*len(args[0].List())+len(args[0].Str())), 1); err != nil {

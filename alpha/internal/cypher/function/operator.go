@@ -172,7 +172,7 @@ func testText(c *Context, op syntax.Op, a, b value.Value) (value.Value, error) {
 	if err != nil {
 		return value.Value{}, err
 	}
-	return value.OfBool(pattern.MatchString(a.Str())), nil
+	return c.matches(pattern, a.Str())
 }
 
 func concatenate(c *Context, a, b value.Value) (value.Value, error) {
@@ -293,7 +293,7 @@ func Index(v, index value.Value) (value.Value, error) {
 	return Field(v, index.Str())
 }
 
-// Slice returns v[from..to].
+// Slice returns v[from..to]. It is a copy, so that it does not keep the whole list in memory.
 func Slice(v, from, to value.Value) (value.Value, error) {
 	if v.IsNull() || from.IsNull() || to.IsNull() {
 		return value.Value{}, nil
@@ -312,5 +312,5 @@ func Slice(v, from, to value.Value) (value.Value, error) {
 			bounds[i] = max(0, bounds[i]+int64(len(list)))
 		}
 	}
-	return value.OfList(list[min(bounds[0], bounds[1]):bounds[1]]), nil
+	return value.OfList(slices.Clone(list[min(bounds[0], bounds[1]):bounds[1]])), nil
 }

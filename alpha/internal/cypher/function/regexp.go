@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/value"
 	"dragg/schema/tok"
 )
 
@@ -41,4 +42,31 @@ func (c *Context) pattern(text string) (*regexp.Regexp, error) {
 	}
 	c.patterns[text] = compiled
 	return compiled, nil
+}
+
+// longText is the length from which a match checks whether the statement has ended. Its time is the product of both lengths.
+const longText = 4 << 10
+
+func (c *Context) matches(pattern *regexp.Regexp, text string) (value.Value, error) {
+	if len(text) < longText {
+		return value.OfBool(pattern.MatchString(text)), nil
+	}
+	r := &checkedReader{Reader: strings.NewReader(text), c: c}
+	isMatch := pattern.MatchReader(r)
+	return value.OfBool(isMatch), r.err
+}
+
+// checkedReader reads a text, and ends it early if the statement has ended.
+type checkedReader struct {
+	*strings.Reader
+	c   *Context
+	err error
+}
+
+// ReadRune implements io.RuneReader.
+func (r *checkedReader) ReadRune() (rune, int, error) {
+	if r.err = r.c.reserve(0, 1); r.err != nil {
+		return 0, 0, r.err
+	}
+	return r.Reader.ReadRune()
 }

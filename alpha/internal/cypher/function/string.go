@@ -18,10 +18,10 @@ func stringFunctions() []*Function {
 	const text, number = value.Strings, value.Ints
 	const trims = " of a string: white space, or the characters of the second argument."
 	return []*Function{
-		define("toLower", text, "Returns a string in lower case.", mapText(toLower), text),
-		define("lower", text, "Returns a string in lower case.", mapText(toLower), text),
-		define("toUpper", text, "Returns a string in upper case.", mapText(toUpper), text),
-		define("upper", text, "Returns a string in upper case.", mapText(toUpper), text),
+		define("toLower", text, "Returns a string in lower case.", mapText(toLower, caseGrowth), text),
+		define("lower", text, "Returns a string in lower case.", mapText(toLower, caseGrowth), text),
+		define("toUpper", text, "Returns a string in upper case.", mapText(toUpper, caseGrowth), text),
+		define("upper", text, "Returns a string in upper case.", mapText(toUpper, caseGrowth), text),
 		define("btrim", text, "Trims both ends"+trims, trim(strings.TrimFunc), text, text).optional(1),
 		define("ltrim", text, "Trims the beginning"+trims, trim(strings.TrimLeftFunc), text, text).optional(1),
 		define("rtrim", text, "Trims the end"+trims, trim(strings.TrimRightFunc), text, text).optional(1),
@@ -38,10 +38,32 @@ func stringFunctions() []*Function {
 	}
 }
 
-func mapText(convert func(string) string) Body {
+// The largest factors by which a change of the case, and a normal form, lengthen a string. A buffer that grows needs twice as much.
+const (
+	caseGrowth   = 2 * 3
+	normalGrowth = 2 * 11
+)
+
+// mapText returns the body of a function whose result is at most growth times as long as its argument, and as long for ASCII.
+func mapText(convert func(string) string, growth int) Body {
 	return func(c *Context, args []value.Value) (value.Value, error) {
-		return value.OfString(convert(args[0].Str())), c.reserve(uint64(len(args[0].Str())), 1)
+		s, factor := args[0].Str(), growth
+		if isASCII(s) {
+			factor = 1
+		}
+		if err := c.reserve(uint64(len(s)), factor); err != nil {
+			return value.Value{}, err
+		}
+		return value.OfString(convert(s)), nil
 	}
+}
+
+// partOf returns a part of a string as a copy. Otherwise, it would keep the whole string in memory, and count only with its own size.
+func (c *Context) partOf(whole, part string, failure error) (value.Value, error) {
+	if failure != nil || len(part) == len(whole) {
+		return value.OfString(part), failure
+	}
+	return value.OfString(strings.Clone(part)), c.reserve(uint64(len(part)), 1)
 }
 
 func isASCII(s string) bool {
@@ -64,12 +86,16 @@ func toUpper(s string) string {
 }
 
 func trim(cut func(string, func(rune) bool) string) Body {
-	return func(_ *Context, args []value.Value) (value.Value, error) {
+	return func(c *Context, args []value.Value) (value.Value, error) {
 		isCut := unicode.IsSpace
 		if len(args) > 1 {
-			isCut = func(r rune) bool { return strings.ContainsRune(args[1].Str(), r) }
+			characters := map[rune]bool{}
+			for _, r := range args[1].Str() {
+				characters[r] = true
+			}
+			isCut = func(r rune) bool { return characters[r] }
 		}
-		return value.OfString(cut(args[0].Str(), isCut)), nil
+		return c.partOf(args[0].Str(), cut(args[0].Str(), isCut), nil)
 	}
 }
 
@@ -87,26 +113,26 @@ func cutAfter(s string, n int64) (before, after string, err error) {
 	return s, "", nil
 }
 
-func left(_ *Context, args []value.Value) (value.Value, error) {
+func left(c *Context, args []value.Value) (value.Value, error) {
 	before, _, err := cutAfter(args[0].Str(), args[1].Int())
-	return value.OfString(before), err
+	return c.partOf(args[0].Str(), before, err)
 }
 
-func right(_ *Context, args []value.Value) (value.Value, error) {
+func right(c *Context, args []value.Value) (value.Value, error) {
 	skipped := args[1].Int()
 	if skipped >= 0 {
 		skipped = max(0, size(args[0]).Int()-skipped)
 	}
 	_, after, err := cutAfter(args[0].Str(), skipped)
-	return value.OfString(after), err
+	return c.partOf(args[0].Str(), after, err)
 }
 
-func substring(_ *Context, args []value.Value) (value.Value, error) {
+func substring(c *Context, args []value.Value) (value.Value, error) {
 	_, rest, err := cutAfter(args[0].Str(), args[1].Int())
 	if err == nil && len(args) > 2 {
 		rest, _, err = cutAfter(rest, args[2].Int())
 	}
-	return value.OfString(rest), err
+	return c.partOf(args[0].Str(), rest, err)
 }
 
 func replace(c *Context, args []value.Value) (value.Value, error) {
@@ -135,13 +161,16 @@ func split(c *Context, args []value.Value) (value.Value, error) {
 		}
 		parts = smaller
 	}
-	return value.OfStrings(parts), nil
+	for i, part := range parts {
+		parts[i] = strings.Clone(part) // see partOf
+	}
+	return value.OfStrings(parts), c.reserve(uint64(len(args[0].Str())), 1)
 }
 
 var normalForms = map[string]norm.Form{"NFC": norm.NFC, "NFD": norm.NFD, "NFKC": norm.NFKC, "NFKD": norm.NFKD}
 
 func normalize(c *Context, args []value.Value) (value.Value, error) {
-	return mapText(normalForms[args[1].Str()].String)(c, args)
+	return mapText(normalForms[args[1].Str()].String, normalGrowth)(c, args)
 }
 
 func isNormalized(_ *Context, args []value.Value) (value.Value, error) {

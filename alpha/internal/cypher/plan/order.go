@@ -56,7 +56,8 @@ const (
 	greedyWidth = 3
 )
 
-// order returns the cheapest moves that bind all parts of a pattern, for a number of input rows. It returns false if there are none.
+// order returns the cheapest moves that bind all parts of a pattern, for a number of input rows. It returns false if there are
+// none, or if the statement has ended.
 func (t *pattern) order(rows float64) (moves []*move, ok bool) {
 	open := slices.DeleteFunc(slices.Clone(t.nodes), func(n *node) bool { return t.bound.has(n.bit) })
 	width := exactWidth
@@ -68,6 +69,9 @@ func (t *pattern) order(rows float64) (moves []*move, ok bool) {
 	for range open {
 		var next []*move
 		for _, m := range level {
+			if t.estimator.Context().Err() != nil {
+				return nil, false
+			}
 			next = s.appendSuccessors(next, m)
 		}
 		if !t.applies(PatternOrder) {

@@ -5,6 +5,7 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 
 	"dragg/alpha/internal/cypher/check"
@@ -77,14 +78,14 @@ func Build(s *syntax.Statement, info *check.Info, estimator store.Estimator, dis
 		Info: info, estimator: estimator, disabled: disabled, result: &Plan{}, labels: map[int]string{}, sizes: map[int]float64{},
 	}
 	if info.IsVolatile { // the number of rows changes the number of random values
-		p.disabled |= Reachability
+		p.disabled |= Reachability | Counting
 	}
 	p.result.Root = p.query(s.Query, 1, false).plan
 	for _, column := range s.Query.Columns {
 		p.result.Columns, p.result.Slots = append(p.result.Columns, column.Name), append(p.result.Slots, column.Slot)
 	}
 	p.estimator = store.Estimator{} // the details of the steps refer to the planner, and must not keep the transaction alive
-	return p.result, p.err
+	return p.result, cmp.Or(estimator.Context().Err(), p.err)
 }
 
 func (p *planner) applies(r Rewrite) bool { return p.disabled&r == 0 }

@@ -45,6 +45,9 @@ func (p *planner) listSize(e *syntax.Expr) float64 {
 	return listElements
 }
 
+// maxStarts is the number of ways to find a node that the search compares. A statement can have thousands of conditions.
+const maxStarts = 12
+
 // analyze sets the conditions of a pattern, the needs of its edges, and the ways to find each node.
 func (t *pattern) analyze(exprs []*syntax.Expr) {
 	for _, e := range exprs {
@@ -81,7 +84,8 @@ func (t *pattern) analyze(exprs []*syntax.Expr) {
 			t.addScans(n)
 			t.addSeeks(n)
 		}
-		n.starts = append(n.starts, &start{
+		slices.SortStableFunc(n.starts, func(a, b *start) int { return cmp.Compare(a.cost+a.nodes, b.cost+b.nodes) })
+		n.starts = append(n.starts[:min(len(n.starts), maxStarts)], &start{
 			node: n, op: &exec.Scan{Slot: n.slot}, name: "AllNodes", details: t.names(n.slot), nodes: allNodes, cost: allNodes,
 		})
 	}
@@ -258,15 +262,15 @@ func (t *pattern) seek(n *node, c comparison) *start {
 	op := &exec.Seek{Slot: n.slot, By: c.by, Key: c.key, Value: c.value, IsList: c.isList}
 	s := &start{node: n, op: op, name: "NodeByID", exprs: []*syntax.Expr{c.value}, nodes: 1, rowCost: 0.1}
 	subject, operator := t.Variable(n.slot).String(), "="
+	label := t.labelOf(n)
+	if label != "" {
+		op.Labels = []string{label}
+	}
 	if c.by == exec.ByID || c.by == exec.ByElementID {
 		s.rowCost = 5
 	}
 	if c.by == exec.ByProperty || c.by == exec.ByElement {
 		s.name, s.rowCost, subject = "IndexSeek", 2, subject+"."+c.key
-		label := t.labelOf(n)
-		if label != "" {
-			op.Labels = []string{label}
-		}
 		if property, ok := t.estimator.Property(c.key); ok {
 			s.nodes = t.estimator.NodesPerValue(label, property)
 			if !property.HasIndexForEquality() {

@@ -113,6 +113,21 @@ func (g *Graph) Predicates() []*schema.Predicate {
 	return g.all
 }
 
+// ListsLabels reports whether the user may learn all labels of a node. Every user may test whether a node has a given label.
+func (g *Graph) ListsLabels() bool {
+	_, ok := g.Schema.Attr(schema.TypePredicate, false)
+	return ok
+}
+
+// readLabels appends the task that lists the labels of some nodes to a batch, and reports whether the user may send it.
+func (g *Graph) readLabels(batch []task.Task, nodes []graph.UID) ([]task.Task, bool) {
+	if !g.ListsLabels() {
+		g.notify(status.UnknownProperty, "labels are omitted, because you may not read %s: ask for this permission", schema.TypePredicate)
+		return batch, false
+	}
+	return append(batch, task.Task{Kind: task.Values, Predicate: g.Schema.Resolve(schema.TypePredicate), Frontier: nodes}), true
+}
+
 // Property is the place of the values with one key.
 type Property struct {
 	*schema.Predicate

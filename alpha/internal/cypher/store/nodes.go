@@ -116,7 +116,7 @@ func (g *Graph) AllNodes() (uidset.Set, error) {
 	if err != nil {
 		return all, err
 	}
-	typed, err := g.union(task.Task{Kind: task.Match, Root: true, Predicate: g.labelTask().Predicate, Func: task.Func{Name: task.Has}})
+	typed, err := g.typed()
 	if err != nil {
 		return all, err
 	}
@@ -124,9 +124,17 @@ func (g *Graph) AllNodes() (uidset.Set, error) {
 	return uidset.Or(all, uidset.FromSorted(labeled)), err
 }
 
+// typed returns the nodes with a type, or none if the user may not list the types.
+func (g *Graph) typed() (uidset.Set, error) {
+	if _, ok := g.readLabels(nil, nil); !ok {
+		return uidset.Set{}, nil
+	}
+	return g.union(task.Task{Kind: task.Match, Root: true, Predicate: g.labelTask().Predicate, Func: task.Func{Name: task.Has}})
+}
+
 // labeled returns those of some nodes that have a type which makes them exist. The nodes of the system, such as users, have none.
 func (g *Graph) labeled(nodes []graph.UID) (list []graph.UID, err error) {
-	if len(nodes) == 0 {
+	if len(nodes) == 0 || !g.ListsLabels() {
 		return nil, nil
 	}
 	results, err := g.Run(task.Task{Kind: task.Values, Predicate: g.labelTask().Predicate, Frontier: nodes})
@@ -142,8 +150,14 @@ func (g *Graph) labeled(nodes []graph.UID) (list []graph.UID, err error) {
 	return list, nil
 }
 
-// Existing returns those of some uids that are nodes. The uids must be ascending without duplicates.
-func (g *Graph) Existing(uids []graph.UID) (uidset.Set, error) {
+// Existing returns those of some uids that are nodes. The uids must be ascending without duplicates. It may omit the nodes that have none
+// of some labels, unless these are nil.
+func (g *Graph) Existing(uids []graph.UID, labels []string) (uidset.Set, error) {
+	if labels != nil && len(uids) > 0 && !slices.ContainsFunc(labels, schema.IsReserved) {
+		t := g.labelTask(labels...)
+		t.Root, t.Frontier = false, uids
+		return g.union(t)
+	}
 	labeled, err := g.labeled(uids)
 	rest := uidset.Difference(nil, uids, labeled)
 	if err != nil || len(rest) == 0 {
@@ -155,7 +169,7 @@ func (g *Graph) Existing(uids []graph.UID) (uidset.Set, error) {
 	}
 	found, err := g.union(batch...)
 	if errors.Is(err, errNoReverse) {
-		return g.Existing(uids)
+		return g.Existing(uids, labels)
 	}
 	found = uidset.Or(found, uidset.FromSorted(labeled))
 	if err != nil || found.Len() == len(uids) {
@@ -171,7 +185,7 @@ func (g *Graph) Existing(uids []graph.UID) (uidset.Set, error) {
 
 // Labels returns the labels that at least one node has, in ascending order. It reads the labels of all nodes.
 func (g *Graph) Labels() ([]string, error) {
-	typed, err := g.union(task.Task{Kind: task.Match, Root: true, Predicate: g.labelTask().Predicate, Func: task.Func{Name: task.Has}})
+	typed, err := g.typed()
 	if err != nil {
 		return nil, err
 	}

@@ -49,12 +49,13 @@ func (g *Graph) Resolve(detail Detail, columns ...[]value.Value) ([][]value.Valu
 	for _, column := range columns {
 		for i, v := range column {
 			if i == 0 || v != column[i-1] {
-				bytes += value.Size + r.collect(v)
+				bytes += r.collect(v)
+			}
+			if err := g.ctx.Err(); err != nil {
+				return nil, err
 			}
 		}
-		if err := g.ctx.Err(); err != nil {
-			return nil, err
-		}
+		bytes += value.Size * len(column)
 	}
 	if len(r.nodes)+len(r.edges) == 0 {
 		return columns, nil
@@ -133,9 +134,6 @@ func (r *resolver) read() error {
 	r.nodes = sorted(r.nodes)
 	var batch []task.Task
 	var predicates []*schema.Predicate
-	if len(r.nodes) > 0 {
-		batch = append(batch, task.Task{Kind: task.Values, Predicate: r.Schema.Resolve(schema.TypePredicate), Frontier: r.nodes})
-	}
 	if len(r.nodes) > 0 && r.detail&NodeProperties != 0 {
 		predicates = slices.DeleteFunc(slices.Clone(r.Predicates()), (*schema.Predicate).IsUID)
 	}
@@ -145,6 +143,10 @@ func (r *resolver) read() error {
 			t.Langs = []string{"*"}
 		}
 		batch = append(batch, t)
+	}
+	hasLabels := false
+	if len(r.nodes) > 0 {
+		batch, hasLabels = r.readLabels(batch, r.nodes)
 	}
 	if err := r.Meter.CheckSize(4 * len(batch) * len(r.nodes)); err != nil { // the offsets of the results, which no task limits
 		return err
@@ -164,13 +166,13 @@ func (r *resolver) read() error {
 	for i, name := range names {
 		r.edges[name].result = &results[firstEdges+i]
 	}
-	return r.buildNodes(predicates, results)
+	return r.buildNodes(predicates, results, hasLabels)
 }
 
-// buildNodes sets r.resolved. results has the labels, and then the values of each predicate.
-func (r *resolver) buildNodes(predicates []*schema.Predicate, results []task.Result) error {
+// buildNodes sets r.resolved. results has the values of each predicate, and then perhaps the labels.
+func (r *resolver) buildNodes(predicates []*schema.Predicate, results []task.Result, hasLabels bool) error {
 	for i, p := range predicates {
-		if err := r.borrowFor(p, &results[i+1]); err != nil {
+		if err := r.borrowFor(p, &results[i]); err != nil {
 			return err
 		}
 	}
@@ -180,12 +182,16 @@ func (r *resolver) buildNodes(predicates []*schema.Predicate, results []task.Res
 		var keys []string
 		var values []value.Value
 		for i, p := range predicates {
-			keys, values = appendProperties(keys, values, p, &results[i+1], n)
+			keys, values = appendProperties(keys, values, p, &results[i], n)
 		}
 		if r.detail&NodeProperties != 0 {
 			properties = value.OfMap(keys, values)
 		}
-		r.resolved[n] = value.OfResolvedNode(u, labelsIn(&results[0], n), properties)
+		var labels []string
+		if hasLabels {
+			labels = labelsIn(&results[len(predicates)], n)
+		}
+		r.resolved[n] = value.OfResolvedNode(u, labels, properties)
 		if err := r.Meter.Borrow(2 * value.Size * (len(keys) + 2)); err != nil {
 			return err
 		}

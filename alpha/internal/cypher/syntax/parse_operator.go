@@ -13,9 +13,15 @@ func (p *parser) expr() *Expr {
 	return p.junction(Or, func() *Expr { return p.junction(Xor, func() *Expr { return p.junction(And, p.negation) }) })
 }
 
-// newExpr is like NewExpr, and checks the height of the expression.
+// newExpr is like NewExpr, and checks the limits of expressions.
 func (p *parser) newExpr(op Op, pos int, args ...*Expr) *Expr {
 	e := NewExpr(op, pos, args...)
+	if op != List && op != Map { // these are data, and cost the later stages little
+		p.operations++
+	}
+	if p.operations > maxOperations {
+		p.fail(fault.Limit(maxOperations, "the statement exceeds the limit of %d operators, properties and functions"))
+	}
 	if e.height > maxHeight {
 		p.fail(fault.Limit(maxHeight, "an expression exceeds the limit of %d operators in a row"))
 	}

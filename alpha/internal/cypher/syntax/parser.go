@@ -15,10 +15,11 @@ type Limits struct {
 	Depth     int // nesting of brackets; default 64
 }
 
-// Limits that protect the recursion of the later stages.
+// Limits that protect the later stages.
 const (
-	maxHeight  = 1000 // levels of an expression; a + b + c has two
-	maxClauses = 2000
+	maxHeight     = 1000 // levels of an expression; a + b + c has two
+	maxClauses    = 2000
+	maxOperations = 20_000
 )
 
 // parser reads tokens. After its first error it only sees the end of the text, so its loops end, and its callers need not check.
@@ -28,8 +29,8 @@ type parser struct {
 	i      int
 	err    error
 
-	depth, maxDepth int
-	clauses         int
+	depth, maxDepth     int
+	clauses, operations int
 	// barEndsAt is the index of the bracket that closes the innermost comprehension while its condition is parsed, and otherwise 0.
 	barEndsAt     int
 	notifications []status.Notification
