@@ -99,7 +99,8 @@ func (s *statement) newExecution(g *store.Graph, reader transaction.Reader, t *t
 		Functions:  function.Context{StatementTime: s.startTime, TransactionTime: s.startTime},
 		Procedures: procedure.Context{Graph: g, Catalog: s.service.catalog, Version: s.service.cfg.Version},
 	}
-	if o := &s.req.Options; !s.req.TransactionTime.IsZero() {
+	o := &s.req.Options
+	if !s.req.TransactionTime.IsZero() {
 		x.Functions.TransactionTime = s.req.TransactionTime
 	} else if !o.BestEffort && o.AsOf == 0 && (o.StartTs != 0 || !o.ReadOnly) { // the same for all requests of a transaction
 		x.Functions.TransactionTime = t.StartTs().Time()

@@ -12,7 +12,6 @@ import (
 	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/syntax"
-	"dragg/alpha/internal/cypher/value"
 )
 
 // Info contains the facts about a checked statement that its tree does not show.
@@ -36,9 +35,6 @@ type Slot struct {
 	HasPropertyReads bool
 	typ              staticType
 }
-
-// Kinds returns the kinds that the variable can have, besides null.
-func (s *Slot) Kinds() value.Kinds { return s.typ.kinds }
 
 // NewSlot adds a variable that is used once, and returns it.
 func (info *Info) NewSlot(name string) *syntax.Expr {
