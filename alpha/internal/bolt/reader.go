@@ -19,7 +19,7 @@ import (
 type input struct {
 	ctx     context.Context // ends at the next RESET; nil for a pause
 	data    string
-	memory  *admission.Reservation // nil if the message is small
+	memory  *admission.Reservation // nil if the message is not counted
 	bytes   int64                  // size of data and of its decoded form; set by the session
 	refusal error                  // the reason why the message was skipped
 	reached chan struct{}          // if not nil, release closes it
@@ -52,6 +52,8 @@ type reader struct {
 const (
 	// maxQueued is the maximum number of inputs that wait for a session.
 	maxQueued = 32
+	// maxUncountedQueued is the size from which a message needs reserved memory if it must wait behind others.
+	maxUncountedQueued = 1 << 10
 	// An incomplete message occupies memory. So after messageGrace, it must arrive at an average of minBytesPerSecond, like an HTTP body.
 	messageGrace      = 10 * time.Second
 	minBytesPerSecond = 16 << 10
@@ -161,7 +163,7 @@ func (r *reader) grow(data []byte, in *input) ([]byte, error) {
 			r.maxBytes)
 	}
 	size := max(r.received, min(2*cap(data), r.maxBytes))
-	if size > admission.SmallRequest {
+	if size > admission.SmallRequest || size > maxUncountedQueued && len(r.inputs) > 0 {
 		if in.memory == nil {
 			in.memory = r.memory.NewReservation(r.host)
 		}

@@ -215,6 +215,17 @@ func TestLargeRequestsShareTheBudget(t *testing.T) {
 	c.expect("SUCCESS", "SUCCESS", "RECORD 1", "SUCCESS")
 }
 
+// Small requests count too if they wait behind others.
+func TestQueuedRequestsAreCounted(t *testing.T) {
+	f := newFixture(t)
+	c, small := f.dial().greet(), run(strings.Repeat("x", 10<<10), 1)
+	c.send(run("wait", 0))
+	f.awaitRunning(1)
+	c.send(small, small, small)
+	await.Until(t, "the requests are counted", func() bool { return f.memory.Used() >= 20<<10 })
+	c.send(message(tagReset))
+}
+
 // A server that stops closes its idle connections, and lets the others finish.
 func TestStop(t *testing.T) {
 	f := newFixture(t)

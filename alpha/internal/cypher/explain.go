@@ -10,7 +10,7 @@ import (
 // maxDetails is the maximum length of the details of a step in bytes.
 const maxDetails = 1 << 10
 
-// explain returns the last step of a plan. costs may be nil. hidesEstimates omits the estimates, which include hidden nodes.
+// explain returns the last step of a plan. costs may be nil. hidesEstimates omits the estimates, if they are only assumptions.
 func explain(c *compiled, costs []exec.Cost, hidesEstimates bool) *Step {
 	result := &Step{Operator: "Result", Details: strings.Join(c.Columns, ", "), EstimatedRows: 1, Rows: 1}
 	setCosts := func(s *Step, id int) {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -23,6 +24,7 @@ import (
 	"dragg/alpha/internal/transaction"
 	"dragg/alpha/txn"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
@@ -101,8 +103,38 @@ func TestHiddenDataChangesNoAnswer(t *testing.T) {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}
 	}
+	firstStep := func() string {
+		_, summary := answerOf(t, serviceOf(guarded), access.Program("token"), readOnly("EXPLAIN MATCH (n:Layoff:Nothing) RETURN n"))
+		return summary.Plan.Inputs[0].Inputs[0].Details
+	}
+	before := firstStep()
+	commit(t, guarded, `<0x903> <dgraph.type> "Layoff" .`)
+	if after := firstStep(); after != before {
+		t.Errorf("the label of a hidden node changes the start of a plan from %s to %s", before, after)
+	}
 	if got, _ := answerOf(t, limited, access.Client(""), readOnly("RETURN 1")); !strings.HasPrefix(got, "Unauthorized") {
 		t.Errorf("without a login: %s", got)
+	}
+}
+
+// The parts of a split predicate are one type of relationships, and have no names of their own.
+func TestSplitPredicate(t *testing.T) {
+	t.Parallel()
+	g := embedded.GroupsForTest(t, alpha.Config{}, 2, nil)
+	fill(t, g.Database, townSchema, ring(40))
+	await.Until(t, "KNOWS is split", func() bool {
+		for to := range uint32(2) { // Zero refuses the present group, and a second split
+			_, _ = g.Zero().Move(t.Context(), &pb.MoveStep{Predicate: "KNOWS", Kind: pb.MoveKind_MOVE_BEGIN, To: 1 + to, SplitAt: 0x14})
+		}
+		state, err := g.Zero().State(t.Context())
+		return err == nil && slices.ContainsFunc(state.Tablets, func(x *pb.Tablet) bool { return x.Predicate == "KNOWS@0x14" })
+	})
+	for text, want := range map[string]string{
+		"MATCH ()-[r]->() RETURN count(r), collect(DISTINCT type(r))": "120 ['KNOWS']", "MATCH ()-[r:`KNOWS@0x14`]->() RETURN count(r)": "0",
+	} {
+		if got, _ := answerOf(t, serviceOf(g.Database), access.System(0), readOnly(text)); got != want {
+			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
 	}
 }
 
@@ -297,6 +329,8 @@ func TestLimits(t *testing.T) {
 		{"UNWIND [1, 2] AS i CALL () { UNWIND range(1, 9000000000000) AS j RETURN j LIMIT 1 } RETURN j", limits{}, "1; 1"},
 		{"UNWIND ['p1', 'p500', 'x'] AS n RETURN EXISTS { ({name: n})-[*2..]-() }", limits{}, "false; true; true"},
 		{"MATCH (a:Person) WITH rand() < 0.5 AS heads, count(*) AS n RETURN count(n)", limits{}, "2"},
+		{"RETURN 'a' =~ reduce(s = '', i IN range(1, 1400) | s + 'a{1000}')", limits{}, "limit of 20000 steps"},
+		{"RETURN 'a' =~ 'a{1000}b{1000}c{1000}'", limits{MemoryBytes: 1 << 20}, "bytes of memory"},
 		{"RETURN [[[[1]]]]", limits{Depth: 3}, "3 levels of nesting"},
 		{"RETURN 12345", limits{TextBytes: 10}, "limit of 10 bytes"},
 	} {

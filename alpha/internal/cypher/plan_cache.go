@@ -23,7 +23,8 @@ type planKey struct {
 	text      string
 	namespace graph.Namespace
 	user      string
-	depth     int // the limit with which it was parsed
+	hasRules  bool // it was made without statistics
+	depth     int  // the limit with which it was parsed
 }
 
 // planCache keeps the plans of the last second. A plan is correct for any schema, so nothing needs to invalidate it, and a new index or a

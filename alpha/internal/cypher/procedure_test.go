@@ -99,7 +99,7 @@ func TestProcedures(t *testing.T) {
 	for _, c := range [][2]string{
 		{"CALL db.labels", "'Admin'; 'City'; 'Empty'; 'Person'"},
 		{"CALL db.relationshipTypes() YIELD relationshipType AS t WHERE t < 'L'", "'KNOWS'"},
-		{"CALL db.propertyKeys() YIELD propertyKey RETURN count(*)", "9"},
+		{"CALL db.propertyKeys() YIELD propertyKey RETURN count(*)", "10"},
 		{"SHOW INDEXES YIELD name, type WHERE type <> 'RANGE'", "'text(search)' 'FULLTEXT'; 'vector(hnsw)' 'VECTOR'"},
 		{"SHOW CONSTRAINT", "'@unique(email)' 'UNIQUENESS' 'NODE' null ['email']"},
 		{"SHOW FUNCTIONS YIELD name, aggregating WHERE name STARTS WITH 'st' RETURN name, aggregating", "'stDev' true; 'stDevP' true; 'startNode' false"},

@@ -46,7 +46,7 @@ type Summary struct {
 type Step struct {
 	Operator string // such as NodeSeek or Expand
 	Details  string
-	// EstimatedRows is negative if the user may not see the estimate.
+	// EstimatedRows is negative if the plan was made without statistics.
 	EstimatedRows float64
 	// Inputs has the previous step, if there is one, and then the last steps of the plans that this step runs.
 	Inputs []*Step

@@ -119,7 +119,7 @@ func (s *statement) compile(ctx context.Context, t *transaction.Txn, reader tran
 	limits := &t.Limits().Query
 	key := planKey{text: s.req.Text, namespace: reader.Schema.Resolve("").Namespace, depth: limits.Depth}
 	if reader.User != nil {
-		key.user = reader.User.Name
+		key.user, key.hasRules = reader.User.Name, reader.User.HasNodeRules()
 	}
 	if c := s.service.plans.get(key, s.startTime); c != nil && c.mode == syntax.Run && !s.req.Explain && !s.req.Profile {
 		return c, nil

@@ -110,6 +110,7 @@ const townData = `
 <0x4> <motto> "hallo"@de .
 <0x5> <dgraph.type> "City" .
 <0x5> <name> "Oslo" .
+<0x5> <home> "{\"type\": \"Point\", \"coordinates\": [10, 59, 30]}" .
 <0x5> <taste> "[0.5, 1]" .
 <0x6> <dgraph.type> "Empty" .
 <0x7> <secret> "only a password" .
@@ -133,7 +134,7 @@ MATCH (n) WHERE elementId(n) = '0x2' RETURN n => (:Person {age: 40, height: 0.0,
 MATCH (n {name: 'Di'}) RETURN properties(n), n.'motto@de' => {motto: 'hello', 'motto@de': 'hallo', name: 'Di'} 'hallo'
 MATCH (n {'motto@de': 'hallo'}) RETURN n.name => 'Di'
 MATCH (n:Admin) RETURN labels(n), n.tags, n.secret, n.KNOWS => ['Admin', 'Person'] ['a', 'z'] null null
-MATCH (n:City) RETURN n.taste => [0.5, 1.0]
+MATCH (n:City) RETURN n.taste, n.home => [0.5, 1.0] point({x: 10.0, y: 59.0, z: 30.0, crs: 'wgs-84-3d'})
 MATCH (n {age: 30.0}) RETURN n.name => 'Ann'; 'Cy'
 MATCH (n {age: '30'}) RETURN n.name =>
 MATCH (n {age: 30.5}) RETURN n.name =>

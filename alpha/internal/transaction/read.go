@@ -80,12 +80,16 @@ func (t *Txn) Reader(ctx context.Context) (_ Reader, err error) {
 	return Reader{Schema: visible, Runner: t.sample.Watch(t.predicates.Watch(runner)), User: t.user}, nil
 }
 
-// Estimates returns a reader for the statistics of a planner. It obeys the permissions, but it also reads the graph nodes that rules hide,
-// and its tasks are not in the read set. So its results must influence only the speed of a query. The request must have called Reader.
+// Estimates returns a reader for the statistics of a planner. Its tasks are not in the read set, so their results must influence only the
+// speed of a query. For a user with rules it has no Runner: counting under rules is slow, and a plan from other counts would reveal hidden
+// graph nodes. The request must have called Reader.
 func (t *Txn) Estimates() Reader {
-	r := Reader{Schema: t.user.View(t.runner.replica.Schema(), access.Read), Runner: &t.view.stored, User: t.user}
-	if t.user != nil {
-		r.Runner = &access.Guard{User: t.user, Schema: r.Schema, Runner: r.Runner, Logger: t.runner.replica.Logger}
+	r := Reader{Schema: t.user.View(t.runner.replica.Schema(), access.Read), User: t.user}
+	switch {
+	case t.user == nil:
+		r.Runner = &t.view.stored
+	case !t.user.HasNodeRules():
+		r.Runner = &access.Guard{User: t.user, Schema: r.Schema, Runner: &t.view.stored, Logger: t.runner.replica.Logger}
 	}
 	return r
 }

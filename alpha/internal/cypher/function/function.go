@@ -5,7 +5,6 @@ package function
 import (
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -22,7 +21,8 @@ type Context struct {
 	// be much larger than its arguments. It also fails if the statement has ended. It may be nil.
 	Reserve func(bytes int) error
 
-	patterns map[string]*regexp.Regexp
+	patterns     map[string]*pattern
+	patternSizes int // sum of the sizes in patterns
 }
 
 // reserve calls c.Reserve for count elements of the given size.

@@ -37,7 +37,11 @@ func valueOf(v types.Value) value.Value {
 		}
 		return value.OfList(list)
 	case types.Geo:
-		if p, ok := v.Geom().(*geom.Point); ok && !p.Empty() {
+		p, ok := v.Geom().(*geom.Point)
+		if ok && !p.Empty() && p.Layout().ZIndex() >= 0 {
+			return value.OfPoint(value.Coordinates{SRID: value.WGS84In3D, X: p.X(), Y: p.Y(), Z: p.Z()})
+		}
+		if ok && !p.Empty() {
 			return value.OfPoint(value.Coordinates{SRID: value.WGS84, X: p.X(), Y: p.Y()})
 		}
 		return value.OfString(v.Text())

@@ -99,6 +99,9 @@ func isVisible(p *schema.Predicate) bool {
 // predicate returns the definition of a visible predicate, or nil. A permission for only the reverse edges does not suffice, because the
 // result of a statement must not depend on the direction in which its plan reads.
 func (g *Graph) predicate(name string) *schema.Predicate {
+	if strings.Contains(name, "@") { // the name of a part of a split predicate
+		return nil
+	}
 	if p, ok := g.Schema.Attr(name, false); ok && isVisible(p) {
 		return p
 	}

@@ -35,6 +35,9 @@ const (
 	nodesPerValue
 )
 
+// assumed contains the estimate for each measure if no data may be read.
+var assumed = [...]float64{nodeCount: ManyNodes / 10, meanDegree: 10, nodesPerValue: 10}
+
 type estimate struct {
 	number float64
 	sample []graph.UID // for nodeCount, some of the nodes
@@ -54,13 +57,16 @@ const (
 
 // Estimator estimates the sizes of results for the planner. A failed read only makes an estimate worse.
 type Estimator struct {
-	// Graph reads all data, also the nodes that rules hide from the user, and records no reads for a transaction.
+	// Graph records no reads for a transaction. If it has no Runner, all estimates are assumptions.
 	*Graph
 	Statistics *Statistics
 }
 
 // cached returns an estimate. If it is missing, compute returns it with the number of nodes on which it is based.
 func (e Estimator) cached(s subject, compute func() (estimate, int, error)) estimate {
+	if e.Runner == nil {
+		return estimate{number: assumed[s.measure]}
+	}
 	s.namespace = e.Schema.Resolve("").Namespace
 	now, all := time.Now(), e.Statistics
 	all.mu.Lock()
