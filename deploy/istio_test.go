@@ -24,7 +24,7 @@ func TestIstioRules(t *testing.T) {
 		ports, _ := at(d, "spec", "ports").([]any)
 		for _, p := range ports {
 			name, port := fmt.Sprint(at(p, "name")), fmt.Sprint(at(p, "port"))
-			if protocol, _, _ := strings.Cut(name, "-"); protocol != "grpc" && protocol != "http" {
+			if protocol, _, _ := strings.Cut(name, "-"); !slices.Contains([]string{"grpc", "http", "tcp"}, protocol) {
 				t.Errorf("port %s does not name its protocol: %s", port, name)
 			}
 			if slices.Contains(closed, port) == forClients {

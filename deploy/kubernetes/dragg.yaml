@@ -46,7 +46,7 @@ spec:
   ports:
     - { name: grpc, port: 9080 }
     - { name: http, port: 8080 }
-    - { name: bolt, port: 7687 }
+    - { name: tcp-bolt, port: 7687 }
 ---
 # Source: dragg/templates/zero.yaml
 apiVersion: v1

@@ -24,7 +24,7 @@ spec:
   ports:
     - { name: grpc, port: 9080 }
     - { name: http, port: 8080 }
-    - { name: bolt, port: 7687 }
+    - { name: tcp-bolt, port: 7687 }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
