@@ -21,8 +21,14 @@ func explain(c *compiled, costs []exec.Cost, hidesEstimates bool) *Step {
 			s.EstimatedRows = -1
 		}
 	}
+	// Several steps can run the same inner plan. Only the first one shows it, because each level of nesting would multiply the copies.
+	isShown := map[*exec.Plan]bool{}
 	var last func(p *exec.Plan) []*Step
 	last = func(p *exec.Plan) (previous []*Step) {
+		if isShown[p] {
+			return nil
+		}
+		isShown[p] = true
 		for _, step := range p.Steps {
 			s := &Step{Operator: step.Name, Details: transaction.Shorten(step.Details(), maxDetails), EstimatedRows: step.EstimatedRows}
 			s.Inputs = previous

@@ -318,6 +318,7 @@ func TestLimits(t *testing.T) {
 		{"MATCH (a:Person), (b:Person) RETURN a.age + b.age AS x ORDER BY x DESC LIMIT 1", limits{MemoryBytes: 16 << 20}, "98"},
 		{"MATCH (a:Person), (b:Person) RETURN sum(a.age * b.age)", limits{MemoryBytes: 16 << 20}, "600250000"},
 		{"MATCH (a:Person)--(b) RETURN sum(size(range(1, 500 + b.age * 0)))", limits{MemoryBytes: 16 << 20}, "3000000"},
+		{"UNWIND range(1, 1000) AS i UNWIND range(i, i + 3000)[0..1] AS j RETURN count(*)", limits{MemoryBytes: 16 << 20}, "1000"},
 		{"UNWIND range(1, 9000000000000) AS i RETURN sum(i % 2)", limits{Timeout: time.Millisecond}, "TransactionTimedOut"},
 		{"WITH range(1, 500000) AS l UNWIND range(1, 60000) AS i RETURN count(DISTINCT l)", limits{Timeout: 200 * time.Millisecond}, "TimedOut"},
 		{"RETURN reduce(s = 'a', i IN range(1, 22) | s + s) =~ '(.*a){500}b'", limits{Timeout: 200 * time.Millisecond}, "TimedOut"},

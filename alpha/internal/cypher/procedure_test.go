@@ -10,6 +10,7 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/cypher"
 	"dragg/alpha/txn"
 	"dragg/systest/embedded"
 )
@@ -150,5 +151,30 @@ func TestPlans(t *testing.T) {
 		if got := strings.Join(steps, " "); got != c[1] {
 			t.Errorf("%s:\n got %s\nwant %s", c[0], got, c[1])
 		}
+	}
+}
+
+// A seek and the filter after it evaluate the same subquery. A plan that showed it under both would double with each level.
+func TestPlanShowsEachSubqueryOnce(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, townSchema, ring(1000))
+	const levels = 12
+	text := "EXPLAIN RETURN "
+	for i := range levels {
+		text += fmt.Sprintf("COUNT { MATCH (a%d:Person) WHERE a%[1]d.age = ", i)
+	}
+	answer, summary := answerOf(t, serviceOf(d), access.System(0), readOnly(text+"1"+strings.Repeat(" }", levels)))
+	if summary.Plan == nil {
+		t.Fatal(answer)
+	}
+	seeks := 0
+	for steps := []*cypher.Step{summary.Plan}; len(steps) > 0; steps = append(steps[1:], steps[0].Inputs...) {
+		if steps[0].Operator == "IndexSeek" {
+			seeks++
+		}
+	}
+	if seeks != levels {
+		t.Errorf("the plan shows %d seeks, want %d", seeks, levels)
 	}
 }

@@ -268,6 +268,9 @@ func (c *checker) subqueryExpr(e *syntax.Expr) staticType {
 	case e.Op == syntax.Exists:
 		return typeOf(value.Bools)
 	case e.Op == syntax.Count:
+		if q := e.Query; len(q.Parts) > 1 && !q.KeepsDuplicates && len(q.Columns) == 0 {
+			c.failAt(e.Pos, "a UNION in COUNT needs columns to find duplicates: add RETURN to each part, or write UNION ALL")
+		}
 		return typeOf(value.Ints)
 	case len(e.Query.Columns) != 1:
 		c.failAt(e.Pos, "the query in COLLECT must return exactly one column")

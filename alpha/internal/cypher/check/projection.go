@@ -33,6 +33,9 @@ func (c *checker) projection(p *syntax.Projection, at place) (columns []*syntax.
 			c.failAt(item.Variable.Pos, "two columns have the name %s: rename one with AS", item.Variable)
 		}
 		c.item(item, p.IsReturn || p.IsDistinct || isAggregating)
+		if slot := before.outer.find(item.Variable.Name); !p.IsReturn && slot != 0 && slot != item.Variable.Slot {
+			c.failAt(item.Variable.Pos, "%s is a variable of the enclosing query: choose another name", item.Variable)
+		}
 		after.add(item.Variable.Name, item.Variable.Slot)
 		columns = append(columns, item.Variable)
 	}

@@ -71,16 +71,19 @@ type Unwind struct {
 
 func (o *Unwind) open(f *frame, out *outlet) (stage, error) {
 	satisfied := f.satisfied
-	return stage{push: func(b *batch) error {
+	var push func(*batch) error
+	push = func(b *batch) error {
 		if o.List.Op == syntax.Function && o.List.Name == "range" {
 			return status.Near(o.List.Pos, o.unwindRange(f, b, out, satisfied))
 		}
+		mark := f.meter.Mark()
 		lists, err := f.eval(b, o.List)
 		if err != nil {
-			return err
+			return f.halve(b, mark, err, push)
 		}
 		return f.flatten(b, lists, o.Slot, out)
-	}}, nil
+	}
+	return stage{push: push}, nil
 }
 
 // unwindRange produces the numbers of a range without creating its list.

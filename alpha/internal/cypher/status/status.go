@@ -129,7 +129,11 @@ func Of(err error) *Error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e
 	}
-	return &Error{Code: codeOf(err), Message: fault.Truncate(err.Error()), Offset: NoOffset, cause: err}
+	message := fault.Truncate(err.Error())
+	if message == context.DeadlineExceeded.Error() {
+		message = "the statement did not end within its timeout: raise the timeout, or look for the expensive step with EXPLAIN"
+	}
+	return &Error{Code: codeOf(err), Message: message, Offset: NoOffset, cause: err}
 }
 
 func codeOf(err error) Code {

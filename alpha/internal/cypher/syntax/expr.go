@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"math"
 	"slices"
 
 	"dragg/alpha/internal/cypher/value"
@@ -162,9 +163,14 @@ func (e *Expr) Slots() []int {
 // Same reports whether two expressions are written in the same way. It compares variables by their names.
 func Same(a, b *Expr) bool {
 	return a.Op == b.Op && a.Flag == b.Flag && a.Name == b.Name && a.Text == b.Text &&
-		a.Value.Kind() == b.Value.Kind() && value.Equivalent(a.Value, b.Value) && slices.Equal(a.Keys, b.Keys) &&
+		sameLiteral(a.Value, b.Value) && slices.Equal(a.Keys, b.Keys) &&
 		slices.EqualFunc(a.Args, b.Args, Same) && slices.EqualFunc(a.Locals, b.Locals, Same) &&
 		sameLabels(a.Labels, b.Labels) && sameType(a.Type, b.Type)
+}
+
+// sameLiteral distinguishes 1 from 1.0 and 0.0 from -0.0, which are equal but give different results in a division.
+func sameLiteral(a, b value.Value) bool {
+	return a.Kind() == b.Kind() && value.Equivalent(a, b) && (a.Kind() != value.Float || math.Signbit(a.Float()) == math.Signbit(b.Float()))
 }
 
 func sameLabels(a, b *Labels) bool {
