@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"github.com/neo4j/neo4j-go-driver/v5/neo4j"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials"
@@ -77,7 +78,7 @@ func tryAllPorts(t *testing.T, log string) {
 	t.Helper()
 	anonymous := &tls.Config{InsecureSkipVerify: true} // without a client certificate
 	open := regexp.MustCompile(`msg=serving .*service="([^"]+)" address=(?:\[::\]|0\.0\.0\.0):(\d+)`).FindAllStringSubmatch(log, -1)
-	if len(open) != 5 {
+	if len(open) != 6 {
 		t.Fatalf("found the ports %q in\n%s", open, log)
 	}
 	client := &http.Client{Transport: &http.Transport{TLSClientConfig: anonymous}}
@@ -89,6 +90,13 @@ func tryAllPorts(t *testing.T, log string) {
 			if resp.Body.Close(); resp.StatusCode == http.StatusOK {
 				t.Errorf("%s accepts plain connections", service)
 			}
+		}
+		if service == "alpha Bolt" {
+			_, err := runOnce(t.Context(), boltDriver(t, "bolt+ssc://"+address, neo4j.NoAuth()), "MATCH (n) RETURN n")
+			if err == nil || !strings.Contains(err.Error(), "Security.Unauthorized") {
+				t.Errorf("%s: a statement of a stranger returned %v", service, err)
+			}
+			continue
 		}
 		if kind, ok := strings.CutSuffix(service, " HTTP"); ok {
 			for route, allowed := range httpPermissions() {
