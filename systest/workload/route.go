@@ -66,10 +66,12 @@ func (r *route) prepare(ctx context.Context) context.Context {
 // checkAbort records the abort of a transaction without writes as an unexpected error. Only the text distinguishes it from a snapshot that
 // is no longer readable, which has the same code.
 //
-// A mutation needs the turn of its transaction, even if it has no effect. The turn is lost if the leader of the Zeros changes meanwhile.
+// A mutation needs the turn of its transaction, even if it has no effect. The turn is lost if the leader of the Zeros changes meanwhile,
+// or if the Alpha cannot return it to Zero.
 func (r *route) checkAbort(err error) {
 	text := status.Convert(err).Message()
-	hasLostTurn := r.hasMutated && strings.Contains(text, "the leader of the Zeros has changed")
+	hasLostTurn := r.hasMutated &&
+		(strings.Contains(text, "the leader of the Zeros has changed") || strings.Contains(text, "Zero has not recorded this mutation"))
 	if !r.mayWrite && !hasLostTurn && strings.Contains(text, dgo.ErrAborted.Error()) {
 		r.client.Errors.addUnexpected("a transaction without writes was aborted: " + text)
 	}
