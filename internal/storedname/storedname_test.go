@@ -1,0 +1,42 @@
+package storedname
+
+import (
+	"testing"
+
+	"dragg/schema"
+)
+
+func TestStoredNamesNeverChange(t *testing.T) {
+	for name, want := range map[string]string{
+		"name": "name", "Person.name": "Person.name", "größe": "größe", "100%": "100%", "a%41": "a%41",
+		"first name": "first%20name", "uid": "%75id", "dgraph.type": "%64graph.type", "e@mail": "e%40mail", "5 %": "5%20%25",
+		"first%20name": "first%2520name", "x%edge": "x%25edge",
+	} {
+		if got := Of(name); got != want {
+			t.Errorf("Of(%q) = %q, want %q", name, got, want)
+		}
+	}
+}
+
+func FuzzEachNameHasOneValidStoredName(f *testing.F) {
+	for _, name := range []string{"a", "a b", "a%20b", "a%2520b", "uid", "%75id", "DGRAPH.x", "x%value", "x%25value", "\xff", "%", "\u2028"} {
+		f.Add(name)
+	}
+	f.Fuzz(func(t *testing.T, name string) {
+		if name == "" || len(name) > 1000 {
+			return
+		}
+		stored := Of(name)
+		if err := schema.CheckPredicateName(stored); err != nil || schema.IsReserved(stored) {
+			t.Errorf("%q is stored as %q: %v", name, stored, err)
+		}
+		for _, suffix := range []string{"", ValueSuffix, EdgeSuffix} {
+			if got := Name(stored + suffix); got != name {
+				t.Errorf("%q is stored as %q, and read as %q", name, stored+suffix, got)
+			}
+		}
+		if got := FacetName(OfFacet(name)); got != name {
+			t.Errorf("the facet %q is read as %q", name, got)
+		}
+	})
+}
