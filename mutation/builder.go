@@ -20,6 +20,8 @@ type Step struct {
 	Set, Delete []nquad.Quad
 	// DeletesOwned makes each deletion S P * also delete the targets of P if it has @owns, as S * * does.
 	DeletesOwned bool
+	// KeepsFurther keeps the further relationships of the pairs whose edges the step deletes. Its author maintains the companions.
+	KeepsFurther bool
 	// CheckImplied receives the implied deletions of the request, and may refuse them. It may be nil.
 	CheckImplied func(*Implied) error
 }

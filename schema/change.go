@@ -54,6 +54,9 @@ func CheckChange(old, new *Predicate, hasData bool) error {
 
 func checkReserved(old, new *Predicate) error {
 	name := new.Name.Name
+	if IsCompanion(name) {
+		old = companion(new.Name)
+	}
 	if old == nil {
 		return fmt.Errorf(
 			"Can't alter predicate `%s` as it is prefixed with `%s` which is reserved as the namespace "+

@@ -22,6 +22,8 @@ type Usage struct {
 // an error for reserved names, language tags, and lists of a type that does not support them.
 func Infer(name graph.Predicate, f Usage) (*Predicate, error) {
 	switch {
+	case IsCompanion(name.Name):
+		return companion(name), nil
 	case IsReserved(name.Name):
 		return nil, fmt.Errorf("can't store predicate `%s` as it is prefixed with `%s` which is reserved as the "+
 			"namespace for the system's internal types/predicates", name.Name, graph.Reserved)

@@ -78,6 +78,7 @@ func (u *User) may(p Permission, name string) bool {
 	if schema.IsAccessControl(strings.TrimPrefix(name, "~")) {
 		return false
 	}
+	name, _ = schema.Accompanied(name)
 	return u.isOpen || (u.permissions[name]|u.permissions[allPredicates])&p == p
 }
 

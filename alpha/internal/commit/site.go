@@ -47,7 +47,7 @@ func (s *siteRules) checkEdges(ctx context.Context, maxCommitTs graph.Timestamp,
 
 // belongsToSite reports whether a predicate describes users, permissions or the GraphQL API. Each site has its own, so they have no home.
 func belongsToSite(p graph.Predicate) bool {
-	return schema.IsReserved(p.Name) && p.Name != schema.TypePredicate && !schema.IsInternal(p.Name)
+	return schema.IsReserved(p.Name) && p.Name != schema.TypePredicate && !schema.IsInternal(p.Name) && !schema.IsCompanion(p.Name)
 }
 
 // predicatesWithHome returns the predicates of edges, without those that belong to the site, and without the types of their graph nodes.
@@ -118,6 +118,7 @@ func (s *siteRules) checkPredicates(ctx context.Context, own *pb.OwnSite, predic
 		if p.Namespace != 0 { // other sites do not have it
 			continue
 		}
+		p.Name, _ = schema.Accompanied(p.Name)
 		switch home := topology.HomeOf(own.Topology, p.Name); {
 		case slices.Contains(own.Topology.Dropping, p.Name):
 			return 0, fault.New(fault.Unavailable, "predicate %s is being dropped at all sites: try again when dragg site topology no "+

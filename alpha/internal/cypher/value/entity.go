@@ -53,6 +53,8 @@ type Half struct {
 	Node graph.UID
 	// IsIncoming reports that Node is the end of the relationship, and not its start.
 	IsIncoming bool
+	// Further is the uid of a further relationship, which cannot share its Half. It is 0 for the first relationship of a pair.
+	Further graph.UID
 	// Properties is a map, or null if the relationship is not resolved.
 	Properties Value
 }
@@ -66,6 +68,21 @@ func (h *Half) To(other graph.UID) Value {
 // OfRelationship returns a relationship. properties is a map, or null if it is not resolved.
 func OfRelationship(typ string, start, end graph.UID, properties Value) Value {
 	return (&Half{Type: typ, Node: start, Properties: properties}).To(end)
+}
+
+// OfFurther returns a further relationship of a pair, or the first one if uid is 0.
+func OfFurther(typ string, start, end, uid graph.UID, properties Value) Value {
+	return (&Half{Type: typ, Node: start, Further: uid, Properties: properties}).To(end)
+}
+
+// Further returns the uid of a further relationship, or 0 for the first relationship of a pair.
+func (v Value) Further() graph.UID { return v.half().Further }
+
+// WithProperties returns the same relationship with another map of properties, or with null.
+func (v Value) WithProperties(properties Value) Value {
+	h := *v.half()
+	h.Properties = properties
+	return h.To(graph.UID(v.num))
 }
 
 func (v Value) half() *Half { return (*Half)(v.ptr) }
@@ -94,7 +111,7 @@ func (v Value) OtherEnd(from graph.UID) graph.UID {
 func SameRelationship(a, b Value) bool {
 	startA, endA := a.Ends()
 	startB, endB := b.Ends()
-	return startA == startB && endA == endB && a.Type() == b.Type()
+	return startA == startB && endA == endB && a.Further() == b.Further() && a.Type() == b.Type()
 }
 
 // ID returns the result of the function id: the uid of a node, or a hash of a relationship that is not negative.
@@ -103,15 +120,23 @@ func (v Value) ID() int64 {
 		return int64(v.num)
 	}
 	start, end := v.Ends()
-	return int64(mix(mix(xxhash.Sum64String(v.Type()), uint64(start)), uint64(end)) >> 1)
+	h := mix(mix(xxhash.Sum64String(v.Type()), uint64(start)), uint64(end))
+	if u := v.Further(); u != 0 {
+		h = mix(h, uint64(u))
+	}
+	return int64(h >> 1)
 }
 
-// ElementID returns the result of the function elementId: 0x1 for a node, or 0x1:0x2:KNOWS for a relationship.
+// ElementID returns the result of the function elementId: 0x1 for a node, 0x1:0x2:KNOWS for the first relationship of a
+// pair, and 0x1:0x2.0x3:KNOWS for a further one.
 func (v Value) ElementID() string {
 	if v.Kind() == Node {
 		return v.UID().String()
 	}
 	start, end := v.Ends()
+	if u := v.Further(); u != 0 {
+		return start.String() + ":" + end.String() + "." + u.String() + ":" + v.Type()
+	}
 	return start.String() + ":" + end.String() + ":" + v.Type()
 }
 

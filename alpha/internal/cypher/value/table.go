@@ -129,7 +129,7 @@ func (v Value) hash() uint64 {
 		return hashAll(h, values)
 	case Relationship:
 		start, end := v.Ends()
-		return mix(mix(hashStart, uint64(start)), uint64(end))
+		return mix(mix(hashStart+uint64(v.Further()), uint64(start)), uint64(end))
 	case Point:
 		c := v.Coordinates()
 		return mix(mix(mix(hashStart, hashFloat(c.X)), hashFloat(c.Y)), hashFloat(c.Z))
