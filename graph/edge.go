@@ -2,7 +2,7 @@ package graph
 
 import "dragg/graph/types"
 
-// Facet is a key with a value, on an edge or on a value of a graph node. The value is a string, int, float, bool or datetime.
+// Facet is a key with a value, on an edge or on a value of a graph node. The value has any type but password and uid.
 type Facet struct {
 	Key   string
 	Value types.Value

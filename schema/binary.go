@@ -105,7 +105,7 @@ func DecodePredicate(b []byte) (*Predicate, error) {
 	if flags&flagCRDT != 0 {
 		p.CRDT = CRDT(r.byte())
 	}
-	if flags >= flagsEnd || !p.Type.Valid() || p.CRDT >= crdtEnd || flags&flagCRDT != 0 && p.CRDT == LastWriterWins {
+	if flags >= flagsEnd || p.Type > types.Any || p.CRDT >= crdtEnd || flags&flagCRDT != 0 && p.CRDT == LastWriterWins {
 		r.fail("unknown flag or type")
 	}
 	if err := r.end(); err != nil {

@@ -21,6 +21,9 @@ type Usage struct {
 // Infer returns the definition of a predicate that a mutation uses for the first time (docs/dql-facts.md, fact 107). It returns
 // an error for reserved names, language tags, and lists of a type that does not support them.
 func Infer(name graph.Predicate, f Usage) (*Predicate, error) {
+	if f.Type.NeedsAny() {
+		f.Type = types.Any
+	}
 	switch {
 	case IsCompanion(name.Name):
 		return companion(name), nil
@@ -39,4 +42,4 @@ func Infer(name graph.Predicate, f Usage) (*Predicate, error) {
 }
 
 // listable reports whether lists of this type exist.
-func listable(id types.ID) bool { return id != types.Bool && id != types.Password }
+func listable(id types.ID) bool { return id != types.Bool && id != types.Password && id != types.Any }

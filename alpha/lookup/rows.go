@@ -285,7 +285,7 @@ func (w *valueRows) applyPage(bytesBefore int) {
 // type of the predicate changed. The type can only change if all values can be converted, so a conversion fails only in snapshots
 // from before the change.
 func (p Tablet) convertStored(v types.Value) (types.Value, error) {
-	if v.Type() == p.Type {
+	if v.Type() == p.Type || p.Type == types.Any && v.Type() != types.Default {
 		return v, nil
 	}
 	converted, err := types.Convert(v, p.Type)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"math/big"
+	"slices"
 	"time"
 	"unsafe"
 )
@@ -37,6 +38,9 @@ func AppendBinary(dst []byte, v Value) []byte {
 		}
 		return dst
 	default:
+		if v.typ.NeedsAny() {
+			return append(dst, v.encoded()...)
+		}
 		return append(dst, v.Str()...)
 	}
 }
@@ -47,10 +51,13 @@ func Decode(id ID, b []byte) (Value, error) {
 	if id.Textual() {
 		return ofText(id, string(b)), nil
 	}
+	if id.NeedsAny() {
+		b = slices.Clone(b)
+	}
 	return View(id, b)
 }
 
-// View is like Decode, but texts refer to the memory of b, which must not be modified afterwards.
+// View is like Decode, but the value may refer to the memory of b, which must not be modified afterwards.
 func View(id ID, b []byte) (Value, error) {
 	v, err := decode(id, b)
 	if err != nil {
@@ -97,6 +104,9 @@ func decode(id ID, b []byte) (Value, error) {
 	case Vector:
 		return decodeVector(b)
 	default:
+		if id.NeedsAny() {
+			return viewEncoded(id, b)
+		}
 		return Value{}, errors.New("unknown type")
 	}
 }

@@ -100,7 +100,7 @@ func FuzzParse(f *testing.F) {
 		if err != nil {
 			return
 		}
-		back, err := Decode(ID(id), AppendBinary(nil, v))
+		back, err := Decode(v.Type(), AppendBinary(nil, v))
 		if err != nil || back.Text() != v.Text() || Fingerprint(back) != Fingerprint(v) {
 			t.Fatalf("%s %q: stored %q, read %q, %v", ID(id), text, v.Text(), back.Text(), err)
 		}

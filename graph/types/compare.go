@@ -68,7 +68,7 @@ func Equal(a, b Value) bool {
 	case Geo:
 		return bytes.Equal(AppendBinary(nil, a), AppendBinary(nil, b))
 	default:
-		return false
+		return a.typ.NeedsAny() && bytes.Equal(a.encoded(), b.encoded())
 	}
 }
 

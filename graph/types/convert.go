@@ -29,7 +29,7 @@ func parse(text string, id ID) (Value, error) {
 	switch id {
 	case Default:
 		return OfDefault(text), nil
-	case String:
+	case String, Any:
 		return OfString(text), nil
 	case Int:
 		i, err := strconv.ParseInt(text, 10, 64)
@@ -67,6 +67,9 @@ func parse(text string, id ID) (Value, error) {
 		b, err := base64.StdEncoding.DecodeString(text)
 		return OfBinary(string(b)), err
 	default:
+		if id.NeedsAny() {
+			return parseEncoded(text, id)
+		}
 		return Value{}, fmt.Errorf("unknown type %d", id)
 	}
 }
@@ -85,6 +88,9 @@ func Convert(v Value, to ID) (Value, error) {
 	if v.typ == to {
 		return v, nil
 	}
+	if to == Any {
+		return convertToAny(v)
+	}
 	if v.typ == Default || v.typ == String {
 		return Parse(v.Str(), to)
 	}
@@ -93,6 +99,9 @@ func Convert(v Value, to ID) (Value, error) {
 			return Value{}, noConversion(v.typ, to)
 		}
 		return ofText(to, v.Text()), nil
+	}
+	if v.typ.NeedsAny() || to.NeedsAny() {
+		return convertEncoded(v, to)
 	}
 	switch v.typ {
 	case Int:

@@ -258,7 +258,7 @@ func TestCompare(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	for id := Default; id.Valid(); id++ {
+	for id := Default; id <= Any; id++ {
 		if got, ok := ParseID(strings.ToUpper(id.String())); !ok || got != id {
 			t.Errorf("%s: %v %v", id, got, ok)
 		}

@@ -29,17 +29,19 @@ func (id ID) String() string {
 		return "uid"
 	case Binary:
 		return "binary"
+	case Any, List, Date, LocalTime, Time, LocalDateTime, ZonedDateTime, Duration, Point:
+		return [...]string{"any", "list", "date", "localtime", "time", "localdatetime", "zoneddatetime", "duration", "point"}[id-Any]
 	default:
 		return "invalid"
 	}
 }
 
 // Valid reports whether id is a known type. Decoded IDs may be invalid.
-func (id ID) Valid() bool { return id <= Binary }
+func (id ID) Valid() bool { return id <= Point }
 
 // ParseID returns the type with the given name in schema text, regardless of its letter case.
 func ParseID(name string) (ID, bool) {
-	for id := Default; id.Valid(); id++ {
+	for id := Default; id <= Any; id++ {
 		if strings.EqualFold(id.String(), name) {
 			return id, true
 		}

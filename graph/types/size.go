@@ -13,5 +13,5 @@ func (v Value) HeapBytes() int {
 		}
 	default:
 	}
-	return 0
+	return len(v.encoded())
 }

@@ -31,6 +31,9 @@ func AppendText(dst []byte, v Value) []byte {
 	case Binary:
 		return base64.StdEncoding.AppendEncode(dst, []byte(v.Str()))
 	default:
+		if v.typ.NeedsAny() {
+			return appendEncodedText(dst, v)
+		}
 		return append(dst, v.Str()...)
 	}
 }
@@ -76,6 +79,10 @@ func AppendJSON(dst []byte, v Value) (out []byte, shown bool) {
 		return appendVector(dst, v.Vector(), 'E'), true
 	case Int, Bool, Geo:
 		return AppendText(dst, v), true
+	case List:
+		return appendList(dst, v, appendJSONOrNull), true
+	case Date, LocalTime, Time, LocalDateTime, ZonedDateTime, Duration, Point:
+		return AppendQuoted(dst, v.Text()), true
 	case UID, DateTime, Binary:
 		dst = append(dst, '"')
 		return append(AppendText(dst, v), '"'), true

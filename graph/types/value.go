@@ -26,6 +26,17 @@ const (
 	Vector
 	UID
 	Binary
+	// Any is the type of a predicate that converts nothing. No value has it.
+	Any
+	// The remaining types are those of values only; see NeedsAny.
+	List // one value that keeps the order and the duplicates of its elements
+	Date
+	LocalTime
+	Time // a time of day with an offset
+	LocalDateTime
+	ZonedDateTime // with the name of a zone, or with a year or offset that DateTime cannot have
+	Duration
+	Point // that Geo cannot hold
 )
 
 // Value is a scalar value with its type. The zero Value is an empty Default value. Values are immutable and may be copied. Use
@@ -34,7 +45,7 @@ const (
 // A Value has only three words, because queries hold many of them. Numbers are stored in num. For texts and vectors, the
 // pointer ptr refers to the bytes or components, and num is their number. A datetime in UTC within the supported range is stored
 // as nanoseconds since the epoch in num. For the remaining values, the pointer ptr refers to a time.Time, a geom.T or a
-// big.Float, depending on typ.
+// big.Float, depending on typ. A value whose type needs Any is held like a text, in its stored form.
 type Value struct {
 	ptr unsafe.Pointer
 	num uint64
@@ -142,7 +153,7 @@ func (v Value) Time() time.Time {
 // Size returns the approximate stored size of v in bytes.
 func (v Value) Size() int {
 	switch {
-	case v.typ.Textual():
+	case v.typ.Textual() || v.typ.NeedsAny():
 		return int(v.num)
 	case v.typ == Vector:
 		return 4 * int(v.num)

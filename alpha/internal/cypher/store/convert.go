@@ -2,14 +2,13 @@ package store
 
 import (
 	"slices"
-	"time"
+	"strings"
 
-	"github.com/twpayne/go-geom"
-
+	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/graph/types"
-	"dragg/internal/temporal"
+	"dragg/internal/storedname"
 )
 
 // valueOf returns a stored value as Cypher sees it.
@@ -23,8 +22,8 @@ func valueOf(v types.Value) value.Value {
 		return value.OfFloat(v.Float())
 	case types.Bool:
 		return value.OfBool(v.Bool())
-	case types.DateTime:
-		return dateTimeOf(v.Time())
+	case types.DateTime, types.Date, types.LocalTime, types.Time, types.LocalDateTime, types.ZonedDateTime:
+		return value.OfInstant(v.Instant())
 	case types.BigFloat:
 		f, _ := v.BigFloat().Float64()
 		return value.OfFloat(f)
@@ -36,27 +35,82 @@ func valueOf(v types.Value) value.Value {
 			list[i] = value.OfFloat(float64(f))
 		}
 		return value.OfList(list)
-	case types.Geo:
-		p, ok := v.Geom().(*geom.Point)
-		if ok && !p.Empty() && p.Layout().ZIndex() >= 0 {
-			return value.OfPoint(value.Coordinates{SRID: value.WGS84In3D, X: p.X(), Y: p.Y(), Z: p.Z()})
-		}
-		if ok && !p.Empty() {
-			return value.OfPoint(value.Coordinates{SRID: value.WGS84, X: p.X(), Y: p.Y()})
+	case types.Geo, types.Point:
+		if c, ok := v.Coordinates(); ok {
+			return value.OfPoint(value.Coordinates(c))
 		}
 		return value.OfString(v.Text())
+	case types.List:
+		var list []value.Value
+		for e := range v.Elements() {
+			list = append(list, valueOf(e))
+		}
+		return value.OfList(list)
+	case types.Duration:
+		return value.OfDuration(v.Duration())
 	}
 	return value.Value{}
 }
 
-// dateTimeOf returns an instant with the offset of t, and without the name of its zone.
-func dateTimeOf(t time.Time) value.Value {
-	if _, offset := t.Zone(); offset == 0 {
-		t = t.UTC()
-	} else {
-		t = t.In(time.FixedZone("", offset))
+// Stored returns the value of a property as a predicate of the type any or a facet stores it. v must not be null. Cypher reads the result
+// as v, except that a list of integers and floats becomes one of floats. The error is a *status.Error.
+func Stored(v value.Value) (types.Value, error) {
+	switch k := v.Kind(); {
+	case k == value.Bool:
+		return types.OfBool(v.IsTrue()), nil
+	case k == value.Int:
+		return types.OfInt(v.Int()), nil
+	case k == value.Float:
+		return types.OfFloat(v.Float()), nil
+	case k == value.String:
+		return types.OfString(v.Str()), nil
+	case k == value.Bytes:
+		return types.OfBinary(v.Str()), nil
+	case k == value.List:
+		return storedList(v.List())
+	case k == value.Point:
+		return typeError(types.NewPoint(types.Coordinates(v.Coordinates())))
+	case k == value.Duration:
+		return types.OfDuration(v.Duration()), nil
+	case value.Instants.Has(k):
+		return types.OfInstant(v.Instant()), nil
 	}
-	return value.OfInstant(temporal.Instant{Kind: temporal.DateTime, T: t})
+	return types.Value{}, status.New(status.Type, "a property cannot have a value of the type %s: "+
+		"store a boolean, number, string, point, temporal value, or a list of one of these", v.Kind())
+}
+
+func storedList(list []value.Value) (types.Value, error) {
+	var kinds value.Kinds
+	for _, e := range list {
+		if e.IsNull() {
+			return types.Value{}, status.New(status.Type, "a list in a property cannot contain null: remove it, or use coalesce()")
+		}
+		kinds |= e.Kind().Set()
+	}
+	switch {
+	case kinds.Has(value.List) || kinds.Has(value.Bytes):
+		return types.Value{}, status.New(status.Type, "a list in a property cannot contain lists: store each in a property or node of its own")
+	case kinds&(kinds-1) != 0 && kinds != value.Numbers:
+		return types.Value{}, status.New(status.Type, "the elements of a list in a property must have one type, but they are %s", kinds)
+	}
+	elements := make([]types.Value, len(list))
+	for i, e := range list {
+		if kinds == value.Numbers {
+			e = value.OfFloat(e.Float())
+		}
+		var err error
+		if elements[i], err = Stored(e); err != nil {
+			return types.Value{}, err
+		}
+	}
+	return typeError(types.NewList(elements))
+}
+
+func typeError(v types.Value, err error) (types.Value, error) {
+	if err != nil {
+		return v, status.New(status.Type, "%v", err)
+	}
+	return v, nil
 }
 
 // listOf returns the values of a list predicate in ascending order.
@@ -77,8 +131,15 @@ type PropertyMaps struct {
 	values []value.Value // unused memory
 }
 
-// Of returns the facets of an edge as a map.
+// Of returns the facets of an edge as the properties of a relationship.
 func (m *PropertyMaps) Of(facets []graph.Facet) value.Value {
+	if slices.ContainsFunc(facets, func(f graph.Facet) bool { return isReservedFacet(f) || strings.HasPrefix(f.Key, "%") }) {
+		facets = slices.DeleteFunc(slices.Clone(facets), isReservedFacet)
+		for i := range facets {
+			facets[i].Key = storedname.FacetName(facets[i].Key)
+		}
+		slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
+	}
 	if len(facets) == 0 {
 		return emptyMap
 	}
@@ -101,3 +162,5 @@ func (m *PropertyMaps) Of(facets []graph.Facet) value.Value {
 	}
 	return value.OfSortedMap(m.keys, values)
 }
+
+func isReservedFacet(f graph.Facet) bool { return strings.HasPrefix(f.Key, graph.Reserved) }
