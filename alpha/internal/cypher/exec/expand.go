@@ -134,11 +134,7 @@ func (e *expansion) join(b *batch, lists []store.Adjacency) error {
 			a := &lists[i]
 			start, end := int(a.Offsets[source]), int(a.Offsets[source+1])
 			if start < end && e.targets != nil {
-				i, ok := slices.BinarySearch(a.Targets[start:end], e.targets.uids[e.targets.positions.at(row)])
-				start, end = start+i, start+i
-				if ok {
-					end++
-				}
+				start, end = equalRange(a.Targets, start, end, e.targets.uids[e.targets.positions.at(row)])
 			}
 			if start == end {
 				continue
@@ -149,6 +145,16 @@ func (e *expansion) join(b *batch, lists []store.Adjacency) error {
 		}
 	}
 	return nil
+}
+
+// equalRange returns the part of the ascending range [start, end) of a list that contains a node.
+func equalRange(list []graph.UID, start, end int, node graph.UID) (from, to int) {
+	i, _ := slices.BinarySearch(list[start:end], node)
+	from, to = start+i, start+i
+	for to < end && list[to] == node {
+		to++
+	}
+	return from, to
 }
 
 // count returns the number of relationships of all rows.
@@ -178,12 +184,15 @@ func (e *expansion) add(row int, source graph.UID, a *store.Adjacency, start, en
 		}
 		var r value.Value
 		if e.Relationship != 0 || e.others != nil {
-			if half == nil || a.Facets != nil {
+			if half == nil || a.Facets != nil || a.Further != nil {
 				half = e.newHalf()
 				*half = value.Half{Type: a.Type, Node: source, IsIncoming: a.IsIncoming}
 			}
 			if a.Facets != nil {
 				half.Properties = e.properties.Of(a.Facets[i])
+			}
+			if a.Further != nil {
+				half.Further = a.Further[i]
 			}
 			r = half.To(target)
 			if e.isUsed(row, r) {

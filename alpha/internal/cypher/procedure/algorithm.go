@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/storedname"
 	"dragg/query/analytics"
 	"dragg/query/task"
 )
@@ -124,7 +125,7 @@ func readGraph(g *store.Graph, o *options, from []graph.UID, b *analytics.Builde
 	}
 	var facets *task.Facets
 	if weight != "" {
-		facets = &task.Facets{Keys: []string{weight}}
+		facets = &task.Facets{Keys: []string{storedname.OfFacet(weight)}}
 	}
 	hasEdges, hasWeights := false, weight == ""
 	err = g.EachEdges(g.Types(names), facets, func(_ int, starts []graph.UID, res *task.Result) error {

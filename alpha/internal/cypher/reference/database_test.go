@@ -58,6 +58,8 @@ type layout struct {
 	directives string
 	// omitsType reports that a node without labels gets no type if it has a property.
 	omitsType bool
+	// hasStandIns adds a stand-in for some pairs without a first relationship.
+	hasStandIns bool
 }
 
 // errUnstorable reports a graph for which the stored formats have no form.
@@ -106,13 +108,11 @@ func encode(g *Graph, l layout) (schemaText string, quads []*api.NQuad, err erro
 			e.addProperty(n, key, values[i])
 		}
 	}
-	seen := map[string]bool{}
 	for _, r := range g.Relationships {
-		if seen[r.ElementID()] {
-			e.refuse("parallel relationships")
-		}
-		seen[r.ElementID()] = true
 		e.addRelationship(r)
+	}
+	if l.hasStandIns {
+		e.addStandIns(g)
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.types)) {
 		directives := l.directives
@@ -211,7 +211,32 @@ func (e *encoder) addRelationship(r value.Value) {
 		}
 		quad.Facets = append(quad.Facets, f)
 	}
+	if r.Further() != 0 {
+		uidFacet := func(key string, u graph.UID) *api.Facet {
+			return &api.Facet{Key: key, ValType: api.Facet_INT, Value: binary.LittleEndian.AppendUint64(nil, uint64(u))}
+		}
+		quad.Predicate, quad.ObjectId = schema.FromName(r.Type()), r.Further().String()
+		quad.Facets = append(quad.Facets, uidFacet(schema.EndFacet, end))
+		e.quads = append(e.quads, &api.NQuad{
+			Subject: end.String(), Predicate: schema.ToName(r.Type()), ObjectId: quad.ObjectId,
+			Facets: []*api.Facet{uidFacet(schema.StartFacet, start)},
+		})
+	}
 	e.quads = append(e.quads, quad)
+}
+
+// addStandIns adds a stand-in in the opposite direction of each further relationship, unless there is an edge.
+func (e *encoder) addStandIns(g *Graph) {
+	for _, r := range g.Relationships {
+		start, end := r.Ends()
+		opposite := value.OfRelationship(r.Type(), end, start, value.Value{})
+		if r.Further() != 0 && !value.OfList(g.Relationships).Uses(opposite) {
+			e.quads = append(e.quads, &api.NQuad{
+				Subject: end.String(), Predicate: r.Type(), ObjectId: start.String(),
+				Facets: []*api.Facet{{Key: schema.StandInFacet, ValType: api.Facet_BOOL, Value: []byte{1}}},
+			})
+		}
+	}
 }
 
 // service returns a service for the database with the given settings.

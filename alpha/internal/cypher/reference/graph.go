@@ -30,9 +30,15 @@ func (g *Graph) AddNode(labels []string, properties value.Value) value.Value {
 	return n
 }
 
-// AddRelationship adds a relationship. Statements cannot distinguish it from another one with the same type, start and end.
+// furtherUIDs is the distance of the uids of further relationships from those of the nodes.
+const furtherUIDs = 50_000
+
+// AddRelationship adds a relationship. If the pair has one of this type already, it is a further one.
 func (g *Graph) AddRelationship(typ string, start, end, properties value.Value) value.Value {
 	r := value.OfRelationship(typ, start.UID(), end.UID(), withoutNulls(properties))
+	if slices.ContainsFunc(g.Relationships, func(other value.Value) bool { return value.SameRelationship(other, r) }) {
+		r = value.OfFurther(typ, start.UID(), end.UID(), g.FirstUID+furtherUIDs+graph.UID(len(g.Relationships)), r.Properties())
+	}
 	g.Relationships = append(g.Relationships, r)
 	return r
 }

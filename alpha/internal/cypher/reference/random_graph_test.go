@@ -20,8 +20,8 @@ var (
 
 func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }
 
-// randomGraph returns a statement that creates a small graph with cycles, self-loops, nodes without labels and missing properties. Each
-// node and relationship has a unique id. The property w of relationships has mixed types.
+// randomGraph returns a statement that creates a small graph with cycles, self-loops, parallel relationships, nodes without labels and
+// missing properties. Each node and relationship has a unique id. The property w of relationships has mixed types.
 func randomGraph(r *rand.Rand) string {
 	properties := func(id int, keys string, values ...[]string) string {
 		text := fmt.Sprint("{id: ", id)
@@ -38,14 +38,13 @@ func randomGraph(r *rand.Rand) string {
 		parts = append(parts, fmt.Sprintf("(n%d%s %s)", n, pick(r, "", ":A", ":A", ":B", ":A:B", ":B:C", ":C"),
 			properties(n, "ifsbld", storedInts, storedFloats, storedStrings, storedBools, storedLists, storedTimes)))
 	}
-	seen := map[string]bool{}
+	pattern := ""
 	for id := range 4 + r.IntN(7) {
-		pattern := fmt.Sprintf("(n%d)-[:%s %%s]->(n%d)", r.IntN(nodes), pick(r, "R", "R", "R", "S", "S", "T"), r.IntN(nodes))
-		if !seen[pattern] {
-			mixed := pick(r, storedInts, storedFloats, storedStrings, storedBools)
-			parts = append(parts, fmt.Sprintf(pattern, properties(id, "isw", storedInts, storedStrings, mixed)))
+		if id == 0 || r.IntN(5) > 0 {
+			pattern = fmt.Sprintf("(n%d)-[:%s %%s]->(n%d)", r.IntN(nodes), pick(r, "R", "R", "R", "S", "S", "T"), r.IntN(nodes))
 		}
-		seen[pattern] = true
+		mixed := pick(r, storedInts, storedFloats, storedStrings, storedBools)
+		parts = append(parts, fmt.Sprintf(pattern, properties(id, "isw", storedInts, storedStrings, mixed)))
 	}
 	return "CREATE " + strings.Join(parts, ",\n")
 }
@@ -53,7 +52,7 @@ func randomGraph(r *rand.Rand) string {
 // randomLayouts returns the four combinations of indexes and reverse edges.
 func randomLayouts(r *rand.Rand) (layouts []layout) {
 	for i := range 4 {
-		l := layout{directives: pick(r, "", "@count"), omitsType: r.IntN(2) == 0}
+		l := layout{directives: pick(r, "", "@count"), omitsType: r.IntN(2) == 0, hasStandIns: r.IntN(2) == 0}
 		if i&1 != 0 {
 			l.directives += " @reverse"
 		}

@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -26,30 +27,48 @@ type Relationships struct {
 }
 
 // Adjacency contains the relationships of some nodes that have one type and direction. Those of the i-th node are
-// [Offsets[i], Offsets[i+1]) of Targets and Facets. The targets of a node are in ascending order.
+// [Offsets[i], Offsets[i+1]) of Targets and Facets. The targets of a node are in ascending order. The further relationships
+// of a type have an Adjacency of their own, in which a target can occur several times.
 type Adjacency struct {
 	Type       string
 	IsIncoming bool
 	Offsets    []uint32
 	Targets    []graph.UID
 	Facets     [][]graph.Facet // nil if the properties were not read
+	Further    []graph.UID     // the uids of further relationships, parallel to Targets; nil for first relationships
 }
 
-// side is a type of relationships in one direction.
+// side contains the first or the further relationships of a type, in one direction.
 type side struct {
 	*schema.Predicate
-	isIncoming bool
-	needsScan  bool // the tablet has no lists for it
+	typ         string // the name in Cypher
+	isIncoming  bool   // the side consists of the reverse edges of the predicate
+	needsScan   bool   // the tablet has no lists for it
+	hasStandIns bool   // some edges may be no relationships
+	otherEnd    string // for a companion, the facet with the other node
+}
+
+// appendSides appends the sides of a type.
+func (g *Graph) appendSides(list []side, p *schema.Predicate, direction syntax.Direction) []side {
+	typ, from := storedname.Name(p.Name.Name), g.companion(p, false)
+	if direction != syntax.Incoming {
+		list = append(list, side{Predicate: p, typ: typ, hasStandIns: from != nil})
+		if from != nil {
+			list = append(list, side{Predicate: from, typ: typ, otherEnd: schema.EndFacet})
+		}
+	}
+	if direction != syntax.Outgoing {
+		list = append(list, side{Predicate: p, typ: typ, hasStandIns: from != nil, isIncoming: true, needsScan: !g.hasReverse(p)})
+		if to := g.companion(p, true); to != nil {
+			list = append(list, side{Predicate: to, typ: typ, otherEnd: schema.StartFacet})
+		}
+	}
+	return list
 }
 
 func (g *Graph) sides(r *Relationships) (list []side) {
 	for _, p := range g.Types(r.Types) {
-		if r.Direction != syntax.Incoming {
-			list = append(list, side{Predicate: p})
-		}
-		if r.Direction != syntax.Outgoing {
-			list = append(list, side{Predicate: p, isIncoming: true, needsScan: !g.hasReverse(p)})
-		}
+		list = g.appendSides(list, p, r.Direction)
 	}
 	return list
 }
@@ -80,7 +99,7 @@ func (h *Hints) facets() *task.Facets {
 	for _, c := range h.Comparisons {
 		switch v := c.Value; {
 		case v.Kind() == value.Int && v.Int() > -exactFloats && v.Int() < exactFloats, v.Kind() == value.String && !isUnsearchable(v.Str()):
-			leaves = append(leaves, &task.FacetFilter{Func: facetFunctions[c.Op], Key: c.Key, Arg: v.Text()})
+			leaves = append(leaves, &task.FacetFilter{Func: facetFunctions[c.Op], Key: storedname.OfFacet(c.Key), Arg: v.Text()})
 		}
 	}
 	if leaves == nil {
@@ -98,13 +117,14 @@ func (g *Graph) HasLists(r *Relationships) bool {
 // finding them needs a scan.
 func (g *Graph) Neighbors(nodes []graph.UID, r *Relationships, limit int) (set uidset.Set, ok bool, err error) {
 	var batch []task.Task
-	for _, s := range g.sides(r) {
+	sides := g.sides(r)
+	for _, s := range sides {
 		if s.needsScan {
 			return set, false, nil
 		}
-		batch = append(batch, task.Task{
-			Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Page: graph.Page{First: limit + 1},
-		})
+		t := s.edgesTask(nodes, nil, uidset.Set{})
+		t.Page.First = limit + 1
+		batch = append(batch, t)
 	}
 	results, err := g.run(task.Limits{Edges: task.Quota{Limit: limit}, Bytes: g.Meter.limits().Bytes}, batch)
 	if errors.Is(err, errNoReverse) || fault.ClassOf(err) == fault.Exhausted {
@@ -112,7 +132,13 @@ func (g *Graph) Neighbors(nodes []graph.UID, r *Relationships, limit int) (set u
 	}
 	var all []graph.UID
 	for i := range results {
-		all = append(all, results[i].Targets...)
+		if sides[i].otherEnd == "" {
+			all = append(all, results[i].Targets...)
+			continue
+		}
+		for _, facets := range results[i].Facets {
+			all = append(all, schema.UIDInFacets(facets, sides[i].otherEnd))
+		}
 	}
 	ok = len(all) <= limit // a runner for rules has its own limits
 	return uidset.FromUnsorted(all), ok, err
@@ -129,15 +155,14 @@ func (g *Graph) Edges(nodes []graph.UID, r *Relationships, hints *Hints) ([]Adja
 		return nil, err
 	}
 	batch := make([]task.Task, 0, len(sides))
+	var facets *task.Facets
+	if r.WithProperties {
+		facets = hints.facets()
+	}
 	for _, s := range sides {
-		if s.needsScan {
-			continue
+		if !s.needsScan {
+			batch = append(batch, s.edgesTask(nodes, facets, hints.Among))
 		}
-		t := task.Task{Kind: task.Edges, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes, Within: hints.Among}
-		if r.WithProperties {
-			t.Facets = hints.facets()
-		}
-		batch = append(batch, t)
 	}
 	results, err := g.Run(batch...)
 	if errors.Is(err, errNoReverse) {
@@ -148,19 +173,26 @@ func (g *Graph) Edges(nodes []graph.UID, r *Relationships, hints *Hints) ([]Adja
 	}
 	list := make([]Adjacency, 0, len(sides))
 	for _, s := range sides {
-		a := Adjacency{Type: s.Name.Name, IsIncoming: s.isIncoming}
-		if s.needsScan {
-			a.Offsets, a.Targets = g.transposed[a.Type].rows(nodes)
-			err = cmp.Or(err, g.Meter.Borrow(task.TargetBytes*len(a.Targets)))
-		} else {
+		a := Adjacency{Type: s.typ, IsIncoming: s.isIncoming}
+		switch {
+		case s.needsScan:
+			a.Offsets, a.Targets = g.transposed[s.Name.Name].rows(nodes)
+			err = g.Meter.Borrow(task.TargetBytes * len(a.Targets))
+		case s.otherEnd != "":
+			a, err = g.further(s, &results[0], r.WithProperties)
+			results = results[1:]
+		default:
 			a.Offsets, a.Targets, a.Facets = results[0].Offsets, results[0].Targets, results[0].Facets
 			results = results[1:]
+		}
+		if err != nil {
+			return nil, err
 		}
 		if len(a.Targets) > 0 {
 			list = append(list, a)
 		}
 	}
-	return list, err
+	return list, nil
 }
 
 // Degrees returns the number of relationships of each node, as Edges would return them.
@@ -173,7 +205,11 @@ func (g *Graph) Degrees(nodes []graph.UID, r *Relationships) ([]int64, error) {
 	var batch []task.Task
 	for _, s := range sides {
 		if !s.needsScan {
-			batch = append(batch, task.Task{Kind: task.Counts, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes})
+			t := task.Task{Kind: task.Counts, Predicate: s.Name, Reverse: s.isIncoming, Frontier: nodes}
+			if s.hasStandIns {
+				t.Facets = s.facets(nil)
+			}
+			batch = append(batch, t)
 			continue
 		}
 		for i, u := range nodes {
@@ -223,10 +259,10 @@ func (t *transposed) rows(nodes []graph.UID) (offsets []uint32, starts []graph.U
 
 // transpose reads all edges of the sides that need a scan, once for each statement.
 func (g *Graph) transpose(sides []side) error {
-	var missing []*schema.Predicate
+	var missing []side
 	for _, s := range sides {
 		if s.needsScan && g.transposed[s.Name.Name] == nil {
-			missing = append(missing, s.Predicate)
+			missing = append(missing, s)
 			g.notify(status.NoIndex, "the statement reads all relationships of the type %s to follow them backwards: "+
 				"add @reverse to the predicate in the schema", s.Name.Name)
 		}
@@ -235,7 +271,7 @@ func (g *Graph) transpose(sides []side) error {
 		return nil
 	}
 	lists := make([]transposed, len(missing))
-	err := g.EachEdges(missing, nil, func(i int, starts []graph.UID, res *task.Result) error {
+	err := g.scanSides(missing, nil, func(i int, starts []graph.UID, res *task.Result) error {
 		if err := cmp.Or(g.Meter.CountEdges(len(res.Targets)), g.Meter.Hold(task.TargetBytes*len(res.Targets))); err != nil {
 			return err
 		}
@@ -262,16 +298,38 @@ func (g *Graph) transpose(sides []side) error {
 // scanNodes is the number of nodes whose edges a scan reads in one round, for all predicates together.
 const scanNodes = 1 << 16
 
-// EachEdges calls visit for all edges of some predicates, in pieces. i is the index of the predicate. facets may be nil. The edges do not
-// count for the limit unless visit counts them, and visit must not keep borrowed memory.
+// EachEdges calls visit for all relationships of some types, in pieces. i is the index of the type. A start can occur in two pieces, and an
+// end several times in a row. facets may be nil. The relationships do not count for the limit unless visit counts them, and visit must not
+// keep borrowed memory.
 func (g *Graph) EachEdges(
 	list []*schema.Predicate, facets *task.Facets, visit func(i int, starts []graph.UID, res *task.Result) error,
 ) error {
+	var sides []side
+	var indexes []int
+	for i, p := range list {
+		for sides = g.appendSides(sides, p, syntax.Outgoing); len(indexes) < len(sides); {
+			indexes = append(indexes, i)
+		}
+	}
+	return g.scanSides(sides, facets, func(i int, starts []graph.UID, res *task.Result) error {
+		if sides[i].otherEnd == "" {
+			return visit(indexes[i], starts, res)
+		}
+		a, err := g.further(sides[i], res, facets != nil)
+		if err != nil {
+			return err
+		}
+		return visit(indexes[i], starts, &task.Result{Offsets: a.Offsets, Targets: a.Targets, Facets: a.Facets})
+	})
+}
+
+// scanSides calls visit for the forward edges of the predicates of some sides, without stand-ins.
+func (g *Graph) scanSides(list []side, facets *task.Facets, visit func(i int, starts []graph.UID, res *task.Result) error) error {
 	mark := g.Meter.Mark()
 	defer g.Meter.ReturnTo(mark)
 	batch := make([]task.Task, len(list))
-	for i, p := range list {
-		batch[i] = hasTask(p, false)
+	for i, s := range list {
+		batch[i] = hasTask(s.Predicate, false)
 	}
 	found, err := g.Run(batch...)
 	if err != nil {
@@ -286,7 +344,7 @@ func (g *Graph) EachEdges(
 		batch, room, mark := batch[:0], scanNodes, g.Meter.Mark()
 		for i := 0; i < len(list) && room > 0; i++ {
 			if starts := sets[i].AppendAfter(nil, after[i], room); len(starts) > 0 {
-				batch = append(batch, task.Task{Kind: task.Edges, Predicate: list[i].Name, Frontier: starts, Facets: facets})
+				batch = append(batch, task.Task{Kind: task.Edges, Predicate: list[i].Name, Frontier: starts, Facets: list[i].facets(facets)})
 				indexes, after[i], room = append(indexes, i), starts[len(starts)-1], room-len(starts)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"dragg/alpha/internal/cypher/syntax"
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
@@ -87,6 +88,11 @@ func (g *Graph) searchesForNodes() (batch []task.Task, withoutReverse []*schema.
 			batch = append(batch, hasTask(p, true))
 		} else if p.IsUID() {
 			withoutReverse = append(withoutReverse, p)
+		}
+	}
+	for _, s := range g.sides(&Relationships{Direction: syntax.Either}) {
+		if s.otherEnd != "" {
+			batch = append(batch, hasTask(s.Predicate, false))
 		}
 	}
 	return batch, withoutReverse

@@ -1,11 +1,12 @@
 package store
 
 import (
-	"maps"
+	"cmp"
 	"slices"
 
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
+	"dragg/internal/storedname"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -31,13 +32,25 @@ type resolver struct {
 
 	nodes    []graph.UID
 	resolved []value.Value // parallel to nodes
-	edges    map[string]*wantedEdges
+	edges    map[edgeKind]*wantedEdges
 }
 
-// wantedEdges contains the starts and the ends of the relationships of one type, and the result of reading them.
+// edgeKind stands for the first or the further relationships of a type.
+type edgeKind struct {
+	typ       string
+	isFurther bool
+}
+
+// edgeOf returns the edge whose facets are the properties of a relationship.
+func edgeOf(v value.Value) (kind edgeKind, start, target graph.UID) {
+	start, end := v.Ends()
+	return edgeKind{v.Type(), v.Further() != 0}, start, cmp.Or(v.Further(), end)
+}
+
+// wantedEdges contains the starts and the targets of the edges of one kind, and the result of reading them.
 type wantedEdges struct {
 	starts, ends []graph.UID
-	result       *task.Result
+	result       *task.Result // nil if the predicate does not exist
 	maps         PropertyMaps
 }
 
@@ -90,14 +103,14 @@ func (r *resolver) collect(v value.Value) (bytes int) {
 		r.nodes = appendUID(r.nodes, v.UID())
 	case k == value.Relationship && r.detail&RelationshipProperties != 0 && v.Properties().IsNull():
 		if r.edges == nil {
-			r.edges = map[string]*wantedEdges{}
+			r.edges = map[edgeKind]*wantedEdges{}
 		}
-		w := r.edges[v.Type()]
+		kind, start, end := edgeOf(v)
+		w := r.edges[kind]
 		if w == nil {
 			w = &wantedEdges{}
-			r.edges[v.Type()] = w
+			r.edges[kind] = w
 		}
-		start, end := v.Ends()
 		w.starts, w.ends = appendUID(w.starts, start), appendUID(w.ends, end)
 		return v.HeapBytes()
 	case r.detail&Nested != 0 && v.Depth() > 0:
@@ -151,22 +164,38 @@ func (r *resolver) read() error {
 	if err := r.Meter.CheckSize(4 * len(batch) * len(r.nodes)); err != nil { // the offsets of the results, which no task limits
 		return err
 	}
-	firstEdges, names := len(batch), slices.Sorted(maps.Keys(r.edges))
-	for _, name := range names {
-		w := r.edges[name]
-		w.starts = sorted(w.starts)
+	firstEdges := len(batch)
+	var wanted []*wantedEdges
+	for kind, w := range r.edges {
+		p := r.predicateOf(kind)
+		if p == nil {
+			continue
+		}
+		w.starts, wanted = sorted(w.starts), append(wanted, w)
 		batch = append(batch, task.Task{
-			Kind: task.Edges, Predicate: r.Schema.Resolve(name), Frontier: w.starts, Within: uidset.OfSlice(sorted(w.ends)), Facets: allFacets,
+			Kind: task.Edges, Predicate: p.Name, Frontier: w.starts, Within: uidset.OfSlice(sorted(w.ends)), Facets: allFacets,
 		})
 	}
 	results, err := r.run(task.Limits{Bytes: r.Meter.limits().Bytes}, batch) // the statement has already followed these edges
 	if err != nil {
 		return err
 	}
-	for i, name := range names {
-		r.edges[name].result = &results[firstEdges+i]
+	for i, w := range wanted {
+		w.result = &results[firstEdges+i]
 	}
 	return r.buildNodes(predicates, results, hasLabels)
+}
+
+// predicateOf returns the predicate with the edges of a kind, or nil.
+func (r *resolver) predicateOf(kind edgeKind) *schema.Predicate {
+	list := r.Types([]string{kind.typ})
+	switch {
+	case len(list) == 0:
+		return nil
+	case kind.isFurther:
+		return r.companion(list[0], false)
+	}
+	return list[0]
 }
 
 // buildNodes sets r.resolved. results has the values of each predicate, and then perhaps the labels.
@@ -203,10 +232,10 @@ func (r *resolver) buildNodes(predicates []*schema.Predicate, results []task.Res
 func appendProperties(keys []string, values []value.Value, p *schema.Predicate, res *task.Result, n int) ([]string, []value.Value) {
 	from, to := res.Offsets[n], res.Offsets[n+1]
 	if p.List && from < to {
-		return append(keys, p.Name.Name), append(values, listOf(res.Values[from:to]))
+		return append(keys, storedname.Name(p.Name.Name)), append(values, listOf(res.Values[from:to]))
 	}
 	for i := from; i < to; i++ {
-		key := p.Name.Name
+		key := storedname.Name(p.Name.Name)
 		if res.Langs != nil && res.Langs[i] != "" {
 			key += "@" + res.Langs[i]
 		}
@@ -222,8 +251,8 @@ func (r *resolver) replace(v value.Value) value.Value {
 		i, _ := slices.BinarySearch(r.nodes, v.UID())
 		return r.resolved[i]
 	case k == value.Relationship && r.detail&RelationshipProperties != 0 && v.Properties().IsNull():
-		start, end := v.Ends()
-		return value.OfRelationship(v.Type(), start, end, r.edges[v.Type()].propertiesOf(start, end))
+		kind, start, target := edgeOf(v)
+		return v.WithProperties(r.edges[kind].propertiesOf(start, target))
 	case r.detail&Nested == 0 || v.Depth() == 0:
 		return v
 	}
@@ -241,10 +270,13 @@ func (r *resolver) replace(v value.Value) value.Value {
 }
 
 func (w *wantedEdges) propertiesOf(start, end graph.UID) value.Value {
+	if w.result == nil {
+		return emptyMap
+	}
 	row, _ := slices.BinarySearch(w.starts, start)
 	from, to := int(w.result.Offsets[row]), int(w.result.Offsets[row+1])
 	if i, ok := slices.BinarySearch(w.result.Targets[from:to], end); ok && w.result.Facets != nil {
-		return w.maps.Of(w.result.Facets[from+i])
+		return w.maps.Of(withoutEnd(w.result.Facets[from+i]))
 	}
 	return emptyMap
 }
