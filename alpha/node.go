@@ -146,7 +146,7 @@ func (n *Node) build() {
 		Audit: n.cfg.Audit, AuditRequests: n.cfg.AuditRequests,
 		HomeLease: leases.HomeLease,
 	})
-	n.cypher = cypher.New(cypher.Config{Runner: n.txns.Runner(), Version: n.cfg.Version})
+	n.cypher = cypher.New(cypher.Config{Runner: n.txns.Runner(), Schema: n.txns.SchemaChanger(), Version: n.cfg.Version})
 	source := &changes.Source{
 		Peers: n.peers, Shard: n.shard, Guard: n.guard, Gaps: &changes.Gaps{Zero: n.zero},
 		MaxBytes: int(min(32<<20, n.cfg.MemoryBytes/32)), // a quarter of what the requests of one client may reserve

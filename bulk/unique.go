@@ -19,6 +19,11 @@ func (c *client) removeRules(ctx context.Context) (string, error) {
 	for _, t := range c.node.Schema().Types() {
 		if plain := *t; len(t.Unique) > 0 {
 			plain.Unique = nil
+			if len(t.Named) > 0 { // a new definition would keep the constraints that have names
+				if err := c.Alter(ctx, &api.Operation{DropOp: api.Operation_TYPE, DropValue: t.Name}); err != nil {
+					return "", err
+				}
+			}
 			with, without = append(t.AppendText(with), '\n'), append(plain.AppendText(without), '\n')
 		}
 	}

@@ -1,6 +1,7 @@
 package query
 
 import (
+	"encoding/json"
 	"slices"
 
 	"dragg/dql"
@@ -141,6 +142,10 @@ func appendType(dst []byte, t *schema.Type) []byte {
 	}
 	if len(t.Unique) > 0 {
 		dst = append(dst, ']')
+	}
+	if len(t.Named) > 0 {
+		named, _ := json.Marshal(t.Named) // it has only strings
+		dst = append(append(dst, `,"named":`...), named...)
 	}
 	return append(dst, '}')
 }

@@ -114,11 +114,14 @@ func DecodePredicate(b []byte) (*Predicate, error) {
 	return p, nil
 }
 
-// AppendBinary appends the stored form of t to dst: version, name, fields, and the fields of each @unique.
+// AppendBinary appends the stored form of t to dst: version, name, fields, the fields of each @unique, and the directives @named.
 func (t *Type) AppendBinary(dst []byte) []byte {
 	dst = appendStrings(appendString(append(dst, formVersion), t.Name), t.Fields)
 	for _, fields := range t.Unique {
 		dst = appendStrings(dst, fields)
+	}
+	if len(t.Named) > 0 {
+		dst = appendNamedBinary(dst, t.Named)
 	}
 	return dst
 }
@@ -130,9 +133,11 @@ func DecodeType(b []byte) (*Type, error) {
 	t := &Type{Name: r.text(), Fields: r.texts()}
 	for len(r.rest) > 0 {
 		fields := r.texts()
-		if t.Unique = append(t.Unique, fields); len(fields) == 0 {
-			r.fail("@unique without fields")
+		if len(fields) == 0 {
+			t.Named = r.named()
+			break
 		}
+		t.Unique = append(t.Unique, fields)
 	}
 	if err := r.end(); err != nil {
 		return nil, err

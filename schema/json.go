@@ -34,6 +34,7 @@ type JSONType struct {
 	Fields []JSONField `json:"fields"`
 	// Unique contains the fields of each directive @unique.
 	Unique [][]string `json:"unique,omitempty"`
+	Named  []Named    `json:"named,omitempty"`
 }
 
 // JSONField is a predicate of a type in the result of a schema query.
@@ -83,11 +84,12 @@ func (s JSON) Text() string {
 		b.WriteString(" .\n")
 	}
 	for _, t := range s.Types {
-		fmt.Fprintf(&b, "type %s ", appendName(nil, t.Name))
+		fmt.Fprintf(&b, "type %s", appendName(nil, t.Name))
 		for _, fields := range t.Unique {
-			fmt.Fprintf(&b, "%s ", appendUnique(nil, fields))
+			fmt.Fprintf(&b, " %s", appendUnique(nil, fields))
 		}
-		b.WriteString("{\n")
+		b.Write((&Type{Unique: t.Unique, Named: t.Named}).appendNamedText(nil))
+		b.WriteString(" {\n")
 		for _, f := range t.Fields {
 			fmt.Fprintf(&b, "  %s\n", appendName(nil, f.Name))
 		}

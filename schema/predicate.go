@@ -50,6 +50,8 @@ type Type struct {
 	Fields []string
 	// Unique contains the fields of each directive @unique; see UniqueRule.
 	Unique [][]string
+	// Named contains the indexes and constraints that Cypher has declared for the label.
+	Named []Named
 }
 
 // IsUID reports whether p is a predicate of edges.
@@ -117,5 +119,6 @@ func sameTokenizer(a, b tok.Tokenizer) bool { return a.ID() == b.ID() }
 
 // Equal reports whether t and u are the same definition.
 func (t *Type) Equal(u *Type) bool {
-	return t.Name == u.Name && slices.Equal(t.Fields, u.Fields) && slices.EqualFunc(t.Unique, u.Unique, slices.Equal)
+	return t.Name == u.Name && slices.Equal(t.Fields, u.Fields) && slices.EqualFunc(t.Unique, u.Unique, slices.Equal) &&
+		slices.EqualFunc(t.Named, u.Named, Named.Equal)
 }

@@ -153,14 +153,14 @@ func (s Snapshot) Check(u Update, hasData func(graph.Predicate) (bool, error)) e
 	after := s.With(u)
 	for _, t := range u.Types {
 		own := &View{Namespace: t.Namespace}
-		if err := s.In(own).checkType(after.In(own), t); err != nil {
+		if err := s.In(own).checkType(after.In(own), t, u.IsEdit); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s Snapshot) checkType(after Snapshot, t *Type) error {
+func (s Snapshot) checkType(after Snapshot, t *Type, isEdit bool) error {
 	if IsReserved(t.Name) {
 		if old, ok := s.Type(t.Name); ok && old.Equal(t) {
 			return nil
@@ -171,6 +171,9 @@ func (s Snapshot) checkType(after Snapshot, t *Type) error {
 			t.Name, graph.Reserved)
 	}
 	for _, f := range t.Fields {
+		if isEdit && slices.Contains(s.FieldsOf(t.Name), f) {
+			continue
+		}
 		if _, ok := after.Predicate(after.Resolve(strings.TrimPrefix(f, "~"))); !ok {
 			return fmt.Errorf("%w %s in type %s", ErrNoField, f, t.Name)
 		}

@@ -28,6 +28,8 @@ type Update struct {
 	DropTypes      []graph.Predicate
 	// GraphQL is the result of GraphQLDefinition; nil if the GraphQL schema does not change.
 	GraphQL *Type
+	// IsEdit reports that the definitions were derived from the current ones. A type may then keep a field whose predicate was dropped.
+	IsEdit bool
 }
 
 // SetNamespace moves the definitions to a namespace. No Snapshot may contain them yet.

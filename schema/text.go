@@ -86,7 +86,7 @@ func (t *Type) AppendText(dst []byte) []byte {
 	for _, fields := range t.Unique {
 		dst = appendUnique(append(dst, ' '), fields)
 	}
-	dst = append(dst, " {\n"...)
+	dst = append(t.appendNamedText(dst), " {\n"...)
 	for _, f := range t.Fields {
 		dst = append(dst, '\t')
 		dst = appendName(dst, f)

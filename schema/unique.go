@@ -124,10 +124,15 @@ func (p *parser) typeDirectives(def *Type) error {
 		if it, err = p.next(); err != nil {
 			return err
 		}
-		if it.kind != itemName || it.text != "unique" {
-			return fmt.Errorf(`a type has no directives except @unique; to drop it, send {"drop_op": "TYPE", "drop_value": %q}`, def.Name)
+		switch {
+		case it.kind == itemName && it.text == "unique":
+			err = p.unique(def)
+		case it.kind == itemName && it.text == "named":
+			err = p.named(def)
+		default:
+			err = fmt.Errorf(`a type has no directives except @unique and @named; to drop it, send {"drop_op": "TYPE", "drop_value": %q}`, def.Name)
 		}
-		if err := p.unique(def); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -179,12 +184,17 @@ func checkUniqueFields(t *Type) error {
 			}
 		}
 	}
-	return nil
+	return checkNamed(t)
 }
 
 // appendUnique appends the directive with the given fields.
 func appendUnique(dst []byte, fields []string) []byte {
-	dst = append(dst, "@unique("...)
+	return appendNames(append(dst, "@unique"...), fields)
+}
+
+// appendNames appends a list in parentheses.
+func appendNames(dst []byte, fields []string) []byte {
+	dst = append(dst, '(')
 	for i, f := range fields {
 		if i > 0 {
 			dst = append(dst, ", "...)

@@ -120,11 +120,13 @@ func (v *View) typeOf(t *Type) *Type {
 		forward, reverse := strings.CutPrefix(f, "~")
 		return !v.allows(f) && !(reverse && v.allows(forward))
 	}
-	if !slices.ContainsFunc(t.Fields, hidden) {
+	namesHidden := func(n Named) bool { return slices.ContainsFunc(n.Fields, hidden) }
+	if !slices.ContainsFunc(t.Fields, hidden) && !slices.ContainsFunc(t.Named, namesHidden) {
 		return t
 	}
 	return &Type{
 		Name: t.Name, Namespace: t.Namespace, Fields: slices.DeleteFunc(slices.Clone(t.Fields), hidden),
 		Unique: slices.DeleteFunc(slices.Clone(t.Unique), func(fields []string) bool { return slices.ContainsFunc(fields, hidden) }),
+		Named:  slices.DeleteFunc(slices.Clone(t.Named), namesHidden),
 	}
 }

@@ -1,8 +1,10 @@
 package zero
 
 import (
+	"bytes"
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -29,6 +31,7 @@ func (s *Server) ChangeSchema(ctx context.Context, a *pb.AlterRequest) (*pb.Alte
 	}
 	s.choosePlacement(a)
 	res, err := s.commits.proposeAt(ctx, func(ts uint64) *pb.ZeroEntry {
+		a = s.settleCondition(a) // the queue makes one change at a time, so the types cannot change before this one is applied
 		a.Ts, a.AtMs = ts, time.Now().UnixMilli()
 		return &pb.ZeroEntry{Alter: a, Format: formatOf(a)}
 	})
@@ -36,6 +39,22 @@ func (s *Server) ChangeSchema(ctx context.Context, a *pb.AlterRequest) (*pb.Alte
 		return nil, err
 	}
 	return res.(*pb.AlterReply), nil
+}
+
+// settleCondition returns a change without its condition. If the condition does not hold, it returns a change that is always stale. That
+// one still passes the log, because a repeated request must get its first reply.
+func (s *Server) settleCondition(a *pb.AlterRequest) *pb.AlterRequest {
+	c := a.IfTypes
+	if c == nil {
+		return a
+	}
+	ns := graph.Namespace(c.Namespace)
+	if bytes.Equal(c.Digest, schema.TypeDigest(s.machine.DecodedTypes(ns), func(name string) bool { return slices.Contains(c.Whole, name) })) {
+		a.IfTypes = nil
+		return a
+	}
+	missing := &pb.PredicateChange{Namespace: c.Namespace, Predicate: schema.TypeDefinitions(ns).Name, IfEpoch: math.MaxUint64}
+	return &pb.AlterRequest{RequestId: a.RequestId, Predicates: []*pb.PredicateChange{missing}}
 }
 
 // checkDefinitions rejects schema definitions that Alphas cannot decode, because an Alpha stops when it cannot apply one.

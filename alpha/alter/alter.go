@@ -156,7 +156,8 @@ func (a *Alterer) applyUpdate(ctx context.Context, update schema.Update, backgro
 		if startErr != nil {
 			return fmt.Errorf("allocating a timestamp: %w", startErr)
 		}
-		building, err = a.tryAlter(ctx, update, start.MaxCommitTs)
+		b := basis{schema: a.shard.State().Schema()}
+		building, err = a.tryAlter(ctx, b.schema.KeepingNamed(update), b, start.MaxCommitTs)
 		if !errors.Is(err, ErrStale) {
 			break
 		}

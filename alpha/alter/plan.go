@@ -27,7 +27,8 @@ type alterPlan struct {
 //
 // A value that is written between the check and the change could contradict the new definition. So tryAlter checks the data
 // twice: first all values while writes continue, then, behind a fence, the values that have changed since.
-func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, maxCommitTs graph.Timestamp) ([]*schema.Predicate, error) {
+func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, b basis, maxCommitTs graph.Timestamp) ([]*schema.Predicate, error) {
+	condition, lift := b.condition(update), func() error { return nil }
 	update = a.withParts(update)
 	plan, err := a.planAlter(ctx, update, a.peers.NewInspector(maxCommitTs, 0))
 	if err != nil {
@@ -44,10 +45,11 @@ func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, maxCommitT
 		return nil, err
 	}
 	if len(plan.checked) > 0 {
-		fenced, epochs, lift, err := a.fence(ctx, plan.checked)
+		fenced, epochs, unfence, err := a.fence(ctx, plan.checked)
 		if err != nil {
 			return nil, err
 		}
+		lift = unfence
 		if plan, err = a.planAlter(ctx, update, a.peers.NewInspector(fenced, maxCommitTs)); err == nil {
 			err = cmp.Or(a.checkPartVectors(ctx, update, fenced), rules.addTo(plan))
 		}
@@ -67,7 +69,14 @@ func (a *Alterer) tryAlter(ctx context.Context, update schema.Update, maxCommitT
 	if len(plan.change.Predicates)+len(plan.change.Types) == 0 {
 		return plan.building, nil
 	}
-	return plan.building, a.requestChange(ctx, plan.change)
+	plan.change.IfTypes, err = condition, ErrStale
+	if !update.IsEdit || b.hasSamePredicates(a.shard.State().Schema(), update) {
+		err = a.requestChange(ctx, plan.change)
+	}
+	if errors.Is(err, ErrStale) {
+		err = errors.Join(err, lift())
+	}
+	return plan.building, err
 }
 
 // withParts adds the other parts of split predicates to an update. Each part has the definition of its predicate.

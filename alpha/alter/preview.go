@@ -83,6 +83,7 @@ func (a *Alterer) Preview(ctx context.Context, ns graph.Namespace, text string) 
 	if update.Predicates, err = a.chooseTokenizers(ctx, update.Predicates); err != nil {
 		return nil, err
 	}
+	update = current.KeepingNamed(update)
 	all := a.withParts(update)
 	if _, err := a.planAlter(ctx, all, data); err != nil {
 		return nil, err

@@ -78,21 +78,18 @@ func (x *Exchange) extendTypes(ctx context.Context, theirs []*schema.Type) error
 	}
 	defer x.merging.Release(1)
 	for _, t := range theirs {
-		own, exists := x.cfg.Shard.State().Schema().In(&schema.View{Namespace: t.Namespace}).Type(t.Name)
-		next := schema.Type{Name: t.Name, Namespace: t.Namespace, Fields: slices.Clone(t.Fields), Unique: t.Unique}
-		if exists {
-			next.Unique = own.Unique // like an index, each site changes it separately
-			for _, f := range own.Fields {
-				if !slices.Contains(next.Fields, f) {
-					next.Fields = append(next.Fields, f)
+		err := x.cfg.Alterer.EditTypes(ctx, t.Namespace, func(now schema.Snapshot) (schema.Update, error) {
+			next := t.Clone()
+			if own, exists := now.Type(t.Name); exists {
+				next.Unique, next.Named = own.Unique, own.Named // like an index, each site changes them separately
+				next.AddFields(own.Fields...)
+				if len(next.Fields) == len(own.Fields) {
+					return schema.Update{}, nil
 				}
 			}
-			if len(next.Fields) == len(own.Fields) {
-				continue
-			}
-		}
-		change := &pb.SchemaChange{Namespace: uint64(t.Namespace), Type: t.Name, Definition: string(next.AppendText(nil))}
-		if err := x.cfg.Alterer.RestoreDefinition(ctx, change); err != nil {
+			return schema.Update{Types: []*schema.Type{next}}, nil
+		})
+		if err != nil {
 			return err
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/cluster"
+	"dragg/cluster/admin"
 	"dragg/graph"
 	"dragg/internal/audit"
 	"dragg/internal/metrics"
@@ -97,13 +98,18 @@ func New(c Config) *Executor {
 		MemoryBytes: c.MemoryBytes, AbortAfter: c.TxnAbortAfter, Secret: c.TxnSecret,
 	})
 	e.accounts = &accounts.Accounts{Replica: r, Gate: e.gate, Execute: e.executeNested}
-	e.schema = &schemachange.Changer{Replica: r, Staleness: e.staleness, Gate: e.gate, Accounts: e.accounts}
+	e.schema = &schemachange.Changer{
+		Replica: r, Staleness: e.staleness, Gate: e.gate, Accounts: e.accounts, Auditor: admin.Auditor{Log: c.Audit, Logger: c.Logger},
+	}
 	e.merger = &merge.Merger{Replica: r, Commits: e.commits, Guard: guard}
 	return e
 }
 
 // Runner returns the runner of transactions, for the front ends of other languages.
 func (e *Executor) Runner() *transaction.Runner { return e.runner }
+
+// SchemaChanger returns the part that changes the schema, for the front ends of other languages.
+func (e *Executor) SchemaChanger() *schemachange.Changer { return e.schema }
 
 // AddMetrics adds the metrics of client requests.
 func (e *Executor) AddMetrics(s *metrics.Set) {

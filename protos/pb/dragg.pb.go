@@ -1714,6 +1714,7 @@ type AlterRequest struct {
 	MinUid        uint64                 `protobuf:"varint,10,opt,name=min_uid,json=minUid,proto3" json:"min_uid,omitempty"`                 // Alphas allocate no uid below min_uid, because restored data uses these uids
 	Site          *OwnSite               `protobuf:"bytes,11,opt,name=site,proto3" json:"site,omitempty"`                                    // replaces the whole message
 	UidBounds     []uint64               `protobuf:"varint,16,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // ends of uids that data uses, in any range; see graph.UIDBounds
+	IfTypes       *TypeCondition         `protobuf:"bytes,17,opt,name=if_types,json=ifTypes,proto3" json:"if_types,omitempty"`               // the leading Zero checks and removes it, so it is no part of the log
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1832,6 +1833,74 @@ func (x *AlterRequest) GetUidBounds() []uint64 {
 	return nil
 }
 
+func (x *AlterRequest) GetIfTypes() *TypeCondition {
+	if x != nil {
+		return x.IfTypes
+	}
+	return nil
+}
+
+// TypeCondition makes a change stale if the types of a namespace differ from those with which it was prepared.
+type TypeCondition struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Namespace     uint64                 `protobuf:"varint,1,opt,name=namespace,proto3" json:"namespace,omitempty"`
+	Whole         []string               `protobuf:"bytes,2,rep,name=whole,proto3" json:"whole,omitempty"`   // types whose whole definitions count; of the others, only the directives @named do
+	Digest        []byte                 `protobuf:"bytes,3,opt,name=digest,proto3" json:"digest,omitempty"` // see schema.TypeDigest
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TypeCondition) Reset() {
+	*x = TypeCondition{}
+	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TypeCondition) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TypeCondition) ProtoMessage() {}
+
+func (x *TypeCondition) ProtoReflect() protoreflect.Message {
+	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TypeCondition.ProtoReflect.Descriptor instead.
+func (*TypeCondition) Descriptor() ([]byte, []int) {
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *TypeCondition) GetNamespace() uint64 {
+	if x != nil {
+		return x.Namespace
+	}
+	return 0
+}
+
+func (x *TypeCondition) GetWhole() []string {
+	if x != nil {
+		return x.Whole
+	}
+	return nil
+}
+
+func (x *TypeCondition) GetDigest() []byte {
+	if x != nil {
+		return x.Digest
+	}
+	return nil
+}
+
 // OwnSite describes this cluster as a site: a cluster that exchanges its changes with other clusters. It is absent if this
 // cluster is no site.
 type OwnSite struct {
@@ -1848,7 +1917,7 @@ type OwnSite struct {
 
 func (x *OwnSite) Reset() {
 	*x = OwnSite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	mi := &file_protos_pb_dragg_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1860,7 +1929,7 @@ func (x *OwnSite) String() string {
 func (*OwnSite) ProtoMessage() {}
 
 func (x *OwnSite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[17]
+	mi := &file_protos_pb_dragg_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1873,7 +1942,7 @@ func (x *OwnSite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnSite.ProtoReflect.Descriptor instead.
 func (*OwnSite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{17}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *OwnSite) GetId() uint32 {
@@ -1922,7 +1991,7 @@ type Topology struct {
 
 func (x *Topology) Reset() {
 	*x = Topology{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[18]
+	mi := &file_protos_pb_dragg_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1934,7 +2003,7 @@ func (x *Topology) String() string {
 func (*Topology) ProtoMessage() {}
 
 func (x *Topology) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[18]
+	mi := &file_protos_pb_dragg_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1947,7 +2016,7 @@ func (x *Topology) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Topology.ProtoReflect.Descriptor instead.
 func (*Topology) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{18}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Topology) GetVersion() uint64 {
@@ -2026,7 +2095,7 @@ type Site struct {
 
 func (x *Site) Reset() {
 	*x = Site{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[19]
+	mi := &file_protos_pb_dragg_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2038,7 +2107,7 @@ func (x *Site) String() string {
 func (*Site) ProtoMessage() {}
 
 func (x *Site) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[19]
+	mi := &file_protos_pb_dragg_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2051,7 +2120,7 @@ func (x *Site) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Site.ProtoReflect.Descriptor instead.
 func (*Site) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{19}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Site) GetId() uint32 {
@@ -2099,7 +2168,7 @@ type SiteLink struct {
 
 func (x *SiteLink) Reset() {
 	*x = SiteLink{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[20]
+	mi := &file_protos_pb_dragg_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2111,7 +2180,7 @@ func (x *SiteLink) String() string {
 func (*SiteLink) ProtoMessage() {}
 
 func (x *SiteLink) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[20]
+	mi := &file_protos_pb_dragg_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2124,7 +2193,7 @@ func (x *SiteLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteLink.ProtoReflect.Descriptor instead.
 func (*SiteLink) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{20}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *SiteLink) GetA() uint32 {
@@ -2160,7 +2229,7 @@ type Access struct {
 
 func (x *Access) Reset() {
 	*x = Access{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[21]
+	mi := &file_protos_pb_dragg_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2172,7 +2241,7 @@ func (x *Access) String() string {
 func (*Access) ProtoMessage() {}
 
 func (x *Access) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[21]
+	mi := &file_protos_pb_dragg_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2185,7 +2254,7 @@ func (x *Access) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Access.ProtoReflect.Descriptor instead.
 func (*Access) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{21}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Access) GetEnabled() bool {
@@ -2273,7 +2342,7 @@ type NodeRule struct {
 
 func (x *NodeRule) Reset() {
 	*x = NodeRule{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[22]
+	mi := &file_protos_pb_dragg_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2285,7 +2354,7 @@ func (x *NodeRule) String() string {
 func (*NodeRule) ProtoMessage() {}
 
 func (x *NodeRule) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[22]
+	mi := &file_protos_pb_dragg_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2298,7 +2367,7 @@ func (x *NodeRule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeRule.ProtoReflect.Descriptor instead.
 func (*NodeRule) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{22}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *NodeRule) GetNamespace() uint64 {
@@ -2351,7 +2420,7 @@ type GroupLimits struct {
 
 func (x *GroupLimits) Reset() {
 	*x = GroupLimits{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[23]
+	mi := &file_protos_pb_dragg_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2363,7 +2432,7 @@ func (x *GroupLimits) String() string {
 func (*GroupLimits) ProtoMessage() {}
 
 func (x *GroupLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[23]
+	mi := &file_protos_pb_dragg_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2376,7 +2445,7 @@ func (x *GroupLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupLimits.ProtoReflect.Descriptor instead.
 func (*GroupLimits) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{23}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *GroupLimits) GetNamespace() uint64 {
@@ -2436,7 +2505,7 @@ type ProgramToken struct {
 
 func (x *ProgramToken) Reset() {
 	*x = ProgramToken{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[24]
+	mi := &file_protos_pb_dragg_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2448,7 +2517,7 @@ func (x *ProgramToken) String() string {
 func (*ProgramToken) ProtoMessage() {}
 
 func (x *ProgramToken) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[24]
+	mi := &file_protos_pb_dragg_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2461,7 +2530,7 @@ func (x *ProgramToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProgramToken.ProtoReflect.Descriptor instead.
 func (*ProgramToken) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{24}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ProgramToken) GetName() string {
@@ -2518,7 +2587,7 @@ type SigningKey struct {
 
 func (x *SigningKey) Reset() {
 	*x = SigningKey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[25]
+	mi := &file_protos_pb_dragg_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2530,7 +2599,7 @@ func (x *SigningKey) String() string {
 func (*SigningKey) ProtoMessage() {}
 
 func (x *SigningKey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[25]
+	mi := &file_protos_pb_dragg_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2543,7 +2612,7 @@ func (x *SigningKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SigningKey.ProtoReflect.Descriptor instead.
 func (*SigningKey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{25}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *SigningKey) GetId() uint64 {
@@ -2578,7 +2647,7 @@ type AccessNamespace struct {
 
 func (x *AccessNamespace) Reset() {
 	*x = AccessNamespace{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[26]
+	mi := &file_protos_pb_dragg_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2590,7 +2659,7 @@ func (x *AccessNamespace) String() string {
 func (*AccessNamespace) ProtoMessage() {}
 
 func (x *AccessNamespace) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[26]
+	mi := &file_protos_pb_dragg_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2603,7 +2672,7 @@ func (x *AccessNamespace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessNamespace.ProtoReflect.Descriptor instead.
 func (*AccessNamespace) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{26}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *AccessNamespace) GetId() uint64 {
@@ -2640,7 +2709,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[27]
+	mi := &file_protos_pb_dragg_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2652,7 +2721,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[27]
+	mi := &file_protos_pb_dragg_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2665,7 +2734,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{27}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Revocation) GetNamespace() uint64 {
@@ -2719,7 +2788,7 @@ type AccessChange struct {
 
 func (x *AccessChange) Reset() {
 	*x = AccessChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[28]
+	mi := &file_protos_pb_dragg_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2731,7 +2800,7 @@ func (x *AccessChange) String() string {
 func (*AccessChange) ProtoMessage() {}
 
 func (x *AccessChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[28]
+	mi := &file_protos_pb_dragg_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2744,7 +2813,7 @@ func (x *AccessChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChange.ProtoReflect.Descriptor instead.
 func (*AccessChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{28}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AccessChange) GetEnable() bool {
@@ -2857,7 +2926,7 @@ type CompletedAlter struct {
 
 func (x *CompletedAlter) Reset() {
 	*x = CompletedAlter{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[29]
+	mi := &file_protos_pb_dragg_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2869,7 +2938,7 @@ func (x *CompletedAlter) String() string {
 func (*CompletedAlter) ProtoMessage() {}
 
 func (x *CompletedAlter) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[29]
+	mi := &file_protos_pb_dragg_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2882,7 +2951,7 @@ func (x *CompletedAlter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompletedAlter.ProtoReflect.Descriptor instead.
 func (*CompletedAlter) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{29}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *CompletedAlter) GetRequestId() uint64 {
@@ -2924,7 +2993,7 @@ type PredicateChange struct {
 
 func (x *PredicateChange) Reset() {
 	*x = PredicateChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[30]
+	mi := &file_protos_pb_dragg_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2936,7 +3005,7 @@ func (x *PredicateChange) String() string {
 func (*PredicateChange) ProtoMessage() {}
 
 func (x *PredicateChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[30]
+	mi := &file_protos_pb_dragg_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2949,7 +3018,7 @@ func (x *PredicateChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateChange.ProtoReflect.Descriptor instead.
 func (*PredicateChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{30}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *PredicateChange) GetNamespace() uint64 {
@@ -3026,7 +3095,7 @@ type TypeChange struct {
 
 func (x *TypeChange) Reset() {
 	*x = TypeChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[31]
+	mi := &file_protos_pb_dragg_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3038,7 +3107,7 @@ func (x *TypeChange) String() string {
 func (*TypeChange) ProtoMessage() {}
 
 func (x *TypeChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[31]
+	mi := &file_protos_pb_dragg_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3051,7 +3120,7 @@ func (x *TypeChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypeChange.ProtoReflect.Descriptor instead.
 func (*TypeChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{31}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *TypeChange) GetName() string {
@@ -3087,7 +3156,7 @@ type AlterReply struct {
 
 func (x *AlterReply) Reset() {
 	*x = AlterReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[32]
+	mi := &file_protos_pb_dragg_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3099,7 +3168,7 @@ func (x *AlterReply) String() string {
 func (*AlterReply) ProtoMessage() {}
 
 func (x *AlterReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[32]
+	mi := &file_protos_pb_dragg_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3112,7 +3181,7 @@ func (x *AlterReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterReply.ProtoReflect.Descriptor instead.
 func (*AlterReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{32}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AlterReply) GetStale() bool {
@@ -3168,7 +3237,7 @@ type Tablet struct {
 
 func (x *Tablet) Reset() {
 	*x = Tablet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[33]
+	mi := &file_protos_pb_dragg_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3180,7 +3249,7 @@ func (x *Tablet) String() string {
 func (*Tablet) ProtoMessage() {}
 
 func (x *Tablet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[33]
+	mi := &file_protos_pb_dragg_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3193,7 +3262,7 @@ func (x *Tablet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tablet.ProtoReflect.Descriptor instead.
 func (*Tablet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{33}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Tablet) GetNamespace() uint64 {
@@ -3313,7 +3382,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[34]
+	mi := &file_protos_pb_dragg_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3325,7 +3394,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[34]
+	mi := &file_protos_pb_dragg_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3338,7 +3407,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{34}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Move) GetId() uint64 {
@@ -3416,7 +3485,7 @@ type EndedMove struct {
 
 func (x *EndedMove) Reset() {
 	*x = EndedMove{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[35]
+	mi := &file_protos_pb_dragg_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3428,7 +3497,7 @@ func (x *EndedMove) String() string {
 func (*EndedMove) ProtoMessage() {}
 
 func (x *EndedMove) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[35]
+	mi := &file_protos_pb_dragg_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3441,7 +3510,7 @@ func (x *EndedMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndedMove.ProtoReflect.Descriptor instead.
 func (*EndedMove) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{35}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *EndedMove) GetId() uint64 {
@@ -3527,7 +3596,7 @@ type PreviousCopy struct {
 
 func (x *PreviousCopy) Reset() {
 	*x = PreviousCopy{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[36]
+	mi := &file_protos_pb_dragg_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3539,7 +3608,7 @@ func (x *PreviousCopy) String() string {
 func (*PreviousCopy) ProtoMessage() {}
 
 func (x *PreviousCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[36]
+	mi := &file_protos_pb_dragg_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3552,7 +3621,7 @@ func (x *PreviousCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousCopy.ProtoReflect.Descriptor instead.
 func (*PreviousCopy) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{36}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *PreviousCopy) GetGroup() uint32 {
@@ -3601,7 +3670,7 @@ type MoveStep struct {
 
 func (x *MoveStep) Reset() {
 	*x = MoveStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[37]
+	mi := &file_protos_pb_dragg_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3613,7 +3682,7 @@ func (x *MoveStep) String() string {
 func (*MoveStep) ProtoMessage() {}
 
 func (x *MoveStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[37]
+	mi := &file_protos_pb_dragg_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3626,7 +3695,7 @@ func (x *MoveStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveStep.ProtoReflect.Descriptor instead.
 func (*MoveStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{37}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *MoveStep) GetTs() uint64 {
@@ -3738,7 +3807,7 @@ type MoveReply struct {
 
 func (x *MoveReply) Reset() {
 	*x = MoveReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[38]
+	mi := &file_protos_pb_dragg_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3750,7 +3819,7 @@ func (x *MoveReply) String() string {
 func (*MoveReply) ProtoMessage() {}
 
 func (x *MoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[38]
+	mi := &file_protos_pb_dragg_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3763,7 +3832,7 @@ func (x *MoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveReply.ProtoReflect.Descriptor instead.
 func (*MoveReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{38}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *MoveReply) GetTablet() *Tablet {
@@ -3792,7 +3861,7 @@ type Digest struct {
 
 func (x *Digest) Reset() {
 	*x = Digest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[39]
+	mi := &file_protos_pb_dragg_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3804,7 +3873,7 @@ func (x *Digest) String() string {
 func (*Digest) ProtoMessage() {}
 
 func (x *Digest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[39]
+	mi := &file_protos_pb_dragg_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3817,7 +3886,7 @@ func (x *Digest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Digest.ProtoReflect.Descriptor instead.
 func (*Digest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{39}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Digest) GetChanges() uint64 {
@@ -3862,7 +3931,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[40]
+	mi := &file_protos_pb_dragg_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3874,7 +3943,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[40]
+	mi := &file_protos_pb_dragg_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3887,7 +3956,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{40}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Event) GetSeq() uint64 {
@@ -3970,7 +4039,7 @@ type Decision struct {
 
 func (x *Decision) Reset() {
 	*x = Decision{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[41]
+	mi := &file_protos_pb_dragg_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3982,7 +4051,7 @@ func (x *Decision) String() string {
 func (*Decision) ProtoMessage() {}
 
 func (x *Decision) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[41]
+	mi := &file_protos_pb_dragg_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3995,7 +4064,7 @@ func (x *Decision) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decision.ProtoReflect.Descriptor instead.
 func (*Decision) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{41}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Decision) GetStartTs() uint64 {
@@ -4029,7 +4098,7 @@ type TabletSet struct {
 
 func (x *TabletSet) Reset() {
 	*x = TabletSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[42]
+	mi := &file_protos_pb_dragg_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4041,7 +4110,7 @@ func (x *TabletSet) String() string {
 func (*TabletSet) ProtoMessage() {}
 
 func (x *TabletSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[42]
+	mi := &file_protos_pb_dragg_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4054,7 +4123,7 @@ func (x *TabletSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletSet.ProtoReflect.Descriptor instead.
 func (*TabletSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{42}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *TabletSet) GetTablet() *Tablet {
@@ -4097,7 +4166,7 @@ type TabletDrop struct {
 
 func (x *TabletDrop) Reset() {
 	*x = TabletDrop{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[43]
+	mi := &file_protos_pb_dragg_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4109,7 +4178,7 @@ func (x *TabletDrop) String() string {
 func (*TabletDrop) ProtoMessage() {}
 
 func (x *TabletDrop) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[43]
+	mi := &file_protos_pb_dragg_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4122,7 +4191,7 @@ func (x *TabletDrop) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletDrop.ProtoReflect.Descriptor instead.
 func (*TabletDrop) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{43}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *TabletDrop) GetNamespace() uint64 {
@@ -4168,7 +4237,7 @@ type StreamBatch struct {
 
 func (x *StreamBatch) Reset() {
 	*x = StreamBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[44]
+	mi := &file_protos_pb_dragg_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4180,7 +4249,7 @@ func (x *StreamBatch) String() string {
 func (*StreamBatch) ProtoMessage() {}
 
 func (x *StreamBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[44]
+	mi := &file_protos_pb_dragg_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4193,7 +4262,7 @@ func (x *StreamBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamBatch.ProtoReflect.Descriptor instead.
 func (*StreamBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{44}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *StreamBatch) GetEvents() []*Event {
@@ -4252,7 +4321,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[45]
+	mi := &file_protos_pb_dragg_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4264,7 +4333,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[45]
+	mi := &file_protos_pb_dragg_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4277,7 +4346,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{45}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *JoinRequest) GetAddress() string {
@@ -4335,7 +4404,7 @@ type JoinReply struct {
 
 func (x *JoinReply) Reset() {
 	*x = JoinReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[46]
+	mi := &file_protos_pb_dragg_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4347,7 +4416,7 @@ func (x *JoinReply) String() string {
 func (*JoinReply) ProtoMessage() {}
 
 func (x *JoinReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[46]
+	mi := &file_protos_pb_dragg_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4360,7 +4429,7 @@ func (x *JoinReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinReply.ProtoReflect.Descriptor instead.
 func (*JoinReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{46}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *JoinReply) GetClusterId() string {
@@ -4416,7 +4485,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[47]
+	mi := &file_protos_pb_dragg_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4428,7 +4497,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[47]
+	mi := &file_protos_pb_dragg_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4441,7 +4510,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{47}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Member) GetId() uint64 {
@@ -4519,7 +4588,7 @@ type DrainRequest struct {
 
 func (x *DrainRequest) Reset() {
 	*x = DrainRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[48]
+	mi := &file_protos_pb_dragg_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4531,7 +4600,7 @@ func (x *DrainRequest) String() string {
 func (*DrainRequest) ProtoMessage() {}
 
 func (x *DrainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[48]
+	mi := &file_protos_pb_dragg_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4544,7 +4613,7 @@ func (x *DrainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainRequest.ProtoReflect.Descriptor instead.
 func (*DrainRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{48}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *DrainRequest) GetId() uint64 {
@@ -4584,7 +4653,7 @@ type RebalancePolicy struct {
 
 func (x *RebalancePolicy) Reset() {
 	*x = RebalancePolicy{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[49]
+	mi := &file_protos_pb_dragg_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4596,7 +4665,7 @@ func (x *RebalancePolicy) String() string {
 func (*RebalancePolicy) ProtoMessage() {}
 
 func (x *RebalancePolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[49]
+	mi := &file_protos_pb_dragg_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4609,7 +4678,7 @@ func (x *RebalancePolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RebalancePolicy.ProtoReflect.Descriptor instead.
 func (*RebalancePolicy) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{49}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *RebalancePolicy) GetOff() bool {
@@ -4673,7 +4742,7 @@ type RemoveNodeRequest struct {
 
 func (x *RemoveNodeRequest) Reset() {
 	*x = RemoveNodeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[50]
+	mi := &file_protos_pb_dragg_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4685,7 +4754,7 @@ func (x *RemoveNodeRequest) String() string {
 func (*RemoveNodeRequest) ProtoMessage() {}
 
 func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[50]
+	mi := &file_protos_pb_dragg_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4698,7 +4767,7 @@ func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveNodeRequest.ProtoReflect.Descriptor instead.
 func (*RemoveNodeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{50}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *RemoveNodeRequest) GetId() uint64 {
@@ -4731,7 +4800,7 @@ type RemoveReply struct {
 
 func (x *RemoveReply) Reset() {
 	*x = RemoveReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[51]
+	mi := &file_protos_pb_dragg_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4743,7 +4812,7 @@ func (x *RemoveReply) String() string {
 func (*RemoveReply) ProtoMessage() {}
 
 func (x *RemoveReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[51]
+	mi := &file_protos_pb_dragg_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4756,7 +4825,7 @@ func (x *RemoveReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveReply.ProtoReflect.Descriptor instead.
 func (*RemoveReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{51}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *RemoveReply) GetSeqs() map[uint32]uint64 {
@@ -4813,7 +4882,7 @@ type ZeroState struct {
 
 func (x *ZeroState) Reset() {
 	*x = ZeroState{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[52]
+	mi := &file_protos_pb_dragg_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4825,7 +4894,7 @@ func (x *ZeroState) String() string {
 func (*ZeroState) ProtoMessage() {}
 
 func (x *ZeroState) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[52]
+	mi := &file_protos_pb_dragg_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4838,7 +4907,7 @@ func (x *ZeroState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ZeroState.ProtoReflect.Descriptor instead.
 func (*ZeroState) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{52}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *ZeroState) GetVersion() uint32 {
@@ -5118,7 +5187,7 @@ type GroupStream struct {
 
 func (x *GroupStream) Reset() {
 	*x = GroupStream{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[53]
+	mi := &file_protos_pb_dragg_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5130,7 +5199,7 @@ func (x *GroupStream) String() string {
 func (*GroupStream) ProtoMessage() {}
 
 func (x *GroupStream) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[53]
+	mi := &file_protos_pb_dragg_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5143,7 +5212,7 @@ func (x *GroupStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupStream.ProtoReflect.Descriptor instead.
 func (*GroupStream) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{53}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *GroupStream) GetGroup() uint32 {
@@ -5181,7 +5250,7 @@ type OracleState struct {
 
 func (x *OracleState) Reset() {
 	*x = OracleState{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[54]
+	mi := &file_protos_pb_dragg_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5193,7 +5262,7 @@ func (x *OracleState) String() string {
 func (*OracleState) ProtoMessage() {}
 
 func (x *OracleState) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[54]
+	mi := &file_protos_pb_dragg_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5206,7 +5275,7 @@ func (x *OracleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OracleState.ProtoReflect.Descriptor instead.
 func (*OracleState) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{54}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *OracleState) GetFloor() uint64 {
@@ -5259,7 +5328,7 @@ type GroupEntry struct {
 
 func (x *GroupEntry) Reset() {
 	*x = GroupEntry{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[55]
+	mi := &file_protos_pb_dragg_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5271,7 +5340,7 @@ func (x *GroupEntry) String() string {
 func (*GroupEntry) ProtoMessage() {}
 
 func (x *GroupEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[55]
+	mi := &file_protos_pb_dragg_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5284,7 +5353,7 @@ func (x *GroupEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupEntry.ProtoReflect.Descriptor instead.
 func (*GroupEntry) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{55}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *GroupEntry) GetFormat() uint32 {
@@ -5347,7 +5416,7 @@ type TabletChunk struct {
 
 func (x *TabletChunk) Reset() {
 	*x = TabletChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[56]
+	mi := &file_protos_pb_dragg_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5359,7 +5428,7 @@ func (x *TabletChunk) String() string {
 func (*TabletChunk) ProtoMessage() {}
 
 func (x *TabletChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[56]
+	mi := &file_protos_pb_dragg_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5372,7 +5441,7 @@ func (x *TabletChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletChunk.ProtoReflect.Descriptor instead.
 func (*TabletChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{56}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *TabletChunk) GetNamespace() uint64 {
@@ -5453,7 +5522,7 @@ type Prewrite struct {
 
 func (x *Prewrite) Reset() {
 	*x = Prewrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[57]
+	mi := &file_protos_pb_dragg_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5465,7 +5534,7 @@ func (x *Prewrite) String() string {
 func (*Prewrite) ProtoMessage() {}
 
 func (x *Prewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[57]
+	mi := &file_protos_pb_dragg_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5478,7 +5547,7 @@ func (x *Prewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prewrite.ProtoReflect.Descriptor instead.
 func (*Prewrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{57}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Prewrite) GetStartTs() uint64 {
@@ -5555,7 +5624,7 @@ type ShardMeta struct {
 
 func (x *ShardMeta) Reset() {
 	*x = ShardMeta{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[58]
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5567,7 +5636,7 @@ func (x *ShardMeta) String() string {
 func (*ShardMeta) ProtoMessage() {}
 
 func (x *ShardMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[58]
+	mi := &file_protos_pb_dragg_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5580,7 +5649,7 @@ func (x *ShardMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShardMeta.ProtoReflect.Descriptor instead.
 func (*ShardMeta) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{58}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ShardMeta) GetVersion() uint32 {
@@ -5758,7 +5827,7 @@ type IncomingTablet struct {
 
 func (x *IncomingTablet) Reset() {
 	*x = IncomingTablet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5770,7 +5839,7 @@ func (x *IncomingTablet) String() string {
 func (*IncomingTablet) ProtoMessage() {}
 
 func (x *IncomingTablet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[59]
+	mi := &file_protos_pb_dragg_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5783,7 +5852,7 @@ func (x *IncomingTablet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingTablet.ProtoReflect.Descriptor instead.
 func (*IncomingTablet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{59}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *IncomingTablet) GetNamespace() uint64 {
@@ -5834,7 +5903,7 @@ type LocalBuild struct {
 
 func (x *LocalBuild) Reset() {
 	*x = LocalBuild{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5846,7 +5915,7 @@ func (x *LocalBuild) String() string {
 func (*LocalBuild) ProtoMessage() {}
 
 func (x *LocalBuild) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[60]
+	mi := &file_protos_pb_dragg_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5859,7 +5928,7 @@ func (x *LocalBuild) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalBuild.ProtoReflect.Descriptor instead.
 func (*LocalBuild) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{60}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *LocalBuild) GetIncarnation() uint64 {
@@ -5901,7 +5970,7 @@ type PendingBuild struct {
 
 func (x *PendingBuild) Reset() {
 	*x = PendingBuild{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5913,7 +5982,7 @@ func (x *PendingBuild) String() string {
 func (*PendingBuild) ProtoMessage() {}
 
 func (x *PendingBuild) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[61]
+	mi := &file_protos_pb_dragg_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5926,7 +5995,7 @@ func (x *PendingBuild) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PendingBuild.ProtoReflect.Descriptor instead.
 func (*PendingBuild) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{61}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *PendingBuild) GetNames() []string {
@@ -5970,7 +6039,7 @@ type NodeSample struct {
 
 func (x *NodeSample) Reset() {
 	*x = NodeSample{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5982,7 +6051,7 @@ func (x *NodeSample) String() string {
 func (*NodeSample) ProtoMessage() {}
 
 func (x *NodeSample) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[62]
+	mi := &file_protos_pb_dragg_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5995,7 +6064,7 @@ func (x *NodeSample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeSample.ProtoReflect.Descriptor instead.
 func (*NodeSample) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{62}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *NodeSample) GetClusterId() string {
@@ -6138,7 +6207,7 @@ type NodeEvent struct {
 
 func (x *NodeEvent) Reset() {
 	*x = NodeEvent{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6150,7 +6219,7 @@ func (x *NodeEvent) String() string {
 func (*NodeEvent) ProtoMessage() {}
 
 func (x *NodeEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[63]
+	mi := &file_protos_pb_dragg_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6163,7 +6232,7 @@ func (x *NodeEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeEvent.ProtoReflect.Descriptor instead.
 func (*NodeEvent) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{63}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *NodeEvent) GetTimeMs() int64 {
@@ -6213,7 +6282,7 @@ type RequestCounts struct {
 
 func (x *RequestCounts) Reset() {
 	*x = RequestCounts{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6225,7 +6294,7 @@ func (x *RequestCounts) String() string {
 func (*RequestCounts) ProtoMessage() {}
 
 func (x *RequestCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[64]
+	mi := &file_protos_pb_dragg_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6238,7 +6307,7 @@ func (x *RequestCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestCounts.ProtoReflect.Descriptor instead.
 func (*RequestCounts) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{64}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *RequestCounts) GetQueries() []uint64 {
@@ -6272,7 +6341,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6284,7 +6353,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[65]
+	mi := &file_protos_pb_dragg_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6297,7 +6366,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{65}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HistoryRequest) GetId() uint64 {
@@ -6326,7 +6395,7 @@ type HistoryReply struct {
 
 func (x *HistoryReply) Reset() {
 	*x = HistoryReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6338,7 +6407,7 @@ func (x *HistoryReply) String() string {
 func (*HistoryReply) ProtoMessage() {}
 
 func (x *HistoryReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[66]
+	mi := &file_protos_pb_dragg_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6351,7 +6420,7 @@ func (x *HistoryReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryReply.ProtoReflect.Descriptor instead.
 func (*HistoryReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{66}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *HistoryReply) GetNodes() []*NodeSample {
@@ -6400,7 +6469,7 @@ type HistoryPoint struct {
 
 func (x *HistoryPoint) Reset() {
 	*x = HistoryPoint{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6412,7 +6481,7 @@ func (x *HistoryPoint) String() string {
 func (*HistoryPoint) ProtoMessage() {}
 
 func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[67]
+	mi := &file_protos_pb_dragg_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6425,7 +6494,7 @@ func (x *HistoryPoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryPoint.ProtoReflect.Descriptor instead.
 func (*HistoryPoint) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{67}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *HistoryPoint) GetTimeMs() int64 {
@@ -6512,7 +6581,7 @@ type GroupReport struct {
 
 func (x *GroupReport) Reset() {
 	*x = GroupReport{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6524,7 +6593,7 @@ func (x *GroupReport) String() string {
 func (*GroupReport) ProtoMessage() {}
 
 func (x *GroupReport) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[68]
+	mi := &file_protos_pb_dragg_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6537,7 +6606,7 @@ func (x *GroupReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupReport.ProtoReflect.Descriptor instead.
 func (*GroupReport) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{68}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *GroupReport) GetGroup() uint32 {
@@ -6629,7 +6698,7 @@ type PredicateSet struct {
 
 func (x *PredicateSet) Reset() {
 	*x = PredicateSet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6641,7 +6710,7 @@ func (x *PredicateSet) String() string {
 func (*PredicateSet) ProtoMessage() {}
 
 func (x *PredicateSet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[69]
+	mi := &file_protos_pb_dragg_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6654,7 +6723,7 @@ func (x *PredicateSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PredicateSet.ProtoReflect.Descriptor instead.
 func (*PredicateSet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{69}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *PredicateSet) GetNamespace() uint64 {
@@ -6693,7 +6762,7 @@ type TabletLoad struct {
 
 func (x *TabletLoad) Reset() {
 	*x = TabletLoad{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6705,7 +6774,7 @@ func (x *TabletLoad) String() string {
 func (*TabletLoad) ProtoMessage() {}
 
 func (x *TabletLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[70]
+	mi := &file_protos_pb_dragg_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6718,7 +6787,7 @@ func (x *TabletLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
 func (*TabletLoad) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{70}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *TabletLoad) GetIncarnation() uint64 {
@@ -6781,7 +6850,7 @@ type MoveProgress struct {
 
 func (x *MoveProgress) Reset() {
 	*x = MoveProgress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6793,7 +6862,7 @@ func (x *MoveProgress) String() string {
 func (*MoveProgress) ProtoMessage() {}
 
 func (x *MoveProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[71]
+	mi := &file_protos_pb_dragg_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6806,7 +6875,7 @@ func (x *MoveProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProgress.ProtoReflect.Descriptor instead.
 func (*MoveProgress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{71}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *MoveProgress) GetId() uint64 {
@@ -6841,7 +6910,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6853,7 +6922,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[72]
+	mi := &file_protos_pb_dragg_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6866,7 +6935,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{72}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TransferLeaderRequest) GetGroup() uint32 {
@@ -6891,7 +6960,7 @@ type TransferLeaderReply struct {
 
 func (x *TransferLeaderReply) Reset() {
 	*x = TransferLeaderReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6903,7 +6972,7 @@ func (x *TransferLeaderReply) String() string {
 func (*TransferLeaderReply) ProtoMessage() {}
 
 func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[73]
+	mi := &file_protos_pb_dragg_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6916,7 +6985,7 @@ func (x *TransferLeaderReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderReply.ProtoReflect.Descriptor instead.
 func (*TransferLeaderReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{73}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
 }
 
 type IdentifyRequest struct {
@@ -6927,7 +6996,7 @@ type IdentifyRequest struct {
 
 func (x *IdentifyRequest) Reset() {
 	*x = IdentifyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6939,7 +7008,7 @@ func (x *IdentifyRequest) String() string {
 func (*IdentifyRequest) ProtoMessage() {}
 
 func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[74]
+	mi := &file_protos_pb_dragg_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6952,7 +7021,7 @@ func (x *IdentifyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyRequest.ProtoReflect.Descriptor instead.
 func (*IdentifyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{74}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
 }
 
 type IdentifyReply struct {
@@ -6966,7 +7035,7 @@ type IdentifyReply struct {
 
 func (x *IdentifyReply) Reset() {
 	*x = IdentifyReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6978,7 +7047,7 @@ func (x *IdentifyReply) String() string {
 func (*IdentifyReply) ProtoMessage() {}
 
 func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[75]
+	mi := &file_protos_pb_dragg_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6991,7 +7060,7 @@ func (x *IdentifyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentifyReply.ProtoReflect.Descriptor instead.
 func (*IdentifyReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{75}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *IdentifyReply) GetClusterId() string {
@@ -7029,7 +7098,7 @@ type TimestampsRequest struct {
 
 func (x *TimestampsRequest) Reset() {
 	*x = TimestampsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7041,7 +7110,7 @@ func (x *TimestampsRequest) String() string {
 func (*TimestampsRequest) ProtoMessage() {}
 
 func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[76]
+	mi := &file_protos_pb_dragg_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7054,7 +7123,7 @@ func (x *TimestampsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsRequest.ProtoReflect.Descriptor instead.
 func (*TimestampsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{76}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *TimestampsRequest) GetCount() uint32 {
@@ -7106,7 +7175,7 @@ type TimestampsReply struct {
 
 func (x *TimestampsReply) Reset() {
 	*x = TimestampsReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7118,7 +7187,7 @@ func (x *TimestampsReply) String() string {
 func (*TimestampsReply) ProtoMessage() {}
 
 func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[77]
+	mi := &file_protos_pb_dragg_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7131,7 +7200,7 @@ func (x *TimestampsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TimestampsReply.ProtoReflect.Descriptor instead.
 func (*TimestampsReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{77}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *TimestampsReply) GetFirst() uint64 {
@@ -7189,7 +7258,7 @@ type Quorum struct {
 
 func (x *Quorum) Reset() {
 	*x = Quorum{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7201,7 +7270,7 @@ func (x *Quorum) String() string {
 func (*Quorum) ProtoMessage() {}
 
 func (x *Quorum) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[78]
+	mi := &file_protos_pb_dragg_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7214,7 +7283,7 @@ func (x *Quorum) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quorum.ProtoReflect.Descriptor instead.
 func (*Quorum) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{78}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Quorum) GetClusterId() string {
@@ -7256,7 +7325,7 @@ type WitnessRequest struct {
 
 func (x *WitnessRequest) Reset() {
 	*x = WitnessRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7268,7 +7337,7 @@ func (x *WitnessRequest) String() string {
 func (*WitnessRequest) ProtoMessage() {}
 
 func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[79]
+	mi := &file_protos_pb_dragg_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7281,7 +7350,7 @@ func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
 func (*WitnessRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{79}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *WitnessRequest) GetClusterId() string {
@@ -7314,7 +7383,7 @@ type OutcomeRequest struct {
 
 func (x *OutcomeRequest) Reset() {
 	*x = OutcomeRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7326,7 +7395,7 @@ func (x *OutcomeRequest) String() string {
 func (*OutcomeRequest) ProtoMessage() {}
 
 func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[80]
+	mi := &file_protos_pb_dragg_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7339,7 +7408,7 @@ func (x *OutcomeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeRequest.ProtoReflect.Descriptor instead.
 func (*OutcomeRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{80}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *OutcomeRequest) GetStartTs() uint64 {
@@ -7359,7 +7428,7 @@ type OutcomeReply struct {
 
 func (x *OutcomeReply) Reset() {
 	*x = OutcomeReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7371,7 +7440,7 @@ func (x *OutcomeReply) String() string {
 func (*OutcomeReply) ProtoMessage() {}
 
 func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[81]
+	mi := &file_protos_pb_dragg_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7384,7 +7453,7 @@ func (x *OutcomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutcomeReply.ProtoReflect.Descriptor instead.
 func (*OutcomeReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{81}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *OutcomeReply) GetKnown() bool {
@@ -7410,7 +7479,7 @@ type LeaseRequest struct {
 
 func (x *LeaseRequest) Reset() {
 	*x = LeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7422,7 +7491,7 @@ func (x *LeaseRequest) String() string {
 func (*LeaseRequest) ProtoMessage() {}
 
 func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[82]
+	mi := &file_protos_pb_dragg_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7435,7 +7504,7 @@ func (x *LeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseRequest.ProtoReflect.Descriptor instead.
 func (*LeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{82}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *LeaseRequest) GetCount() uint64 {
@@ -7455,7 +7524,7 @@ type LeaseReply struct {
 
 func (x *LeaseReply) Reset() {
 	*x = LeaseReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7467,7 +7536,7 @@ func (x *LeaseReply) String() string {
 func (*LeaseReply) ProtoMessage() {}
 
 func (x *LeaseReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[83]
+	mi := &file_protos_pb_dragg_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7480,7 +7549,7 @@ func (x *LeaseReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaseReply.ProtoReflect.Descriptor instead.
 func (*LeaseReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{83}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *LeaseReply) GetFirst() uint64 {
@@ -7505,7 +7574,7 @@ type StateRequest struct {
 
 func (x *StateRequest) Reset() {
 	*x = StateRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7517,7 +7586,7 @@ func (x *StateRequest) String() string {
 func (*StateRequest) ProtoMessage() {}
 
 func (x *StateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[84]
+	mi := &file_protos_pb_dragg_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7530,7 +7599,7 @@ func (x *StateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateRequest.ProtoReflect.Descriptor instead.
 func (*StateRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{84}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
 }
 
 type StreamRequest struct {
@@ -7544,7 +7613,7 @@ type StreamRequest struct {
 
 func (x *StreamRequest) Reset() {
 	*x = StreamRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7556,7 +7625,7 @@ func (x *StreamRequest) String() string {
 func (*StreamRequest) ProtoMessage() {}
 
 func (x *StreamRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[85]
+	mi := &file_protos_pb_dragg_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7569,7 +7638,7 @@ func (x *StreamRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamRequest.ProtoReflect.Descriptor instead.
 func (*StreamRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{85}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *StreamRequest) GetGroup() uint32 {
@@ -7602,7 +7671,7 @@ type DemandRequest struct {
 
 func (x *DemandRequest) Reset() {
 	*x = DemandRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7614,7 +7683,7 @@ func (x *DemandRequest) String() string {
 func (*DemandRequest) ProtoMessage() {}
 
 func (x *DemandRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[86]
+	mi := &file_protos_pb_dragg_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7627,7 +7696,7 @@ func (x *DemandRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemandRequest.ProtoReflect.Descriptor instead.
 func (*DemandRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{86}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DemandRequest) GetGroup() uint32 {
@@ -7645,7 +7714,7 @@ type AckReply struct {
 
 func (x *AckReply) Reset() {
 	*x = AckReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7657,7 +7726,7 @@ func (x *AckReply) String() string {
 func (*AckReply) ProtoMessage() {}
 
 func (x *AckReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[87]
+	mi := &file_protos_pb_dragg_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7670,7 +7739,7 @@ func (x *AckReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckReply.ProtoReflect.Descriptor instead.
 func (*AckReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{87}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
 }
 
 // CallBatch contains the requests or replies that were waiting when it was sent.
@@ -7684,7 +7753,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7696,7 +7765,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[88]
+	mi := &file_protos_pb_dragg_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7709,7 +7778,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{88}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *CallBatch) GetMethods() []string {
@@ -7743,7 +7812,7 @@ type CallPart struct {
 
 func (x *CallPart) Reset() {
 	*x = CallPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7755,7 +7824,7 @@ func (x *CallPart) String() string {
 func (*CallPart) ProtoMessage() {}
 
 func (x *CallPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[89]
+	mi := &file_protos_pb_dragg_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7768,7 +7837,7 @@ func (x *CallPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallPart.ProtoReflect.Descriptor instead.
 func (*CallPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{89}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *CallPart) GetId() uint64 {
@@ -7841,7 +7910,7 @@ type RaftBatch struct {
 
 func (x *RaftBatch) Reset() {
 	*x = RaftBatch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7853,7 +7922,7 @@ func (x *RaftBatch) String() string {
 func (*RaftBatch) ProtoMessage() {}
 
 func (x *RaftBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[90]
+	mi := &file_protos_pb_dragg_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7866,7 +7935,7 @@ func (x *RaftBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftBatch.ProtoReflect.Descriptor instead.
 func (*RaftBatch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{90}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *RaftBatch) GetClusterId() string {
@@ -7912,7 +7981,7 @@ type RaftAck struct {
 
 func (x *RaftAck) Reset() {
 	*x = RaftAck{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7924,7 +7993,7 @@ func (x *RaftAck) String() string {
 func (*RaftAck) ProtoMessage() {}
 
 func (x *RaftAck) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[91]
+	mi := &file_protos_pb_dragg_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7937,7 +8006,7 @@ func (x *RaftAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RaftAck.ProtoReflect.Descriptor instead.
 func (*RaftAck) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{91}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
 }
 
 type SnapshotRequest struct {
@@ -7952,7 +8021,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7964,7 +8033,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[92]
+	mi := &file_protos_pb_dragg_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7977,7 +8046,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{92}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *SnapshotRequest) GetClusterId() string {
@@ -8017,7 +8086,7 @@ type SnapshotChunk struct {
 
 func (x *SnapshotChunk) Reset() {
 	*x = SnapshotChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8029,7 +8098,7 @@ func (x *SnapshotChunk) String() string {
 func (*SnapshotChunk) ProtoMessage() {}
 
 func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[93]
+	mi := &file_protos_pb_dragg_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8042,7 +8111,7 @@ func (x *SnapshotChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotChunk.ProtoReflect.Descriptor instead.
 func (*SnapshotChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{93}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *SnapshotChunk) GetData() []byte {
@@ -8063,7 +8132,7 @@ type ConfirmRequest struct {
 
 func (x *ConfirmRequest) Reset() {
 	*x = ConfirmRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8075,7 +8144,7 @@ func (x *ConfirmRequest) String() string {
 func (*ConfirmRequest) ProtoMessage() {}
 
 func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[94]
+	mi := &file_protos_pb_dragg_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8088,7 +8157,7 @@ func (x *ConfirmRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{94}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ConfirmRequest) GetFollower() string {
@@ -8120,7 +8189,7 @@ type ConfirmReply struct {
 
 func (x *ConfirmReply) Reset() {
 	*x = ConfirmReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8132,7 +8201,7 @@ func (x *ConfirmReply) String() string {
 func (*ConfirmReply) ProtoMessage() {}
 
 func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[95]
+	mi := &file_protos_pb_dragg_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8145,7 +8214,7 @@ func (x *ConfirmReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReply.ProtoReflect.Descriptor instead.
 func (*ConfirmReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{95}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
 }
 
 type FollowRequest struct {
@@ -8165,7 +8234,7 @@ type FollowRequest struct {
 
 func (x *FollowRequest) Reset() {
 	*x = FollowRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8177,7 +8246,7 @@ func (x *FollowRequest) String() string {
 func (*FollowRequest) ProtoMessage() {}
 
 func (x *FollowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[96]
+	mi := &file_protos_pb_dragg_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8190,7 +8259,7 @@ func (x *FollowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowRequest.ProtoReflect.Descriptor instead.
 func (*FollowRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{96}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *FollowRequest) GetAfter() uint64 {
@@ -8256,7 +8325,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8268,7 +8337,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[97]
+	mi := &file_protos_pb_dragg_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8281,7 +8350,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{97}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Transaction) GetCommitTs() uint64 {
@@ -8329,7 +8398,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8341,7 +8410,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[98]
+	mi := &file_protos_pb_dragg_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8354,7 +8423,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{98}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Change) GetCommitTs() uint64 {
@@ -8425,7 +8494,7 @@ type Object struct {
 
 func (x *Object) Reset() {
 	*x = Object{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8437,7 +8506,7 @@ func (x *Object) String() string {
 func (*Object) ProtoMessage() {}
 
 func (x *Object) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[99]
+	mi := &file_protos_pb_dragg_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8450,7 +8519,7 @@ func (x *Object) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Object.ProtoReflect.Descriptor instead.
 func (*Object) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{99}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Object) GetType() string {
@@ -8485,7 +8554,7 @@ type ObjectFacet struct {
 
 func (x *ObjectFacet) Reset() {
 	*x = ObjectFacet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8497,7 +8566,7 @@ func (x *ObjectFacet) String() string {
 func (*ObjectFacet) ProtoMessage() {}
 
 func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[100]
+	mi := &file_protos_pb_dragg_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8510,7 +8579,7 @@ func (x *ObjectFacet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectFacet.ProtoReflect.Descriptor instead.
 func (*ObjectFacet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{100}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *ObjectFacet) GetKey() string {
@@ -8548,7 +8617,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8560,7 +8629,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[101]
+	mi := &file_protos_pb_dragg_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8573,7 +8642,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{101}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BackupRequest) GetFollower() string {
@@ -8633,7 +8702,7 @@ type BackupPart struct {
 
 func (x *BackupPart) Reset() {
 	*x = BackupPart{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8645,7 +8714,7 @@ func (x *BackupPart) String() string {
 func (*BackupPart) ProtoMessage() {}
 
 func (x *BackupPart) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[102]
+	mi := &file_protos_pb_dragg_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8658,7 +8727,7 @@ func (x *BackupPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupPart.ProtoReflect.Descriptor instead.
 func (*BackupPart) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{102}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *BackupPart) GetTransactions() []*Transaction {
@@ -8717,7 +8786,7 @@ type EdgeBlock struct {
 
 func (x *EdgeBlock) Reset() {
 	*x = EdgeBlock{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8729,7 +8798,7 @@ func (x *EdgeBlock) String() string {
 func (*EdgeBlock) ProtoMessage() {}
 
 func (x *EdgeBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[103]
+	mi := &file_protos_pb_dragg_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8742,7 +8811,7 @@ func (x *EdgeBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeBlock.ProtoReflect.Descriptor instead.
 func (*EdgeBlock) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{103}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *EdgeBlock) GetCommitTs() uint64 {
@@ -8794,7 +8863,7 @@ type RestoreStep struct {
 
 func (x *RestoreStep) Reset() {
 	*x = RestoreStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8806,7 +8875,7 @@ func (x *RestoreStep) String() string {
 func (*RestoreStep) ProtoMessage() {}
 
 func (x *RestoreStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[104]
+	mi := &file_protos_pb_dragg_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8819,7 +8888,7 @@ func (x *RestoreStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreStep.ProtoReflect.Descriptor instead.
 func (*RestoreStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{104}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *RestoreStep) GetKind() RestoreStepKind {
@@ -8875,7 +8944,7 @@ type BackupBegin struct {
 
 func (x *BackupBegin) Reset() {
 	*x = BackupBegin{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8887,7 +8956,7 @@ func (x *BackupBegin) String() string {
 func (*BackupBegin) ProtoMessage() {}
 
 func (x *BackupBegin) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[105]
+	mi := &file_protos_pb_dragg_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8900,7 +8969,7 @@ func (x *BackupBegin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupBegin.ProtoReflect.Descriptor instead.
 func (*BackupBegin) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{105}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *BackupBegin) GetCluster() string {
@@ -8983,7 +9052,7 @@ type BackupFile struct {
 
 func (x *BackupFile) Reset() {
 	*x = BackupFile{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8995,7 +9064,7 @@ func (x *BackupFile) String() string {
 func (*BackupFile) ProtoMessage() {}
 
 func (x *BackupFile) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[106]
+	mi := &file_protos_pb_dragg_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9008,7 +9077,7 @@ func (x *BackupFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupFile.ProtoReflect.Descriptor instead.
 func (*BackupFile) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{106}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *BackupFile) GetParts() []*BackupPart {
@@ -9031,7 +9100,7 @@ type RestoreReply struct {
 
 func (x *RestoreReply) Reset() {
 	*x = RestoreReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9043,7 +9112,7 @@ func (x *RestoreReply) String() string {
 func (*RestoreReply) ProtoMessage() {}
 
 func (x *RestoreReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[107]
+	mi := &file_protos_pb_dragg_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9056,7 +9125,7 @@ func (x *RestoreReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreReply.ProtoReflect.Descriptor instead.
 func (*RestoreReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{107}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *RestoreReply) GetIsRecorded() bool {
@@ -9105,7 +9174,7 @@ type SchemaChange struct {
 
 func (x *SchemaChange) Reset() {
 	*x = SchemaChange{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9117,7 +9186,7 @@ func (x *SchemaChange) String() string {
 func (*SchemaChange) ProtoMessage() {}
 
 func (x *SchemaChange) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[108]
+	mi := &file_protos_pb_dragg_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9130,7 +9199,7 @@ func (x *SchemaChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SchemaChange.ProtoReflect.Descriptor instead.
 func (*SchemaChange) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{108}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *SchemaChange) GetTs() uint64 {
@@ -9190,7 +9259,7 @@ type BoltAddressRequest struct {
 
 func (x *BoltAddressRequest) Reset() {
 	*x = BoltAddressRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9202,7 +9271,7 @@ func (x *BoltAddressRequest) String() string {
 func (*BoltAddressRequest) ProtoMessage() {}
 
 func (x *BoltAddressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[109]
+	mi := &file_protos_pb_dragg_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9215,7 +9284,7 @@ func (x *BoltAddressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoltAddressRequest.ProtoReflect.Descriptor instead.
 func (*BoltAddressRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{109}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
 }
 
 type BoltAddress struct {
@@ -9228,7 +9297,7 @@ type BoltAddress struct {
 
 func (x *BoltAddress) Reset() {
 	*x = BoltAddress{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9240,7 +9309,7 @@ func (x *BoltAddress) String() string {
 func (*BoltAddress) ProtoMessage() {}
 
 func (x *BoltAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[110]
+	mi := &file_protos_pb_dragg_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9253,7 +9322,7 @@ func (x *BoltAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BoltAddress.ProtoReflect.Descriptor instead.
 func (*BoltAddress) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{110}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *BoltAddress) GetClusterId() string {
@@ -9279,7 +9348,7 @@ type JobRequest struct {
 
 func (x *JobRequest) Reset() {
 	*x = JobRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9291,7 +9360,7 @@ func (x *JobRequest) String() string {
 func (*JobRequest) ProtoMessage() {}
 
 func (x *JobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[111]
+	mi := &file_protos_pb_dragg_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9304,7 +9373,7 @@ func (x *JobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobRequest.ProtoReflect.Descriptor instead.
 func (*JobRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{111}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *JobRequest) GetId() uint64 {
@@ -9327,7 +9396,7 @@ type JobReply struct {
 
 func (x *JobReply) Reset() {
 	*x = JobReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9339,7 +9408,7 @@ func (x *JobReply) String() string {
 func (*JobReply) ProtoMessage() {}
 
 func (x *JobReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[112]
+	mi := &file_protos_pb_dragg_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9352,7 +9421,7 @@ func (x *JobReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JobReply.ProtoReflect.Descriptor instead.
 func (*JobReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{112}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *JobReply) GetKind() string {
@@ -9395,7 +9464,7 @@ type ContentsRequest struct {
 
 func (x *ContentsRequest) Reset() {
 	*x = ContentsRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9407,7 +9476,7 @@ func (x *ContentsRequest) String() string {
 func (*ContentsRequest) ProtoMessage() {}
 
 func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[113]
+	mi := &file_protos_pb_dragg_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9420,7 +9489,7 @@ func (x *ContentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContentsRequest.ProtoReflect.Descriptor instead.
 func (*ContentsRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{113}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *ContentsRequest) GetGroup() uint32 {
@@ -9467,7 +9536,7 @@ type GroupChangesRequest struct {
 
 func (x *GroupChangesRequest) Reset() {
 	*x = GroupChangesRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9479,7 +9548,7 @@ func (x *GroupChangesRequest) String() string {
 func (*GroupChangesRequest) ProtoMessage() {}
 
 func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[114]
+	mi := &file_protos_pb_dragg_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9492,7 +9561,7 @@ func (x *GroupChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChangesRequest.ProtoReflect.Descriptor instead.
 func (*GroupChangesRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{114}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GroupChangesRequest) GetGroup() uint32 {
@@ -9551,7 +9620,7 @@ type ChangeList struct {
 
 func (x *ChangeList) Reset() {
 	*x = ChangeList{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9563,7 +9632,7 @@ func (x *ChangeList) String() string {
 func (*ChangeList) ProtoMessage() {}
 
 func (x *ChangeList) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[115]
+	mi := &file_protos_pb_dragg_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9576,7 +9645,7 @@ func (x *ChangeList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeList.ProtoReflect.Descriptor instead.
 func (*ChangeList) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{115}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ChangeList) GetChanges() []*Change {
@@ -9631,7 +9700,7 @@ type CopyRequest struct {
 
 func (x *CopyRequest) Reset() {
 	*x = CopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9643,7 +9712,7 @@ func (x *CopyRequest) String() string {
 func (*CopyRequest) ProtoMessage() {}
 
 func (x *CopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[116]
+	mi := &file_protos_pb_dragg_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9656,7 +9725,7 @@ func (x *CopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyRequest.ProtoReflect.Descriptor instead.
 func (*CopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{116}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *CopyRequest) GetGroup() uint32 {
@@ -9719,7 +9788,7 @@ type CopyChunk struct {
 
 func (x *CopyChunk) Reset() {
 	*x = CopyChunk{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9731,7 +9800,7 @@ func (x *CopyChunk) String() string {
 func (*CopyChunk) ProtoMessage() {}
 
 func (x *CopyChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[117]
+	mi := &file_protos_pb_dragg_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9744,7 +9813,7 @@ func (x *CopyChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyChunk.ProtoReflect.Descriptor instead.
 func (*CopyChunk) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{117}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *CopyChunk) GetChanges() []byte {
@@ -9777,7 +9846,7 @@ type CopyDigest struct {
 
 func (x *CopyDigest) Reset() {
 	*x = CopyDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9789,7 +9858,7 @@ func (x *CopyDigest) String() string {
 func (*CopyDigest) ProtoMessage() {}
 
 func (x *CopyDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[118]
+	mi := &file_protos_pb_dragg_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9802,7 +9871,7 @@ func (x *CopyDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopyDigest.ProtoReflect.Descriptor instead.
 func (*CopyDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{118}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *CopyDigest) GetDigest() *Digest {
@@ -9827,7 +9896,7 @@ type InspectRequest struct {
 
 func (x *InspectRequest) Reset() {
 	*x = InspectRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9839,7 +9908,7 @@ func (x *InspectRequest) String() string {
 func (*InspectRequest) ProtoMessage() {}
 
 func (x *InspectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[119]
+	mi := &file_protos_pb_dragg_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9852,7 +9921,7 @@ func (x *InspectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectRequest.ProtoReflect.Descriptor instead.
 func (*InspectRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{119}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *InspectRequest) GetGroup() uint32 {
@@ -9914,7 +9983,7 @@ type InspectReply struct {
 
 func (x *InspectReply) Reset() {
 	*x = InspectReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9926,7 +9995,7 @@ func (x *InspectReply) String() string {
 func (*InspectReply) ProtoMessage() {}
 
 func (x *InspectReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[120]
+	mi := &file_protos_pb_dragg_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9939,7 +10008,7 @@ func (x *InspectReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InspectReply.ProtoReflect.Descriptor instead.
 func (*InspectReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{120}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *InspectReply) GetHasData() bool {
@@ -9969,7 +10038,7 @@ type Survey struct {
 
 func (x *Survey) Reset() {
 	*x = Survey{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9981,7 +10050,7 @@ func (x *Survey) String() string {
 func (*Survey) ProtoMessage() {}
 
 func (x *Survey) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[121]
+	mi := &file_protos_pb_dragg_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9994,7 +10063,7 @@ func (x *Survey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Survey.ProtoReflect.Descriptor instead.
 func (*Survey) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{121}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Survey) GetValues() uint64 {
@@ -10044,7 +10113,7 @@ type TaskRequest struct {
 
 func (x *TaskRequest) Reset() {
 	*x = TaskRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10056,7 +10125,7 @@ func (x *TaskRequest) String() string {
 func (*TaskRequest) ProtoMessage() {}
 
 func (x *TaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[122]
+	mi := &file_protos_pb_dragg_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10069,7 +10138,7 @@ func (x *TaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskRequest.ProtoReflect.Descriptor instead.
 func (*TaskRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{122}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *TaskRequest) GetGroup() uint32 {
@@ -10137,7 +10206,7 @@ type TaskReply struct {
 
 func (x *TaskReply) Reset() {
 	*x = TaskReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10149,7 +10218,7 @@ func (x *TaskReply) String() string {
 func (*TaskReply) ProtoMessage() {}
 
 func (x *TaskReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[123]
+	mi := &file_protos_pb_dragg_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10162,7 +10231,7 @@ func (x *TaskReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskReply.ProtoReflect.Descriptor instead.
 func (*TaskReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{123}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *TaskReply) GetResults() []*TaskResult {
@@ -10202,7 +10271,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10214,7 +10283,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[124]
+	mi := &file_protos_pb_dragg_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10227,7 +10296,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{124}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ForwardedRequest) GetGroup() uint32 {
@@ -10377,7 +10446,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10389,7 +10458,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[125]
+	mi := &file_protos_pb_dragg_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10402,7 +10471,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{125}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Sender) GetIsProgram() bool {
@@ -10462,7 +10531,7 @@ type ForwardedReply struct {
 
 func (x *ForwardedReply) Reset() {
 	*x = ForwardedReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10474,7 +10543,7 @@ func (x *ForwardedReply) String() string {
 func (*ForwardedReply) ProtoMessage() {}
 
 func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[126]
+	mi := &file_protos_pb_dragg_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10487,7 +10556,7 @@ func (x *ForwardedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedReply.ProtoReflect.Descriptor instead.
 func (*ForwardedReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{126}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ForwardedReply) GetDeclined() bool {
@@ -10612,7 +10681,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10624,7 +10693,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[127]
+	mi := &file_protos_pb_dragg_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10637,7 +10706,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{127}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *Task) GetKind() uint32 {
@@ -10804,7 +10873,7 @@ type TextFrequencies struct {
 
 func (x *TextFrequencies) Reset() {
 	*x = TextFrequencies{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10816,7 +10885,7 @@ func (x *TextFrequencies) String() string {
 func (*TextFrequencies) ProtoMessage() {}
 
 func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[128]
+	mi := &file_protos_pb_dragg_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10829,7 +10898,7 @@ func (x *TextFrequencies) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextFrequencies.ProtoReflect.Descriptor instead.
 func (*TextFrequencies) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{128}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *TextFrequencies) GetCounts() []int64 {
@@ -10852,7 +10921,7 @@ type VectorSearch struct {
 
 func (x *VectorSearch) Reset() {
 	*x = VectorSearch{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10864,7 +10933,7 @@ func (x *VectorSearch) String() string {
 func (*VectorSearch) ProtoMessage() {}
 
 func (x *VectorSearch) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[129]
+	mi := &file_protos_pb_dragg_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10877,7 +10946,7 @@ func (x *VectorSearch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VectorSearch.ProtoReflect.Descriptor instead.
 func (*VectorSearch) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{129}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *VectorSearch) GetK() uint64 {
@@ -10921,7 +10990,7 @@ type TaskTopN struct {
 
 func (x *TaskTopN) Reset() {
 	*x = TaskTopN{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10933,7 +11002,7 @@ func (x *TaskTopN) String() string {
 func (*TaskTopN) ProtoMessage() {}
 
 func (x *TaskTopN) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[130]
+	mi := &file_protos_pb_dragg_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10946,7 +11015,7 @@ func (x *TaskTopN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskTopN.ProtoReflect.Descriptor instead.
 func (*TaskTopN) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{130}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *TaskTopN) GetN() uint64 {
@@ -10988,7 +11057,7 @@ type TaskQuota struct {
 
 func (x *TaskQuota) Reset() {
 	*x = TaskQuota{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11000,7 +11069,7 @@ func (x *TaskQuota) String() string {
 func (*TaskQuota) ProtoMessage() {}
 
 func (x *TaskQuota) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[131]
+	mi := &file_protos_pb_dragg_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11013,7 +11082,7 @@ func (x *TaskQuota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuota.ProtoReflect.Descriptor instead.
 func (*TaskQuota) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{131}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *TaskQuota) GetLimit() uint64 {
@@ -11042,7 +11111,7 @@ type TaskFunc struct {
 
 func (x *TaskFunc) Reset() {
 	*x = TaskFunc{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11054,7 +11123,7 @@ func (x *TaskFunc) String() string {
 func (*TaskFunc) ProtoMessage() {}
 
 func (x *TaskFunc) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[132]
+	mi := &file_protos_pb_dragg_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11067,7 +11136,7 @@ func (x *TaskFunc) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFunc.ProtoReflect.Descriptor instead.
 func (*TaskFunc) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{132}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *TaskFunc) GetName() string {
@@ -11109,7 +11178,7 @@ type FacetSelection struct {
 
 func (x *FacetSelection) Reset() {
 	*x = FacetSelection{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11121,7 +11190,7 @@ func (x *FacetSelection) String() string {
 func (*FacetSelection) ProtoMessage() {}
 
 func (x *FacetSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[133]
+	mi := &file_protos_pb_dragg_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11134,7 +11203,7 @@ func (x *FacetSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetSelection.ProtoReflect.Descriptor instead.
 func (*FacetSelection) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{133}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *FacetSelection) GetAll() bool {
@@ -11171,7 +11240,7 @@ type FacetTree struct {
 
 func (x *FacetTree) Reset() {
 	*x = FacetTree{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11183,7 +11252,7 @@ func (x *FacetTree) String() string {
 func (*FacetTree) ProtoMessage() {}
 
 func (x *FacetTree) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[134]
+	mi := &file_protos_pb_dragg_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11196,7 +11265,7 @@ func (x *FacetTree) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetTree.ProtoReflect.Descriptor instead.
 func (*FacetTree) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{134}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *FacetTree) GetOp() uint32 {
@@ -11256,7 +11325,7 @@ type TaskResult struct {
 
 func (x *TaskResult) Reset() {
 	*x = TaskResult{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11268,7 +11337,7 @@ func (x *TaskResult) String() string {
 func (*TaskResult) ProtoMessage() {}
 
 func (x *TaskResult) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[135]
+	mi := &file_protos_pb_dragg_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11281,7 +11350,7 @@ func (x *TaskResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskResult.ProtoReflect.Descriptor instead.
 func (*TaskResult) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{135}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *TaskResult) GetOffsets() []uint32 {
@@ -11384,7 +11453,7 @@ type FacetRow struct {
 
 func (x *FacetRow) Reset() {
 	*x = FacetRow{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11396,7 +11465,7 @@ func (x *FacetRow) String() string {
 func (*FacetRow) ProtoMessage() {}
 
 func (x *FacetRow) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[136]
+	mi := &file_protos_pb_dragg_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11409,7 +11478,7 @@ func (x *FacetRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FacetRow.ProtoReflect.Descriptor instead.
 func (*FacetRow) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{136}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *FacetRow) GetFacets() []*Facet {
@@ -11441,7 +11510,7 @@ type WriteRequest struct {
 
 func (x *WriteRequest) Reset() {
 	*x = WriteRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11453,7 +11522,7 @@ func (x *WriteRequest) String() string {
 func (*WriteRequest) ProtoMessage() {}
 
 func (x *WriteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[137]
+	mi := &file_protos_pb_dragg_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11466,7 +11535,7 @@ func (x *WriteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteRequest.ProtoReflect.Descriptor instead.
 func (*WriteRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{137}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *WriteRequest) GetGroup() uint32 {
@@ -11569,7 +11638,7 @@ type WriteStep struct {
 
 func (x *WriteStep) Reset() {
 	*x = WriteStep{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11581,7 +11650,7 @@ func (x *WriteStep) String() string {
 func (*WriteStep) ProtoMessage() {}
 
 func (x *WriteStep) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[138]
+	mi := &file_protos_pb_dragg_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11594,7 +11663,7 @@ func (x *WriteStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteStep.ProtoReflect.Descriptor instead.
 func (*WriteStep) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{138}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *WriteStep) GetEdges() []*Edge {
@@ -11629,7 +11698,7 @@ type Edge struct {
 
 func (x *Edge) Reset() {
 	*x = Edge{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11641,7 +11710,7 @@ func (x *Edge) String() string {
 func (*Edge) ProtoMessage() {}
 
 func (x *Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[139]
+	mi := &file_protos_pb_dragg_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11654,7 +11723,7 @@ func (x *Edge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Edge.ProtoReflect.Descriptor instead.
 func (*Edge) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{139}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Edge) GetSubject() uint64 {
@@ -11759,7 +11828,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11771,7 +11840,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[140]
+	mi := &file_protos_pb_dragg_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11784,7 +11853,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{140}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Value) GetType() uint32 {
@@ -11811,7 +11880,7 @@ type Facet struct {
 
 func (x *Facet) Reset() {
 	*x = Facet{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11823,7 +11892,7 @@ func (x *Facet) String() string {
 func (*Facet) ProtoMessage() {}
 
 func (x *Facet) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[141]
+	mi := &file_protos_pb_dragg_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11836,7 +11905,7 @@ func (x *Facet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Facet.ProtoReflect.Descriptor instead.
 func (*Facet) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{141}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Facet) GetKey() string {
@@ -11869,7 +11938,7 @@ type WriteReply struct {
 
 func (x *WriteReply) Reset() {
 	*x = WriteReply{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11881,7 +11950,7 @@ func (x *WriteReply) String() string {
 func (*WriteReply) ProtoMessage() {}
 
 func (x *WriteReply) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[142]
+	mi := &file_protos_pb_dragg_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11894,7 +11963,7 @@ func (x *WriteReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteReply.ProtoReflect.Descriptor instead.
 func (*WriteReply) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{142}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *WriteReply) GetEmpty() bool {
@@ -11966,7 +12035,7 @@ type LostWrite struct {
 
 func (x *LostWrite) Reset() {
 	*x = LostWrite{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11978,7 +12047,7 @@ func (x *LostWrite) String() string {
 func (*LostWrite) ProtoMessage() {}
 
 func (x *LostWrite) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[143]
+	mi := &file_protos_pb_dragg_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11991,7 +12060,7 @@ func (x *LostWrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LostWrite.ProtoReflect.Descriptor instead.
 func (*LostWrite) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{143}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *LostWrite) GetEdge() *Edge {
@@ -12041,7 +12110,7 @@ type CloseTxnRequest struct {
 
 func (x *CloseTxnRequest) Reset() {
 	*x = CloseTxnRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12053,7 +12122,7 @@ func (x *CloseTxnRequest) String() string {
 func (*CloseTxnRequest) ProtoMessage() {}
 
 func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[144]
+	mi := &file_protos_pb_dragg_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12066,7 +12135,7 @@ func (x *CloseTxnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseTxnRequest.ProtoReflect.Descriptor instead.
 func (*CloseTxnRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{144}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *CloseTxnRequest) GetGroup() uint32 {
@@ -12115,7 +12184,7 @@ type Greeting struct {
 
 func (x *Greeting) Reset() {
 	*x = Greeting{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12127,7 +12196,7 @@ func (x *Greeting) String() string {
 func (*Greeting) ProtoMessage() {}
 
 func (x *Greeting) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[145]
+	mi := &file_protos_pb_dragg_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12140,7 +12209,7 @@ func (x *Greeting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Greeting.ProtoReflect.Descriptor instead.
 func (*Greeting) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{145}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Greeting) GetCluster() string {
@@ -12225,7 +12294,7 @@ type PullRequest struct {
 
 func (x *PullRequest) Reset() {
 	*x = PullRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12237,7 +12306,7 @@ func (x *PullRequest) String() string {
 func (*PullRequest) ProtoMessage() {}
 
 func (x *PullRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[146]
+	mi := &file_protos_pb_dragg_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12250,7 +12319,7 @@ func (x *PullRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PullRequest.ProtoReflect.Descriptor instead.
 func (*PullRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{146}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *PullRequest) GetSite() uint32 {
@@ -12297,7 +12366,7 @@ type Window struct {
 
 func (x *Window) Reset() {
 	*x = Window{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12309,7 +12378,7 @@ func (x *Window) String() string {
 func (*Window) ProtoMessage() {}
 
 func (x *Window) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[147]
+	mi := &file_protos_pb_dragg_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12322,7 +12391,7 @@ func (x *Window) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Window.ProtoReflect.Descriptor instead.
 func (*Window) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{147}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Window) GetDefinitions() []*SchemaChange {
@@ -12376,7 +12445,7 @@ type SiteCopyRequest struct {
 
 func (x *SiteCopyRequest) Reset() {
 	*x = SiteCopyRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12388,7 +12457,7 @@ func (x *SiteCopyRequest) String() string {
 func (*SiteCopyRequest) ProtoMessage() {}
 
 func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[148]
+	mi := &file_protos_pb_dragg_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12401,7 +12470,7 @@ func (x *SiteCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteCopyRequest.ProtoReflect.Descriptor instead.
 func (*SiteCopyRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{148}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *SiteCopyRequest) GetSite() uint32 {
@@ -12423,7 +12492,7 @@ type SiteSnapshotRequest struct {
 
 func (x *SiteSnapshotRequest) Reset() {
 	*x = SiteSnapshotRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12435,7 +12504,7 @@ func (x *SiteSnapshotRequest) String() string {
 func (*SiteSnapshotRequest) ProtoMessage() {}
 
 func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[149]
+	mi := &file_protos_pb_dragg_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12448,7 +12517,7 @@ func (x *SiteSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SiteSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{149}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *SiteSnapshotRequest) GetSite() uint32 {
@@ -12493,7 +12562,7 @@ type SiteSnapshot struct {
 
 func (x *SiteSnapshot) Reset() {
 	*x = SiteSnapshot{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12505,7 +12574,7 @@ func (x *SiteSnapshot) String() string {
 func (*SiteSnapshot) ProtoMessage() {}
 
 func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[150]
+	mi := &file_protos_pb_dragg_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12518,7 +12587,7 @@ func (x *SiteSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteSnapshot.ProtoReflect.Descriptor instead.
 func (*SiteSnapshot) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{150}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *SiteSnapshot) GetAt() uint64 {
@@ -12580,7 +12649,7 @@ type SiteDigestRequest struct {
 
 func (x *SiteDigestRequest) Reset() {
 	*x = SiteDigestRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[151]
+	mi := &file_protos_pb_dragg_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12592,7 +12661,7 @@ func (x *SiteDigestRequest) String() string {
 func (*SiteDigestRequest) ProtoMessage() {}
 
 func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[151]
+	mi := &file_protos_pb_dragg_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12605,7 +12674,7 @@ func (x *SiteDigestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigestRequest.ProtoReflect.Descriptor instead.
 func (*SiteDigestRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{151}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *SiteDigestRequest) GetSite() uint32 {
@@ -12683,7 +12752,7 @@ type SiteDigest struct {
 
 func (x *SiteDigest) Reset() {
 	*x = SiteDigest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[152]
+	mi := &file_protos_pb_dragg_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12695,7 +12764,7 @@ func (x *SiteDigest) String() string {
 func (*SiteDigest) ProtoMessage() {}
 
 func (x *SiteDigest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[152]
+	mi := &file_protos_pb_dragg_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12708,7 +12777,7 @@ func (x *SiteDigest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteDigest.ProtoReflect.Descriptor instead.
 func (*SiteDigest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{152}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *SiteDigest) GetSum() uint64 {
@@ -12747,7 +12816,7 @@ type HomeLeaseRequest struct {
 
 func (x *HomeLeaseRequest) Reset() {
 	*x = HomeLeaseRequest{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[153]
+	mi := &file_protos_pb_dragg_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12759,7 +12828,7 @@ func (x *HomeLeaseRequest) String() string {
 func (*HomeLeaseRequest) ProtoMessage() {}
 
 func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[153]
+	mi := &file_protos_pb_dragg_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12772,7 +12841,7 @@ func (x *HomeLeaseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLeaseRequest.ProtoReflect.Descriptor instead.
 func (*HomeLeaseRequest) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{153}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{154}
 }
 
 type HomeLease struct {
@@ -12785,7 +12854,7 @@ type HomeLease struct {
 
 func (x *HomeLease) Reset() {
 	*x = HomeLease{}
-	mi := &file_protos_pb_dragg_proto_msgTypes[154]
+	mi := &file_protos_pb_dragg_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12797,7 +12866,7 @@ func (x *HomeLease) String() string {
 func (*HomeLease) ProtoMessage() {}
 
 func (x *HomeLease) ProtoReflect() protoreflect.Message {
-	mi := &file_protos_pb_dragg_proto_msgTypes[154]
+	mi := &file_protos_pb_dragg_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12810,7 +12879,7 @@ func (x *HomeLease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeLease.ProtoReflect.Descriptor instead.
 func (*HomeLease) Descriptor() ([]byte, []int) {
-	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{154}
+	return file_protos_pb_dragg_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *HomeLease) GetEnd() uint64 {
@@ -12948,7 +13017,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\tcommit_ts\x18\x01 \x01(\x04R\bcommitTs\x12*\n" +
 	"\x06reason\x18\x02 \x01(\x0e2\x12.dragg.AbortReasonR\x06reason\x12\x1a\n" +
 	"\brepeated\x18\x03 \x01(\bR\brepeated\x12\x1c\n" +
-	"\tconflicts\x18\x04 \x03(\x06R\tconflicts\"\x92\x03\n" +
+	"\tconflicts\x18\x04 \x03(\x06R\tconflicts\"\xc3\x03\n" +
 	"\fAlterRequest\x126\n" +
 	"\n" +
 	"predicates\x18\x01 \x03(\v2\x16.dragg.PredicateChangeR\n" +
@@ -12966,7 +13035,12 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	" \x01(\x04R\x06minUid\x12\"\n" +
 	"\x04site\x18\v \x01(\v2\x0e.dragg.OwnSiteR\x04site\x12\x1d\n" +
 	"\n" +
-	"uid_bounds\x18\x10 \x03(\x04R\tuidBounds\"\x7f\n" +
+	"uid_bounds\x18\x10 \x03(\x04R\tuidBounds\x12/\n" +
+	"\bif_types\x18\x11 \x01(\v2\x14.dragg.TypeConditionR\aifTypes\"[\n" +
+	"\rTypeCondition\x12\x1c\n" +
+	"\tnamespace\x18\x01 \x01(\x04R\tnamespace\x12\x14\n" +
+	"\x05whole\x18\x02 \x03(\tR\x05whole\x12\x16\n" +
+	"\x06digest\x18\x03 \x01(\fR\x06digest\"\x7f\n" +
 	"\aOwnSite\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12+\n" +
 	"\btopology\x18\x02 \x01(\v2\x0f.dragg.TopologyR\btopology\x12\x1b\n" +
@@ -14129,7 +14203,7 @@ func file_protos_pb_dragg_proto_rawDescGZIP() []byte {
 }
 
 var file_protos_pb_dragg_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 167)
+var file_protos_pb_dragg_proto_msgTypes = make([]protoimpl.MessageInfo, 168)
 var file_protos_pb_dragg_proto_goTypes = []any{
 	(TurnState)(0),                // 0: dragg.TurnState
 	(Isolation)(0),                // 1: dragg.Isolation
@@ -14154,156 +14228,157 @@ var file_protos_pb_dragg_proto_goTypes = []any{
 	(*ReadSet)(nil),               // 20: dragg.ReadSet
 	(*CommitReply)(nil),           // 21: dragg.CommitReply
 	(*AlterRequest)(nil),          // 22: dragg.AlterRequest
-	(*OwnSite)(nil),               // 23: dragg.OwnSite
-	(*Topology)(nil),              // 24: dragg.Topology
-	(*Site)(nil),                  // 25: dragg.Site
-	(*SiteLink)(nil),              // 26: dragg.SiteLink
-	(*Access)(nil),                // 27: dragg.Access
-	(*NodeRule)(nil),              // 28: dragg.NodeRule
-	(*GroupLimits)(nil),           // 29: dragg.GroupLimits
-	(*ProgramToken)(nil),          // 30: dragg.ProgramToken
-	(*SigningKey)(nil),            // 31: dragg.SigningKey
-	(*AccessNamespace)(nil),       // 32: dragg.AccessNamespace
-	(*Revocation)(nil),            // 33: dragg.Revocation
-	(*AccessChange)(nil),          // 34: dragg.AccessChange
-	(*CompletedAlter)(nil),        // 35: dragg.CompletedAlter
-	(*PredicateChange)(nil),       // 36: dragg.PredicateChange
-	(*TypeChange)(nil),            // 37: dragg.TypeChange
-	(*AlterReply)(nil),            // 38: dragg.AlterReply
-	(*Tablet)(nil),                // 39: dragg.Tablet
-	(*Move)(nil),                  // 40: dragg.Move
-	(*EndedMove)(nil),             // 41: dragg.EndedMove
-	(*PreviousCopy)(nil),          // 42: dragg.PreviousCopy
-	(*MoveStep)(nil),              // 43: dragg.MoveStep
-	(*MoveReply)(nil),             // 44: dragg.MoveReply
-	(*Digest)(nil),                // 45: dragg.Digest
-	(*Event)(nil),                 // 46: dragg.Event
-	(*Decision)(nil),              // 47: dragg.Decision
-	(*TabletSet)(nil),             // 48: dragg.TabletSet
-	(*TabletDrop)(nil),            // 49: dragg.TabletDrop
-	(*StreamBatch)(nil),           // 50: dragg.StreamBatch
-	(*JoinRequest)(nil),           // 51: dragg.JoinRequest
-	(*JoinReply)(nil),             // 52: dragg.JoinReply
-	(*Member)(nil),                // 53: dragg.Member
-	(*DrainRequest)(nil),          // 54: dragg.DrainRequest
-	(*RebalancePolicy)(nil),       // 55: dragg.RebalancePolicy
-	(*RemoveNodeRequest)(nil),     // 56: dragg.RemoveNodeRequest
-	(*RemoveReply)(nil),           // 57: dragg.RemoveReply
-	(*ZeroState)(nil),             // 58: dragg.ZeroState
-	(*GroupStream)(nil),           // 59: dragg.GroupStream
-	(*OracleState)(nil),           // 60: dragg.OracleState
-	(*GroupEntry)(nil),            // 61: dragg.GroupEntry
-	(*TabletChunk)(nil),           // 62: dragg.TabletChunk
-	(*Prewrite)(nil),              // 63: dragg.Prewrite
-	(*ShardMeta)(nil),             // 64: dragg.ShardMeta
-	(*IncomingTablet)(nil),        // 65: dragg.IncomingTablet
-	(*LocalBuild)(nil),            // 66: dragg.LocalBuild
-	(*PendingBuild)(nil),          // 67: dragg.PendingBuild
-	(*NodeSample)(nil),            // 68: dragg.NodeSample
-	(*NodeEvent)(nil),             // 69: dragg.NodeEvent
-	(*RequestCounts)(nil),         // 70: dragg.RequestCounts
-	(*HistoryRequest)(nil),        // 71: dragg.HistoryRequest
-	(*HistoryReply)(nil),          // 72: dragg.HistoryReply
-	(*HistoryPoint)(nil),          // 73: dragg.HistoryPoint
-	(*GroupReport)(nil),           // 74: dragg.GroupReport
-	(*PredicateSet)(nil),          // 75: dragg.PredicateSet
-	(*TabletLoad)(nil),            // 76: dragg.TabletLoad
-	(*MoveProgress)(nil),          // 77: dragg.MoveProgress
-	(*TransferLeaderRequest)(nil), // 78: dragg.TransferLeaderRequest
-	(*TransferLeaderReply)(nil),   // 79: dragg.TransferLeaderReply
-	(*IdentifyRequest)(nil),       // 80: dragg.IdentifyRequest
-	(*IdentifyReply)(nil),         // 81: dragg.IdentifyReply
-	(*TimestampsRequest)(nil),     // 82: dragg.TimestampsRequest
-	(*TimestampsReply)(nil),       // 83: dragg.TimestampsReply
-	(*Quorum)(nil),                // 84: dragg.Quorum
-	(*WitnessRequest)(nil),        // 85: dragg.WitnessRequest
-	(*OutcomeRequest)(nil),        // 86: dragg.OutcomeRequest
-	(*OutcomeReply)(nil),          // 87: dragg.OutcomeReply
-	(*LeaseRequest)(nil),          // 88: dragg.LeaseRequest
-	(*LeaseReply)(nil),            // 89: dragg.LeaseReply
-	(*StateRequest)(nil),          // 90: dragg.StateRequest
-	(*StreamRequest)(nil),         // 91: dragg.StreamRequest
-	(*DemandRequest)(nil),         // 92: dragg.DemandRequest
-	(*AckReply)(nil),              // 93: dragg.AckReply
-	(*CallBatch)(nil),             // 94: dragg.CallBatch
-	(*CallPart)(nil),              // 95: dragg.CallPart
-	(*RaftBatch)(nil),             // 96: dragg.RaftBatch
-	(*RaftAck)(nil),               // 97: dragg.RaftAck
-	(*SnapshotRequest)(nil),       // 98: dragg.SnapshotRequest
-	(*SnapshotChunk)(nil),         // 99: dragg.SnapshotChunk
-	(*ConfirmRequest)(nil),        // 100: dragg.ConfirmRequest
-	(*ConfirmReply)(nil),          // 101: dragg.ConfirmReply
-	(*FollowRequest)(nil),         // 102: dragg.FollowRequest
-	(*Transaction)(nil),           // 103: dragg.Transaction
-	(*Change)(nil),                // 104: dragg.Change
-	(*Object)(nil),                // 105: dragg.Object
-	(*ObjectFacet)(nil),           // 106: dragg.ObjectFacet
-	(*BackupRequest)(nil),         // 107: dragg.BackupRequest
-	(*BackupPart)(nil),            // 108: dragg.BackupPart
-	(*EdgeBlock)(nil),             // 109: dragg.EdgeBlock
-	(*RestoreStep)(nil),           // 110: dragg.RestoreStep
-	(*BackupBegin)(nil),           // 111: dragg.BackupBegin
-	(*BackupFile)(nil),            // 112: dragg.BackupFile
-	(*RestoreReply)(nil),          // 113: dragg.RestoreReply
-	(*SchemaChange)(nil),          // 114: dragg.SchemaChange
-	(*BoltAddressRequest)(nil),    // 115: dragg.BoltAddressRequest
-	(*BoltAddress)(nil),           // 116: dragg.BoltAddress
-	(*JobRequest)(nil),            // 117: dragg.JobRequest
-	(*JobReply)(nil),              // 118: dragg.JobReply
-	(*ContentsRequest)(nil),       // 119: dragg.ContentsRequest
-	(*GroupChangesRequest)(nil),   // 120: dragg.GroupChangesRequest
-	(*ChangeList)(nil),            // 121: dragg.ChangeList
-	(*CopyRequest)(nil),           // 122: dragg.CopyRequest
-	(*CopyChunk)(nil),             // 123: dragg.CopyChunk
-	(*CopyDigest)(nil),            // 124: dragg.CopyDigest
-	(*InspectRequest)(nil),        // 125: dragg.InspectRequest
-	(*InspectReply)(nil),          // 126: dragg.InspectReply
-	(*Survey)(nil),                // 127: dragg.Survey
-	(*TaskRequest)(nil),           // 128: dragg.TaskRequest
-	(*TaskReply)(nil),             // 129: dragg.TaskReply
-	(*ForwardedRequest)(nil),      // 130: dragg.ForwardedRequest
-	(*Sender)(nil),                // 131: dragg.Sender
-	(*ForwardedReply)(nil),        // 132: dragg.ForwardedReply
-	(*Task)(nil),                  // 133: dragg.Task
-	(*TextFrequencies)(nil),       // 134: dragg.TextFrequencies
-	(*VectorSearch)(nil),          // 135: dragg.VectorSearch
-	(*TaskTopN)(nil),              // 136: dragg.TaskTopN
-	(*TaskQuota)(nil),             // 137: dragg.TaskQuota
-	(*TaskFunc)(nil),              // 138: dragg.TaskFunc
-	(*FacetSelection)(nil),        // 139: dragg.FacetSelection
-	(*FacetTree)(nil),             // 140: dragg.FacetTree
-	(*TaskResult)(nil),            // 141: dragg.TaskResult
-	(*FacetRow)(nil),              // 142: dragg.FacetRow
-	(*WriteRequest)(nil),          // 143: dragg.WriteRequest
-	(*WriteStep)(nil),             // 144: dragg.WriteStep
-	(*Edge)(nil),                  // 145: dragg.Edge
-	(*Value)(nil),                 // 146: dragg.Value
-	(*Facet)(nil),                 // 147: dragg.Facet
-	(*WriteReply)(nil),            // 148: dragg.WriteReply
-	(*LostWrite)(nil),             // 149: dragg.LostWrite
-	(*CloseTxnRequest)(nil),       // 150: dragg.CloseTxnRequest
-	(*Greeting)(nil),              // 151: dragg.Greeting
-	(*PullRequest)(nil),           // 152: dragg.PullRequest
-	(*Window)(nil),                // 153: dragg.Window
-	(*SiteCopyRequest)(nil),       // 154: dragg.SiteCopyRequest
-	(*SiteSnapshotRequest)(nil),   // 155: dragg.SiteSnapshotRequest
-	(*SiteSnapshot)(nil),          // 156: dragg.SiteSnapshot
-	(*SiteDigestRequest)(nil),     // 157: dragg.SiteDigestRequest
-	(*SiteDigest)(nil),            // 158: dragg.SiteDigest
-	(*HomeLeaseRequest)(nil),      // 159: dragg.HomeLeaseRequest
-	(*HomeLease)(nil),             // 160: dragg.HomeLease
-	nil,                           // 161: dragg.Topology.HomesEntry
-	nil,                           // 162: dragg.Topology.ResolversEntry
-	nil,                           // 163: dragg.AlterReply.SeqsEntry
-	nil,                           // 164: dragg.MoveReply.SeqsEntry
-	nil,                           // 165: dragg.RemoveReply.SeqsEntry
-	nil,                           // 166: dragg.ZeroState.LeadersEntry
-	nil,                           // 167: dragg.ZeroState.LastDropsEntry
-	nil,                           // 168: dragg.ZeroState.BusyEntry
-	nil,                           // 169: dragg.CallPart.TraceEntry
-	nil,                           // 170: dragg.Task.FrequenciesEntry
-	nil,                           // 171: dragg.PullRequest.HasEntry
-	nil,                           // 172: dragg.Window.HasEntry
+	(*TypeCondition)(nil),         // 23: dragg.TypeCondition
+	(*OwnSite)(nil),               // 24: dragg.OwnSite
+	(*Topology)(nil),              // 25: dragg.Topology
+	(*Site)(nil),                  // 26: dragg.Site
+	(*SiteLink)(nil),              // 27: dragg.SiteLink
+	(*Access)(nil),                // 28: dragg.Access
+	(*NodeRule)(nil),              // 29: dragg.NodeRule
+	(*GroupLimits)(nil),           // 30: dragg.GroupLimits
+	(*ProgramToken)(nil),          // 31: dragg.ProgramToken
+	(*SigningKey)(nil),            // 32: dragg.SigningKey
+	(*AccessNamespace)(nil),       // 33: dragg.AccessNamespace
+	(*Revocation)(nil),            // 34: dragg.Revocation
+	(*AccessChange)(nil),          // 35: dragg.AccessChange
+	(*CompletedAlter)(nil),        // 36: dragg.CompletedAlter
+	(*PredicateChange)(nil),       // 37: dragg.PredicateChange
+	(*TypeChange)(nil),            // 38: dragg.TypeChange
+	(*AlterReply)(nil),            // 39: dragg.AlterReply
+	(*Tablet)(nil),                // 40: dragg.Tablet
+	(*Move)(nil),                  // 41: dragg.Move
+	(*EndedMove)(nil),             // 42: dragg.EndedMove
+	(*PreviousCopy)(nil),          // 43: dragg.PreviousCopy
+	(*MoveStep)(nil),              // 44: dragg.MoveStep
+	(*MoveReply)(nil),             // 45: dragg.MoveReply
+	(*Digest)(nil),                // 46: dragg.Digest
+	(*Event)(nil),                 // 47: dragg.Event
+	(*Decision)(nil),              // 48: dragg.Decision
+	(*TabletSet)(nil),             // 49: dragg.TabletSet
+	(*TabletDrop)(nil),            // 50: dragg.TabletDrop
+	(*StreamBatch)(nil),           // 51: dragg.StreamBatch
+	(*JoinRequest)(nil),           // 52: dragg.JoinRequest
+	(*JoinReply)(nil),             // 53: dragg.JoinReply
+	(*Member)(nil),                // 54: dragg.Member
+	(*DrainRequest)(nil),          // 55: dragg.DrainRequest
+	(*RebalancePolicy)(nil),       // 56: dragg.RebalancePolicy
+	(*RemoveNodeRequest)(nil),     // 57: dragg.RemoveNodeRequest
+	(*RemoveReply)(nil),           // 58: dragg.RemoveReply
+	(*ZeroState)(nil),             // 59: dragg.ZeroState
+	(*GroupStream)(nil),           // 60: dragg.GroupStream
+	(*OracleState)(nil),           // 61: dragg.OracleState
+	(*GroupEntry)(nil),            // 62: dragg.GroupEntry
+	(*TabletChunk)(nil),           // 63: dragg.TabletChunk
+	(*Prewrite)(nil),              // 64: dragg.Prewrite
+	(*ShardMeta)(nil),             // 65: dragg.ShardMeta
+	(*IncomingTablet)(nil),        // 66: dragg.IncomingTablet
+	(*LocalBuild)(nil),            // 67: dragg.LocalBuild
+	(*PendingBuild)(nil),          // 68: dragg.PendingBuild
+	(*NodeSample)(nil),            // 69: dragg.NodeSample
+	(*NodeEvent)(nil),             // 70: dragg.NodeEvent
+	(*RequestCounts)(nil),         // 71: dragg.RequestCounts
+	(*HistoryRequest)(nil),        // 72: dragg.HistoryRequest
+	(*HistoryReply)(nil),          // 73: dragg.HistoryReply
+	(*HistoryPoint)(nil),          // 74: dragg.HistoryPoint
+	(*GroupReport)(nil),           // 75: dragg.GroupReport
+	(*PredicateSet)(nil),          // 76: dragg.PredicateSet
+	(*TabletLoad)(nil),            // 77: dragg.TabletLoad
+	(*MoveProgress)(nil),          // 78: dragg.MoveProgress
+	(*TransferLeaderRequest)(nil), // 79: dragg.TransferLeaderRequest
+	(*TransferLeaderReply)(nil),   // 80: dragg.TransferLeaderReply
+	(*IdentifyRequest)(nil),       // 81: dragg.IdentifyRequest
+	(*IdentifyReply)(nil),         // 82: dragg.IdentifyReply
+	(*TimestampsRequest)(nil),     // 83: dragg.TimestampsRequest
+	(*TimestampsReply)(nil),       // 84: dragg.TimestampsReply
+	(*Quorum)(nil),                // 85: dragg.Quorum
+	(*WitnessRequest)(nil),        // 86: dragg.WitnessRequest
+	(*OutcomeRequest)(nil),        // 87: dragg.OutcomeRequest
+	(*OutcomeReply)(nil),          // 88: dragg.OutcomeReply
+	(*LeaseRequest)(nil),          // 89: dragg.LeaseRequest
+	(*LeaseReply)(nil),            // 90: dragg.LeaseReply
+	(*StateRequest)(nil),          // 91: dragg.StateRequest
+	(*StreamRequest)(nil),         // 92: dragg.StreamRequest
+	(*DemandRequest)(nil),         // 93: dragg.DemandRequest
+	(*AckReply)(nil),              // 94: dragg.AckReply
+	(*CallBatch)(nil),             // 95: dragg.CallBatch
+	(*CallPart)(nil),              // 96: dragg.CallPart
+	(*RaftBatch)(nil),             // 97: dragg.RaftBatch
+	(*RaftAck)(nil),               // 98: dragg.RaftAck
+	(*SnapshotRequest)(nil),       // 99: dragg.SnapshotRequest
+	(*SnapshotChunk)(nil),         // 100: dragg.SnapshotChunk
+	(*ConfirmRequest)(nil),        // 101: dragg.ConfirmRequest
+	(*ConfirmReply)(nil),          // 102: dragg.ConfirmReply
+	(*FollowRequest)(nil),         // 103: dragg.FollowRequest
+	(*Transaction)(nil),           // 104: dragg.Transaction
+	(*Change)(nil),                // 105: dragg.Change
+	(*Object)(nil),                // 106: dragg.Object
+	(*ObjectFacet)(nil),           // 107: dragg.ObjectFacet
+	(*BackupRequest)(nil),         // 108: dragg.BackupRequest
+	(*BackupPart)(nil),            // 109: dragg.BackupPart
+	(*EdgeBlock)(nil),             // 110: dragg.EdgeBlock
+	(*RestoreStep)(nil),           // 111: dragg.RestoreStep
+	(*BackupBegin)(nil),           // 112: dragg.BackupBegin
+	(*BackupFile)(nil),            // 113: dragg.BackupFile
+	(*RestoreReply)(nil),          // 114: dragg.RestoreReply
+	(*SchemaChange)(nil),          // 115: dragg.SchemaChange
+	(*BoltAddressRequest)(nil),    // 116: dragg.BoltAddressRequest
+	(*BoltAddress)(nil),           // 117: dragg.BoltAddress
+	(*JobRequest)(nil),            // 118: dragg.JobRequest
+	(*JobReply)(nil),              // 119: dragg.JobReply
+	(*ContentsRequest)(nil),       // 120: dragg.ContentsRequest
+	(*GroupChangesRequest)(nil),   // 121: dragg.GroupChangesRequest
+	(*ChangeList)(nil),            // 122: dragg.ChangeList
+	(*CopyRequest)(nil),           // 123: dragg.CopyRequest
+	(*CopyChunk)(nil),             // 124: dragg.CopyChunk
+	(*CopyDigest)(nil),            // 125: dragg.CopyDigest
+	(*InspectRequest)(nil),        // 126: dragg.InspectRequest
+	(*InspectReply)(nil),          // 127: dragg.InspectReply
+	(*Survey)(nil),                // 128: dragg.Survey
+	(*TaskRequest)(nil),           // 129: dragg.TaskRequest
+	(*TaskReply)(nil),             // 130: dragg.TaskReply
+	(*ForwardedRequest)(nil),      // 131: dragg.ForwardedRequest
+	(*Sender)(nil),                // 132: dragg.Sender
+	(*ForwardedReply)(nil),        // 133: dragg.ForwardedReply
+	(*Task)(nil),                  // 134: dragg.Task
+	(*TextFrequencies)(nil),       // 135: dragg.TextFrequencies
+	(*VectorSearch)(nil),          // 136: dragg.VectorSearch
+	(*TaskTopN)(nil),              // 137: dragg.TaskTopN
+	(*TaskQuota)(nil),             // 138: dragg.TaskQuota
+	(*TaskFunc)(nil),              // 139: dragg.TaskFunc
+	(*FacetSelection)(nil),        // 140: dragg.FacetSelection
+	(*FacetTree)(nil),             // 141: dragg.FacetTree
+	(*TaskResult)(nil),            // 142: dragg.TaskResult
+	(*FacetRow)(nil),              // 143: dragg.FacetRow
+	(*WriteRequest)(nil),          // 144: dragg.WriteRequest
+	(*WriteStep)(nil),             // 145: dragg.WriteStep
+	(*Edge)(nil),                  // 146: dragg.Edge
+	(*Value)(nil),                 // 147: dragg.Value
+	(*Facet)(nil),                 // 148: dragg.Facet
+	(*WriteReply)(nil),            // 149: dragg.WriteReply
+	(*LostWrite)(nil),             // 150: dragg.LostWrite
+	(*CloseTxnRequest)(nil),       // 151: dragg.CloseTxnRequest
+	(*Greeting)(nil),              // 152: dragg.Greeting
+	(*PullRequest)(nil),           // 153: dragg.PullRequest
+	(*Window)(nil),                // 154: dragg.Window
+	(*SiteCopyRequest)(nil),       // 155: dragg.SiteCopyRequest
+	(*SiteSnapshotRequest)(nil),   // 156: dragg.SiteSnapshotRequest
+	(*SiteSnapshot)(nil),          // 157: dragg.SiteSnapshot
+	(*SiteDigestRequest)(nil),     // 158: dragg.SiteDigestRequest
+	(*SiteDigest)(nil),            // 159: dragg.SiteDigest
+	(*HomeLeaseRequest)(nil),      // 160: dragg.HomeLeaseRequest
+	(*HomeLease)(nil),             // 161: dragg.HomeLease
+	nil,                           // 162: dragg.Topology.HomesEntry
+	nil,                           // 163: dragg.Topology.ResolversEntry
+	nil,                           // 164: dragg.AlterReply.SeqsEntry
+	nil,                           // 165: dragg.MoveReply.SeqsEntry
+	nil,                           // 166: dragg.RemoveReply.SeqsEntry
+	nil,                           // 167: dragg.ZeroState.LeadersEntry
+	nil,                           // 168: dragg.ZeroState.LastDropsEntry
+	nil,                           // 169: dragg.ZeroState.BusyEntry
+	nil,                           // 170: dragg.CallPart.TraceEntry
+	nil,                           // 171: dragg.Task.FrequenciesEntry
+	nil,                           // 172: dragg.PullRequest.HasEntry
+	nil,                           // 173: dragg.Window.HasEntry
 }
 var file_protos_pb_dragg_proto_depIdxs = []int32{
 	12,  // 0: dragg.ZeroEntry.bootstrap:type_name -> dragg.Bootstrap
@@ -14311,281 +14386,282 @@ var file_protos_pb_dragg_proto_depIdxs = []int32{
 	14,  // 2: dragg.ZeroEntry.lease:type_name -> dragg.Lease
 	15,  // 3: dragg.ZeroEntry.commits:type_name -> dragg.CommitBatch
 	22,  // 4: dragg.ZeroEntry.alter:type_name -> dragg.AlterRequest
-	51,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
-	56,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
-	43,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
-	54,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
-	55,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
-	53,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
+	52,  // 5: dragg.ZeroEntry.join:type_name -> dragg.JoinRequest
+	57,  // 6: dragg.ZeroEntry.remove:type_name -> dragg.RemoveNodeRequest
+	44,  // 7: dragg.ZeroEntry.move:type_name -> dragg.MoveStep
+	55,  // 8: dragg.ZeroEntry.drain:type_name -> dragg.DrainRequest
+	56,  // 9: dragg.ZeroEntry.policy:type_name -> dragg.RebalancePolicy
+	54,  // 10: dragg.ZeroEntry.join_zero:type_name -> dragg.Member
 	11,  // 11: dragg.ZeroEntry.follower:type_name -> dragg.FollowerChange
 	10,  // 12: dragg.Follower.feed:type_name -> dragg.Feed
 	9,   // 13: dragg.Follower.backup:type_name -> dragg.BackupSchedule
 	8,   // 14: dragg.Follower.site:type_name -> dragg.SiteProgress
 	7,   // 15: dragg.FollowerChange.follower:type_name -> dragg.Follower
-	53,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
+	54,  // 16: dragg.Bootstrap.zeros:type_name -> dragg.Member
 	17,  // 17: dragg.CommitBatch.requests:type_name -> dragg.CommitRequest
 	16,  // 18: dragg.CommitBatch.acks:type_name -> dragg.StreamAck
 	20,  // 19: dragg.CommitRequest.reads:type_name -> dragg.ReadSet
 	0,   // 20: dragg.TurnReply.state:type_name -> dragg.TurnState
 	1,   // 21: dragg.ReadSet.isolation:type_name -> dragg.Isolation
 	2,   // 22: dragg.CommitReply.reason:type_name -> dragg.AbortReason
-	36,  // 23: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
-	37,  // 24: dragg.AlterRequest.types:type_name -> dragg.TypeChange
-	34,  // 25: dragg.AlterRequest.access:type_name -> dragg.AccessChange
-	23,  // 26: dragg.AlterRequest.site:type_name -> dragg.OwnSite
-	24,  // 27: dragg.OwnSite.topology:type_name -> dragg.Topology
-	25,  // 28: dragg.Topology.sites:type_name -> dragg.Site
-	26,  // 29: dragg.Topology.links:type_name -> dragg.SiteLink
-	161, // 30: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
-	162, // 31: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
-	31,  // 32: dragg.Access.keys:type_name -> dragg.SigningKey
-	32,  // 33: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
-	33,  // 34: dragg.Access.revocations:type_name -> dragg.Revocation
-	30,  // 35: dragg.Access.programs:type_name -> dragg.ProgramToken
-	28,  // 36: dragg.Access.node_rules:type_name -> dragg.NodeRule
-	29,  // 37: dragg.Access.group_limits:type_name -> dragg.GroupLimits
-	32,  // 38: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
-	33,  // 39: dragg.AccessChange.revoke:type_name -> dragg.Revocation
-	32,  // 40: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
-	30,  // 41: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
-	28,  // 42: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
-	28,  // 43: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
-	29,  // 44: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
-	27,  // 45: dragg.AccessChange.restore:type_name -> dragg.Access
-	38,  // 46: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
-	39,  // 47: dragg.AlterReply.tablets:type_name -> dragg.Tablet
-	163, // 48: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
-	40,  // 49: dragg.Tablet.move:type_name -> dragg.Move
-	42,  // 50: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
-	39,  // 51: dragg.Tablet.former_parts:type_name -> dragg.Tablet
-	3,   // 52: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
-	4,   // 53: dragg.MoveStep.kind:type_name -> dragg.MoveKind
-	45,  // 54: dragg.MoveStep.source:type_name -> dragg.Digest
-	45,  // 55: dragg.MoveStep.destination:type_name -> dragg.Digest
-	3,   // 56: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
-	39,  // 57: dragg.MoveReply.tablet:type_name -> dragg.Tablet
-	164, // 58: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
-	47,  // 59: dragg.Event.decision:type_name -> dragg.Decision
-	48,  // 60: dragg.Event.tablet_set:type_name -> dragg.TabletSet
-	49,  // 61: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
-	37,  // 62: dragg.Event.type_change:type_name -> dragg.TypeChange
-	53,  // 63: dragg.Event.member:type_name -> dragg.Member
-	53,  // 64: dragg.Event.removed_member:type_name -> dragg.Member
-	27,  // 65: dragg.Event.access:type_name -> dragg.Access
-	23,  // 66: dragg.Event.site:type_name -> dragg.OwnSite
-	39,  // 67: dragg.TabletSet.tablet:type_name -> dragg.Tablet
-	46,  // 68: dragg.StreamBatch.events:type_name -> dragg.Event
-	165, // 69: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
-	53,  // 70: dragg.ZeroState.members:type_name -> dragg.Member
-	39,  // 71: dragg.ZeroState.tablets:type_name -> dragg.Tablet
-	37,  // 72: dragg.ZeroState.types:type_name -> dragg.TypeChange
-	59,  // 73: dragg.ZeroState.streams:type_name -> dragg.GroupStream
-	60,  // 74: dragg.ZeroState.oracle:type_name -> dragg.OracleState
-	53,  // 75: dragg.ZeroState.removed:type_name -> dragg.Member
-	166, // 76: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
-	55,  // 77: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
-	76,  // 78: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
-	77,  // 79: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
-	53,  // 80: dragg.ZeroState.unresponsive:type_name -> dragg.Member
-	41,  // 81: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
-	35,  // 82: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
-	27,  // 83: dragg.ZeroState.access:type_name -> dragg.Access
-	7,   // 84: dragg.ZeroState.followers:type_name -> dragg.Follower
-	23,  // 85: dragg.ZeroState.site:type_name -> dragg.OwnSite
-	167, // 86: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
-	53,  // 87: dragg.ZeroState.joining:type_name -> dragg.Member
-	75,  // 88: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
-	168, // 89: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
-	46,  // 90: dragg.GroupStream.events:type_name -> dragg.Event
-	63,  // 91: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
-	50,  // 92: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
-	62,  // 93: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
-	48,  // 94: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
-	37,  // 95: dragg.ShardMeta.types:type_name -> dragg.TypeChange
-	63,  // 96: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
-	49,  // 97: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
-	53,  // 98: dragg.ShardMeta.members:type_name -> dragg.Member
-	66,  // 99: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
-	65,  // 100: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
-	48,  // 101: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
-	27,  // 102: dragg.ShardMeta.access:type_name -> dragg.Access
-	114, // 103: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
-	23,  // 104: dragg.ShardMeta.site:type_name -> dragg.OwnSite
-	67,  // 105: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
-	67,  // 106: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
-	70,  // 107: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
-	68,  // 108: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
-	73,  // 109: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
-	69,  // 110: dragg.HistoryReply.events:type_name -> dragg.NodeEvent
-	76,  // 111: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
-	77,  // 112: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
-	75,  // 113: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
-	53,  // 114: dragg.IdentifyReply.zeros:type_name -> dragg.Member
-	84,  // 115: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
-	53,  // 116: dragg.Quorum.others:type_name -> dragg.Member
-	95,  // 117: dragg.CallBatch.parts:type_name -> dragg.CallPart
-	169, // 118: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
-	104, // 119: dragg.Transaction.changes:type_name -> dragg.Change
-	114, // 120: dragg.Transaction.schema:type_name -> dragg.SchemaChange
-	105, // 121: dragg.Change.before:type_name -> dragg.Object
-	105, // 122: dragg.Change.after:type_name -> dragg.Object
-	145, // 123: dragg.Change.edge:type_name -> dragg.Edge
-	106, // 124: dragg.Object.facets:type_name -> dragg.ObjectFacet
-	103, // 125: dragg.BackupPart.transactions:type_name -> dragg.Transaction
-	111, // 126: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
-	27,  // 127: dragg.BackupPart.access:type_name -> dragg.Access
-	110, // 128: dragg.BackupPart.step:type_name -> dragg.RestoreStep
-	109, // 129: dragg.BackupPart.blocks:type_name -> dragg.EdgeBlock
-	5,   // 130: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
-	7,   // 131: dragg.BackupBegin.jobs:type_name -> dragg.Follower
-	108, // 132: dragg.BackupFile.parts:type_name -> dragg.BackupPart
-	27,  // 133: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
-	27,  // 134: dragg.SchemaChange.added_rules:type_name -> dragg.Access
-	104, // 135: dragg.ChangeList.changes:type_name -> dragg.Change
-	114, // 136: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
-	109, // 137: dragg.ChangeList.blocks:type_name -> dragg.EdgeBlock
-	45,  // 138: dragg.CopyDigest.digest:type_name -> dragg.Digest
-	127, // 139: dragg.InspectReply.survey:type_name -> dragg.Survey
-	133, // 140: dragg.TaskRequest.tasks:type_name -> dragg.Task
-	133, // 141: dragg.TaskRequest.ahead:type_name -> dragg.Task
-	141, // 142: dragg.TaskReply.results:type_name -> dragg.TaskResult
-	131, // 143: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
-	138, // 144: dragg.Task.func:type_name -> dragg.TaskFunc
-	139, // 145: dragg.Task.facets:type_name -> dragg.FacetSelection
-	137, // 146: dragg.Task.edges:type_name -> dragg.TaskQuota
-	137, // 147: dragg.Task.bytes:type_name -> dragg.TaskQuota
-	136, // 148: dragg.Task.top_n:type_name -> dragg.TaskTopN
-	135, // 149: dragg.Task.search:type_name -> dragg.VectorSearch
-	170, // 150: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
-	140, // 151: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
-	140, // 152: dragg.FacetTree.children:type_name -> dragg.FacetTree
-	142, // 153: dragg.TaskResult.facets:type_name -> dragg.FacetRow
-	147, // 154: dragg.FacetRow.facets:type_name -> dragg.Facet
-	144, // 155: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
-	145, // 156: dragg.WriteStep.edges:type_name -> dragg.Edge
-	146, // 157: dragg.Edge.value:type_name -> dragg.Value
-	147, // 158: dragg.Edge.facets:type_name -> dragg.Facet
-	146, // 159: dragg.Facet.value:type_name -> dragg.Value
-	149, // 160: dragg.WriteReply.lost:type_name -> dragg.LostWrite
-	145, // 161: dragg.LostWrite.edge:type_name -> dragg.Edge
-	24,  // 162: dragg.Greeting.topology:type_name -> dragg.Topology
-	171, // 163: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
-	114, // 164: dragg.Window.definitions:type_name -> dragg.SchemaChange
-	145, // 165: dragg.Window.edges:type_name -> dragg.Edge
-	172, // 166: dragg.Window.has:type_name -> dragg.Window.HasEntry
-	145, // 167: dragg.SiteDigest.found:type_name -> dragg.Edge
-	134, // 168: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
-	51,  // 169: dragg.Zero.Connect:input_type -> dragg.JoinRequest
-	82,  // 170: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
-	17,  // 171: dragg.Zero.Commit:input_type -> dragg.CommitRequest
-	86,  // 172: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
-	88,  // 173: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
-	22,  // 174: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
-	90,  // 175: dragg.Zero.State:input_type -> dragg.StateRequest
-	91,  // 176: dragg.Zero.Stream:input_type -> dragg.StreamRequest
-	16,  // 177: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
-	56,  // 178: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
-	43,  // 179: dragg.Zero.Move:input_type -> dragg.MoveStep
-	74,  // 180: dragg.Zero.Report:input_type -> dragg.GroupReport
-	54,  // 181: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
-	53,  // 182: dragg.Zero.JoinZero:input_type -> dragg.Member
-	55,  // 183: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
-	11,  // 184: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
-	78,  // 185: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
-	80,  // 186: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
-	85,  // 187: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
-	92,  // 188: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
-	20,  // 189: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
-	18,  // 190: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
-	18,  // 191: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
-	18,  // 192: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
-	68,  // 193: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
-	71,  // 194: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
-	94,  // 195: dragg.Calls.Exchange:input_type -> dragg.CallBatch
-	96,  // 196: dragg.Raft.Messages:input_type -> dragg.RaftBatch
-	98,  // 197: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
-	102, // 198: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
-	100, // 199: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
-	107, // 200: dragg.Backup.Read:input_type -> dragg.BackupRequest
-	108, // 201: dragg.Backup.Write:input_type -> dragg.BackupPart
-	143, // 202: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
-	150, // 203: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
-	128, // 204: dragg.Peer.Run:input_type -> dragg.TaskRequest
-	125, // 205: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
-	122, // 206: dragg.Peer.Copy:input_type -> dragg.CopyRequest
-	122, // 207: dragg.Peer.Digest:input_type -> dragg.CopyRequest
-	78,  // 208: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
-	120, // 209: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
-	119, // 210: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
-	120, // 211: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
-	130, // 212: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
-	115, // 213: dragg.BoltPort.Address:input_type -> dragg.BoltAddressRequest
-	117, // 214: dragg.Jobs.Find:input_type -> dragg.JobRequest
-	151, // 215: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
-	152, // 216: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
-	154, // 217: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
-	155, // 218: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
-	157, // 219: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
-	159, // 220: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
-	157, // 221: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
-	52,  // 222: dragg.Zero.Connect:output_type -> dragg.JoinReply
-	83,  // 223: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
-	21,  // 224: dragg.Zero.Commit:output_type -> dragg.CommitReply
-	87,  // 225: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
-	89,  // 226: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
-	38,  // 227: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
-	58,  // 228: dragg.Zero.State:output_type -> dragg.ZeroState
-	50,  // 229: dragg.Zero.Stream:output_type -> dragg.StreamBatch
-	93,  // 230: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
-	57,  // 231: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
-	44,  // 232: dragg.Zero.Move:output_type -> dragg.MoveReply
-	93,  // 233: dragg.Zero.Report:output_type -> dragg.AckReply
-	57,  // 234: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
-	58,  // 235: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
-	93,  // 236: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
-	7,   // 237: dragg.Zero.SetFollower:output_type -> dragg.Follower
-	79,  // 238: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
-	81,  // 239: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
-	93,  // 240: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
-	93,  // 241: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
-	93,  // 242: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
-	19,  // 243: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
-	19,  // 244: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
-	19,  // 245: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
-	93,  // 246: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
-	72,  // 247: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
-	94,  // 248: dragg.Calls.Exchange:output_type -> dragg.CallBatch
-	97,  // 249: dragg.Raft.Messages:output_type -> dragg.RaftAck
-	99,  // 250: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
-	103, // 251: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
-	101, // 252: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
-	108, // 253: dragg.Backup.Read:output_type -> dragg.BackupPart
-	113, // 254: dragg.Backup.Write:output_type -> dragg.RestoreReply
-	148, // 255: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
-	148, // 256: dragg.Peer.Close:output_type -> dragg.WriteReply
-	129, // 257: dragg.Peer.Run:output_type -> dragg.TaskReply
-	126, // 258: dragg.Peer.Inspect:output_type -> dragg.InspectReply
-	123, // 259: dragg.Peer.Copy:output_type -> dragg.CopyChunk
-	124, // 260: dragg.Peer.Digest:output_type -> dragg.CopyDigest
-	79,  // 261: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
-	121, // 262: dragg.Peer.Changes:output_type -> dragg.ChangeList
-	121, // 263: dragg.Peer.Contents:output_type -> dragg.ChangeList
-	121, // 264: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
-	132, // 265: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
-	116, // 266: dragg.BoltPort.Address:output_type -> dragg.BoltAddress
-	118, // 267: dragg.Jobs.Find:output_type -> dragg.JobReply
-	151, // 268: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
-	153, // 269: dragg.SiteExchange.Pull:output_type -> dragg.Window
-	153, // 270: dragg.SiteExchange.Copy:output_type -> dragg.Window
-	156, // 271: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
-	158, // 272: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
-	160, // 273: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
-	158, // 274: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
-	222, // [222:275] is the sub-list for method output_type
-	169, // [169:222] is the sub-list for method input_type
-	169, // [169:169] is the sub-list for extension type_name
-	169, // [169:169] is the sub-list for extension extendee
-	0,   // [0:169] is the sub-list for field type_name
+	37,  // 23: dragg.AlterRequest.predicates:type_name -> dragg.PredicateChange
+	38,  // 24: dragg.AlterRequest.types:type_name -> dragg.TypeChange
+	35,  // 25: dragg.AlterRequest.access:type_name -> dragg.AccessChange
+	24,  // 26: dragg.AlterRequest.site:type_name -> dragg.OwnSite
+	23,  // 27: dragg.AlterRequest.if_types:type_name -> dragg.TypeCondition
+	25,  // 28: dragg.OwnSite.topology:type_name -> dragg.Topology
+	26,  // 29: dragg.Topology.sites:type_name -> dragg.Site
+	27,  // 30: dragg.Topology.links:type_name -> dragg.SiteLink
+	162, // 31: dragg.Topology.homes:type_name -> dragg.Topology.HomesEntry
+	163, // 32: dragg.Topology.resolvers:type_name -> dragg.Topology.ResolversEntry
+	32,  // 33: dragg.Access.keys:type_name -> dragg.SigningKey
+	33,  // 34: dragg.Access.namespaces:type_name -> dragg.AccessNamespace
+	34,  // 35: dragg.Access.revocations:type_name -> dragg.Revocation
+	31,  // 36: dragg.Access.programs:type_name -> dragg.ProgramToken
+	29,  // 37: dragg.Access.node_rules:type_name -> dragg.NodeRule
+	30,  // 38: dragg.Access.group_limits:type_name -> dragg.GroupLimits
+	33,  // 39: dragg.AccessChange.root:type_name -> dragg.AccessNamespace
+	34,  // 40: dragg.AccessChange.revoke:type_name -> dragg.Revocation
+	33,  // 41: dragg.AccessChange.create:type_name -> dragg.AccessNamespace
+	31,  // 42: dragg.AccessChange.add_program:type_name -> dragg.ProgramToken
+	29,  // 43: dragg.AccessChange.set_node_rule:type_name -> dragg.NodeRule
+	29,  // 44: dragg.AccessChange.remove_node_rule:type_name -> dragg.NodeRule
+	30,  // 45: dragg.AccessChange.set_group_limits:type_name -> dragg.GroupLimits
+	28,  // 46: dragg.AccessChange.restore:type_name -> dragg.Access
+	39,  // 47: dragg.CompletedAlter.reply:type_name -> dragg.AlterReply
+	40,  // 48: dragg.AlterReply.tablets:type_name -> dragg.Tablet
+	164, // 49: dragg.AlterReply.seqs:type_name -> dragg.AlterReply.SeqsEntry
+	41,  // 50: dragg.Tablet.move:type_name -> dragg.Move
+	43,  // 51: dragg.Tablet.previous_copies:type_name -> dragg.PreviousCopy
+	40,  // 52: dragg.Tablet.former_parts:type_name -> dragg.Tablet
+	3,   // 53: dragg.EndedMove.outcome:type_name -> dragg.MoveOutcome
+	4,   // 54: dragg.MoveStep.kind:type_name -> dragg.MoveKind
+	46,  // 55: dragg.MoveStep.source:type_name -> dragg.Digest
+	46,  // 56: dragg.MoveStep.destination:type_name -> dragg.Digest
+	3,   // 57: dragg.MoveStep.outcome:type_name -> dragg.MoveOutcome
+	40,  // 58: dragg.MoveReply.tablet:type_name -> dragg.Tablet
+	165, // 59: dragg.MoveReply.seqs:type_name -> dragg.MoveReply.SeqsEntry
+	48,  // 60: dragg.Event.decision:type_name -> dragg.Decision
+	49,  // 61: dragg.Event.tablet_set:type_name -> dragg.TabletSet
+	50,  // 62: dragg.Event.tablet_drop:type_name -> dragg.TabletDrop
+	38,  // 63: dragg.Event.type_change:type_name -> dragg.TypeChange
+	54,  // 64: dragg.Event.member:type_name -> dragg.Member
+	54,  // 65: dragg.Event.removed_member:type_name -> dragg.Member
+	28,  // 66: dragg.Event.access:type_name -> dragg.Access
+	24,  // 67: dragg.Event.site:type_name -> dragg.OwnSite
+	40,  // 68: dragg.TabletSet.tablet:type_name -> dragg.Tablet
+	47,  // 69: dragg.StreamBatch.events:type_name -> dragg.Event
+	166, // 70: dragg.RemoveReply.seqs:type_name -> dragg.RemoveReply.SeqsEntry
+	54,  // 71: dragg.ZeroState.members:type_name -> dragg.Member
+	40,  // 72: dragg.ZeroState.tablets:type_name -> dragg.Tablet
+	38,  // 73: dragg.ZeroState.types:type_name -> dragg.TypeChange
+	60,  // 74: dragg.ZeroState.streams:type_name -> dragg.GroupStream
+	61,  // 75: dragg.ZeroState.oracle:type_name -> dragg.OracleState
+	54,  // 76: dragg.ZeroState.removed:type_name -> dragg.Member
+	167, // 77: dragg.ZeroState.leaders:type_name -> dragg.ZeroState.LeadersEntry
+	56,  // 78: dragg.ZeroState.policy:type_name -> dragg.RebalancePolicy
+	77,  // 79: dragg.ZeroState.loads:type_name -> dragg.TabletLoad
+	78,  // 80: dragg.ZeroState.progress:type_name -> dragg.MoveProgress
+	54,  // 81: dragg.ZeroState.unresponsive:type_name -> dragg.Member
+	42,  // 82: dragg.ZeroState.ended_moves:type_name -> dragg.EndedMove
+	36,  // 83: dragg.ZeroState.completed_alters:type_name -> dragg.CompletedAlter
+	28,  // 84: dragg.ZeroState.access:type_name -> dragg.Access
+	7,   // 85: dragg.ZeroState.followers:type_name -> dragg.Follower
+	24,  // 86: dragg.ZeroState.site:type_name -> dragg.OwnSite
+	168, // 87: dragg.ZeroState.last_drops:type_name -> dragg.ZeroState.LastDropsEntry
+	54,  // 88: dragg.ZeroState.joining:type_name -> dragg.Member
+	76,  // 89: dragg.ZeroState.used_together:type_name -> dragg.PredicateSet
+	169, // 90: dragg.ZeroState.busy:type_name -> dragg.ZeroState.BusyEntry
+	47,  // 91: dragg.GroupStream.events:type_name -> dragg.Event
+	64,  // 92: dragg.GroupEntry.prewrite:type_name -> dragg.Prewrite
+	51,  // 93: dragg.GroupEntry.stream:type_name -> dragg.StreamBatch
+	63,  // 94: dragg.GroupEntry.chunk:type_name -> dragg.TabletChunk
+	49,  // 95: dragg.ShardMeta.tablets:type_name -> dragg.TabletSet
+	38,  // 96: dragg.ShardMeta.types:type_name -> dragg.TypeChange
+	64,  // 97: dragg.ShardMeta.pending:type_name -> dragg.Prewrite
+	50,  // 98: dragg.ShardMeta.retired:type_name -> dragg.TabletDrop
+	54,  // 99: dragg.ShardMeta.members:type_name -> dragg.Member
+	67,  // 100: dragg.ShardMeta.builds:type_name -> dragg.LocalBuild
+	66,  // 101: dragg.ShardMeta.incoming:type_name -> dragg.IncomingTablet
+	49,  // 102: dragg.ShardMeta.moved_copies:type_name -> dragg.TabletSet
+	28,  // 103: dragg.ShardMeta.access:type_name -> dragg.Access
+	115, // 104: dragg.ShardMeta.schema_changes:type_name -> dragg.SchemaChange
+	24,  // 105: dragg.ShardMeta.site:type_name -> dragg.OwnSite
+	68,  // 106: dragg.LocalBuild.pending:type_name -> dragg.PendingBuild
+	68,  // 107: dragg.LocalBuild.earlier:type_name -> dragg.PendingBuild
+	71,  // 108: dragg.NodeSample.requests:type_name -> dragg.RequestCounts
+	69,  // 109: dragg.HistoryReply.nodes:type_name -> dragg.NodeSample
+	74,  // 110: dragg.HistoryReply.points:type_name -> dragg.HistoryPoint
+	70,  // 111: dragg.HistoryReply.events:type_name -> dragg.NodeEvent
+	77,  // 112: dragg.GroupReport.tablets:type_name -> dragg.TabletLoad
+	78,  // 113: dragg.GroupReport.moves:type_name -> dragg.MoveProgress
+	76,  // 114: dragg.GroupReport.used_together:type_name -> dragg.PredicateSet
+	54,  // 115: dragg.IdentifyReply.zeros:type_name -> dragg.Member
+	85,  // 116: dragg.TimestampsReply.quorum:type_name -> dragg.Quorum
+	54,  // 117: dragg.Quorum.others:type_name -> dragg.Member
+	96,  // 118: dragg.CallBatch.parts:type_name -> dragg.CallPart
+	170, // 119: dragg.CallPart.trace:type_name -> dragg.CallPart.TraceEntry
+	105, // 120: dragg.Transaction.changes:type_name -> dragg.Change
+	115, // 121: dragg.Transaction.schema:type_name -> dragg.SchemaChange
+	106, // 122: dragg.Change.before:type_name -> dragg.Object
+	106, // 123: dragg.Change.after:type_name -> dragg.Object
+	146, // 124: dragg.Change.edge:type_name -> dragg.Edge
+	107, // 125: dragg.Object.facets:type_name -> dragg.ObjectFacet
+	104, // 126: dragg.BackupPart.transactions:type_name -> dragg.Transaction
+	112, // 127: dragg.BackupPart.begin:type_name -> dragg.BackupBegin
+	28,  // 128: dragg.BackupPart.access:type_name -> dragg.Access
+	111, // 129: dragg.BackupPart.step:type_name -> dragg.RestoreStep
+	110, // 130: dragg.BackupPart.blocks:type_name -> dragg.EdgeBlock
+	5,   // 131: dragg.RestoreStep.kind:type_name -> dragg.RestoreStepKind
+	7,   // 132: dragg.BackupBegin.jobs:type_name -> dragg.Follower
+	109, // 133: dragg.BackupFile.parts:type_name -> dragg.BackupPart
+	28,  // 134: dragg.SchemaChange.removed_rules:type_name -> dragg.Access
+	28,  // 135: dragg.SchemaChange.added_rules:type_name -> dragg.Access
+	105, // 136: dragg.ChangeList.changes:type_name -> dragg.Change
+	115, // 137: dragg.ChangeList.schema:type_name -> dragg.SchemaChange
+	110, // 138: dragg.ChangeList.blocks:type_name -> dragg.EdgeBlock
+	46,  // 139: dragg.CopyDigest.digest:type_name -> dragg.Digest
+	128, // 140: dragg.InspectReply.survey:type_name -> dragg.Survey
+	134, // 141: dragg.TaskRequest.tasks:type_name -> dragg.Task
+	134, // 142: dragg.TaskRequest.ahead:type_name -> dragg.Task
+	142, // 143: dragg.TaskReply.results:type_name -> dragg.TaskResult
+	132, // 144: dragg.ForwardedRequest.sender:type_name -> dragg.Sender
+	139, // 145: dragg.Task.func:type_name -> dragg.TaskFunc
+	140, // 146: dragg.Task.facets:type_name -> dragg.FacetSelection
+	138, // 147: dragg.Task.edges:type_name -> dragg.TaskQuota
+	138, // 148: dragg.Task.bytes:type_name -> dragg.TaskQuota
+	137, // 149: dragg.Task.top_n:type_name -> dragg.TaskTopN
+	136, // 150: dragg.Task.search:type_name -> dragg.VectorSearch
+	171, // 151: dragg.Task.frequencies:type_name -> dragg.Task.FrequenciesEntry
+	141, // 152: dragg.FacetSelection.filter:type_name -> dragg.FacetTree
+	141, // 153: dragg.FacetTree.children:type_name -> dragg.FacetTree
+	143, // 154: dragg.TaskResult.facets:type_name -> dragg.FacetRow
+	148, // 155: dragg.FacetRow.facets:type_name -> dragg.Facet
+	145, // 156: dragg.WriteRequest.steps:type_name -> dragg.WriteStep
+	146, // 157: dragg.WriteStep.edges:type_name -> dragg.Edge
+	147, // 158: dragg.Edge.value:type_name -> dragg.Value
+	148, // 159: dragg.Edge.facets:type_name -> dragg.Facet
+	147, // 160: dragg.Facet.value:type_name -> dragg.Value
+	150, // 161: dragg.WriteReply.lost:type_name -> dragg.LostWrite
+	146, // 162: dragg.LostWrite.edge:type_name -> dragg.Edge
+	25,  // 163: dragg.Greeting.topology:type_name -> dragg.Topology
+	172, // 164: dragg.PullRequest.has:type_name -> dragg.PullRequest.HasEntry
+	115, // 165: dragg.Window.definitions:type_name -> dragg.SchemaChange
+	146, // 166: dragg.Window.edges:type_name -> dragg.Edge
+	173, // 167: dragg.Window.has:type_name -> dragg.Window.HasEntry
+	146, // 168: dragg.SiteDigest.found:type_name -> dragg.Edge
+	135, // 169: dragg.Task.FrequenciesEntry.value:type_name -> dragg.TextFrequencies
+	52,  // 170: dragg.Zero.Connect:input_type -> dragg.JoinRequest
+	83,  // 171: dragg.Zero.Timestamps:input_type -> dragg.TimestampsRequest
+	17,  // 172: dragg.Zero.Commit:input_type -> dragg.CommitRequest
+	87,  // 173: dragg.Zero.Outcome:input_type -> dragg.OutcomeRequest
+	89,  // 174: dragg.Zero.LeaseUids:input_type -> dragg.LeaseRequest
+	22,  // 175: dragg.Zero.ChangeSchema:input_type -> dragg.AlterRequest
+	91,  // 176: dragg.Zero.State:input_type -> dragg.StateRequest
+	92,  // 177: dragg.Zero.Stream:input_type -> dragg.StreamRequest
+	16,  // 178: dragg.Zero.Acknowledge:input_type -> dragg.StreamAck
+	57,  // 179: dragg.Zero.RemoveMember:input_type -> dragg.RemoveNodeRequest
+	44,  // 180: dragg.Zero.Move:input_type -> dragg.MoveStep
+	75,  // 181: dragg.Zero.Report:input_type -> dragg.GroupReport
+	55,  // 182: dragg.Zero.SetDrain:input_type -> dragg.DrainRequest
+	54,  // 183: dragg.Zero.JoinZero:input_type -> dragg.Member
+	56,  // 184: dragg.Zero.SetPolicy:input_type -> dragg.RebalancePolicy
+	11,  // 185: dragg.Zero.SetFollower:input_type -> dragg.FollowerChange
+	79,  // 186: dragg.Zero.Promote:input_type -> dragg.TransferLeaderRequest
+	81,  // 187: dragg.Zero.Identify:input_type -> dragg.IdentifyRequest
+	86,  // 188: dragg.ZeroReads.Witness:input_type -> dragg.WitnessRequest
+	93,  // 189: dragg.ZeroReads.Demand:input_type -> dragg.DemandRequest
+	20,  // 190: dragg.ZeroReads.KeepReads:input_type -> dragg.ReadSet
+	18,  // 191: dragg.ZeroTurns.Take:input_type -> dragg.TurnRequest
+	18,  // 192: dragg.ZeroTurns.Renew:input_type -> dragg.TurnRequest
+	18,  // 193: dragg.ZeroTurns.End:input_type -> dragg.TurnRequest
+	69,  // 194: dragg.ZeroMonitor.Record:input_type -> dragg.NodeSample
+	72,  // 195: dragg.ZeroMonitor.History:input_type -> dragg.HistoryRequest
+	95,  // 196: dragg.Calls.Exchange:input_type -> dragg.CallBatch
+	97,  // 197: dragg.Raft.Messages:input_type -> dragg.RaftBatch
+	99,  // 198: dragg.Raft.Snapshot:input_type -> dragg.SnapshotRequest
+	103, // 199: dragg.ChangeStream.Follow:input_type -> dragg.FollowRequest
+	101, // 200: dragg.ChangeStream.Confirm:input_type -> dragg.ConfirmRequest
+	108, // 201: dragg.Backup.Read:input_type -> dragg.BackupRequest
+	109, // 202: dragg.Backup.Write:input_type -> dragg.BackupPart
+	144, // 203: dragg.Peer.Prewrite:input_type -> dragg.WriteRequest
+	151, // 204: dragg.Peer.Close:input_type -> dragg.CloseTxnRequest
+	129, // 205: dragg.Peer.Run:input_type -> dragg.TaskRequest
+	126, // 206: dragg.Peer.Inspect:input_type -> dragg.InspectRequest
+	123, // 207: dragg.Peer.Copy:input_type -> dragg.CopyRequest
+	123, // 208: dragg.Peer.Digest:input_type -> dragg.CopyRequest
+	79,  // 209: dragg.Peer.Promote:input_type -> dragg.TransferLeaderRequest
+	121, // 210: dragg.Peer.Changes:input_type -> dragg.GroupChangesRequest
+	120, // 211: dragg.Peer.Contents:input_type -> dragg.ContentsRequest
+	121, // 212: dragg.Peer.SchemaChanges:input_type -> dragg.GroupChangesRequest
+	131, // 213: dragg.PeerRequests.Execute:input_type -> dragg.ForwardedRequest
+	116, // 214: dragg.BoltPort.Address:input_type -> dragg.BoltAddressRequest
+	118, // 215: dragg.Jobs.Find:input_type -> dragg.JobRequest
+	152, // 216: dragg.SiteExchange.Greet:input_type -> dragg.Greeting
+	153, // 217: dragg.SiteExchange.Pull:input_type -> dragg.PullRequest
+	155, // 218: dragg.SiteExchange.Copy:input_type -> dragg.SiteCopyRequest
+	156, // 219: dragg.SiteComparison.Snapshot:input_type -> dragg.SiteSnapshotRequest
+	158, // 220: dragg.SiteComparison.Digest:input_type -> dragg.SiteDigestRequest
+	160, // 221: dragg.SitePeer.Lease:input_type -> dragg.HomeLeaseRequest
+	158, // 222: dragg.SitePeer.Digest:input_type -> dragg.SiteDigestRequest
+	53,  // 223: dragg.Zero.Connect:output_type -> dragg.JoinReply
+	84,  // 224: dragg.Zero.Timestamps:output_type -> dragg.TimestampsReply
+	21,  // 225: dragg.Zero.Commit:output_type -> dragg.CommitReply
+	88,  // 226: dragg.Zero.Outcome:output_type -> dragg.OutcomeReply
+	90,  // 227: dragg.Zero.LeaseUids:output_type -> dragg.LeaseReply
+	39,  // 228: dragg.Zero.ChangeSchema:output_type -> dragg.AlterReply
+	59,  // 229: dragg.Zero.State:output_type -> dragg.ZeroState
+	51,  // 230: dragg.Zero.Stream:output_type -> dragg.StreamBatch
+	94,  // 231: dragg.Zero.Acknowledge:output_type -> dragg.AckReply
+	58,  // 232: dragg.Zero.RemoveMember:output_type -> dragg.RemoveReply
+	45,  // 233: dragg.Zero.Move:output_type -> dragg.MoveReply
+	94,  // 234: dragg.Zero.Report:output_type -> dragg.AckReply
+	58,  // 235: dragg.Zero.SetDrain:output_type -> dragg.RemoveReply
+	59,  // 236: dragg.Zero.JoinZero:output_type -> dragg.ZeroState
+	94,  // 237: dragg.Zero.SetPolicy:output_type -> dragg.AckReply
+	7,   // 238: dragg.Zero.SetFollower:output_type -> dragg.Follower
+	80,  // 239: dragg.Zero.Promote:output_type -> dragg.TransferLeaderReply
+	82,  // 240: dragg.Zero.Identify:output_type -> dragg.IdentifyReply
+	94,  // 241: dragg.ZeroReads.Witness:output_type -> dragg.AckReply
+	94,  // 242: dragg.ZeroReads.Demand:output_type -> dragg.AckReply
+	94,  // 243: dragg.ZeroReads.KeepReads:output_type -> dragg.AckReply
+	19,  // 244: dragg.ZeroTurns.Take:output_type -> dragg.TurnReply
+	19,  // 245: dragg.ZeroTurns.Renew:output_type -> dragg.TurnReply
+	19,  // 246: dragg.ZeroTurns.End:output_type -> dragg.TurnReply
+	94,  // 247: dragg.ZeroMonitor.Record:output_type -> dragg.AckReply
+	73,  // 248: dragg.ZeroMonitor.History:output_type -> dragg.HistoryReply
+	95,  // 249: dragg.Calls.Exchange:output_type -> dragg.CallBatch
+	98,  // 250: dragg.Raft.Messages:output_type -> dragg.RaftAck
+	100, // 251: dragg.Raft.Snapshot:output_type -> dragg.SnapshotChunk
+	104, // 252: dragg.ChangeStream.Follow:output_type -> dragg.Transaction
+	102, // 253: dragg.ChangeStream.Confirm:output_type -> dragg.ConfirmReply
+	109, // 254: dragg.Backup.Read:output_type -> dragg.BackupPart
+	114, // 255: dragg.Backup.Write:output_type -> dragg.RestoreReply
+	149, // 256: dragg.Peer.Prewrite:output_type -> dragg.WriteReply
+	149, // 257: dragg.Peer.Close:output_type -> dragg.WriteReply
+	130, // 258: dragg.Peer.Run:output_type -> dragg.TaskReply
+	127, // 259: dragg.Peer.Inspect:output_type -> dragg.InspectReply
+	124, // 260: dragg.Peer.Copy:output_type -> dragg.CopyChunk
+	125, // 261: dragg.Peer.Digest:output_type -> dragg.CopyDigest
+	80,  // 262: dragg.Peer.Promote:output_type -> dragg.TransferLeaderReply
+	122, // 263: dragg.Peer.Changes:output_type -> dragg.ChangeList
+	122, // 264: dragg.Peer.Contents:output_type -> dragg.ChangeList
+	122, // 265: dragg.Peer.SchemaChanges:output_type -> dragg.ChangeList
+	133, // 266: dragg.PeerRequests.Execute:output_type -> dragg.ForwardedReply
+	117, // 267: dragg.BoltPort.Address:output_type -> dragg.BoltAddress
+	119, // 268: dragg.Jobs.Find:output_type -> dragg.JobReply
+	152, // 269: dragg.SiteExchange.Greet:output_type -> dragg.Greeting
+	154, // 270: dragg.SiteExchange.Pull:output_type -> dragg.Window
+	154, // 271: dragg.SiteExchange.Copy:output_type -> dragg.Window
+	157, // 272: dragg.SiteComparison.Snapshot:output_type -> dragg.SiteSnapshot
+	159, // 273: dragg.SiteComparison.Digest:output_type -> dragg.SiteDigest
+	161, // 274: dragg.SitePeer.Lease:output_type -> dragg.HomeLease
+	159, // 275: dragg.SitePeer.Digest:output_type -> dragg.SiteDigest
+	223, // [223:276] is the sub-list for method output_type
+	170, // [170:223] is the sub-list for method input_type
+	170, // [170:170] is the sub-list for extension type_name
+	170, // [170:170] is the sub-list for extension extendee
+	0,   // [0:170] is the sub-list for field type_name
 }
 
 func init() { file_protos_pb_dragg_proto_init() }
@@ -14593,14 +14669,14 @@ func file_protos_pb_dragg_proto_init() {
 	if File_protos_pb_dragg_proto != nil {
 		return
 	}
-	file_protos_pb_dragg_proto_msgTypes[142].OneofWrappers = []any{}
+	file_protos_pb_dragg_proto_msgTypes[143].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_protos_pb_dragg_proto_rawDesc), len(file_protos_pb_dragg_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   167,
+			NumMessages:   168,
 			NumExtensions: 0,
 			NumServices:   15,
 		},

@@ -14,6 +14,7 @@ import (
 	"dragg/graph"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
+	"dragg/schema"
 	"dragg/storage/keyring"
 	"dragg/zero/oracle"
 )
@@ -171,6 +172,21 @@ func (m *Machine) Tablet(p graph.Predicate) *pb.Tablet {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.state.tablets.all[p]
+}
+
+// DecodedTypes returns the types of a namespace in the order of their names.
+func (m *Machine) DecodedTypes(ns graph.Namespace) (types []*schema.Type) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, name := range m.state.sortedTypes() {
+		if name.Namespace != ns {
+			continue
+		}
+		if t, err := schema.DecodeType(m.state.types[name].Definition); err == nil { // Zero accepts no others
+			types = append(types, t)
+		}
+	}
+	return types
 }
 
 // Predicates returns the predicates of a namespace and their parts, in no particular order.

@@ -31,7 +31,7 @@ import (
 )
 
 func serviceOf(d *embedded.Database) *cypher.Service {
-	return cypher.New(cypher.Config{Runner: d.Executor().Runner()})
+	return cypher.New(cypher.Config{Runner: d.Executor().Runner(), Schema: d.Executor().SchemaChanger()})
 }
 
 // furtherStatements read the graph in the ways that townCases do not.

@@ -22,12 +22,14 @@ import (
 	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/store"
+	"dragg/alpha/internal/schemachange"
 	"dragg/alpha/internal/transaction"
 )
 
 // Config has the dependencies of a Service.
 type Config struct {
 	Runner  *transaction.Runner
+	Schema  *schemachange.Changer
 	Version string // version of the program
 
 	// Procedures are added to the built-in ones. Only tests set them, and Tuning.

@@ -211,7 +211,7 @@ func TestStatements(t *testing.T) {
 	d := embedded.ForTest(t)
 	fill(t, d, townSchema, townData)
 	for _, tuning := range []plan.Tuning{{}, {Disabled: plan.AllRewrites}, {BatchRows: 1}} {
-		s := cypher.New(cypher.Config{Runner: d.Executor().Runner(), Tuning: tuning})
+		s := cypher.New(cypher.Config{Runner: d.Executor().Runner(), Schema: d.Executor().SchemaChanger(), Tuning: tuning})
 		for line := range strings.Lines(strings.ReplaceAll(strings.TrimSpace(townCases), "'motto@de'", "`motto@de`")) {
 			text, want, _ := strings.Cut(line, " =>")
 			req := readOnly(text)

@@ -15,6 +15,7 @@ import (
 	"dragg/alpha/internal/gate"
 	"dragg/alpha/internal/replica"
 	"dragg/alpha/shard"
+	"dragg/cluster/admin"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
@@ -28,6 +29,8 @@ type Changer struct {
 	Gate      *gate.Gate
 	// Accounts creates the user groot again after a drop of all data.
 	Accounts *accounts.Accounts
+	// Auditor records the calls of Edit. The callers of the other methods record them.
+	Auditor admin.Auditor
 }
 
 // Alter changes the schema or drops data. Unless op.RunInBackground is set, it waits for the index builds.
@@ -70,7 +73,7 @@ func (s *Changer) alter(ctx context.Context, identity access.Identity, op *api.O
 		err := s.Replica.Alterer.Alter(ctx, target, op)
 		if err != nil && mayRevealValues(user, op.Schema) && fault.ClassOf(err) != fault.Unavailable {
 			s.Replica.Logger.Info("schema change refused", "user", user.Name, "err", err)
-			return fault.New(fault.Invalid, "schema change refused; ask a guardian to repeat it, because the reason may contain hidden values")
+			return errHiddenReason
 		}
 		return err
 	}
@@ -156,14 +159,7 @@ func (s *Changer) checkAlter(user *access.User, op *api.Operation) error {
 		if err != nil {
 			return err
 		}
-		var names []string
-		for _, p := range update.Predicates {
-			names = append(names, p.Name.Name)
-		}
-		for _, t := range update.Types {
-			names = append(append(names, t.Fields...), now.FieldsOf(t.Name)...)
-		}
-		return user.CheckAlter(names)
+		return user.CheckAlter(namesIn(update, now))
 	}
 }
 
