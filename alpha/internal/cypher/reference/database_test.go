@@ -241,7 +241,7 @@ func (e *encoder) addStandIns(g *Graph) {
 
 // service returns a service for the database with the given settings.
 func (db *database) service(c cypher.Config) *cypher.Service {
-	c.Runner = db.Executor().Runner()
+	c.Runner, c.Schema = db.Executor().Runner(), db.Executor().SchemaChanger()
 	return cypher.New(c)
 }
 
