@@ -232,7 +232,7 @@ func convert(v types.Value, def *schema.Predicate, deletes bool) (types.Value, e
 	if err != nil {
 		return out, fmt.Errorf("predicate %s: %w", def.Name, err)
 	}
-	if !deletes && def.Type.Textual() && len(out.Str()) > maxTokenBytes-len(def.Name.Name) {
+	if !deletes && (def.Type.Textual() || def.Type == types.Any) && len(out.Str()) > maxTokenBytes-len(def.Name.Name) {
 		return out, checkTokens(out, def)
 	}
 	return out, nil

@@ -14,7 +14,7 @@ import (
 // uniqueValue is a value of a @unique predicate that a request sets.
 type uniqueValue struct {
 	predicate graph.Predicate
-	text      string
+	text      string // see schema.Predicate.EqArgument
 	lang      string
 }
 
@@ -26,7 +26,7 @@ func (b *Builder) checkUnique(ctx context.Context, s schema.Snapshot, edges []gr
 	var claims []uniqueValue
 	for _, h := range changes.finalValues() {
 		if other, ok := holders[h.uniqueValue]; ok && other != h.uid {
-			return b.duplicate(h.uniqueValue)
+			return b.duplicate(&edges[changes.set[h]])
 		}
 		holders[h.uniqueValue] = h.uid
 		claims = append(claims, h.uniqueValue)
@@ -53,18 +53,19 @@ func (b *Builder) checkUnique(ctx context.Context, s schema.Snapshot, edges []gr
 		}
 		for _, u := range found {
 			if u != holders[c] && !changes.removes(heldValue{u, c}) {
-				return b.duplicate(c)
+				return b.duplicate(&edges[changes.set[heldValue{holders[c], c}]])
 			}
 		}
 	}
 	return nil
 }
 
-func (b *Builder) duplicate(c uniqueValue) error {
-	if b.hides(c.predicate.Name) {
-		c.text = "hidden"
+func (b *Builder) duplicate(e *graph.Edge) error {
+	text := e.Value.Text()
+	if b.hides(e.Predicate.Name) {
+		text = "hidden"
 	}
-	return fmt.Errorf("could not insert duplicate value [%s] for predicate [%s]", c.text, c.predicate)
+	return fmt.Errorf("could not insert duplicate value [%s] for predicate [%s]", text, e.Predicate)
 }
 
 func langsOf(lang string) []string {
@@ -111,7 +112,7 @@ func uniqueChangesOf(s schema.Snapshot, edges []graph.Edge) (c uniqueChanges) {
 		if e.Op == graph.DeleteAll || e.Op == graph.Set && !def.List {
 			c.cleared[h] = i
 		}
-		switch h.text = e.Value.Text(); e.Op {
+		switch h.text = def.EqArgument(e.Value); e.Op {
 		case graph.Set:
 			c.set[h] = i
 		case graph.Delete:

@@ -84,6 +84,10 @@ func (s storedRows) values(i int, changes overlay) ([]types.Value, error) {
 		if values[k] = row[0]; row[0].Type() == p.Type {
 			continue
 		}
+		if p.Type == types.Any { // as a text, it has the right key, and is the right argument of a search
+			values[k] = types.OfString(p.EqArgument(row[0]))
+			continue
+		}
 		var err error
 		if values[k], err = types.Convert(row[0], p.Type); err != nil { // a schema change is about to give it that type
 			return nil, fmt.Errorf("predicate %s of node %s: %w", p.Name, uid, err)

@@ -155,7 +155,10 @@ func (c *ruleCheck) duplicate(own claim, other graph.UID) error {
 	}
 	holder, parts := "another node", slices.Clone(c.Fields)
 	for i, v := range own.values {
-		if len(c.changes.apply(nodeField{c.defs[i].Name, own.uid}, false, nil)) > 0 {
+		if set := c.changes.apply(nodeField{c.defs[i].Name, own.uid}, false, nil); len(set) > 0 {
+			if c.defs[i].Type == types.Any {
+				v = set[0]
+			}
 			parts[i] += fmt.Sprintf(" [%.100s]", v.Text())
 		}
 	}

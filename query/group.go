@@ -311,6 +311,9 @@ func compareKeys(a, b types.Value) int {
 	if c, err := types.Compare(a, b); err == nil {
 		return c
 	}
+	if a.Type() != b.Type() {
+		return cmp.Or(types.Order(a, b), cmp.Compare(a.Type(), b.Type()))
+	}
 	return slices.Compare(types.AppendBinary(nil, a), types.AppendBinary(nil, b))
 }
 

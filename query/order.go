@@ -182,7 +182,7 @@ func (s *sortKey) compare(i, j int) int {
 		c = bytes.Compare(s.collated[i], s.collated[j])
 	}
 	if c == 0 {
-		c, _ = arith.Order(x, y) // cannot fail for values of one sortable predicate
+		c = arith.TotalOrder(x, y)
 	}
 	if s.desc {
 		return -c
@@ -242,6 +242,9 @@ func prefixOf(v types.Value) uint64 {
 func floatPrefix(f float64) uint64 {
 	if f == 0 {
 		f = 0 // 0 and -0 are equal
+	}
+	if math.IsNaN(f) {
+		return 0
 	}
 	b := math.Float64bits(f)
 	if b>>63 != 0 {

@@ -317,11 +317,11 @@ func (p *parser) tokenizer(def *Predicate, name string) error {
 	if strings.EqualFold(name, hnsw) {
 		return p.vectorIndex(def)
 	}
-	t, ok := tok.Lookup(name)
-	if !ok {
+	if _, ok := tok.Lookup(name); !ok {
 		return fmt.Errorf("invalid tokenizer %s", name)
 	}
-	if t.Type() != def.Type {
+	t, ok := tok.For(name, def.Type)
+	if !ok {
 		return fmt.Errorf("tokenizer: %s isn't valid for predicate: %s of type: %s", name, def.Name.Name, def.Type)
 	}
 	if t.Name() == tok.Search && def.List {

@@ -48,6 +48,10 @@ func checkUnique(p *Predicate) error {
 		if !has(tok.Int) {
 			return fmt.Errorf("index for predicate [%s] is missing, add int index with @unique", p.Name.Name)
 		}
+	case types.Any:
+		if !has(tok.Value) {
+			return fmt.Errorf("index for predicate [%s] is missing, add value index with @unique", p.Name.Name)
+		}
 	default:
 		return fmt.Errorf("@unique directive not supported on [%s] type predicate", upperName(p.Type))
 	}

@@ -109,7 +109,20 @@ func (s Snapshot) CheckUniqueRule(r UniqueRule) error {
 }
 
 // FindsValues reports whether eq can use an index. Trigrams do not suffice.
-func FindsValues(t tok.Tokenizer) bool { return t.Name() != tok.Trigram && t.Name() != tok.Geo }
+func FindsValues(t tok.Tokenizer) bool {
+	if t.Type() == types.Any {
+		return t.Name() == tok.Value
+	}
+	return t.Name() != tok.Trigram && t.Name() != tok.Geo
+}
+
+// EqArgument returns the argument with which eq finds a value that has the type of p. Values that @unique forbids together have the same.
+func (p *Predicate) EqArgument(v types.Value) string {
+	if p.Type == types.Any {
+		return tok.Argument(v)
+	}
+	return v.Text()
+}
 
 // typeDirectives parses the directives of a type and the opening brace.
 func (p *parser) typeDirectives(def *Type) error {

@@ -7,6 +7,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/posting/uidset"
+	"dragg/query/arith"
 	"dragg/query/task"
 )
 
@@ -59,8 +60,7 @@ func (n *Nodes) keepTop(ctx context.Context, readTs graph.Timestamp, t *task.Tas
 		if t.TopN.Desc {
 			i, j = j, i
 		}
-		c, _ := types.Compare(values[i], values[j]) // cannot fail for values of one comparable type
-		return c
+		return arith.TotalOrder(values[i], values[j])
 	}
 	order := make([]int, len(uids))
 	for i := range order {

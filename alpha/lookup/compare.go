@@ -43,6 +43,9 @@ func (b *builder) compileEq() (condition, error) {
 	if len(b.fn.Args) == 0 {
 		return condition{}, errors.New("eq expects atleast 1 argument")
 	}
+	if b.p.Type == types.Any {
+		return b.compileAnyEq()
+	}
 	want, err := b.parseValues()
 	if err != nil {
 		return condition{}, err
@@ -90,7 +93,7 @@ var errNoTokens = errors.New("the value has no tokens")
 // searchSingleValue is a fast path for the most frequent function: eq of one value at the root, with a lossless index. It returns false
 // for other functions and for invalid arguments.
 func (r *runner) searchSingleValue(t *task.Task, p Tablet) (set uidset.Set, ok bool, err error) {
-	if !t.Root || t.Func.Name != task.Eq || len(t.Func.Args) != 1 || len(t.Langs) > 0 || !p.Exists {
+	if !t.Root || t.Func.Name != task.Eq || len(t.Func.Args) != 1 || len(t.Langs) > 0 || !p.Exists || p.Type == types.Any {
 		return uidset.Set{}, false, nil
 	}
 	k := p.index(lossless)
@@ -190,6 +193,9 @@ func (b *builder) compileInequality() (condition, error) {
 	if len(b.fn.Args) != wantArgs {
 		return condition{}, fmt.Errorf("%s expects only %d argument, but got %d",
 			b.fn.Name, wantArgs, len(b.fn.Args))
+	}
+	if b.p.Type == types.Any {
+		return b.compileAnyInequality()
 	}
 	bounds, err := b.parseValues()
 	if err != nil {

@@ -238,7 +238,7 @@ func compareFacet(v types.Value, fn task.FuncName, arg string) bool {
 	if err != nil {
 		return false
 	}
-	if fn == task.Eq {
+	if fn == task.Eq && !v.Type().NeedsAny() {
 		return types.Equal(v, want)
 	}
 	c, err := types.Compare(v, want)

@@ -35,6 +35,9 @@ func (b *builder) compileGeo() (condition, error) {
 	return condition{
 		maxTested: frontierOfShapes,
 		test: anyValue(func(v types.Value) (bool, error) {
+			if v.Type() != types.Geo {
+				return false, nil
+			}
 			shape, err := geo.New(v.Geom())
 			// Shapes with invalid positions may have been stored before the index existed. No function matches them.
 			return err == nil && matches(shape), nil
@@ -156,4 +159,8 @@ func parseMetres(text string) (float64, error) {
 		return 0, fmt.Errorf("the distance must be a number of metres from 0, and is %q", text)
 	}
 	return metres, nil
+}
+
+func isGeo(fn task.FuncName) bool {
+	return fn == task.Near || fn == task.Within || fn == task.Contains || fn == task.Intersects
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/uidset"
@@ -24,7 +25,7 @@ func (r *runner) indexPrefix(ctx context.Context, t *task.Task, p Tablet) (set u
 	}
 	b := builder{r: r, p: p, fn: t.Func, topN: t.TopN}
 	k := p.index(tok.Tokenizer.Sortable)
-	if k == nil {
+	if k == nil || p.Type == types.Any {
 		return uidset.Set{}, false, nil
 	}
 	s, ok := b.spanOfFunc(k)

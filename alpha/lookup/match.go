@@ -82,10 +82,17 @@ func (r *runner) compile(t *task.Task, p Tablet, tags tagSet) (condition, error)
 		return condition{}, fmt.Errorf("attribute %s is not valid scalar type", p.Name)
 	}
 	b := builder{r: r, p: p, tags: tags, fn: t.Func, root: t.Root && !t.Optional, topN: t.TopN}
-	if t.Root && t.TopN.N == 0 && p.Type != types.Geo { // a search for shapes must test all that it finds in a range of tokens
+	if t.Root && t.TopN.N == 0 && !isGeo(t.Func.Name) { // a search for shapes tests all that it finds
 		b.page = t.Page
 	}
-	switch t.Func.Name {
+	if p.Type == types.Any {
+		return b.compileAny()
+	}
+	return b.compileFunc()
+}
+
+func (b *builder) compileFunc() (condition, error) {
+	switch b.fn.Name {
 	case task.Eq:
 		return b.compileEq()
 	case task.Le, task.Lt, task.Ge, task.Gt, task.Between:
@@ -101,7 +108,7 @@ func (r *runner) compile(t *task.Task, p Tablet, tags tagSet) (condition, error)
 	case task.Near, task.Within, task.Contains, task.Intersects:
 		return b.compileGeo()
 	default:
-		return condition{}, fmt.Errorf("function %s is not valid here", t.Func.Name)
+		return condition{}, fmt.Errorf("function %s is not valid here", b.fn.Name)
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 // compileRegexp compiles regexp(pred, /re/flags). At the root, it searches an index, so the expression must contain a text of three
 // characters.
 func (b *builder) compileRegexp() (condition, error) {
-	if b.p.Type != types.String && b.p.Type != types.Default {
+	if b.p.Type != types.String && b.p.Type != types.Default && b.p.Type != types.Any {
 		return condition{}, fmt.Errorf("attribute %s has type %s: regex match is allowed only on string type",
 			b.p.Name, b.p.Type)
 	}

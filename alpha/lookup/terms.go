@@ -27,7 +27,7 @@ func (b *builder) compileTerms() (condition, error) {
 	// A search index contains the tokens of a fulltext index, and can replace it.
 	if search, ok := b.p.Tokenizer(tok.Search); ok && err != nil && name == tok.FullText {
 		index, err = search, nil
-		k, _ = tok.Lookup(name)
+		k, _ = tok.For(name, search.Type())
 	}
 	if err != nil {
 		return condition{}, err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/uidset"
 	"dragg/query/task"
@@ -34,7 +35,7 @@ func (b *builder) topInSpan(ctx context.Context, k tok.Tokenizer, s span) (candi
 // firstEqual returns the page with those graph nodes of a token that may be among the first N, if n others precede them. All of them may
 // be, unless they have the same value, and equal values are ordered by uid.
 func (b *builder) firstEqual(k tok.Tokenizer, n int) graph.Page {
-	if b.topN.ByUID && !k.Lossy() {
+	if b.topN.ByUID && !k.Lossy() && k.Type() != types.Any {
 		return graph.Page{First: b.topN.N - n}
 	}
 	return graph.Page{}
@@ -60,12 +61,19 @@ func (r *runner) topCandidates(ctx context.Context, t *task.Task, p Tablet) (fir
 		return nil, false, nil
 	}
 	b := builder{r: r, p: p, topN: t.TopN}
-	_, from, to := b.keyBounds(k, "", span{unbounded: true})
+	prefix, from, to := b.keyBounds(k, "", span{unbounded: true})
 	nodes := uidset.FromSorted(t.Frontier)
 	cost, most := 0, len(t.Frontier)/topNCostDivisor
 	var sets []uidset.Set
-	n := 0
-	err = b.listsInOrder(ctx, k, from, to, func(_ []byte, l posting.List) bool {
+	n, lastPart := 0, ""
+	err = b.listsInOrder(ctx, k, from, to, func(key []byte, l posting.List) bool {
+		if p.Type == types.Any { // the order among the tokens with one part says nothing, so all of them are needed
+			part, _ := tok.OrderedPart(string(key[len(prefix):]))
+			if n >= b.topN.N && part != lastPart {
+				return false
+			}
+			lastPart = part
+		}
 		set := uidset.And(l.UIDs(), nodes)
 		cost += 1 + min(l.Len(), len(t.Frontier))/intersectionsPerList
 		if !set.IsEmpty() {
@@ -73,7 +81,10 @@ func (r *runner) topCandidates(ctx context.Context, t *task.Task, p Tablet) (fir
 			sets = append(sets, set)
 			n += set.Len()
 		}
-		return n < b.topN.N && cost < most
+		if n >= b.topN.N {
+			return p.Type == types.Any
+		}
+		return cost < most
 	})
 	if err != nil || n < b.topN.N && cost >= most {
 		return nil, false, err

@@ -108,6 +108,9 @@ func (w *testStore) edge(def *schema.Predicate, m []string) graph.Edge {
 		e.Object = graph.UID(object)
 	default:
 		v, err := types.Parse(m[4], def.Type)
+		if name, text, ok := strings.Cut(m[4], "::"); ok && def.Type == types.Any {
+			v, err = types.ParseNamed(text, name)
+		}
 		if err != nil {
 			w.t.Fatal(err)
 		}

@@ -29,6 +29,10 @@ func (c *lossCheck) add(node graph.UID, p record.Posting) error {
 		return fault.New(fault.Invalid, "predicate %s has @crdt(orset), and cannot become [%s] while there is data, such as %.100q of node %s: "+
 			"use a new predicate, and copy the data", c.def.Name, c.def.Type, p.Value.Text(), node)
 	}
+	if was := p.Value.Type(); c.def.Type == types.Any && was != c.old.Type && !(was.IsString() && c.old.Type.IsString()) {
+		return fault.New(fault.Invalid, "predicate %s cannot become any: the value %.100q of node %s was written as %s, and would get this "+
+			"type back. Write the values again first, for example with an upsert", c.def.Name, p.Value.Text(), node, was)
+	}
 	if converted, err := types.Convert(p.Value, c.def.Type); err == nil && !types.IsLossless(p.Value, converted) {
 		return fault.New(fault.Invalid, "predicate %s cannot become %s: the value %.100s of node %s would become %.100s. "+
 			"Change or delete this value first", c.def.Name, c.def.Type, p.Value.Text(), node, converted.Text())

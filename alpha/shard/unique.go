@@ -42,7 +42,7 @@ func (s *Shard) checkUnique(ctx context.Context, t *tablet, def *schema.Predicat
 // findsValues reports whether an index of p finds the graph nodes with a value of type id.
 func findsValues(p *schema.Predicate, id types.ID) bool {
 	return p.Type == id && slices.ContainsFunc(p.Index, func(t tok.Tokenizer) bool {
-		return slices.Contains([]string{tok.Exact, tok.Hash, tok.Int}, t.Name()) && p.IndexReady(t.Name())
+		return slices.Contains([]string{tok.Exact, tok.Hash, tok.Int, tok.Value}, t.Name()) && p.IndexReady(t.Name())
 	})
 }
 
@@ -59,7 +59,7 @@ func (s *Shard) checkChangedUnique(ctx context.Context, t *tablet, def *schema.P
 		}
 		text := converted.Text()
 		search := task.Task{
-			Kind: task.Match, Root: true, Predicate: t.def.Name, Func: task.Func{Name: task.Eq, Args: []string{text}},
+			Kind: task.Match, Root: true, Predicate: t.def.Name, Func: task.Func{Name: task.Eq, Args: []string{def.EqArgument(converted)}},
 		}
 		if p.Lang != "" {
 			search.Langs = []string{p.Lang}
@@ -94,7 +94,7 @@ func (u *uniqueSearch) add(node graph.UID, v types.Value, lang string) error {
 	if err != nil {
 		return err // rare, because checkValue has checked the stored values before
 	}
-	text := lang + "\x00" + converted.Text()
+	text := lang + "\x00" + u.def.EqArgument(converted)
 	hash := [2]uint64{maphash.String(u.seeds[0], text), maphash.String(u.seeds[1], text)}
 	if hash[0]%u.parts != u.part {
 		return nil

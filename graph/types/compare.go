@@ -8,11 +8,11 @@ import (
 	"strings"
 )
 
-// Comparable reports whether values of type id have an order: numbers, texts and datetimes do. Bools support only equality
-// (docs/dql-facts.md, fact 96). The query language compares no values of the other types.
+// Comparable reports whether values of type id have an order: numbers, texts, datetimes and the types from Any on do. Bools support
+// only equality (docs/dql-facts.md, fact 96). The query language compares no values of the other types.
 func Comparable(id ID) bool {
 	switch id {
-	case Default, String, Int, Float, DateTime, BigFloat:
+	case Default, String, Int, Float, DateTime, BigFloat, Any, List, Date, LocalTime, Time, LocalDateTime, ZonedDateTime, Duration, Point:
 		return true
 	default:
 		return false
@@ -23,6 +23,9 @@ func Comparable(id ID) bool {
 // Default and String count as the same type and are compared bytewise. Datetimes are compared as instants. NaN is less than all
 // other floats. Compare returns an error for values of different types, or of a type without an order.
 func Compare(a, b Value) (int, error) {
+	if a.typ.NeedsAny() && a.typ == b.typ || min(a.typ, b.typ) == DateTime && max(a.typ, b.typ) == ZonedDateTime {
+		return Order(a, b), nil
+	}
 	if !sameOrder(a.typ, b.typ) {
 		return 0, fmt.Errorf("cannot compare %s with %s", a.typ, b.typ)
 	}
@@ -51,7 +54,7 @@ func Less(a, b Value) bool {
 // Equal reports whether a and b have the same type and value. Default and String count as the same type. Datetimes are compared
 // as instants, regardless of their time zones. Passwords are compared by their hashes. Equal values have equal Fingerprints.
 func Equal(a, b Value) bool {
-	if sameOrder(a.typ, b.typ) && Comparable(a.typ) {
+	if sameOrder(a.typ, b.typ) && Comparable(a.typ) && !a.typ.NeedsAny() {
 		c, err := Compare(a, b)
 		return err == nil && c == 0
 	}

@@ -12,6 +12,8 @@ func IsLossless(v, converted Value) bool {
 	case to == Float && (from == BigFloat || from.IsString()):
 		exact, err := Convert(v, BigFloat)
 		return err != nil || hasDigits(converted.Float(), exact.BigFloat()) // an infinite number is no bigfloat
+	case from == List && to == Vector:
+		return Order(v, converted) == 0
 	case from == to || from.IsString() || to.IsString():
 		return true
 	}

@@ -111,10 +111,16 @@ func GetRows(stripes []*Stripe, nodes []graph.UID, lists []List) {
 
 // AppendValues is a shortcut for List. For each of nodes, which must belong to the stripe, it appends the value to values, if there is
 // one, and the length of values to ends. It stops at the first row that is in skip, or has anything but one value of type typ without a
-// language.
+// language. types.Any stands for all types.
 func (s *Stripe) AppendValues(
 	nodes []graph.UID, skip *RowSet, typ types.ID, values []types.Value, ends []uint32,
 ) ([]types.Value, []uint32) {
+	isAny := typ == types.Any
+	if isAny && len(nodes) > 0 { // usually all values have one type
+		if b, form := s.row(int(nodes[0] % StripeRows)); b != nil && form == formPayload {
+			typ = types.ID(b[0])
+		}
+	}
 	if first, ok := s.findRun(nodes, skip); ok && (typ == types.Int || typ == types.String) {
 		before := len(values)
 		values = slices.Grow(values, len(nodes))
@@ -127,7 +133,10 @@ func (s *Stripe) AppendValues(
 	for _, uid := range nodes {
 		row := int(uid % StripeRows)
 		b, form := s.row(row)
-		if skip.Has(row) || b != nil && (form != formPayload || b[0] != byte(typ)) {
+		if isAny && b != nil && form == formPayload {
+			typ = types.ID(b[0]) // with a flag, it is no type, and View fails
+		}
+		if skip.Has(row) || b != nil && (form != formPayload || b[0] != byte(typ) || isAny && typ == types.Default) {
 			break
 		}
 		if b != nil {

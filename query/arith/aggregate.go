@@ -21,7 +21,7 @@ type Aggregate struct {
 // Reset removes all values.
 func (a *Aggregate) Reset() { a.value, a.n, a.carry = types.Value{}, 0, 0 }
 
-// Add adds a value. It ignores a value that cannot be combined with the earlier values, or that is not a number in a sum or
+// Add adds a value. It ignores a value without an order in a minimum or maximum, and one that is not a number in a sum or
 // average.
 func (a *Aggregate) Add(v types.Value) {
 	switch a.Op {
@@ -112,8 +112,10 @@ func (a *Aggregate) addExtreme(v types.Value) {
 		return
 	}
 	c, err := Order(v, a.value)
-	if err != nil {
+	if err != nil && (v.Type() == types.Vector || a.value.Type() == types.Vector) {
 		return
+	} else if err != nil {
+		c = types.Order(v, a.value)
 	}
 	a.n++
 	if c < 0 && a.Op == "min" || c > 0 && a.Op == "max" {

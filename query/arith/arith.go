@@ -295,6 +295,15 @@ func Order(a, b types.Value) (int, error) {
 	return types.Compare(types.OfFloat(toFloat(a)), types.OfFloat(toFloat(b)))
 }
 
+// TotalOrder is the order of a sorted list. It has a place for the values of all types, which a predicate of the type any can mix.
+func TotalOrder(a, b types.Value) int {
+	if a.Type() == b.Type() && types.Comparable(a.Type()) {
+		c, _ := types.Compare(a, b) // cannot fail
+		return c
+	}
+	return types.Order(a, b)
+}
+
 func compare(op string, a, b types.Value) (types.Value, error) {
 	if a.Type() == types.Bool && b.Type() == types.Bool && (op == "==" || op == "!=") {
 		return types.OfBool((a.Bool() == b.Bool()) == (op == "==")), nil

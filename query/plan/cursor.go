@@ -109,7 +109,7 @@ func decodeCursor(data []byte, order []OrderKey) (c *Cursor, ok bool) {
 			continue
 		}
 		id := types.ID(field[0])
-		if k.VarName == "" && id != k.valueType {
+		if k.VarName == "" && id != k.valueType && k.valueType != types.Any {
 			return nil, false
 		}
 		v, err := types.Decode(id, field[1:])

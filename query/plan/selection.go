@@ -5,6 +5,7 @@ import (
 
 	"dragg/dql"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/schema"
 	"dragg/schema/tok"
 )
@@ -49,7 +50,8 @@ func singleValued(s schema.Snapshot, p graph.Predicate) *schema.Predicate {
 
 // HasIndex reports whether an index can find the first graph nodes in the order of k.
 func (k OrderKey) HasIndex(s schema.Snapshot) bool {
-	return k.VarName == "" && hasIndex(singleValued(s, k.Pred), tok.Tokenizer.Sortable)
+	// For the type any, an inequality cannot continue the order, because it finds only values that it can compare.
+	return k.VarName == "" && hasIndex(singleValued(s, k.Pred), func(t tok.Tokenizer) bool { return t.Sortable() && t.Type() != types.Any })
 }
 
 // HasLossyIndex reports whether different values can have the same token in all indexes for the order of k.

@@ -23,7 +23,7 @@ type Tokenizer interface {
 	Name() string
 	// ID returns the byte that identifies the tokenizer in index keys. It is on disk and must never be changed or reused.
 	ID() byte
-	// Type returns the type of the accepted values. types.String includes types.Default.
+	// Type returns the type of the accepted values. types.String includes types.Default, and types.Any all types.
 	Type() types.ID
 	// Sortable reports whether tokens have the same bytewise order as their values, so that the index supports inequalities and
 	// sorting. Different values of a lossy tokenizer may have equal tokens.
@@ -61,6 +61,7 @@ const (
 	Ngram    = "ngram"
 	Geo      = "geo"
 	Search   = "search"
+	Value    = "value"
 )
 
 // builtin implements Tokenizer for every tokenizer of the package.
@@ -79,7 +80,7 @@ func infallible(tokens func([]string, types.Value, string) []string) func([]stri
 
 // builtins returns all tokenizers. The IDs are on disk. Lookup returns the first one with a name.
 func builtins() []*builtin {
-	return []*builtin{
+	return withAnyVariants([]*builtin{
 		{Int, 1, types.Int, true, false, infallible(intTokens)},
 		{Float, preciseFloatID, types.Float, true, false, infallible(preciseFloatTokens)},
 		{BigFloat, preciseBigFloatID, types.BigFloat, true, true, infallible(preciseBigFloatTokens)},
@@ -99,7 +100,7 @@ func builtins() []*builtin {
 		{Ngram, 15, types.String, false, true, infallible(ngramTokens)},
 		{Geo, 16, types.Geo, false, true, geoTokens},
 		{Search, 17, types.String, false, true, infallible(searchTokens)},
-	}
+	})
 }
 
 // Lookup returns the tokenizer with the given name in schema text.
@@ -129,7 +130,7 @@ func (k *builtin) Sortable() bool { return k.sortable }
 func (k *builtin) Lossy() bool    { return k.lossy }
 
 func (k *builtin) AppendTokens(dst []string, v types.Value, lang string) ([]string, error) {
-	if t := v.Type(); t != k.typ && !(t == types.Default && k.typ == types.String) {
+	if t := v.Type(); t != k.typ && k.typ != types.Any && !(t == types.Default && k.typ == types.String) {
 		return dst, fmt.Errorf("tokenizer %s takes %s, not %s", k.name, k.typ, t)
 	}
 	start := len(dst)

@@ -31,7 +31,7 @@ func tokensOf(t testing.TB, name string, v types.Value, lang string) []string {
 func TestLookup(t *testing.T) {
 	ids := map[byte]bool{}
 	for _, k := range builtins() {
-		byName, ok := Lookup(k.Name())
+		byName, ok := For(k.Name(), k.Type())
 		byID, ok2 := ByID(k.ID())
 		if !ok || !ok2 || byName.ID() != Precise(k).ID() || byID.Name() != k.Name() || ids[k.ID()] {
 			t.Errorf("%s (%d): by name %v, by id %v", k.Name(), k.ID(), byName, byID)

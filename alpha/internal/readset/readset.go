@@ -95,8 +95,12 @@ func tokensOf(def *schema.Predicate, t *task.Task) (tokens []string, ok bool) {
 		return nil, false
 	}
 	for _, arg := range t.Func.Args {
+		if key, isTyped := tok.KeyOfArgument(arg); isTyped && def.Type == types.Any {
+			tokens = append(tokens, tok.TokenOfKey(key))
+			continue
+		}
 		v, err := types.Parse(arg, def.Type)
-		if err != nil {
+		if err != nil || def.Type == types.Any { // a text may mean values of several types
 			return nil, false
 		}
 		own, err := def.Index[i].AppendTokens(nil, v, "")

@@ -13,8 +13,8 @@ import (
 	"dragg/internal/temporal"
 )
 
-// Every property value must come back unchanged from its stored bytes, from its text and from its typed JSON.
-func TestStoredValuesComeBackUnchanged(t *testing.T) {
+func propertyValues(t *testing.T) []value.Value {
+	t.Helper()
 	values := []value.Value{
 		value.OfBool(true), value.OfInt(math.MinInt64), value.OfFloat(1), value.OfFloat(math.NaN()), value.OfFloat(math.Inf(-1)),
 		value.OfFloat(1e300), value.OfString(""), value.OfString("a\"\x00"),
@@ -48,7 +48,37 @@ func TestStoredValuesComeBackUnchanged(t *testing.T) {
 	for _, v := range values {
 		values = append(values, value.OfList([]value.Value{v, v}))
 	}
-	for _, v := range append(values, value.OfList(nil), value.OfBytes(""), value.OfBytes("\xff\x00")) {
+	return append(values, value.OfList(nil), value.OfBytes(""), value.OfBytes("\xff\x00"))
+}
+
+// The keys of an index must agree with Cypher about which values are equal, and about each inequality that holds.
+func TestKeysCompareLikeCypher(t *testing.T) {
+	values := propertyValues(t)
+	for _, i := range []int64{0, 1, -1, 3, 1<<53 - 1, 1 << 53, 1<<53 + 1, -1<<53 - 1, math.MaxInt64, math.MaxInt64 - 600, math.MinInt64 + 1} {
+		values = append(values, value.OfInt(i), value.OfFloat(float64(i)), value.OfFloat(-float64(i)), value.OfList([]value.Value{value.OfInt(i)}),
+			value.OfList([]value.Value{value.OfFloat(float64(i))}), value.OfString(value.OfInt(i).Text()))
+	}
+	keyOf := func(v value.Value) []byte {
+		stored, err := Stored(v)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return types.AppendKey(nil, stored)
+	}
+	for _, a := range values {
+		for _, b := range values {
+			x, y := keyOf(a), keyOf(b)
+			isLess := value.Compare(a, b) == value.Less && a.Kind() != value.List
+			if bytes.Equal(x, y) != value.Equivalent(a, b) || isLess && bytes.Compare(types.KeyWithoutZone(x), types.KeyWithoutZone(y)) > 0 {
+				t.Errorf("%s and %s have the keys %x and %x", a.Text(), b.Text(), x, y)
+			}
+		}
+	}
+}
+
+// Every property value must come back unchanged from its stored bytes, from its text and from its typed JSON.
+func TestStoredValuesComeBackUnchanged(t *testing.T) {
+	for _, v := range propertyValues(t) {
 		stored, err := Stored(v)
 		if err != nil {
 			t.Fatal(err)

@@ -125,6 +125,11 @@ func (g *Graph) borrowFor(p *schema.Predicate, res *task.Result) error {
 	for i := 0; p.Type == types.Vector && i < len(res.Values); i++ {
 		bytes += value.Size * len(res.Values[i].Vector())
 	}
+	for i := 0; p.Type == types.Any && i < len(res.Values); i++ {
+		if v := res.Values[i]; v.Type() > types.Bool { // an element of a list has at least two bytes
+			bytes += value.Size * (2 + v.HeapBytes()/2)
+		}
+	}
 	if p.List || p.Type == types.DateTime || p.Type == types.Geo {
 		bytes += 2 * value.Size * len(res.Values)
 	}

@@ -12,6 +12,7 @@ import (
 	"dragg/graph/types"
 	"dragg/posting/uidset"
 	"dragg/query/task"
+	"dragg/schema"
 	"dragg/schema/tok"
 )
 
@@ -21,7 +22,7 @@ import (
 // HasIndexForEquality reports whether the tablet finds the nodes with a value without reading all values.
 func (p Property) HasIndexForEquality() bool {
 	return p.isSearchable() && slices.ContainsFunc(p.Index, func(k tok.Tokenizer) bool {
-		return p.IsBuilt(k) && k.Name() != tok.Trigram && k.Name() != tok.Geo
+		return p.IsBuilt(k) && schema.FindsValues(k)
 	})
 }
 
@@ -33,7 +34,7 @@ func (p Property) HasIndexForOrder() bool {
 // isSearchable reports whether the tablet's comparison of the values agrees with that of Cypher.
 func (p Property) isSearchable() bool {
 	switch p.Type {
-	case types.Default, types.String, types.Int, types.Float, types.Bool, types.DateTime:
+	case types.Default, types.String, types.Int, types.Float, types.Bool, types.DateTime, types.Any:
 		return true
 	}
 	return false
@@ -53,7 +54,7 @@ func (g *Graph) Seek(key string, values []value.Value, inList bool, labels []str
 		return nodes, true, nil
 	}
 	f := task.Func{Name: task.Has}
-	if p.isSearchable() && (inList || !p.List) {
+	if p.isSearchable() && (inList || !p.List) && !(inList && p.Type == types.Any) {
 		f.Name, isExact = task.Eq, p.Type != types.Float && p.Type != types.DateTime
 		for _, v := range values {
 			if text, ok := p.argument(v); ok {
@@ -90,6 +91,8 @@ func isUnsearchable(arg string) bool { return !utf8.ValidString(arg) }
 func (p Property) argument(v value.Value) (string, bool) {
 	k := v.Kind()
 	switch p.Type {
+	case types.Any:
+		return anyArgument(v)
 	case types.Int:
 		if k == value.Float && math.Abs(v.Float()) <= math.MaxInt64 {
 			whole := value.OfInt(int64(v.Float()))
@@ -113,6 +116,26 @@ func (p Property) argument(v value.Value) (string, bool) {
 		return unsearchable, true
 	}
 	return v.Str(), k == value.String
+}
+
+// anyArgument is argument for a predicate of the type any.
+func anyArgument(v value.Value) (string, bool) {
+	isList, parts := v.Kind() == value.List, []value.Value{v}
+	if isList { // DQL can store lists that Stored refuses
+		parts = v.List()
+	}
+	elements := make([]types.Value, len(parts))
+	for i, e := range parts {
+		var err error
+		if elements[i], err = Stored(e); err != nil || e.Kind() == value.Float && math.IsNaN(e.Float()) {
+			return "", false
+		}
+	}
+	if !isList {
+		return tok.Argument(elements[0]), true
+	}
+	list, err := types.NewList(elements)
+	return tok.Argument(list), err == nil
 }
 
 // Bounds limit the values of a property. Each row of a batch may have its own, so a value must only satisfy one of each list. An empty
@@ -173,7 +196,8 @@ func (p Property) widest(bounds []value.Value, direction int) (widest string, ok
 		if p.Type == types.Float && v.IsNumber() && v.Float() == 0 {
 			text = strconv.FormatFloat(float64(direction)*math.SmallestNonzeroFloat64, 'g', -1, 64)
 		}
-		if !ok || isUnsearchable(text) {
+		isMixed := v.Kind() != bounds[0].Kind() && !(v.IsNumber() && bounds[0].IsNumber())
+		if !ok || isUnsearchable(text) || isMixed || v.Kind() == value.List { // an index orders lists of datetimes differently
 			return "", false
 		}
 		if i == 0 || value.Order(v, best) == direction {

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"math"
 	"slices"
 
 	"dragg/alpha/internal/cypher/value"
@@ -19,16 +20,28 @@ type Totals struct {
 // Totals lets the tablet aggregate a property. It returns false unless the property has single numbers whose sum keeps their type.
 func (g *Graph) Totals(nodes uidset.Set, key string, wanted task.Summary) (totals Totals, ok bool, err error) {
 	p, ok := g.Property(key)
-	if !ok || p.List || p.Type != types.Int && p.Type != types.Float {
+	if !ok || p.List || p.Type != types.Int && p.Type != types.Float && p.Type != types.Any {
 		return totals, false, nil
+	}
+	if p.Type != types.Int { // only the sum shows whether all values are numbers
+		wanted |= task.Sum
+	}
+	if p.Type == types.Any { // and only the extremes whether a sum of integers has overflowed
+		wanted |= task.Min | task.Max
 	}
 	res, err := g.summarize(nodes, p, wanted)
 	if err != nil {
 		return totals, false, err
 	}
+	typ, sum := p.Type, res.Values[0]
+	if typ == types.Any {
+		typ = sum.Type()
+		ok = (typ == types.Int || typ == types.Float) && res.Counts[0] == int64(nodes.Len())
+	}
+	ok = ok && (sum.Type() != types.Float || !math.IsNaN(sum.Float()))
 	for i, total := range []*value.Value{&totals.Sum, &totals.Min, &totals.Max} {
 		if res.Counts[i] > 0 {
-			totals.Count, *total, ok = res.Counts[i], valueOf(res.Values[i]), ok && res.Values[i].Type() == p.Type
+			totals.Count, *total, ok = res.Counts[i], valueOf(res.Values[i]), ok && res.Values[i].Type() == typ
 		}
 	}
 	return totals, ok, nil
@@ -37,11 +50,15 @@ func (g *Graph) Totals(nodes uidset.Set, key string, wanted task.Summary) (total
 // Groups lets the tablet count the nodes with each value of a property. It returns false unless the tablet's groups are those of Cypher.
 func (g *Graph) Groups(nodes uidset.Set, key string) (values []value.Value, counts []int64, ok bool, err error) {
 	p, ok := g.Property(key)
-	if !ok || p.List || p.Lang || !slices.Contains([]types.ID{types.String, types.Int, types.Bool}, p.Type) {
+	isPlain := func(id types.ID) bool { return slices.Contains([]types.ID{types.String, types.Int, types.Bool}, id) }
+	if !ok || p.List || p.Lang || !isPlain(p.Type) && p.Type != types.Any {
 		return nil, nil, false, nil
 	}
 	res, err := g.summarize(nodes, p, task.Groups)
 	for _, v := range res.Values {
+		if !isPlain(v.Type()) {
+			return nil, nil, false, err
+		}
 		values = append(values, valueOf(v))
 	}
 	return values, res.Counts, true, err
