@@ -288,7 +288,7 @@ func testModelWritesCypher(t *testing.T, d *Dragg) {
 		{"RETURN $a AS a, $b AS b, 3 AS c", `{"a": 1.0, "b": 9007199254740993}`, `{"rows":[{"a":1.0,"b":9007199254740993,"c":3}]}`},
 		{"UNWIND [1, 2, 3] AS i RETURN i", `{}`, "cut: rows shows 2 of 3 elements; for the others, use SKIP and LIMIT"},
 		{"RETURN\n x", `{}`, "line 2 column 2: "},
-		{"CREATE (n:Film)", `{}`, "only reads"},
+		{"CREATE (n:Film)", `{}`, "read-only"},
 	} {
 		got, _ := c.call(t, "cypher", map[string]any{"query": use.query, "parameters": json.RawMessage(use.parameters)})
 		if !strings.Contains(got, use.want) {

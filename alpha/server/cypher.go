@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -14,11 +16,13 @@ import (
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha/access"
 	"dragg/alpha/internal/admission"
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypherjson"
 	"dragg/alpha/internal/transaction"
 	"dragg/alpha/txn"
@@ -29,6 +33,9 @@ import (
 // LanguageKey is the key of the gRPC metadata that selects the language of a query: dql, which is the default, or cypher.
 const LanguageKey = "language"
 
+// CountersKey is the key of the header in a response that counts the changes of a Cypher statement, as an object in JSON.
+const CountersKey = "counters"
+
 // statusKey is the key of the gRPC trailer with the code of a failed Cypher statement.
 const statusKey = "status"
 
@@ -37,6 +44,8 @@ func (s *Server) httpCypher(w http.ResponseWriter, r *http.Request) {
 	p := &urlParams{r: r}
 	req := &api.Request{StartTs: p.number("startTs"), Hash: p.text("hash"), ReadOnly: p.flag("ro"), BestEffort: p.flag("be")}
 	req.ReadOnly = req.ReadOnly || req.BestEffort
+	req.CommitNow = p.flag("commitNow")
+	statement := &cypher.Request{CommitsWrites: req.StartTs == 0 && p.text("commitNow") == ""}
 	opts, timeout := p.options(s), p.duration("timeout")
 	body, memory, err := s.readRequest(r)
 	defer memory.Release()
@@ -49,7 +58,7 @@ func (s *Server) httpCypher(w http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := withTimeout(r.Context(), timeout)
 	defer cancel()
-	resp, err := s.runCypher(ctx, identityOf(r), req, &opts, memory)
+	resp, err := s.runCypher(ctx, identityOf(r), req, statement, &opts, memory)
 	if err != nil {
 		sendError(w, CodeInvalidRequest, withStatus(err), true)
 		return
@@ -101,8 +110,12 @@ func (s *Server) grpcCypher(ctx context.Context, req *api.Request, opts *txn.Opt
 	sender := senderOf(ctx)
 	memory := s.txns.RequestMemory().NewReservation(sender.Host())
 	defer memory.Release()
+	statement := &cypher.Request{}
+	if !req.CommitNow && len(req.Mutations) == 0 { // the clients skip the commit of a transaction without mutations
+		statement.WriteRefusal = "the statement writes: set CommitNow, or add an empty mutation so that the client commits the transaction later"
+	}
 	if err = s.txns.CheckToken(ctx, sender); err == nil { // a client without a valid token causes no load
-		resp, err = s.runCypher(ctx, sender, req, opts, memory)
+		resp, err = s.runCypher(ctx, sender, req, statement, opts, memory)
 	}
 	if err != nil {
 		_ = grpc.SetTrailer(ctx, metadata.Pairs(statusKey, string(status.Of(err).Code))) // fails only for a call within the process
@@ -111,9 +124,10 @@ func (s *Server) grpcCypher(ctx context.Context, req *api.Request, opts *txn.Opt
 	return resp, nil
 }
 
-// runCypher executes the statement in req.Query. req.Vars has the JSON of its parameters. They and the response count in memory.
+// runCypher executes the statement in req.Query. req.Vars has the JSON of its parameters. They and the response count in memory. It
+// completes statement.
 func (s *Server) runCypher(
-	ctx context.Context, sender access.Identity, req *api.Request, opts *txn.Options, memory *admission.Reservation,
+	ctx context.Context, sender access.Identity, req *api.Request, statement *cypher.Request, opts *txn.Options, memory *admission.Reservation,
 ) (*api.Response, error) {
 	startTime := time.Now()
 	if err := checkCypher(req, opts); err != nil {
@@ -131,18 +145,17 @@ func (s *Server) runCypher(
 		MaxBytes: s.txns.Runner().ResponseBytes(opts.Limits),
 		Reserve:  func(bytes int) error { return memory.GrowTo(reserved + int64(bytes)) },
 	}
-	summary, err := s.cfg.Cypher.Run(ctx, sender, &cypher.Request{
-		Text: req.Query, Parameters: parameters, Explain: opts.Explain, Profile: opts.Profile,
-		Options: transaction.Options{
-			StartTs: graph.Timestamp(req.StartTs), Token: req.Hash, AsOf: opts.AsOf, Isolation: opts.Isolation, Commits: req.CommitNow,
-			ReadOnly: req.ReadOnly, BestEffort: req.BestEffort, Strict: opts.Strict, Limits: opts.Limits,
-		},
-	}, out)
+	statement.Text, statement.Parameters, statement.Explain, statement.Profile = req.Query, parameters, opts.Explain, opts.Profile
+	statement.Options = transaction.Options{
+		StartTs: graph.Timestamp(req.StartTs), Token: req.Hash, AsOf: opts.AsOf, Isolation: opts.Isolation, Commits: req.CommitNow,
+		ReadOnly: req.ReadOnly, BestEffort: req.BestEffort, Strict: opts.Strict, Limits: opts.Limits,
+	}
+	summary, err := s.cfg.Cypher.Run(ctx, sender, statement, out)
 	if err != nil {
 		return nil, err
 	}
 	resp := &api.Response{
-		Txn:     &api.TxnContext{StartTs: uint64(summary.StartTs), Hash: summary.Token},
+		Txn:     &api.TxnContext{StartTs: uint64(summary.StartTs), CommitTs: uint64(summary.CommitTs), Hash: summary.Token},
 		Latency: &api.Latency{AssignTimestampNs: uint64(summary.StartLatency), TotalNs: uint64(time.Since(startTime))},
 	}
 	if resp.Json, err = out.Finish(); err != nil {
@@ -155,10 +168,8 @@ func (s *Server) runCypher(
 // checkCypher returns an error if the fields of a request contradict each other, or do not apply to Cypher.
 func checkCypher(req *api.Request, opts *txn.Options) error {
 	switch {
-	case len(req.Mutations) > 0:
+	case slices.ContainsFunc(req.Mutations, func(m *api.Mutation) bool { return proto.Size(m) > 0 }):
 		return errors.New("a request in Cypher cannot contain mutations: send them without the metadata language")
-	case req.CommitNow && req.StartTs != 0 && !req.ReadOnly:
-		return errors.New("a request in Cypher cannot commit earlier writes: commit the transaction with a call of its own")
 	case req.RespFormat == api.Request_RDF:
 		return errors.New("the result of Cypher cannot be RDF")
 	case opts.AsOf != 0 && (req.StartTs != 0 || req.BestEffort):
@@ -194,6 +205,13 @@ func headersOf(summary *cypher.Summary, text string) (map[string]*api.ListOfStri
 	if len(warnings) > 0 {
 		headers[txn.WarningsKey] = &api.ListOfString{Value: warnings}
 	}
+	if summary.Writes || summary.Counters != (store.Counters{}) {
+		counters, err := json.Marshal(maps.Collect(summary.Counters.All()))
+		if err != nil {
+			return nil, err
+		}
+		headers[CountersKey] = &api.ListOfString{Value: []string{string(counters)}}
+	}
 	if summary.Plan == nil {
 		return headers, nil
 	}
@@ -212,6 +230,9 @@ func withStatus(err error) error {
 	switch {
 	case !ok:
 		return status.Of(err)
+	case e.Code == status.Forbidden && e.Unwrap() == nil:
+		return fault.Wrap(fault.Denied, err)
+	case e.Code == status.StartFailed:
 	case e.Unwrap() != nil || !strings.HasPrefix(string(e.Code), "Neo.ClientError."):
 		return err
 	case e.Code == status.LimitExceeded:

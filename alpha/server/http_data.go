@@ -24,6 +24,8 @@ type httpExtensions struct {
 	// Unknown are the predicates in the query that do not exist.
 	Unknown  []string `json:"unknown_predicates,omitempty"`
 	Warnings []string `json:"warnings,omitempty"`
+	// Counters counts the changes of a Cypher statement.
+	Counters json.RawMessage `json:"counters,omitempty"`
 }
 
 // httpLatency is server_latency in the extensions (docs/dql-facts.md, fact 29).
@@ -51,7 +53,7 @@ type httpMetrics struct {
 func extensionsOf(r *api.Response) httpExtensions {
 	e := httpExtensions{
 		Explain: txn.PlanHeader(r, txn.ExplainWord), Profile: txn.PlanHeader(r, txn.ProfileWord),
-		Unknown: r.Hdrs[txn.UnknownPredicatesKey].GetValue(), Warnings: r.Hdrs[txn.WarningsKey].GetValue(),
+		Unknown: r.Hdrs[txn.UnknownPredicatesKey].GetValue(), Warnings: r.Hdrs[txn.WarningsKey].GetValue(), Counters: txn.PlanHeader(r, CountersKey),
 	}
 	if l := r.Latency; l != nil {
 		e.Latency = &httpLatency{l.ParsingNs, l.ProcessingNs, l.EncodingNs, l.AssignTimestampNs, l.TotalNs}

@@ -156,7 +156,8 @@ func TestMetadata(t *testing.T) {
 		"isolation": "serializable", "query-edges": 5, "query-memory": 1e6, "query-timeout": "2h", "as-of": 123, "app": []any{1},
 	}))
 	want := transaction.Options{
-		ReadOnly: true, Isolation: transaction.Serializable, AsOf: 123, Limits: transaction.QueryLimits{Timeout: time.Hour, Edges: 5, MemoryBytes: 1e6},
+		Commits: true, ReadOnly: true, Isolation: transaction.Serializable, AsOf: 123,
+		Limits: transaction.QueryLimits{Timeout: time.Hour, Edges: 5, MemoryBytes: 1e6},
 	}
 	if got := f.lastOptions(); err != nil || got != want {
 		t.Errorf("the options are %+v, %v", got, err)

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -149,7 +150,9 @@ func (f *fixture) Run(ctx context.Context, sender access.Identity, req *cypher.R
 	}
 	for i := range row.Int() {
 		f.rows.Add(1)
-		if err := out.Row(ctx, []value.Value{value.OfInt(i)}); err != nil {
+		if err := out.Row(ctx, []value.Value{value.OfInt(i)}); errors.Is(err, cypher.ErrEnough) {
+			break
+		} else if err != nil {
 			return s, fmt.Errorf("counting: %w", err)
 		}
 	}
@@ -157,6 +160,11 @@ func (f *fixture) Run(ctx context.Context, sender access.Identity, req *cypher.R
 		return s, status.New(status.Arithmetic, "/ by zero")
 	}
 	return s, nil
+}
+
+// End implements Statements.
+func (f *fixture) End(context.Context, access.Identity, transaction.Ending) (graph.Timestamp, error) {
+	return 1, nil
 }
 
 // Login implements Executor. A token contains the password.

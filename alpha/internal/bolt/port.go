@@ -14,6 +14,7 @@ import (
 
 // port is a Server while it serves.
 type port struct {
+	commits commits
 	*Server
 	Options
 	stopping <-chan struct{} // closed when the server begins to stop

@@ -52,6 +52,8 @@ func (q *records) grow(n int) error {
 	return nil
 }
 
+func (q *records) clear() { q.encoded, q.taken = q.encoded[:0], 0 }
+
 // unread returns the size of the messages in the queue.
 func (q *records) unread() int { return len(q.encoded) - q.taken }
 

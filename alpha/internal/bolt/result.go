@@ -3,8 +3,6 @@ package bolt
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"iter"
 	"math"
 	"slices"
@@ -21,6 +19,8 @@ import (
 // result is a statement with the rows that the client has not read. The statement runs only during a call of advance or abandon.
 type result struct {
 	port          *port
+	session       *session
+	tx            *explicitTx // nil if the statement is its own transaction
 	ctx           context.Context
 	sender        access.Identity
 	request       cypher.Request
@@ -29,6 +29,7 @@ type result struct {
 	notifications notificationFilter
 	began         time.Time // of RUN, and then of its response
 
+	isHeld      bool // the statement writes, so it never pauses
 	columns     []string
 	hasColumns  bool
 	records     records
@@ -75,9 +76,6 @@ func newWorker() *worker {
 	return w
 }
 
-// errDiscarded ends a statement whose rows the client does not want.
-var errDiscarded = fmt.Errorf("the client has discarded the result: %w", context.Canceled)
-
 // execute runs on the worker.
 func (r *result) execute() {
 	defer func() {
@@ -88,9 +86,22 @@ func (r *result) execute() {
 		}
 	}()
 	r.summary, r.err = r.port.cfg.Statements.Run(r.ctx, r.sender, &r.request, r)
-	if errors.Is(r.err, errDiscarded) {
-		r.err = nil
+	switch {
+	case r.err == nil && r.tx != nil && !r.isAbandoned:
+		r.tx.continueAfter(r)
+	case r.err != nil && r.isHeld:
+		r.records.clear()
 	}
+}
+
+// Hold implements cypher.Output.
+func (r *result) Hold() error {
+	r.isHeld = true
+	r.records.clear()
+	if r.tx != nil {
+		return nil
+	}
+	return r.session.beginCommit()
 }
 
 // Columns implements cypher.Output.
@@ -105,14 +116,14 @@ func (r *result) Row(ctx context.Context, values []value.Value) error {
 	case r.isAbandoned:
 		return cmp.Or(ctx.Err(), context.Canceled)
 	case r.discardable == 1:
-		return errDiscarded
+		return cypher.ErrEnough
 	case r.discardable > 0:
 		r.discardable--
 		return nil
 	}
 	size, err := r.records.add(values)
 	r.pieceBytes += size
-	if err != nil || r.pieceBytes < maxPieceBytes {
+	if err != nil || r.pieceBytes < maxPieceBytes || r.isHeld {
 		return err
 	}
 	r.pieceBytes = 0

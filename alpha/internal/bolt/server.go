@@ -25,6 +25,7 @@ import (
 // Statements executes statements; see cypher.Service.
 type Statements interface {
 	Run(ctx context.Context, sender access.Identity, req *cypher.Request, out cypher.Output) (cypher.Summary, error)
+	End(ctx context.Context, sender access.Identity, e transaction.Ending) (graph.Timestamp, error)
 }
 
 // Executor logs clients in, and begins their transactions; see txn.Executor.
@@ -120,7 +121,7 @@ func (s *Server) Serve(ctx context.Context, listener net.Listener, opts Options)
 			_ = sleep.For(ctx, acceptBackoff) // the loop checks ctx
 		}
 	}
-	defer time.AfterFunc(stopTimeout, abort).Stop()
+	defer time.AfterFunc(stopTimeout, func() { p.commits.close(abort) }).Stop()
 	connections.Wait()
 	return nil
 }

@@ -32,6 +32,8 @@ type session struct {
 	tx      *explicitTx // nil outside of BEGIN and its end
 	results []*result   // the open results, oldest first
 	spare   *worker     // of an earlier statement; may be nil
+
+	isCommitting bool // see beginCommit
 }
 
 const (
@@ -74,6 +76,7 @@ func (s *session) close(disconnect func()) {
 		in.release()
 	}
 	s.endTransaction()
+	s.endCommit()
 	if s.spare != nil {
 		s.spare.stop()
 	}
@@ -101,7 +104,11 @@ func (s *session) next() (in input, ok bool) {
 func (s *session) handle(ctx context.Context, in *input) bool {
 	defer in.release()
 	if in.ctx == nil {
-		return s.out.Flush() == nil
+		err := s.out.Flush()
+		if len(s.results) == 0 {
+			s.endCommit()
+		}
+		return err == nil
 	}
 	m, err := s.decode(in)
 	switch {
@@ -232,7 +239,7 @@ func (s *session) execute(in *input, m *packstream.Message) error {
 	case m.Tag == tagBegin && isIdle:
 		return s.begin(m.Fields[0])
 	case m.Tag == tagCommit && s.tx != nil:
-		return s.commit()
+		return s.commit(in.ctx)
 	case m.Tag == tagRollback && s.tx != nil:
 		s.endTransaction()
 	case m.Tag == tagRoute && isIdle:

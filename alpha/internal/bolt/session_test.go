@@ -69,7 +69,7 @@ func TestPipelinedRequestsNeedOneWrite(t *testing.T) {
 
 func TestSeveralOpenResults(t *testing.T) {
 	c := newFixture(t).dial().greet()
-	c.send(message(tagBegin, mapOf()), run("count", endless), run("count", 3), pull(2), pull(1, "qid", 0),
+	c.send(message(tagBegin, mapOf("mode", "r")), run("count", endless), run("count", 3), pull(2), pull(1, "qid", 0),
 		message(tagDiscard, mapOf("n", 50_000, "qid", 0)), pull(1, "qid", 0), pull(1, "qid", 1),
 		message(tagDiscard, mapOf("n", -1, "qid", 0)), run("count", endless), message(tagCommit))
 	c.expect("SUCCESS", "SUCCESS", "SUCCESS", "RECORD 0", "RECORD 1", "more", "RECORD 0", "more",

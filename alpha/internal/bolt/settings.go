@@ -25,7 +25,7 @@ type settings struct {
 // readSettings reads the last field of BEGIN, or of RUN outside of a transaction. It ignores bookmarks, because every new snapshot contains
 // all acknowledged commits.
 func (s *session) readSettings(extra value.Value) (t settings, err error) {
-	t.options.ReadOnly, t.notifications = true, s.notifications.with(extra)
+	t.options.ReadOnly, t.notifications = entry(extra, "mode").Str() == "r", s.notifications.with(extra)
 	if t.database, err = readDatabase(extra); err != nil {
 		return t, err
 	}
@@ -40,6 +40,7 @@ func (s *session) readSettings(extra value.Value) (t settings, err error) {
 			return t, invalid("metadata of the transaction: %v", err)
 		}
 	}
+	t.options.ReadOnly = t.options.ReadOnly || t.options.BestEffort || t.options.AsOf != 0
 	return t, nil
 }
 

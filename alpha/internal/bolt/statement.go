@@ -32,7 +32,8 @@ func (s *session) runStatement(in *input, text string, parameters, extra value.V
 	var t settings
 	if s.tx == nil {
 		t, err = s.readSettings(extra)
-	} else {
+		t.options.Commits = true
+	} else if err = s.finishStatements(in.ctx, false); err == nil {
 		t, err = s.tx.nextStatement(in.ctx, &s.port.cfg, sender)
 	}
 	if err != nil {
@@ -50,11 +51,11 @@ func (s *session) runStatement(in *input, text string, parameters, extra value.V
 	t.options.Limits.Timeout = access.Lowest(t.options.Limits.Timeout, t.timeout)
 	t.options.Memory, in.memory = in.memory, nil
 	r := &result{
-		port: s.port, ctx: in.ctx, sender: sender, request: cypher.Request{Text: text, Parameters: parameters, Options: t.options},
+		port: s.port, session: s, ctx: in.ctx, sender: sender, request: cypher.Request{Text: text, Parameters: parameters, Options: t.options},
 		database: t.database, notifications: t.notifications, began: time.Now(),
 	}
 	if s.tx != nil {
-		r.request.TransactionTime = s.tx.began
+		r.tx, r.request.TransactionTime = s.tx, s.tx.began
 	}
 	s.openResult(r)
 	r.advance()

@@ -12,11 +12,26 @@ import (
 
 // summarize sets the response that follows the last record of a statement that has succeeded.
 func (r *result) summarize(m *metadata, endsTransaction bool) {
-	m.setString("type", "r")
+	switch {
+	case !r.summary.Writes:
+		m.setString("type", "r")
+	case len(r.columns) == 0:
+		m.setString("type", "w")
+	default:
+		m.setString("type", "rw")
+	}
+	var stats metadata
+	for name, n := range r.summary.Counters.All() {
+		stats.setInt(name, n)
+	}
+	if stats.entries > 0 {
+		stats.setTrue("contains-updates")
+		m.setMap("stats", stats)
+	}
 	m.setString("db", r.database)
 	m.setInt("t_last", time.Since(r.began).Milliseconds())
 	if endsTransaction {
-		m.setString("bookmark", bookmark(r.summary.StartTs))
+		m.setString("bookmark", bookmark(max(r.summary.StartTs, r.summary.CommitTs)))
 	}
 	var notifications []metadata
 	for _, n := range r.summary.Notifications {

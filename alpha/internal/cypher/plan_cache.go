@@ -13,9 +13,17 @@ import (
 // compiled is a statement that is ready to run. It is immutable.
 type compiled struct {
 	*plan.Plan
-	mode          syntax.Mode
+	effects
+	deletesLate   bool // see store.Config
 	parameters    []*syntax.Expr
 	notifications []status.Notification
+}
+
+// effects is what the transaction of a statement must know before it begins.
+type effects struct {
+	mode syntax.Mode
+	// writes reports that the statement can change the graph, and commits that it has IN TRANSACTIONS.
+	writes, commits bool
 }
 
 // planKey contains what a plan depends on, besides the schema and the statistics.
@@ -32,6 +40,7 @@ type planKey struct {
 type planCache struct {
 	mu    sync.RWMutex
 	plans map[planKey]*compiled // guarded by mu
+	texts map[string]effects    // of the plans; guarded by mu
 	bytes int                   // size of the texts in plans; guarded by mu
 	end   time.Time             // when plans expires; guarded by mu
 }
@@ -51,13 +60,21 @@ func (c *planCache) get(key planKey, now time.Time) *compiled {
 	return c.plans[key]
 }
 
+// effectsOf returns the effects of a text, if any user has a plan for it.
+func (c *planCache) effectsOf(text string) (effects, bool) {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	e, ok := c.texts[text]
+	return e, ok
+}
+
 func (c *planCache) put(key planKey, p *compiled, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now.After(c.end) {
-		c.plans, c.bytes, c.end = map[planKey]*compiled{}, 0, now.Add(planLife)
+		c.plans, c.texts, c.bytes, c.end = map[planKey]*compiled{}, map[string]effects{}, 0, now.Add(planLife)
 	}
 	if c.bytes+len(key.text) <= maxCachedText {
-		c.plans[key], c.bytes = p, c.bytes+len(key.text)
+		c.plans[key], c.texts[key.text], c.bytes = p, p.effects, c.bytes+len(key.text)
 	}
 }

@@ -2,9 +2,11 @@ package cypher
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/alpha/internal/transaction"
 )
@@ -17,8 +19,13 @@ type Request struct {
 	Parameters value.Value
 	// Explain and Profile act like these words before the statement.
 	Explain, Profile bool
-	// Options select the transaction and the limits. For a statement on its own, ReadOnly suffices.
+	// Options select the transaction and the limits. The statement determines Writes. With ReadOnly, one that writes is refused.
+	// With Commits and without StartTs, it is a transaction of its own, and is repeated after a conflict.
 	Options transaction.Options
+	// CommitsWrites sets Options.Commits if the statement writes.
+	CommitsWrites bool
+	// WriteRefusal, unless it is "", is the reason why the statement must not write.
+	WriteRefusal string
 	// TransactionTime is the result of datetime.transaction(). By default, it follows from Options.
 	TransactionTime time.Time
 }
@@ -28,14 +35,23 @@ type Request struct {
 type Output interface {
 	// Columns receives the names of the columns, once, before the first row. The statement is valid, but can still fail.
 	Columns(names []string) error
+	// Hold is called before each attempt of a statement that writes. The output must forget what it has received, and must not pass
+	// anything on before Service.Run has succeeded.
+	Hold() error
 	// Row receives a row, with all its nodes and relationships resolved. The slice and the values are valid only until Row returns.
 	Row(ctx context.Context, values []value.Value) error
 }
+
+// ErrEnough is an error of Output.Row that ends a statement successfully, unless it writes.
+var ErrEnough = errors.New("the client needs no further rows")
 
 // Summary describes a statement that has succeeded.
 type Summary struct {
 	transaction.Outcome
 	Notifications []status.Notification
+	// Writes reports that the statement has clauses that write, and has run.
+	Writes   bool
+	Counters store.Counters
 	// Plan is the last step of the plan, after EXPLAIN and PROFILE; otherwise nil.
 	Plan *Step
 	// IsProfile reports that the steps have their costs.

@@ -6,9 +6,10 @@
 //	check   binds its variables, and finds the errors that the text shows
 //	plan    chooses operators, with statistics from store
 //	exec    runs them on batches of rows, with the packages function and procedure
-//	store   turns their reads into tasks, which it gives to transaction.Txn.Reader
+//	store   turns their reads into tasks, and their changes into N-Quads
 //
-// The reader is the only way to the data, so permissions, rules, the audit log and the read set apply as they do to DQL.
+// transaction.Txn.Reader and Write are the only ways to the data, so permissions, rules, constraints, the audit log and the read set apply
+// as they do to DQL.
 package cypher
 
 import (
@@ -24,6 +25,7 @@ import (
 	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/schemachange"
 	"dragg/alpha/internal/transaction"
+	"dragg/graph"
 )
 
 // Config has the dependencies of a Service.
@@ -53,11 +55,26 @@ func New(c Config) *Service {
 
 // Run executes a statement, and passes its result to out. status.Of returns the code and the position of its error.
 func (s *Service) Run(ctx context.Context, sender access.Identity, req *Request, out Output) (Summary, error) {
-	st := &statement{service: s, req: req, out: out, startTime: time.Now()}
-	outcome, err := s.cfg.Runner.Do(ctx, sender, req.Options, st)
+	st := &statement{service: s, sender: sender, req: req, out: out, startTime: time.Now()}
+	outcome, err := s.do(ctx, sender, req.Options, st)
+	if err != nil && st.commits > 0 {
+		err = afterCommits(err, st.commits)
+	}
 	if err != nil {
 		return Summary{}, status.Locate(err, req.Text)
 	}
+	if st.summary.Writes {
+		st.addFields(ctx, st.graph)
+	}
 	st.summary.Outcome = outcome
 	return st.summary, nil
+}
+
+// End commits or aborts a transaction in which statements have written.
+func (s *Service) End(ctx context.Context, sender access.Identity, e transaction.Ending) (graph.Timestamp, error) {
+	commitTs, err := s.cfg.Runner.End(ctx, sender, e)
+	if err != nil && !e.Aborts {
+		err = ofCommit(err)
+	}
+	return commitTs, err
 }

@@ -3,14 +3,16 @@ package cypher
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"io"
 	"slices"
 	"strings"
 	"time"
 
-	"dragg/alpha/internal/cypher/check"
+	"dragg/alpha/access"
+	"dragg/alpha/internal/cypher/csvfile"
 	"dragg/alpha/internal/cypher/exec"
 	"dragg/alpha/internal/cypher/function"
-	"dragg/alpha/internal/cypher/plan"
 	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/store"
@@ -20,29 +22,89 @@ import (
 	"dragg/internal/fault"
 )
 
-// statement is a request during its execution. It implements transaction.Request and transaction.Query.
+// statement is a request during its execution. It implements committer and transaction.Query.
 type statement struct {
 	service   *Service
+	sender    access.Identity
 	req       *Request
 	out       Output
 	startTime time.Time
+	commits   int // number of the transactions that IN TRANSACTIONS has committed
 
+	attempt
+}
+
+// attempt is the state of a statement in one transaction.
+type attempt struct {
+	text     string            // a copy of that of the request
+	parsed   *syntax.Statement // nil if the cache knows the text
+	effects  effects
 	compiled *compiled
+	user     *access.User
+	graph    *store.Graph
+	last     transaction.Mutations // the changes that the graph has not written
 	costs    []exec.Cost
 	edges    int
 	summary  Summary
+	// isAlone reports that the statement writes, and is a transaction of its own.
+	isAlone, mayHaveCommitted bool
 }
+
+func (s *statement) state() (mayHaveCommitted, isRepeatable bool) {
+	return s.mayHaveCommitted, s.isAlone && s.commits == 0 && !s.effects.commits
+}
+
+func (s *statement) isExplain() bool { return s.effects.mode == syntax.Explain || s.req.Explain }
 
 // Prepare implements transaction.Request.
 func (s *statement) Prepare(t *transaction.Txn) error {
+	if s.commits > 0 {
+		return fault.New(fault.Aborted, "a move or a change of the schema has interrupted the statement")
+	}
 	if limit := t.Limits().Query.TextBytes; len(s.req.Text) > limit {
 		return fault.Limit(limit, "the statement exceeds the limit of %d bytes: pass large values as parameters")
 	}
-	return nil
+	var isKnown bool
+	s.attempt = attempt{}
+	if s.effects, isKnown = s.service.plans.effectsOf(s.req.Text); !isKnown {
+		if err := s.parse(t); err != nil {
+			return err
+		}
+	}
+	return s.chooseOptions(t.Options())
+}
+
+// chooseOptions completes the options of the transaction, which depend on whether the statement writes.
+func (s *statement) chooseOptions(o *transaction.Options) error {
+	if s.summary.Writes = s.effects.writes && !s.isExplain(); !s.summary.Writes {
+		o.ReadOnly = o.ReadOnly || o.Commits && o.StartTs == 0
+		o.Writes = o.Commits && !o.ReadOnly // it commits the writes of earlier requests
+		return nil
+	}
+	o.Writes, o.Commits, o.HasSteps = true, o.Commits || s.req.CommitsWrites, s.effects.commits
+	s.isAlone = o.Commits && o.StartTs == 0
+	switch {
+	case o.AsOf != 0 || o.BestEffort:
+		return status.New(status.AccessMode, "the statement writes, so it cannot have as-of or best-effort")
+	case o.ReadOnly:
+		return status.New(status.AccessMode, "the statement writes, but its transaction is read-only: send it in one that may write")
+	case s.req.WriteRefusal != "":
+		return status.New(status.AccessMode, "%s", s.req.WriteRefusal)
+	case s.effects.commits && !s.isAlone:
+		return status.New(status.StartFailed, "CALL { … } IN TRANSACTIONS can only run in an implicit transaction: "+
+			"send it on its own, as with session.run")
+	}
+	return s.out.Hold()
 }
 
 // Run implements transaction.Request.
-func (s *statement) Run(ctx context.Context, t *transaction.Txn) error { return t.Query(ctx, s) }
+func (s *statement) Run(ctx context.Context, t *transaction.Txn) error {
+	if err := t.Query(ctx, s); err != nil || !t.Options().Writes {
+		return err
+	}
+	s.mayHaveCommitted, s.last.IsLast = t.Options().Commits, true
+	return newWriter(t).write(ctx, s.last) // outside of the timeout, which must not interrupt a commit
+}
 
 // Execute implements transaction.Query.
 func (s *statement) Execute(ctx context.Context, t *transaction.Txn) error {
@@ -57,40 +119,81 @@ func (s *statement) Execute(ctx context.Context, t *transaction.Txn) error {
 	if s.compiled, err = s.compile(ctx, t, reader, cfg); err != nil {
 		return err
 	}
-	g, c := store.New(ctx, cfg), s.compiled
-	for _, name := range c.Types {
-		g.NoteUnknownType(name)
-	}
-	isExplain, isProfile := c.mode == syntax.Explain || s.req.Explain, c.mode == syntax.Profile || s.req.Profile
-	if !isExplain {
-		if err := s.checkParameters(); err != nil {
+	if s.summary.Writes {
+		cfg.Writer, cfg.DeletesLate = newWriter(t), s.compiled.deletesLate
+		if err := t.CheckReadsForWrite(); err != nil {
 			return err
 		}
 	}
-	if err := s.out.Columns(c.Columns); err != nil {
-		return err
+	s.graph, s.user = store.New(ctx, cfg), reader.User
+	g, c := s.graph, s.compiled
+	for _, name := range c.Types {
+		g.NoteUnknownType(name)
 	}
-	if !isExplain {
-		x := s.newExecution(g, reader, t)
-		if isProfile || options.Profile {
-			x.Costs = make([]exec.Cost, c.Steps+1)
-		}
-		err = x.Run(c.Root, c.Slots, func(row []value.Value) error { return s.out.Row(ctx, row) })
-		s.costs, s.edges = x.Costs, meter.Edges()
+	isProfile := c.mode == syntax.Profile || s.req.Profile
+	if s.isExplain() {
+		err = s.out.Columns(c.Columns)
+	} else {
+		err = s.run(ctx, t, reader, isProfile || options.Profile)
 	}
 	if err != nil {
 		return err
 	}
-	s.summary.Notifications, s.summary.IsProfile = slices.Concat(c.notifications, g.Notifications), isProfile && !isExplain
+	s.summary.Notifications, s.summary.IsProfile = slices.Concat(c.notifications, g.Notifications), isProfile && !s.isExplain()
 	for _, n := range s.summary.Notifications {
 		if err := t.Warn(n.Message); err != nil {
 			return status.At(n.Offset, status.Semantic, "%v", err)
 		}
 	}
-	if isExplain || isProfile {
+	if s.isExplain() || isProfile {
 		s.summary.Plan = explain(c, s.costs, reader.User.HasNodeRules())
 	}
 	return nil
+}
+
+// run runs the plan.
+func (s *statement) run(ctx context.Context, t *transaction.Txn, reader transaction.Reader, needsCosts bool) error {
+	g, c := s.graph, s.compiled
+	if err := s.checkParameters(); err != nil {
+		return err
+	}
+	if err := s.out.Columns(c.Columns); err != nil {
+		return err
+	}
+	x := s.newExecution(g, reader, t)
+	if needsCosts {
+		x.Costs = make([]exec.Cost, c.Steps+1)
+	}
+	x.OpenFile = func(url string) (io.ReadCloser, error) {
+		if err := reader.User.RequireSuperadmin(); err != nil { // the files belong to no namespace
+			return nil, status.New(status.Forbidden, "only guardians of namespace 0 may use LOAD CSV: pass the rows as a parameter to UNWIND")
+		}
+		sources := csvfile.Sources{Dir: t.Limits().ImportDir, Hosts: strings.Split(t.Limits().ImportHosts, ",")}
+		return sources.Open(ctx, url)
+	}
+	if c.commits {
+		x.Transact = func(run func(*store.Graph) error) (string, error) { return s.transact(ctx, t, run) }
+		x.Advance = func() error { return s.advance(ctx, t) }
+	}
+	err := x.Run(c.Root, c.Slots, func(row []value.Value) error { return s.out.Row(ctx, row) })
+	s.costs, s.edges = x.Costs, g.Meter.Edges()
+	if errors.Is(err, ErrEnough) && !s.summary.Writes {
+		return nil
+	}
+	if err != nil || !s.summary.Writes {
+		return err
+	}
+	s.last.Steps, s.last.Keys, err = g.Finish()
+	s.summary.Counters.Add(g.Counters)
+	return err
+}
+
+// advance implements exec.Execution.Advance.
+func (s *statement) advance(ctx context.Context, t *transaction.Txn) error {
+	if err := t.Advance(ctx); err != nil {
+		return err
+	}
+	return s.graph.Advance(t.StartTs())
 }
 
 func (s *statement) newExecution(g *store.Graph, reader transaction.Reader, t *transaction.Txn) *exec.Execution {
@@ -109,48 +212,6 @@ func (s *statement) newExecution(g *store.Graph, reader transaction.Reader, t *t
 		x.Procedures.User, x.Procedures.Groups = reader.User.Name, reader.User.Groups
 	}
 	return x
-}
-
-// syntaxBytes is the approximate memory that parsing and planning need for each byte of a statement.
-const syntaxBytes = 64
-
-// compile returns the plan of the statement, from the cache if possible. cfg is that of the graph on which it will run.
-func (s *statement) compile(ctx context.Context, t *transaction.Txn, reader transaction.Reader, cfg store.Config) (*compiled, error) {
-	limits := &t.Limits().Query
-	key := planKey{text: s.req.Text, namespace: reader.Schema.Resolve("").Namespace, depth: limits.Depth}
-	if reader.User != nil {
-		key.user, key.hasRules = reader.User.Name, reader.User.HasNodeRules()
-	}
-	if c := s.service.plans.get(key, s.startTime); c != nil && c.mode == syntax.Run && !s.req.Explain && !s.req.Profile {
-		return c, nil
-	}
-	if longest := limits.MemoryBytes / 2 / syntaxBytes; len(key.text) > longest {
-		return nil, fault.Limit(longest, "the statement exceeds the %d bytes that fit into the memory of a query: pass values as parameters")
-	}
-	if err := t.Memory().Grow(syntaxBytes * int64(len(key.text))); err != nil {
-		return nil, err
-	}
-	key.text = strings.Clone(key.text) // the plan refers to its text, which may be a part of a large message
-	parsed, err := syntax.Parse(key.text, syntax.Limits{TextBytes: limits.TextBytes, Depth: limits.Depth})
-	if err != nil {
-		return nil, err
-	}
-	if name := strings.ToLower(parsed.Database); name != "" && name != "neo4j" && name != "system" {
-		return nil, status.New(status.DatabaseUnknown, "there is no database %.60s: omit USE, and log in to a namespace instead", parsed.Database)
-	}
-	info, err := check.Statement(parsed, s.service.catalog)
-	if err != nil {
-		return nil, err
-	}
-	estimates := t.Estimates()
-	cfg.Schema, cfg.Runner = estimates.Schema, estimates.Runner
-	estimator := store.Estimator{Graph: store.New(ctx, cfg), Statistics: &s.service.statistics}
-	c := &compiled{mode: parsed.Mode, parameters: info.Parameters, notifications: parsed.Notifications}
-	if c.Plan, err = plan.Build(parsed, info, estimator, s.service.cfg.Tuning.Disabled); err != nil {
-		return nil, err
-	}
-	s.service.plans.put(key, c, s.startTime)
-	return c, nil
 }
 
 func (s *statement) checkParameters() error {

@@ -24,6 +24,11 @@ type textRows struct{ rows []string }
 
 func (*textRows) Columns([]string) error { return nil }
 
+func (o *textRows) Hold() error {
+	o.rows = nil
+	return nil
+}
+
 func (o *textRows) Row(_ context.Context, values []value.Value) error {
 	texts := make([]string, len(values))
 	for i, v := range values {
@@ -202,7 +207,7 @@ RETURN 1 / 0 => ArithmeticError: / by zero
 RETURN $x => ParameterMissing: the request has no value for the parameter $x
 MATCH (person) RETURN persn => SyntaxError: the variable persn is not defined: did you mean person?
 MATCH (n) RETRUN n => SyntaxError: unexpected RETRUN: did you mean RETURN?
-MATCH (n) SET n.a = 1 => UnsupportedOperationError: SET is not supported
+MATCH (n) SET n.a = 1 => AccessMode: the statement writes, but its transaction is read-only
 `
 
 // Statements have the expected answers, with all rewrites and with none, and with batches of one row.

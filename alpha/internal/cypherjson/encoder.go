@@ -36,6 +36,12 @@ func (e *Encoder) Columns(names []string) error {
 	return e.err
 }
 
+// Hold implements cypher.Output. The text is passed on only by Finish.
+func (e *Encoder) Hold() error {
+	e.buf, e.err = e.buf[:0], nil
+	return nil
+}
+
 // Row implements cypher.Output.
 func (e *Encoder) Row(_ context.Context, values []value.Value) error {
 	e.comma(e.rows)

@@ -30,6 +30,9 @@ type Limits struct {
 	Isolation Isolation
 	// Strict turns the warnings of all requests into errors.
 	Strict bool
+	// ImportDir is the directory in which LOAD CSV may read files. ImportHosts lists the hosts from which it may download them, with commas.
+	// By default, it may read nothing.
+	ImportDir, ImportHosts string
 }
 
 // SetDefaults sets the limits that are 0, for a process with memoryBytes of memory.

@@ -48,7 +48,9 @@ func (t *Txn) Query(ctx context.Context, q Query) error {
 		return t.queryForOrigin(ctx, q)
 	}
 	startTime, timed, running := time.Now(), ctx, &t.running
-	if limit := t.limits.Query.Timeout; limit > 0 {
+	if limit := t.limits.Query.Timeout; limit > 0 && t.opts.HasSteps {
+		timed, running.Cancel = t.withRestartableTimeout(ctx, limit)
+	} else if limit > 0 {
 		timed, running.Cancel = context.WithTimeoutCause(ctx, limit, &timeoutError{limit})
 	} else {
 		timed, running.Cancel = context.WithCancel(ctx)

@@ -83,6 +83,8 @@ type Options struct {
 	// Digest is a hash of the content of a request that continues a transaction and commits it, or 0. It shows whether the client repeats
 	// the request.
 	Digest uint64
+	// HasSteps permits Txn.RestartTimeout.
+	HasSteps bool
 	// IsNested reports that the node makes the request as a part of another one, which the gate has admitted.
 	IsNested bool
 
@@ -127,7 +129,7 @@ func (r *Runner) Do(ctx context.Context, sender access.Identity, opts Options, r
 	c.predicates = r.gate.Audit.NewPredicateSet()
 	out, err := r.admit(ctx, sender, &c, req)
 	kind := gate.Query
-	if opts.Writes {
+	if opts.Writes || c.writes {
 		kind = gate.Mutate
 	}
 	r.gate.Finish(sender, kind, c.startTime, c.predicates, err)
@@ -137,6 +139,7 @@ func (r *Runner) Do(ctx context.Context, sender access.Identity, opts Options, r
 // call contains the facts about a request that all its attempts share.
 type call struct {
 	opts       Options
+	writes     bool // Options.Writes of the last attempt; see Txn.Options
 	startTime  time.Time
 	session    access.Session
 	predicates *gate.PredicateSet // nil unless the audit log contains all requests
@@ -171,6 +174,7 @@ func (r *Runner) retry(ctx context.Context, sender access.Identity, c *call, req
 	for {
 		t := r.newTxn(c)
 		err := t.attempt(ctx, req)
+		c.writes = t.opts.Writes
 		if err == nil {
 			out := t.outcome
 			t.release()

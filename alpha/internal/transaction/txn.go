@@ -3,6 +3,7 @@ package transaction
 import (
 	"context"
 	"sync"
+	"time"
 
 	"dragg/alpha/access"
 	"dragg/alpha/internal/admission"
@@ -32,6 +33,7 @@ type Txn struct {
 	reads   trackedReads
 	writes  writes
 	running admission.Query
+	timeout *time.Timer // of the running query, if Options.HasSteps is set
 
 	// origin and reply are set if another Alpha has forwarded the request to this one.
 	origin *pb.ForwardedRequest

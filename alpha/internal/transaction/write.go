@@ -29,6 +29,8 @@ type Mutations struct {
 	Skipped []mutation.Step
 	// Vars contains the variables that the steps use. It may be nil.
 	Vars mutation.Variables
+	// Keys contains further conflict keys. They count only if the steps have edges.
+	Keys []uint64
 	// IsLast promises that the request writes nothing afterwards. It saves a log entry if the request commits.
 	IsLast bool
 	// HidesNodes keeps stored values and the uids of other graph nodes out of errors. Set it if the front end has permissions of its own.
@@ -310,7 +312,7 @@ const edgeBytes = 64
 func (w *write) prewrite(ctx context.Context) error {
 	t, all := w.t, &w.t.writes
 	request := shard.PrewriteRequest{
-		StartTs: t.start.Ts, MaxCommitTs: t.start.MaxCommitTs, Steps: w.expanded, SchemaTs: w.schemaTs, Keys: w.built.Keys,
+		StartTs: t.start.Ts, MaxCommitTs: t.start.MaxCommitTs, Steps: w.expanded, SchemaTs: w.schemaTs, Keys: append(w.built.Keys, w.Keys...),
 		Final: w.IsLast && t.opts.Commits,
 	}
 	// CommitAsync commits only this prewrite, so the transaction must have no earlier changes. It leaves no time for checkStillVisible.

@@ -1,11 +1,16 @@
 package client
 
 import (
+	"bytes"
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -31,7 +36,8 @@ func Cypher() *cobra.Command {
 		Use: "cypher [STATEMENTS | -]", Short: "Execute Cypher and print the result", Args: cobra.MaximumNArgs(1),
 		Long: "Execute Cypher and print the result as a table.\n\n" +
 			"The statements are read from the argument, from --file, or from standard input. Semicolons separate them, and the first error\n" +
-			"ends the command. On a terminal without an argument or --file, the command runs a prompt; type \\help there for its commands.",
+			"ends the command. Each statement is a transaction of its own.\n" +
+			"On a terminal without an argument or --file, the command runs a prompt; type \\help there for its commands.",
 		Example: "  dragg cypher 'MATCH (f:Film) RETURN count(f)'\n" +
 			"  dragg cypher --file top.cypher --param year=1999 --csv\n" +
 			"  dragg cypher                                  # run a prompt",
@@ -63,6 +69,7 @@ func Cypher() *cobra.Command {
 	cmd.Flags().BoolVar(&ask.json, "json", false, "print the result as JSON")
 	cmd.Flags().BoolVar(&ask.csv, "csv", false, "print the result of one statement as CSV")
 	cmd.MarkFlagsMutuallyExclusive("json", "csv")
+	cmd.Flags().BoolVar(&ask.isReadOnly, "read-only", false, "refuse statements that write")
 	cmd.Flags().StringVar(&ask.asOf, "as-of", "", asOfHelp)
 	cmd.Flags().BoolVar(&explain, "explain", false, "show the plan without executing it")
 	cmd.Flags().BoolVar(&profile, "profile", false, "also print the cost of each step to stderr")
@@ -88,17 +95,23 @@ func parseParameters(list []string) (map[string]string, error) {
 
 // cypher executes a statement that only reads. parameters contains JSON.
 func (c *Client) cypher(ctx context.Context, text string, parameters map[string]string) (*api.Response, error) {
+	return c.runCypher(ctx, text, parameters, false)
+}
+
+// runCypher executes a statement as a transaction of its own.
+func (c *Client) runCypher(ctx context.Context, text string, parameters map[string]string, mayWrite bool) (*api.Response, error) {
 	if !utf8.ValidString(text) { // gRPC would refuse it without naming the cause
 		return nil, errors.New("the statement is not valid UTF-8")
 	}
 	ctx = metadata.AppendToOutgoingContext(ctx, server.LanguageKey, "cypher")
-	return c.Query(ctx, &api.Request{Query: text, Vars: parameters, ReadOnly: true})
+	return c.Query(ctx, &api.Request{Query: text, Vars: parameters, ReadOnly: !mayWrite, CommitNow: mayWrite})
 }
 
 // cypherExecutor sends statements to an Alpha.
 type cypherExecutor struct {
 	client     *Client
 	json, csv  bool
+	isReadOnly bool
 	isTerminal bool   // whether the output is one
 	asOf       string // time of the snapshot; "" for the newest data
 }
@@ -135,11 +148,11 @@ func (e *cypherExecutor) write(ctx context.Context, q prompt.Request, out, notes
 		if len(statements) > 1 {
 			where = fmt.Sprintf("statement %d: ", i+1)
 		}
-		resp, err := e.client.cypher(ctx, s.Text, q.Vars)
+		resp, err := e.client.runCypher(ctx, s.Text, q.Vars, !e.isReadOnly)
 		if err != nil {
 			return fmt.Errorf("%s%w", where, withCypherExcerpt(err, q.Text, s.Offset))
 		}
-		if i > 0 && !e.json {
+		if i > 0 && !e.json && !lacksColumns(resp) {
 			fmt.Fprintln(out)
 		}
 		if err := e.print(resp, out, notes); err != nil {
@@ -155,6 +168,7 @@ func (e *cypherExecutor) write(ctx context.Context, q prompt.Request, out, notes
 // print writes the result of a statement, or its plan if it was only explained.
 func (e *cypherExecutor) print(resp *api.Response, out, notes io.Writer) error {
 	plan, err := planText(resp)
+	counters := txn.PlanHeader(resp, server.CountersKey)
 	switch explained := txn.PlanHeader(resp, txn.ExplainWord); {
 	case err != nil:
 	case explained != nil && e.json:
@@ -166,13 +180,33 @@ func (e *cypherExecutor) print(resp *api.Response, out, notes io.Writer) error {
 		err = cli.PrintJSON(out, resp.Json)
 	case e.csv:
 		err = writeRowsAsCSV(out, resp.Json, e.isTerminal)
-	default:
+	case counters == nil || !lacksColumns(resp):
 		err = writeRowsAsTable(out, resp.Json)
+	}
+	if err == nil && counters != nil {
+		_, err = fmt.Fprintln(notes, describeCounters(counters))
 	}
 	if err == nil && plan != "" {
 		_, err = io.WriteString(notes, "\n"+plan)
 	}
 	return err
+}
+
+func lacksColumns(resp *api.Response) bool {
+	return bytes.HasPrefix(resp.Json, []byte(`{"columns":[]`))
+}
+
+// describeCounters returns the changes of a statement, such as "nodes created: 2, properties set: 4".
+func describeCounters(text []byte) string {
+	var counters map[string]int64
+	if json.Unmarshal(text, &counters) != nil {
+		return string(text)
+	}
+	var parts []string
+	for _, name := range slices.Sorted(maps.Keys(counters)) {
+		parts = append(parts, fmt.Sprintf("%s: %d", strings.ReplaceAll(name, "-", " "), counters[name]))
+	}
+	return cmp.Or(strings.Join(parts, ", "), "no changes")
 }
 
 // cypherPosition matches the end of an error that has a position: the number of characters before it, and the server's excerpt.

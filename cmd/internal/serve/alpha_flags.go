@@ -67,6 +67,8 @@ func (f *AlphaFlags) Add(flags *pflag.FlagSet) {
 	f.Bolt.add(flags)
 	flags.StringVar(&f.siteAddress, "site-address", "",
 		"Kafka topic through which other sites reach this Alpha, such as kafka://broker:9092/eu-west; needs --certs or --insecure")
+	flags.StringVar(&c.Limits.ImportDir, "import-dir", "", "directory in which LOAD CSV of Cypher may read file:/// URLs; default none")
+	flags.StringVar(&c.Limits.ImportHosts, "import-hosts", "", "hosts whose https:// URLs LOAD CSV may read, with commas; default none")
 	flags.StringVar(&c.ExportDir, "export", "", "directory for exports that the server writes; default the directory export in --data")
 	flags.DurationVar(&c.CompareInterval, "compare-interval", c.CompareInterval,
 		"time between two comparisons of a predicate's replicas, and of the data with another site; 0 disables them")

@@ -55,6 +55,10 @@ func (c *checker) call(call *syntax.Call) {
 		c.Procedures = map[*syntax.Call]*procedure.Procedure{}
 	}
 	c.Procedures[call] = p
+	if p.Writes {
+		call.Scope = c.visibleSlots()
+		c.noteWrite(call.Position())
+	}
 	c.arguments(call, p)
 	if call.IsShow && call.YieldsAll {
 		yieldAll(call, p)

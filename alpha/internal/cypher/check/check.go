@@ -12,6 +12,7 @@ import (
 	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/syntax"
+	"dragg/alpha/internal/cypher/value"
 )
 
 // Info contains the facts about a checked statement that its tree does not show.
@@ -24,6 +25,10 @@ type Info struct {
 	Procedures map[*syntax.Call]*procedure.Procedure
 	// IsVolatile reports that the statement calls a function such as rand.
 	IsVolatile bool
+	// Writes reports that the statement can change the graph.
+	Writes bool
+	// DeletesLate reports that a DELETE can run after another clause that writes.
+	DeletesLate bool
 }
 
 // Slot describes a variable.
@@ -33,7 +38,9 @@ type Slot struct {
 	Uses int
 	// HasPropertyReads reports that a dot and a key follow the variable somewhere.
 	HasPropertyReads bool
-	typ              staticType
+	// Labels contains the labels that patterns and SET give the node.
+	Labels []string
+	typ    staticType
 }
 
 // NewSlot adds a variable that is used once, and returns it.
@@ -58,7 +65,11 @@ type checker struct {
 	// aggregateRefusal is the reason why the current expression must not contain an aggregate, or "".
 	aggregateRefusal string
 	items            int // of all projections so far
-	err              error
+	// writes is the number of writing clauses so far, and committedWrites their number at the end of the last IN TRANSACTIONS.
+	writes, committedWrites int
+	depth                   int  // number of the queries that are being checked
+	isUnion                 bool // the statement is a UNION
+	err                     error
 }
 
 type openSubquery struct {
@@ -68,7 +79,7 @@ type openSubquery struct {
 
 // Statement checks a statement.
 func Statement(s *syntax.Statement, catalog *procedure.Catalog) (*Info, error) {
-	c := &checker{Info: &Info{Slots: make([]Slot, 1, 16)}, catalog: catalog, scope: &scope{}}
+	c := &checker{Info: &Info{Slots: make([]Slot, 1, 16)}, catalog: catalog, scope: &scope{}, isUnion: len(s.Query.Parts) > 1}
 	if clauses := s.Query.Parts[0]; len(s.Query.Parts) == 1 && len(clauses) == 1 {
 		if call, ok := clauses[0].(*syntax.Call); ok {
 			s.Query.Parts[0] = c.completeStandalone(call)
@@ -101,6 +112,8 @@ const (
 // query checks each part of a query in the scope that begin returns for it.
 func (c *checker) query(q *syntax.Query, at place, begin func([]syntax.Clause) *scope) {
 	outer, refusal := c.scope, c.aggregateRefusal
+	c.depth++
+	defer func() { c.depth-- }()
 	for i, clauses := range q.Parts {
 		c.scope = begin(clauses)
 		columns := c.clauses(clauses, at)
@@ -143,13 +156,17 @@ func (c *checker) uniteColumns(q *syntax.Query, columns []*syntax.Expr, pos int)
 
 // clauses checks one part of a query, and returns its columns.
 func (c *checker) clauses(list []syntax.Clause, at place) (columns []*syntax.Expr) {
-	isComplete := false
+	isComplete, followsWrite := false, false
 	for i, clause := range list {
 		if c.err != nil {
 			return nil
 		}
 		c.aggregateRefusal, isComplete = "an aggregate belongs in the items of WITH or RETURN", false
+		isWrite := false
 		switch clause := clause.(type) {
+		case *syntax.LoadCSV:
+			c.expect(clause.URL, value.Strings)
+			c.define(clause.Variable, anyType)
 		case *syntax.Match:
 			c.match(clause)
 		case *syntax.Unwind:
@@ -170,9 +187,11 @@ func (c *checker) clauses(list []syntax.Clause, at place) (columns []*syntax.Exp
 			if i+1 < len(list) {
 				c.failAt(list[i+1].Position(), "FINISH must be the last clause")
 			}
-		case *syntax.Create:
-			c.fail(syntax.RefuseWrite(clause.Position(), "CREATE"))
+		default:
+			c.writingClause(clause, followsWrite)
+			isComplete, isWrite = true, true
 		}
+		followsWrite = isWrite
 	}
 	last := list[len(list)-1]
 	if !isComplete && at != inExistsOrCount {
@@ -185,7 +204,7 @@ func (c *checker) clauses(list []syntax.Clause, at place) (columns []*syntax.Exp
 }
 
 func (c *checker) subquery(s *syntax.Subquery) {
-	outer, imported := c.scope, &scope{}
+	outer, imported, earlierWrites := c.scope, &scope{}, c.writes
 	for _, v := range s.Imports {
 		c.expr(v)
 		imported.add(v.Name, v.Slot)
@@ -199,7 +218,13 @@ func (c *checker) subquery(s *syntax.Subquery) {
 		}
 		return &scope{outer: imported}
 	})
+	if c.writes > earlierWrites || s.Transactions != nil {
+		s.Scope = c.visibleSlots()
+	}
 	for _, column := range s.Query.Columns {
 		c.declare(column)
+	}
+	if s.Transactions != nil {
+		c.transactions(s, earlierWrites)
 	}
 }

@@ -141,6 +141,7 @@ func (c *checker) group(g *syntax.Group, first int) {
 func (c *checker) conditions(path *syntax.Path) {
 	check := func(e *syntax.Element) {
 		c.labels(e.Labels)
+		c.noteLabels(e)
 		c.expect(e.Where, value.Bools)
 		if e.Properties == nil {
 			return

@@ -183,7 +183,7 @@ func (x *Execution) resolve(detail store.Detail, columns []column) error {
 	for i, c := range columns {
 		plain[i] = c
 	}
-	resolved, err := x.Graph.Resolve(detail, plain...)
+	resolved, err := x.Graph.Present(detail, plain...)
 	for i, c := range resolved {
 		columns[i] = c
 	}

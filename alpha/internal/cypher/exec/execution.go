@@ -15,6 +15,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"time"
 
 	"dragg/alpha/internal/cypher/function"
@@ -75,6 +76,12 @@ type Execution struct {
 	MaxLength int
 	// Costs has an element for each step id, and one for the output at 0. It is nil unless the costs are wanted.
 	Costs []Cost
+	// OpenFile opens a file for LOAD CSV.
+	OpenFile func(url string) (io.ReadCloser, error)
+	// Transact runs a function in a transaction of its own, perhaps several times, and commits. It returns a name for the transaction.
+	Transact func(func(*store.Graph) error) (string, error)
+	// Advance makes Graph read a new snapshot.
+	Advance func() error
 
 	ctx   context.Context // an execution does not outlive its statement
 	meter *store.Meter

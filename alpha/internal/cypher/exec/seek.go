@@ -79,7 +79,7 @@ func (o *Seek) keysOf(single column) []value.Value {
 
 // seekOne is the frequent case in which all rows search for the same value of a property.
 func (o *Seek) seekOne(f *frame, b *batch, wanted column, out *outlet) error {
-	nodes, isExact, err := f.Graph.Seek(o.Key, wanted, false, o.Labels)
+	nodes, isExact, err := f.Graph.Find(o.Key, wanted, false, o.Labels)
 	if err == nil && !isExact {
 		var keys value.Table
 		var matches [][]graph.UID
@@ -101,7 +101,7 @@ func (o *Seek) find(f *frame, keys *value.Table) ([][]graph.UID, error) {
 		values[i] = keys.Tuple(i)[0]
 	}
 	if o.By == ByProperty || o.By == ByElement {
-		nodes, _, err := f.Graph.Seek(o.Key, values, o.By == ByElement, o.Labels)
+		nodes, _, err := f.Graph.Find(o.Key, values, o.By == ByElement, o.Labels)
 		if err != nil {
 			return nil, err
 		}

@@ -40,7 +40,16 @@ func (p *planner) part(q *syntax.Query, clauses []syntax.Clause, rows float64, i
 	for i, clause := range clauses {
 		wasOrdered := line.isOrdered
 		line.isOrdered = wasOrdered && needsOrder(clauses[i+1:])
+		if writes(clause) {
+			line.write(clause, i+1 == len(clauses))
+			line.isOrdered = wasOrdered
+			continue
+		}
 		switch c := clause.(type) {
+		case *syntax.LoadCSV:
+			line.rows *= csvRows
+			line.add(&exec.LoadCSV{LoadCSV: c}, "LoadCSV", c.Variable.String, c.URL)
+			wasOrdered = true
 		case *syntax.Match:
 			line.optional(c.IsOptional, c.Defines, func(inner *pipeline) { inner.match(c, duplicatesAreIgnored(clauses[i+1:], ignoresDuplicates)) })
 		case *syntax.Unwind:
@@ -86,6 +95,8 @@ func (p *pipeline) setColumns(columns []*syntax.Expr, items []*syntax.Item) {
 func duplicatesAreIgnored(clauses []syntax.Clause, atEnd bool) bool {
 	for _, clause := range clauses {
 		switch c, ok := clause.(*syntax.Projection); {
+		case writes(clause):
+			return false
 		case !ok:
 		case len(c.Aggregates) > 0:
 			return !slices.ContainsFunc(c.Aggregates, func(a *syntax.Item) bool { return !a.Expr.Flag && !aggregateOf(a).IgnoresDuplicates })
@@ -102,6 +113,8 @@ func duplicatesAreIgnored(clauses []syntax.Clause, atEnd bool) bool {
 func needsOrder(clauses []syntax.Clause) bool {
 	for _, clause := range clauses {
 		switch c, ok := clause.(*syntax.Projection); {
+		case writes(clause):
+			return true
 		case !ok:
 		case slices.ContainsFunc(c.Aggregates, func(a *syntax.Item) bool { return a.Expr.Name == "collect" }):
 			return true
@@ -143,8 +156,11 @@ func (p *pipeline) apply(inner *pipeline, slots []int, isOptional bool) {
 	p.add(op, name, p.names(op.Slots...)).Inner = []*exec.Plan{inner.plan}
 }
 
-// procedureRows is the assumed number of rows of a procedure.
-const procedureRows = 10
+// The assumed numbers of rows of a procedure and of a file.
+const (
+	procedureRows = 10
+	csvRows       = 1000
+)
 
 func (p *pipeline) call(c *syntax.Call) {
 	op := &exec.Call{Procedure: p.Procedures[c], Arguments: c.Arguments, Pos: c.Position()}

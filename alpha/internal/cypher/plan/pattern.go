@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"dragg/alpha/internal/cypher/exec"
 	"dragg/alpha/internal/cypher/function"
 	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypher/syntax"
@@ -294,22 +295,13 @@ func (t *pattern) needsOf(exprs ...*syntax.Expr) (needs parts) {
 		for _, slot := range e.Slots() {
 			needs = needs.union(t.sources[slot])
 		}
-		if t.IsVolatile && isVolatile(e) { // it must be evaluated once for each complete match
+		if t.IsVolatile && exec.IsVolatile(e) { // it must be evaluated once for each complete match
 			for bit := range t.bits {
 				needs = needs.with(bit)
 			}
 		}
 	}
 	return needs
-}
-
-func isVolatile(e *syntax.Expr) (found bool) {
-	e.Walk(func(part *syntax.Expr) bool {
-		f, ok := part.Binding.(*function.Function)
-		found = found || ok && f.IsVolatile || part.Query != nil
-		return !found
-	})
-	return found
 }
 
 // overlaps reports whether two edges may match the same relationship.

@@ -37,6 +37,8 @@ const (
 	Hints
 	// Summaries lets tablets aggregate the properties of all nodes with a label.
 	Summaries
+	// WriteBatches lets a clause that writes treat several rows together.
+	WriteBatches
 	// AllRewrites contains all of the above.
 	AllRewrites = 1<<iota - 1
 )

@@ -267,7 +267,7 @@ func inlineProperties(e *syntax.Expr, items []*syntax.Item) *syntax.Expr {
 func (p *pipeline) markLimited(isLimited bool) {
 	for _, step := range slices.Backward(p.plan.Steps) {
 		switch step.Operator.(type) {
-		case *exec.Sort, *exec.Aggregate:
+		case *exec.Sort, *exec.Aggregate, *exec.Barrier, *exec.Update:
 			return
 		}
 		step.IsLimited = step.IsLimited || isLimited

@@ -215,7 +215,7 @@ func (t *pattern) pushConditions(path *syntax.Path, edges []*edge, conditions []
 
 // testsOnlyElement reports whether the condition of a quantifier uses no variable of the pattern.
 func (t *pattern) testsOnlyElement(quantifier *syntax.Expr) bool {
-	return !slices.ContainsFunc(quantifier.Args[1].Slots(), t.isNew) && (!t.IsVolatile || !isVolatile(quantifier))
+	return !slices.ContainsFunc(quantifier.Args[1].Slots(), t.isNew) && (!t.IsVolatile || !exec.IsVolatile(quantifier))
 }
 
 // elementsFor returns the variables of one repetition that are elements of a list, such as nodes(p), or nil.

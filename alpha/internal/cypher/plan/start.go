@@ -123,7 +123,7 @@ func (t *pattern) addScans(n *node) {
 		s := &start{node: n, name: "LabelScan", details: c.expr.String, covers: c}
 		labels := alternatives(c.expr.Labels)
 		for _, label := range labels {
-			s.nodes += t.estimator.LabelCount(label)
+			s.nodes += t.labelCount(label)
 		}
 		s.op, s.cost = &exec.Scan{Slot: n.slot, Labels: labels}, s.nodes/20
 		n.starts = append(n.starts, s)
@@ -247,7 +247,7 @@ func (t *pattern) addSeeks(n *node) {
 // population estimates the number of nodes that a variable could be.
 func (p *planner) population(slot int) float64 {
 	if label, ok := p.labels[slot]; ok {
-		return max(1, p.estimator.LabelCount(label))
+		return max(1, p.labelCount(label))
 	}
 	const withoutLabel = 10_000
 	return withoutLabel

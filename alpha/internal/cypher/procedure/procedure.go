@@ -18,6 +18,8 @@ type Procedure struct {
 	Description string
 	Args        []Field
 	Results     []Field
+	// Writes reports that the procedure changes the graph. It is then called for all rows before the next clause begins.
+	Writes bool
 	// Call passes each row to emit, which does not keep the slice. The arguments have their kinds, or are null.
 	Call func(c *Context, args []value.Value, emit Emit) error
 }

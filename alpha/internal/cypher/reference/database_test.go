@@ -260,6 +260,11 @@ func (c *collector) Columns(names []string) error {
 	return nil
 }
 
+func (c *collector) Hold() error {
+	c.result = Result{}
+	return nil
+}
+
 func (c *collector) Row(_ context.Context, values []value.Value) error {
 	c.result.Rows = append(c.result.Rows, slices.Clone(values))
 	return nil

@@ -25,6 +25,13 @@ const (
 	ParameterMissing Code = "Neo.ClientError.Statement.ParameterMissing"
 	Unsupported      Code = "Neo.ClientError.Statement.UnsupportedOperationError"
 	LimitExceeded    Code = "Neo.ClientError.Statement.LimitExceeded"
+	TokenName        Code = "Neo.ClientError.Schema.TokenNameError"
+	EntityNotFound   Code = "Neo.ClientError.Statement.EntityNotFound"
+	AccessMode       Code = "Neo.ClientError.Statement.AccessMode"
+	ExternalResource Code = "Neo.ClientError.Statement.ExternalResourceFailed"
+	Constraint       Code = "Neo.ClientError.Schema.ConstraintValidationFailed"
+	StartFailed      Code = "Neo.DatabaseError.Transaction.TransactionStartFailed"
+	CommitFailed     Code = "Neo.DatabaseError.Transaction.TransactionCommitFailed" // the outcome is unknown, so drivers must not repeat
 	ProcedureUnknown Code = "Neo.ClientError.Procedure.ProcedureNotFound"
 	ProcedureFailed  Code = "Neo.ClientError.Procedure.ProcedureCallFailed"
 	DatabaseUnknown  Code = "Neo.ClientError.Database.DatabaseNotFound"
@@ -46,6 +53,9 @@ const (
 	UnknownType     Code = "Neo.ClientNotification.Statement.UnknownRelationshipTypeWarning"
 	NoIndex         Code = "Neo.ClientNotification.Statement.NoApplicableIndex"
 )
+
+// IsTransient reports whether drivers repeat a transaction after an error with the code.
+func (c Code) IsTransient() bool { return strings.HasPrefix(string(c), "Neo.TransientError.") }
 
 // NoOffset is the offset of an error that concerns no particular place in the statement.
 const NoOffset = -1
@@ -146,7 +156,7 @@ func codeOf(err error) Code {
 	switch fault.ClassOf(err) {
 	case fault.Aborted, fault.Conflict:
 		return Outdated
-	case fault.Unavailable, fault.Unknown: // a statement that only reads can be repeated whatever its outcome
+	case fault.Unavailable, fault.Unknown: // the unknown outcome of a commit already has the code CommitFailed
 		return Unavailable
 	case fault.Exhausted:
 		if _, ok := errors.AsType[*fault.LimitError](err); ok {

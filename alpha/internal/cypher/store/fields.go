@@ -7,6 +7,7 @@ import (
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/storedname"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -34,6 +35,11 @@ func (g *Graph) ReadFields(reads []Read) error {
 		r := &reads[i]
 		if err := g.Meter.Borrow(value.Size * len(r.Nodes)); err != nil {
 			return err
+		}
+		for n := 0; n < len(r.Nodes) && len(g.changes.deletedNodes) > 0 && !r.IsLabel; n++ {
+			if g.changes.deletedNodes[r.Nodes[n]] {
+				return deletedError(value.OfNode(r.Nodes[n]))
+			}
 		}
 		r.Values = make([]value.Value, len(r.Nodes))
 		if t, ok := g.taskFor(r); ok {
@@ -76,8 +82,6 @@ func (g *Graph) noteLanguages(p Property, search task.Task) {
 func (g *Graph) taskFor(r *Read) (task.Task, bool) {
 	switch p, ok := g.propertyOf(r.Field); {
 	case len(r.Nodes) == 0:
-	case r.IsLabel && schema.IsReserved(r.Name):
-		markMembers(r, uidset.Set{})
 	case r.IsLabel:
 		t := g.labelTask(r.Name)
 		t.Root, t.Frontier = false, r.Nodes
@@ -100,7 +104,7 @@ func (g *Graph) propertyOf(f Field) (Property, bool) {
 // labelTask returns the search for the nodes with one of some labels.
 func (g *Graph) labelTask(labels ...string) task.Task {
 	p := g.Schema.Resolve(schema.TypePredicate)
-	return task.Task{Kind: task.Match, Root: true, Predicate: p, Func: task.Func{Name: task.Eq, Args: labels}}
+	return task.Task{Kind: task.Match, Root: true, Predicate: p, Func: task.Func{Name: task.Eq, Args: spellings(labels)}}
 }
 
 // markMembers sets the value of each node to whether a subset of the nodes contains it.
@@ -153,9 +157,9 @@ func fillValues(dst []value.Value, isList bool, res *task.Result) {
 func labelsIn(res *task.Result, i int) (labels []string) {
 	for _, v := range res.Values[res.Offsets[i]:res.Offsets[i+1]] {
 		if !schema.IsReserved(v.Str()) {
-			labels = append(labels, v.Str())
+			labels = append(labels, storedname.Name(v.Str()))
 		}
 	}
 	slices.Sort(labels)
-	return labels
+	return slices.Compact(labels)
 }

@@ -1,4 +1,5 @@
-// Package store presents the tablets as a graph of nodes and relationships, for one statement. It reads only through tasks.
+// Package store presents the tablets as a graph of nodes and relationships, for one statement. It reads only through tasks, and
+// collects the changes of the statement in a buffer.
 //
 //   - A node is a uid with a label, a value, or an edge in either direction. Its labels are its values of dgraph.type.
 //   - A property is a predicate with values. A value with a language has the key name@en. A list is in ascending order.
@@ -19,6 +20,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -31,6 +33,10 @@ type Config struct {
 	Meter  *Meter
 	// IsDistributed reports that a round may call other groups.
 	IsDistributed bool
+	// Writer is nil unless the statement writes.
+	Writer Writer
+	// DeletesLate reports that the statement may delete a relationship after it has created one.
+	DeletesLate bool
 }
 
 // Graph is a snapshot of the data. It is not safe for concurrent use. After an error of one of its methods, the statement must end,
@@ -42,6 +48,12 @@ type Graph struct {
 	// Rounds and Lists are the numbers of batches and of posting lists so far.
 	Rounds, Lists int64
 	Notifications []status.Notification
+	Counters      Counters
+	// Fields contains what the statement has written for nodes with labels.
+	Fields []TypeField
+
+	changes  changes
+	searched string // the predicate whose changes a search may ignore; see Find
 
 	all        []*schema.Predicate // result of predicates; nil until it is needed
 	transposed map[string]*transposed
@@ -60,14 +72,20 @@ func (g *Graph) Context() context.Context { return g.ctx }
 func (g *Graph) Run(batch ...task.Task) ([]task.Result, error) { return g.run(g.Meter.limits(), batch) }
 
 func (g *Graph) run(limits task.Limits, batch []task.Task) ([]task.Result, error) {
-	if len(batch) == 0 {
-		return nil, nil
+	if len(batch) == 0 || g.changes.failure != nil {
+		return nil, g.changes.failure
 	}
 	for i := range batch {
 		batch[i].Limits = limits
 	}
 	g.Rounds++
-	results, err := g.Runner.Run(g.ctx, g.ReadTs, batch)
+	var results []task.Result
+	var err error
+	if g.changes.isEmpty() {
+		results, err = g.Runner.Run(g.ctx, g.ReadTs, batch)
+	} else {
+		results, err = g.runWithChanges(batch)
+	}
 	if err != nil {
 		return nil, g.explain(err, batch)
 	}
@@ -83,7 +101,7 @@ func (g *Graph) run(limits task.Limits, batch []task.Task) ([]task.Result, error
 const maxNotifications = 20
 
 func (g *Graph) notify(code status.Code, format string, args ...any) {
-	if len(g.Notifications) == maxNotifications {
+	if len(g.Notifications) == maxNotifications || g.Writer != nil && code != status.NoIndex { // it may create what is unknown
 		return
 	}
 	n := status.Notification{Code: code, Message: fmt.Sprintf(format, args...), Offset: status.NoOffset}
@@ -131,38 +149,6 @@ func (g *Graph) readLabels(batch []task.Task, nodes []graph.UID) ([]task.Task, b
 	return append(batch, task.Task{Kind: task.Values, Predicate: g.Schema.Resolve(schema.TypePredicate), Frontier: nodes}), true
 }
 
-// Property is the place of the values with one key.
-type Property struct {
-	*schema.Predicate
-	Langs []string // the language of the key, or nil
-}
-
-// Property returns the place of a key, and false if no node can have the key.
-func (g *Graph) Property(key string) (Property, bool) {
-	name, lang, hasLang := strings.Cut(key, "@")
-	p := Property{Predicate: g.predicate(name)}
-	if p.Predicate == nil || p.IsUID() || hasLang && (!p.Lang || lang == "" || lang == "*" || lang == ".") {
-		return Property{}, false
-	}
-	if hasLang {
-		p.Langs = []string{lang}
-	}
-	return p, true
-}
-
-// Types returns the predicates of some types of relationships, without those that do not exist. If names is nil, it returns all.
-func (g *Graph) Types(names []string) (list []*schema.Predicate) {
-	if names == nil {
-		return slices.DeleteFunc(slices.Clone(g.Predicates()), func(p *schema.Predicate) bool { return !p.IsUID() })
-	}
-	for _, name := range names {
-		if p := g.predicate(name); p != nil && p.IsUID() {
-			list = append(list, p)
-		}
-	}
-	return list
-}
-
 // hasReverse reports whether the tablet of a predicate can return the edges that lead to a node.
 func (g *Graph) hasReverse(p *schema.Predicate) bool {
 	return p.Reverse && p.IndexReady(schema.BuildingReverse) && !slices.Contains(g.withoutReverse, p.Name)
@@ -174,6 +160,9 @@ var errNoReverse = errors.New("a tablet lacks its reverse edges")
 // explain returns the error for a round that has failed. The schema can have @reverse although the snapshot is older than these edges, or
 // although the replica of another group is still building them. The plan has chosen the direction, so the statement must not fail then.
 func (g *Graph) explain(failure error, batch []task.Task) error {
+	if g.changes.failure != nil {
+		return g.changes.failure
+	}
 	var probes []task.Task
 	for i := range batch {
 		if batch[i].Reverse {
@@ -196,14 +185,16 @@ func (g *Graph) explain(failure error, batch []task.Task) error {
 
 // NoteUnknownType adds a notification if no relationship can have a type.
 func (g *Graph) NoteUnknownType(name string) {
-	if p := g.predicate(name); p == nil || !p.IsUID() {
+	if g.lookUp(name, true) == nil {
+		g.noteUnreadable(storedname.Of(name))
 		g.notify(status.UnknownType, "no relationship has the type %.100s%s", name, g.otherCase(name))
 	}
 }
 
 // noteUnknownKey adds a notification about a key that Property does not know.
 func (g *Graph) noteUnknownKey(key string) {
-	if p := g.predicate(key); p != nil && p.IsUID() {
+	g.noteUnreadable(storedname.Of(key))
+	if g.lookUp(key, true) != nil {
 		g.notify(status.UnknownProperty, "%.100s is a type of relationships, and not a property: write (a)-[:%.100s]->(b)", key, key)
 		return
 	}

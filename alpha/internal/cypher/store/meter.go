@@ -106,3 +106,6 @@ func (m *Meter) shrink() {
 		m.reserved -= unused
 	}
 }
+
+// ForgetEdges makes the limit of edges apply anew, for a further transaction of the statement.
+func (m *Meter) ForgetEdges() { m.edges = 0 }

@@ -8,6 +8,7 @@ import (
 	"dragg/alpha/internal/cypher/syntax"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/storedname"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -18,7 +19,6 @@ const Unlabeled = graph.Reserved + "node"
 
 // WithLabel returns the nodes that have at least one of some labels. If first is above 0, it may return only so many of the lowest uids.
 func (g *Graph) WithLabel(labels []string, first int) (uidset.Set, error) {
-	labels = slices.DeleteFunc(slices.Clone(labels), schema.IsReserved)
 	if len(labels) == 0 {
 		return uidset.Set{}, nil
 	}
@@ -159,7 +159,7 @@ func (g *Graph) labeled(nodes []graph.UID) (list []graph.UID, err error) {
 // Existing returns those of some uids that are nodes. The uids must be ascending without duplicates. It may omit the nodes that have none
 // of some labels, unless these are nil.
 func (g *Graph) Existing(uids []graph.UID, labels []string) (uidset.Set, error) {
-	if labels != nil && len(uids) > 0 && !slices.ContainsFunc(labels, schema.IsReserved) {
+	if labels != nil && len(uids) > 0 {
 		t := g.labelTask(labels...)
 		t.Root, t.Frontier = false, uids
 		return g.union(t)
@@ -203,11 +203,13 @@ func (g *Graph) Labels() ([]string, error) {
 			return nil, err
 		}
 		for _, v := range results[0].Values {
-			seen[v.Str()] = true
+			if !schema.IsReserved(v.Str()) {
+				seen[storedname.Name(v.Str())] = true
+			}
 		}
 		g.Meter.ReturnTo(mark)
 	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(seen)), schema.IsReserved), nil
+	return slices.Sorted(maps.Keys(seen)), nil
 }
 
 // InUse returns the visible predicates that have data, in the order of their names.

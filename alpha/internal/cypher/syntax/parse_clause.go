@@ -5,7 +5,6 @@ import (
 
 	"github.com/agnivade/levenshtein"
 
-	"dragg/alpha/internal/cypher/status"
 	"dragg/internal/fault"
 )
 
@@ -30,13 +29,17 @@ func (p *parser) clauseList() (list []Clause) {
 		return p.show()
 	}
 	for len(list) == 0 || p.peek().kind != endOfText && !p.isOneOf("}", ";", "UNION") {
-		p.clauses++
-		if p.clauses > maxClauses {
-			p.fail(fault.Limit(maxClauses, "the statement exceeds the limit of %d clauses"))
-		}
+		p.countClause()
 		list = append(list, p.clause())
 	}
 	return list
+}
+
+func (p *parser) countClause() {
+	p.clauses++
+	if p.clauses > maxClauses {
+		p.fail(fault.Limit(maxClauses, "the statement exceeds the limit of %d clauses"))
+	}
 }
 
 func (p *parser) clause() Clause {
@@ -63,21 +66,15 @@ func (p *parser) clause() Clause {
 		p.page(c)
 		return c
 	case p.accept("FINISH"):
-	case p.is("CREATE") && (p.isAt(1, "(") || p.isAt(2, "=")):
-		p.advance()
-		return &Create{At: at, Paths: p.paths()}
-	case p.isOneOf("CREATE", "INSERT", "MERGE", "SET", "REMOVE", "DELETE", "DETACH", "NODETACH", "FOREACH", "LOAD", "DROP", "ALTER"):
-		p.fail(RefuseWrite(int(at), strings.ToUpper(p.peek().text)))
+	case p.accept("LOAD", "CSV"):
+		return p.loadCSV(at)
 	default:
+		if c := p.writingClause(at); c != nil {
+			return c
+		}
 		p.unknownClause()
 	}
 	return &Finish{at}
-}
-
-// RefuseWrite returns the error for a clause that changes the data or the schema.
-func RefuseWrite(pos int, keyword string) error {
-	return status.At(pos, status.Unsupported, "%s is not supported, because Cypher only reads in this version: "+
-		"write with DQL, GraphQL or dragg live", keyword)
 }
 
 func (p *parser) unknownClause() {
@@ -85,12 +82,14 @@ func (p *parser) unknownClause() {
 	switch {
 	case p.i == 0 && p.isOneOf("{", "query", "schema", "mutation", "upsert"):
 		p.failAt(t.pos, "this is not Cypher: send DQL to /query, and GraphQL to /graphql")
+	case p.is("USING", "PERIODIC"):
+		p.failAt(t.pos, "write CALL { … } IN TRANSACTIONS after LOAD CSV instead of USING PERIODIC COMMIT")
 	case p.is("GROUP", "BY"):
 		p.failAt(t.pos, "Cypher has no GROUP BY: the items of RETURN or WITH without an aggregate are the groups")
 	case p.is("WHERE"), p.is("HAVING"):
 		p.failAt(t.pos, "unexpected %s: a condition belongs in one WHERE directly after MATCH, WITH or YIELD", t.text)
 	case t.kind == word && len(t.text) > 3 && len(t.text) < 10:
-		for _, keyword := range []string{"MATCH", "RETURN", "WHERE", "WITH", "UNWIND", "OPTIONAL", "ORDER", "LIMIT", "UNION"} {
+		for _, keyword := range []string{"MATCH", "RETURN", "WHERE", "WITH", "UNWIND", "OPTIONAL", "ORDER", "LIMIT", "UNION", "CREATE", "MERGE"} {
 			if levenshtein.ComputeDistance(strings.ToUpper(t.text), keyword) <= len(keyword)/5+1 {
 				p.failAt(t.pos, "unexpected %s: did you mean %s?", t.text, keyword)
 			}
@@ -102,7 +101,8 @@ func (p *parser) unknownClause() {
 func (p *parser) match(at At, isOptional bool) *Match {
 	m := &Match{At: at, IsOptional: isOptional, Paths: p.paths()}
 	for p.accept("USING") { // hints change only the speed, and the planner does not follow them
-		for p.peek().kind != endOfText && !p.isOneOf("USING", "WHERE", "MATCH", "OPTIONAL", "WITH", "RETURN", "UNWIND", "CALL", "}") {
+		for p.peek().kind != endOfText && !p.isOneOf("USING", "WHERE", "MATCH", "OPTIONAL", "WITH", "RETURN", "UNWIND", "CALL", "}",
+			"CREATE", "INSERT", "MERGE", "SET", "REMOVE", "DETACH", "NODETACH", "DELETE", "FOREACH", "LOAD", "FINISH") {
 			p.advance()
 		}
 	}
@@ -183,15 +183,15 @@ func (p *parser) subquery(at At, isOptional bool) *Subquery {
 	c.Query = p.query()
 	p.leave()
 	p.expect("}")
-	if p.is("IN") {
-		p.fail(RefuseWrite(p.pos(), "IN TRANSACTIONS"))
+	if p.accept("IN") {
+		c.Transactions = p.transactions()
 	}
 	return c
 }
 
 func (p *parser) call(at At, isOptional bool) *Call {
 	c := &Call{At: at, IsOptional: isOptional, Name: p.dottedName()}
-	c.HasArguments = p.accept("(")
+	c.HasArguments, p.calls = p.accept("("), append(p.calls, c.Name)
 	if c.HasArguments {
 		c.Arguments = p.exprList(")")
 	}

@@ -34,6 +34,9 @@ type parser struct {
 	// barEndsAt is the index of the bracket that closes the innermost comprehension while its condition is parsed, and otherwise 0.
 	barEndsAt     int
 	notifications []status.Notification
+
+	writes, commits bool     // see Statement
+	calls           []string // see Statement
 }
 
 // Parse parses one statement, which may end with a semicolon.
@@ -56,7 +59,7 @@ func Parse(text string, limits Limits) (*Statement, error) {
 	if p.err != nil {
 		return nil, p.err
 	}
-	s.Notifications = p.notifications
+	s.Notifications, s.Writes, s.Commits, s.Calls = p.notifications, p.writes, p.commits, p.calls
 	return s, nil
 }
 

@@ -8,6 +8,7 @@ package syntax
 
 import (
 	"math"
+	"slices"
 
 	"dragg/alpha/internal/cypher/status"
 )
@@ -29,6 +30,10 @@ type Statement struct {
 	// Database is the name after USE, or "".
 	Database      string
 	Notifications []status.Notification
+	// Writes reports that the statement has a clause that changes the graph, and Commits that it has IN TRANSACTIONS.
+	Writes, Commits bool
+	// Calls contains the names of the procedures that it calls.
+	Calls []string
 }
 
 // Query is one list of clauses, or the UNION of several.
@@ -101,6 +106,9 @@ type Subquery struct {
 	HasScope, ImportsAll bool
 	Imports              []*Expr
 	Query                *Query
+	Transactions         *Transactions // nil without IN TRANSACTIONS
+	// Writing has a scope if the subquery changes the graph.
+	Writing
 }
 
 // Call is the call of a procedure.
@@ -117,16 +125,12 @@ type Call struct {
 	Where     *Expr
 	// IsShow reports that the statement is SHOW, and Name the procedure that has its rows.
 	IsShow bool
+	// Writing has a scope if the procedure changes the graph.
+	Writing
 }
 
 // Finish is FINISH, which ends a query without a result.
 type Finish struct{ At }
-
-// Create is CREATE. Only tests execute it, to build their graphs.
-type Create struct {
-	At
-	Paths []*Path
-}
 
 // Path is a path pattern. Links[i] connects Nodes[i] and Nodes[i+1].
 type Path struct {
@@ -137,6 +141,28 @@ type Path struct {
 	Links    []*Link
 	// Where is the condition inside the parentheses around the path. It applies before the selector.
 	Where *Expr
+}
+
+// Elements returns the patterns of the nodes of a path without groups, and then those of its relationships.
+func (p *Path) Elements() (list []*Element) {
+	for _, n := range p.Nodes {
+		list = append(list, &n.Element)
+	}
+	for _, link := range p.Links {
+		list = append(list, &link.Element)
+	}
+	return list
+}
+
+// Inputs returns the expressions in the labels and properties of a path without groups.
+func (p *Path) Inputs() (list []*Expr) {
+	for _, e := range p.Elements() {
+		e.Labels.EachExpr(func(e **Expr) { list = append(list, *e) })
+		if e.Properties != nil {
+			list = append(list, e.Properties)
+		}
+	}
+	return list
 }
 
 // Selector keeps only some of the paths between each pair of nodes, the shortest first.
@@ -228,4 +254,18 @@ func (l *Labels) EachExpr(visit func(**Expr)) {
 	for _, arg := range l.Args {
 		arg.EachExpr(visit)
 	}
+}
+
+// AppendRequired appends the labels that l, which may be nil, names and requires.
+func (l *Labels) AppendRequired(names []string) []string {
+	switch {
+	case l == nil:
+	case l.Op == LabelName && !slices.Contains(names, l.Name):
+		return append(slices.Clip(names), l.Name)
+	case l.Op == LabelAnd:
+		for _, arg := range l.Args {
+			names = arg.AppendRequired(names)
+		}
+	}
+	return names
 }

@@ -1,0 +1,163 @@
+package store
+
+import (
+	"slices"
+
+	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/value"
+	"dragg/graph"
+	"dragg/graph/mark"
+	"dragg/mutation"
+	"dragg/mutation/nquad"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+func deletedError(v value.Value) error {
+	return status.New(status.EntityNotFound, "the %s %s is deleted: use it before DELETE", v.Kind(), v.ElementID())
+}
+
+// deletionNodes is the number of nodes whose data a deletion reads in one round.
+const deletionNodes = 4096
+
+// DeleteNodes deletes nodes, and with detaches their relationships. Otherwise, Finish fails if a relationship remains.
+func (g *Graph) DeleteNodes(nodes []graph.UID, detaches bool) error {
+	nodes = slices.DeleteFunc(sorted(nodes), func(u graph.UID) bool { return g.changes.deletedNodes[u] && !detaches })
+	if len(nodes) == 0 {
+		return nil
+	}
+	if err := g.flush(); err != nil {
+		return err
+	}
+	ns := g.Schema.Resolve("").Namespace
+	g.Writer.SealIncoming(ns, nodes)
+	g.Writer.SealOutgoing(mark.AnyField(ns), nodes)
+	var relationships []value.Value
+	var cleared []field
+	for some := range slices.Chunk(nodes, deletionNodes) {
+		mark := g.Meter.Mark()
+		own, err := g.relationshipsOf(some, &Relationships{})
+		if err == nil {
+			cleared, err = g.appendFields(cleared, some)
+		}
+		if err != nil {
+			return err
+		}
+		g.Meter.ReturnTo(mark)
+		if detaches {
+			relationships = append(relationships, own...)
+		} else if len(own) > 0 {
+			g.changes.mustBeBare = append(g.changes.mustBeBare, some...)
+		}
+		if err := g.Meter.Borrow(4 * value.Size * len(own)); err != nil {
+			return err
+		}
+	}
+	if err := g.deleteOwned(nodes, detaches); err != nil {
+		return err
+	}
+	if err := g.DeleteRelationships(relationships); err != nil {
+		return err
+	}
+	return g.markDeleted(nodes, cleared)
+}
+
+func (g *Graph) markDeleted(nodes []graph.UID, cleared []field) error {
+	if g.changes.deletedNodes == nil {
+		g.changes.deletedNodes = map[graph.UID]bool{}
+	}
+	for _, u := range nodes {
+		if !g.changes.deletedNodes[u] {
+			g.Counters.NodesDeleted++
+		}
+		g.changes.deletedNodes[u] = true
+	}
+	g.changes.cleared = append(g.changes.cleared, cleared...)
+	for range cleared {
+		if err := g.account(0); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// appendFields appends the predicates in which nodes have values, including their labels and passwords.
+func (g *Graph) appendFields(fields []field, nodes []graph.UID) ([]field, error) {
+	var batch []task.Task
+	for _, p := range g.Schema.ListForRead() {
+		if name := p.Name.Name; !p.IsUID() && (!schema.IsReserved(name) || name == schema.TypePredicate) {
+			t := hasTask(p, false)
+			t.Root, t.Frontier = false, nodes
+			batch = append(batch, t)
+		}
+	}
+	results, err := g.Run(batch...)
+	for i := range results {
+		for u := range results[i].Set.All() {
+			fields = append(fields, field{u, batch[i].Predicate.Name})
+		}
+	}
+	for i := 0; i < len(nodes) && !g.ListsLabels(); i++ { // the write then needs the permission
+		fields = append(fields, field{nodes[i], schema.TypePredicate})
+	}
+	return fields, err
+}
+
+// deleteOwned lets DQL's deletion of the nodes delete those that they own.
+func (g *Graph) deleteOwned(nodes []graph.UID, detaches bool) error {
+	if !detaches || !g.Schema.HasOwners() {
+		return nil
+	}
+	var owned []graph.UID
+	step := mutation.Step{CheckImplied: func(implied *mutation.Implied) error {
+		owned = implied.Owned
+		return nil
+	}}
+	for _, u := range nodes {
+		step.Delete = append(step.Delete, nquad.Quad{Subject: named(u), Predicate: "*", StarPredicate: true, Object: nquad.Node{Kind: nquad.Star}})
+	}
+	if err := g.write([]mutation.Step{step}, nil); err != nil {
+		return err
+	}
+	g.transposed = nil
+	return g.markDeleted(owned, nil)
+}
+
+// relationshipsOf returns relationships of nodes, which are ascending without duplicates. It returns those among them twice.
+func (g *Graph) relationshipsOf(nodes []graph.UID, r *Relationships) (list []value.Value, err error) {
+	lists, err := g.Edges(nodes, r, &Hints{})
+	for _, a := range lists {
+		for row, u := range nodes {
+			for i := a.Offsets[row]; i < a.Offsets[row+1]; i++ {
+				start, end, further := u, a.Targets[i], graph.UID(0)
+				if a.IsIncoming {
+					start, end = end, start
+				}
+				if a.Further != nil {
+					further = a.Further[i]
+				}
+				list = append(list, value.OfFurther(a.Type, start, end, further, value.Value{}))
+			}
+		}
+	}
+	return list, err
+}
+
+// checkBare returns an error if a deleted node still has a relationship.
+func (g *Graph) checkBare() error {
+	for nodes := range slices.Chunk(sorted(g.changes.mustBeBare), deletionNodes) {
+		list, err := g.relationshipsOf(nodes, &Relationships{})
+		if err != nil {
+			return err
+		}
+		if len(list) > 0 {
+			u, other := list[0].Ends()
+			if !g.changes.deletedNodes[u] {
+				u = other
+			}
+			return status.New(status.Constraint, "the node %s cannot be deleted, because it still has relationships: "+
+				"delete them too, or write DETACH DELETE", u)
+		}
+	}
+	return nil
+}
