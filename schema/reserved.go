@@ -21,10 +21,11 @@ const (
 // IsOfSites reports whether a predicate belongs to the graph nodes that stand for sites.
 func IsOfSites(name string) bool { return strings.HasPrefix(name, graph.Reserved+"site.") }
 
-// IsInternal reports whether a predicate only serves the exchange between sites: it has their states, or that of a CRDT.
+// IsInternal reports whether a predicate only serves the exchange between sites: it has their states, or that of a CRDT. FormsMarker
+// is internal, too.
 func IsInternal(name string) bool {
 	_, isMerge := MergedPredicate(name)
-	return isMerge || IsOfSites(name)
+	return isMerge || IsOfSites(name) || name == FormsMarker
 }
 
 // IsReserved reports whether name is reserved for the system, regardless of its letter case (docs/dql-facts.md, fact 123).

@@ -67,6 +67,8 @@ func addDefinitions(a *pb.AlterRequest, u schema.Update) {
 // formatOf returns the log format that a schema change needs. It is 0 if every version of the program can apply the change.
 func formatOf(a *pb.AlterRequest) uint32 {
 	switch ch := a.Access; {
+	case fsm.DefinesCypherForms(a):
+		return fsm.CypherFormat
 	case slices.ContainsFunc(a.Predicates, func(ch *pb.PredicateChange) bool { return fsm.HasPreciseIndex(ch.Schema) }):
 		return fsm.PreciseIndexFormat
 	case slices.ContainsFunc(a.Predicates, func(ch *pb.PredicateChange) bool { return fsm.HasOwns(ch.Schema) }),

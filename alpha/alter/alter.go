@@ -26,6 +26,8 @@ type Alterer struct {
 	timestamps *cluster.TimestampBatcher
 	group      graph.GroupID
 	lg         *slog.Logger
+
+	isForOtherSites bool // see ForOtherSites
 }
 
 // New returns an Alterer for the replica s of a group.

@@ -23,8 +23,12 @@ const (
 	reportInterval = 100 * time.Millisecond
 )
 
-// checkFormat returns an error if a change adds @owns or has a type with @unique, and not every node knows these directives.
+// checkFormat returns an error if a change adds @owns or has a type with @unique, and not every node knows these directives. It
+// also calls checkCypherForms.
 func (a *Alterer) checkFormat(ctx context.Context, r *pb.AlterRequest) error {
+	if err := a.checkCypherForms(ctx, r); err != nil {
+		return err
+	}
 	current := a.shard.State().Schema()
 	addsOwns := func(ch *pb.PredicateChange) bool {
 		old, exists := current.Predicate(graph.Predicate{Namespace: graph.Namespace(ch.Namespace), Name: ch.Predicate})
@@ -33,15 +37,20 @@ func (a *Alterer) checkFormat(ctx context.Context, r *pb.AlterRequest) error {
 	if !slices.ContainsFunc(r.Predicates, addsOwns) && !slices.ContainsFunc(r.Types, fsm.HasUniqueRule) {
 		return nil
 	}
+	return a.awaitFormat(ctx, fsm.IntegrityFormat, errOldNodes)
+}
+
+// awaitFormat returns refusal unless every node supports a log format.
+func (a *Alterer) awaitFormat(ctx context.Context, format uint32, refusal error) error {
 	for waited := time.Duration(0); ; waited += reportInterval {
 		st, err := a.zero.State(ctx)
 		switch {
 		case err != nil:
 			return fmt.Errorf("reading the versions of the nodes: %w", err)
-		case st.LogFormat >= fsm.IntegrityFormat:
+		case st.LogFormat >= format:
 			return nil
 		case st.LogFormat != 0 || waited >= reportTimeout:
-			return errOldNodes
+			return refusal
 		}
 		if err := sleep.For(ctx, reportInterval); err != nil {
 			return err

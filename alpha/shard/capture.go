@@ -129,16 +129,20 @@ func (s *Shard) collect() *capture {
 	if slices.ContainsFunc(c.meta.Tablets, func(t *pb.TabletSet) bool { return fsm.IsSplit(t.Tablet) }) {
 		c.meta.Version = splitMetaVersion
 	}
-	needsNewest := func(t *pb.TabletSet) bool {
+	needsJoinVersion := func(t *pb.TabletSet) bool {
 		return fsm.IsJoined(t.Tablet) || fsm.HasPreciseIndex(t.Tablet.Schema) || fsm.HasOwns(t.Tablet.Schema)
 	}
-	if slices.ContainsFunc(c.meta.Tablets, needsNewest) {
-		c.meta.Version = metaVersion
+	if slices.ContainsFunc(c.meta.Tablets, needsJoinVersion) {
+		c.meta.Version = joinMetaVersion
 	}
 	for _, t := range s.log.types {
 		if c.meta.Types = append(c.meta.Types, t); fsm.HasUniqueRule(t) {
-			c.meta.Version = metaVersion
+			c.meta.Version = joinMetaVersion
 		}
+	}
+	isCypherTablet := func(t *pb.TabletSet) bool { return fsm.IsCypherTablet(t.Tablet) }
+	if slices.ContainsFunc(c.meta.Tablets, isCypherTablet) || slices.ContainsFunc(c.meta.Types, fsm.IsCypherType) {
+		c.meta.Version = metaVersion
 	}
 	c.pending = s.pending.list()
 	c.ended = s.log.ended.starts.Clone()

@@ -22,7 +22,7 @@ import (
 
 // metaVersion is the format version of the replica's record, which contains its state without the posting lists; see
 // docs/format/snapshots.md.
-const metaVersion = 9
+const metaVersion = 10
 
 // A record has the lowest version that supports the features in use. Programs refuse a record of a version that they do not know.
 // Otherwise an older program would ignore access control and serve hidden data.
@@ -32,6 +32,7 @@ const (
 	nodeRuleMetaVersion = 6 // rules for graph nodes, but no sites
 	siteMetaVersion     = 7 // sites, but no split predicates
 	splitMetaVersion    = 8 // split predicates, but no joined parts or precise indexes
+	joinMetaVersion     = 9 // these too, but no stored forms of Cypher
 )
 
 // The record is stored in chunks, because many pending transactions would make one value too large:

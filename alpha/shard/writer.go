@@ -101,6 +101,9 @@ func (s *Writer) ProposeEvents(ctx context.Context, b *pb.StreamBatch) error {
 		if fsm.HasOwns(event.TabletSet.GetTablet().GetSchema()) || fsm.HasUniqueRule(event.TypeChange) {
 			e.Format = max(e.Format, fsm.IntegrityFormat)
 		}
+		if fsm.IsCypherTablet(event.TabletSet.GetTablet()) || fsm.IsCypherType(event.TypeChange) {
+			e.Format = max(e.Format, fsm.CypherFormat)
+		}
 	}
 	_, err := s.propose(ctx, e)
 	return err

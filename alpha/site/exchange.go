@@ -70,6 +70,9 @@ type Exchange struct {
 // New returns an Exchange. It has no links until Run is called.
 func New(c Config) *Exchange {
 	c.Leases = cmp.Or(c.Leases, NewLeases(c.Shard, c.Peers, c.Timestamps))
+	if c.Alterer != nil {
+		c.Alterer = c.Alterer.ForOtherSites()
+	}
 	if c.Active == nil {
 		c.Active = func() bool { return c.Pool != nil }
 	}
@@ -131,6 +134,7 @@ func (x *Exchange) runLinks(ctx context.Context, own *pb.OwnSite) {
 		all.Go(func() { l.run(ctx) })
 		all.Go(func() { compareRegularly(ctx, l, len(links)) })
 	}
+	all.Go(func() { x.publishFormat(ctx, id) })
 	all.Go(func() { x.publishConflicts(ctx, own) })
 	all.Go(func() { x.resolveConflicts(ctx, own) })
 	all.Go(func() { x.dropPredicates(ctx, own) })

@@ -50,6 +50,7 @@ func (x *Exchange) publish(ctx context.Context, own *pb.OwnSite) error {
 			next.Homes = 0
 		}
 		maps.DeleteFunc(next.Compared, func(other graph.SiteID, _ comparison) bool { return x.linkTo(other) == nil })
+		next.Format = max(next.Format, x.supportedFormat(ctx))
 		next.Topology, next.Has[id] = own.Topology.Version, ts
 		e, err := next.edge(id)
 		return append(edges, e), err
@@ -228,7 +229,7 @@ func (l *link) copy(ctx context.Context, client pb.SiteExchangeClient) (n int, e
 			if part.Upto == 0 {
 				return edges, nil
 			}
-			first := &State{Cluster: l.cfg.Cluster, Topology: l.own.Topology.Version, Has: Vector{}}
+			first := &State{Cluster: l.cfg.Cluster, Topology: l.own.Topology.Version, Has: Vector{}, Format: l.supportedFormat(ctx)}
 			return l.withState(edges, first, vectorOf(part.Has), ts)
 		})
 		if err != nil {

@@ -35,6 +35,8 @@ type State struct {
 	Compared map[graph.SiteID]comparison `json:"compared,omitempty"`
 	// Homes is homesOf the site's topology, once no former home can write under an earlier one; see leaseKeeper.
 	Homes uint64 `json:"homes,omitempty"`
+	// Format is a log format that all nodes of the site support. Older programs publish none. Package alter reads it.
+	Format uint32 `json:"format,omitempty"`
 }
 
 // start contains the timestamps of two successive states of a site: the last one before a start of its links, and the first one after it.

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"slices"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -15,7 +16,7 @@ import (
 //
 // An entry of an older format can nevertheless contain new fields, because a leader that runs an older program passes on fields
 // that it does not know. Apply must ignore them, because the members with an older program do.
-const LogFormat = 9
+const LogFormat = 10
 
 // UnreportedFormat is the newest log format of the programs that do not report their format to the other members.
 const UnreportedFormat = SiteFormat
@@ -91,6 +92,40 @@ func HasUniqueRule(c *pb.TypeChange) bool {
 	}
 	t, err := schema.DecodeType(c.Definition)
 	return err == nil && len(t.Unique) > 0
+}
+
+// CypherFormat is the format of entries that define one of the stored forms of Cypher (decision 29). Such entries
+// are written only if every node and every site supports them.
+const CypherFormat = 10
+
+// IsCypherTablet reports whether the definition of a tablet needs CypherFormat. t may be nil.
+func IsCypherTablet(t *pb.Tablet) bool { return isCypherPredicate(t.GetPredicate(), t.GetSchema()) }
+
+func isCypherPredicate(name string, definition []byte) bool {
+	if len(definition) == 0 {
+		return false
+	}
+	def, err := schema.DecodePredicate(definition)
+	if err != nil {
+		return false
+	}
+	def.Name.Name = name
+	return def.IsCypherForm()
+}
+
+// IsCypherType reports whether the change of a type needs CypherFormat. c may be nil.
+func IsCypherType(c *pb.TypeChange) bool {
+	if len(c.GetDefinition()) == 0 {
+		return false
+	}
+	t, err := schema.DecodeType(c.Definition)
+	return err == nil && t.IsCypherForm()
+}
+
+// DefinesCypherForms reports whether a schema change needs CypherFormat.
+func DefinesCypherForms(r *pb.AlterRequest) bool {
+	return slices.ContainsFunc(r.Types, IsCypherType) ||
+		slices.ContainsFunc(r.Predicates, func(ch *pb.PredicateChange) bool { return isCypherPredicate(ch.Predicate, ch.Schema) })
 }
 
 // IsJoined reports whether a tablet has former parts, or is being joined with another part.

@@ -32,9 +32,13 @@ const (
 	siteSnapshotVersion     = 4
 	splitSnapshotVersion    = 5
 	uidRangeSnapshotVersion = 6 // also for pins, joins and the tracking bound
+	cypherSnapshotVersion   = 7
 )
 
 func versionOf(s *pb.ZeroState) uint16 {
+	if slices.ContainsFunc(s.Tablets, fsm.IsCypherTablet) || slices.ContainsFunc(s.Types, fsm.IsCypherType) {
+		return cypherSnapshotVersion
+	}
 	isPinnedOrJoined := func(t *pb.Tablet) bool { return t.Pin != 0 || t.WantsJoin || fsm.IsJoined(t) }
 	if len(s.UidBounds) > 0 || s.TrackedBelow != 0 || slices.ContainsFunc(s.Tablets, isPinnedOrJoined) {
 		return uidRangeSnapshotVersion
@@ -91,8 +95,8 @@ func decodeSnapshot(b []byte) (*pb.ZeroState, error) {
 	if len(b) < headerBytes || string(b[:len(snapshotMagic)]) != snapshotMagic {
 		return nil, errors.New("not a snapshot of Zero")
 	}
-	if v := binary.BigEndian.Uint16(b[len(snapshotMagic):]); v < snapshotVersion || v > uidRangeSnapshotVersion {
-		return nil, fmt.Errorf("unsupported snapshot version %d; this program reads versions up to %d", v, uidRangeSnapshotVersion)
+	if v := binary.BigEndian.Uint16(b[len(snapshotMagic):]); v < snapshotVersion || v > cypherSnapshotVersion {
+		return nil, fmt.Errorf("unsupported snapshot version %d; this program reads versions up to %d", v, cypherSnapshotVersion)
 	}
 	body := b[headerBytes:]
 	if crc32.Checksum(body, crc32.MakeTable(crc32.Castagnoli)) != binary.BigEndian.Uint32(b[headerBytes-4:]) {

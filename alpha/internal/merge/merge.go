@@ -120,6 +120,9 @@ func (m *Merger) CommitUniqueEdges(ctx context.Context, steps [][]graph.Edge) er
 
 // commitCRDTs commits edges of merge predicates, together with the changes that follow for the predicates with a CRDT.
 func (m *Merger) commitCRDTs(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
+	if err := m.Replica.Alterer.PermitValues(ctx, w.Steps); err != nil {
+		return nil, 0, err
+	}
 	written, err := writeInPieces(ctx, m.Replica.Peers, w)
 	var derived []graph.Edge
 	if err == nil {
@@ -140,6 +143,9 @@ func (m *Merger) commitCRDTs(ctx context.Context, w shard.PrewriteRequest) ([]po
 
 // commitEdges commits edges as they are, without the checks and conversions of a mutation.
 func (m *Merger) commitEdges(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
+	if err := m.Replica.Alterer.PermitValues(ctx, w.Steps); err != nil {
+		return nil, 0, err
+	}
 	w.Final = true
 	written, err := writeInPieces(ctx, m.Replica.Peers, w)
 	return m.decide(ctx, w.StartTs, written, err)

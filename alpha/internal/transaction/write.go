@@ -278,6 +278,9 @@ func (w *write) expand(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if err := r.Alterer.PermitValues(ctx, w.built.Steps); err != nil {
+		return err
+	}
 	state := r.Shard.State()
 	if err := state.CheckSplitVectors(ctx, t.start.Ts, &t.view.stored, w.built.Steps); err != nil {
 		return err
