@@ -150,7 +150,7 @@ func (x *Execution) createRelationships(b *batch, e *Element) (column, error) {
 		start, end := starts.at(row), ends.at(row)
 		for _, v := range []value.Value{start, end} {
 			if v.IsNull() {
-				return nil, status.New(status.Semantic, "a node of the new relationship is null: filter such rows with WHERE … IS NOT NULL")
+				return nil, status.New(status.ExecutionFailed, "a node of the new relationship is null: filter such rows with WHERE … IS NOT NULL")
 			} else if v.Kind() != value.Node {
 				return nil, function.Mismatch("a pattern", value.Nodes, v)
 			}

@@ -37,7 +37,7 @@ type Result struct {
 	Rows    [][]value.Value
 }
 
-// Run executes a valid statement, which may contain CREATE. For an invalid one, it may return any result.
+// Run executes a valid statement. For an invalid one, it may return any result. After an error, the graph has a part of its changes.
 func (g *Graph) Run(text string, opts Options) (Result, error) {
 	statement, err := syntax.Parse(text, syntax.Limits{})
 	if err != nil {
@@ -49,10 +49,10 @@ func (g *Graph) Run(text string, opts Options) (Result, error) {
 	result := Result{Columns: t.names}
 	for _, r := range t.rows {
 		if len(t.names) > 0 {
-			result.Rows = append(result.Rows, r.values(t.names))
+			result.Rows = append(result.Rows, g.present(value.OfList(r.values(t.names))).List())
 		}
 	}
-	return result, in.err
+	return result, cmp.Or(in.err, g.checkDeleted())
 }
 
 // interpreter executes one statement. After its first error, expressions are null and patterns have no matches.
@@ -161,8 +161,6 @@ func (in *interpreter) clause(c syntax.Clause, t table, outer row, isAlone bool)
 	switch c := c.(type) {
 	case *syntax.Match:
 		return t.extend(variablesOf(c.Paths...), c.IsOptional, func(r row) []row { return in.match(c, r) })
-	case *syntax.Create:
-		return t.extend(variablesOf(c.Paths...), false, func(r row) []row { return []row{in.create(c, r)} })
 	case *syntax.Unwind:
 		return t.extend([]string{c.Variable.Name}, false, func(r row) (rows []row) {
 			for _, v := range function.Elements(in.eval(c.List, scope{row: r})) {
@@ -177,7 +175,7 @@ func (in *interpreter) clause(c syntax.Clause, t table, outer row, isAlone bool)
 	case *syntax.Call:
 		return in.call(c, t, isAlone)
 	}
-	return t
+	return in.write(c, t, outer)
 }
 
 func (in *interpreter) subquery(c *syntax.Subquery, t table) table {
@@ -254,48 +252,4 @@ func (in *interpreter) call(c *syntax.Call, t table, isAlone bool) table {
 		}
 		return rows
 	})
-}
-
-func (in *interpreter) create(c *syntax.Create, r row) row {
-	r = merged(r)
-	define := func(variable *syntax.Expr, v value.Value) value.Value {
-		if variable != nil && variable.Name != "" {
-			r[variable.Name] = v
-		}
-		return v
-	}
-	for _, p := range c.Paths {
-		var elements []value.Value
-		for i, n := range p.Nodes {
-			node, exists := r[n.Variable.Name]
-			if !exists {
-				node = define(n.Variable, in.graph.AddNode(namesOf(n.Labels), in.eval(n.Properties, scope{row: r})))
-			}
-			if i > 0 {
-				link, start, end := p.Links[i-1], elements[len(elements)-1], node
-				if link.Direction == syntax.Incoming {
-					start, end = end, start
-				}
-				relationship := in.graph.AddRelationship(link.Labels.Name, start, end, in.eval(link.Properties, scope{row: r}))
-				elements = append(elements, define(link.Variable, relationship))
-			}
-			elements = append(elements, node)
-		}
-		define(p.Variable, value.OfPath(elements))
-	}
-	return r
-}
-
-// namesOf returns the labels in :A:B. l may be nil.
-func namesOf(l *syntax.Labels) (names []string) {
-	if l == nil {
-		return nil
-	}
-	if l.Op == syntax.LabelName {
-		return []string{l.Name}
-	}
-	for _, arg := range l.Args {
-		names = append(names, namesOf(arg)...)
-	}
-	return names
 }

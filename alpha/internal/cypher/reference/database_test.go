@@ -253,6 +253,13 @@ func execute(ctx context.Context, s *cypher.Service, text string, parameters val
 	return out.result, err
 }
 
+// executeWrite runs a statement that may write, as a transaction of its own.
+func executeWrite(ctx context.Context, s *cypher.Service, text string) (Result, error) {
+	var out collector
+	_, err := s.Run(ctx, access.System(0), &cypher.Request{Text: text, Options: transaction.Options{Commits: true}}, &out)
+	return out.result, err
+}
+
 type collector struct{ result Result }
 
 func (c *collector) Columns(names []string) error {

@@ -59,7 +59,7 @@ func (in *interpreter) eval(e *syntax.Expr, s scope) value.Value {
 		if !ok {
 			in.fail(status.New(status.Syntax, "unknown variable %s", e.Name))
 		}
-		return v
+		return in.graph.present(v)
 	case syntax.And, syntax.Or:
 		return in.junction(e, s)
 	case syntax.Case:

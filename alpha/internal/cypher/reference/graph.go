@@ -20,6 +20,10 @@ type Graph struct {
 	FirstUID      graph.UID
 	Nodes         []value.Value
 	Relationships []value.Value
+
+	isUpdated bool            // variables may have outdated nodes and relationships
+	deleted   []graph.UID     // these nodes stay in Nodes
+	used      map[string]bool // the element ids of all relationships so far
 }
 
 // AddNode adds a node with the properties of a map, which may be null.
@@ -33,12 +37,16 @@ func (g *Graph) AddNode(labels []string, properties value.Value) value.Value {
 // furtherUIDs is the distance of the uids of further relationships from those of the nodes.
 const furtherUIDs = 50_000
 
-// AddRelationship adds a relationship. If the pair has one of this type already, it is a further one.
+// AddRelationship adds a relationship. If the pair has had one of this type, it is a further one.
 func (g *Graph) AddRelationship(typ string, start, end, properties value.Value) value.Value {
 	r := value.OfRelationship(typ, start.UID(), end.UID(), withoutNulls(properties))
-	if slices.ContainsFunc(g.Relationships, func(other value.Value) bool { return value.SameRelationship(other, r) }) {
-		r = value.OfFurther(typ, start.UID(), end.UID(), g.FirstUID+furtherUIDs+graph.UID(len(g.Relationships)), r.Properties())
+	if g.used[r.ElementID()] {
+		r = value.OfFurther(typ, start.UID(), end.UID(), g.FirstUID+furtherUIDs+graph.UID(len(g.used)), r.Properties())
 	}
+	if g.used == nil {
+		g.used = map[string]bool{}
+	}
+	g.used[r.ElementID()] = true
 	g.Relationships = append(g.Relationships, r)
 	return r
 }

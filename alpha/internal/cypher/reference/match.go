@@ -74,6 +74,9 @@ func (in *interpreter) selectPaths(p *syntax.Path, where *syntax.Expr, before at
 	}
 	var all []attempt
 	for _, n := range in.graph.Nodes {
+		if slices.Contains(in.graph.deleted, n.UID()) {
+			continue
+		}
 		before.path = []value.Value{n}
 		in.walk(p, 0, before, func(a attempt) {
 			if a, ok := in.bind(a, p.Variable, value.OfPath(a.path)); ok {

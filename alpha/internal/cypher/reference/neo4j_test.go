@@ -1,20 +1,10 @@
 package reference
 
 import (
-	"context"
-	"errors"
-	"slices"
 	"testing"
-	"time"
-
-	bolt "github.com/neo4j/neo4j-go-driver/v5/neo4j"
-	"github.com/neo4j/neo4j-go-driver/v5/neo4j/config"
 
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/internal/cypher/status"
-	"dragg/alpha/internal/cypher/value"
-	"dragg/graph"
-	"dragg/internal/temporal"
 	"dragg/systest/servers"
 )
 
@@ -22,12 +12,7 @@ import (
 // refuses a few valid random statements, such as those that order distinct paths by their nodes. The statements do not depend on the
 // seed, because new ones could find faults of Neo4j.
 func TestStatementsInNeo4j(t *testing.T) {
-	driver, err := bolt.NewDriverWithContext("bolt://"+servers.StartNeo4j(t), bolt.NoAuth(), func(c *config.Config) {
-		c.TelemetryDisabled = true
-	})
-	must(t, err)
-	defer func() { must(t, driver.Close(t.Context())) }()
-	session := driver.NewSession(t.Context(), bolt.SessionConfig{})
+	neo4j := newClient(t, servers.StartNeo4j(t))
 	db, counts := newDatabase(t), map[string]int{}
 	for i := range uint64(9) {
 		g := db.newGraph()
@@ -38,23 +23,18 @@ func TestStatementsInNeo4j(t *testing.T) {
 			c = newRandomCase(t, i, g)
 		}
 		must(t, db.load(t.Context(), g, indexedLayout))
-		for _, text := range []string{"MATCH (n) DETACH DELETE n", c.create} {
-			_, err := runInNeo4j(t.Context(), session, text)
-			must(t, err)
-		}
+		neo4j.clear(t)
+		neo4j.must(t, c.create)
 		for _, s := range c.statements {
 			if !s.isForNeo4j {
 				counts["omitted"]++
 				continue
 			}
-			theirs, err := runInNeo4j(t.Context(), session, s.text)
-			if failure, ok := errors.AsType[*bolt.Neo4jError](err); ok {
-				if i > 0 && (failure.Code == string(status.Syntax) || failure.Code == "Neo.DatabaseError.General.UnknownError") {
-					counts["refused"]++
-					t.Logf("Neo4j refuses a statement: %s", failure.Msg)
-					continue
-				}
-				err = status.New(status.Code(failure.Code), "%s", failure.Msg)
+			theirs, _, err := neo4j.run(t.Context(), s.text, randomParameters)
+			if i > 0 && err != nil && (status.Of(err).Code == status.Syntax || status.Of(err).Code == "Neo.DatabaseError.General.UnknownError") {
+				counts["refused"]++
+				t.Logf("Neo4j refuses a statement: %v", err)
+				continue
 			}
 			problem := s.judge(theirs, err)
 			if problem != "" {
@@ -73,66 +53,4 @@ func TestStatementsInNeo4j(t *testing.T) {
 	if counts["refused"] > counts["equal"]/10 {
 		t.Error("Neo4j refuses too many statements")
 	}
-}
-
-func runInNeo4j(ctx context.Context, session bolt.SessionWithContext, text string) (r Result, err error) {
-	result, err := session.Run(ctx, text, map[string]any{"two": 2, "text": "a", "list": []int{0, 1, 1}, "nothing": nil})
-	if err != nil {
-		return r, err
-	}
-	if r.Columns, err = result.Keys(); err != nil {
-		return r, err
-	}
-	for result.Next(ctx) {
-		r.Rows = append(r.Rows, fromDriver(result.Record().Values).List())
-	}
-	return r, result.Err()
-}
-
-// fromDriver converts a value of Neo4j's driver.
-func fromDriver(v any) value.Value {
-	uidOf := func(properties map[string]any) graph.UID { return graph.UID(properties["id"].(int64) + 1) }
-	switch v := v.(type) {
-	case bool:
-		return value.OfBool(v)
-	case int64:
-		return value.OfInt(v)
-	case float64:
-		return value.OfFloat(v)
-	case string:
-		return value.OfString(v)
-	case time.Time:
-		_, offset := v.Zone()
-		return value.OfInstant(temporal.At(temporal.DateTime, v.In(temporal.OffsetZone(offset))))
-	case []any:
-		list := make([]value.Value, len(v))
-		for i, element := range v {
-			list[i] = fromDriver(element)
-		}
-		return value.OfList(list)
-	case map[string]any:
-		var keys []string
-		var values []value.Value
-		for key, element := range v {
-			keys, values = append(keys, key), append(values, fromDriver(element))
-		}
-		return value.OfMap(keys, values)
-	case bolt.Node:
-		return value.OfResolvedNode(uidOf(v.Props), slices.Sorted(slices.Values(v.Labels)), fromDriver(v.Props))
-	case bolt.Relationship:
-		return value.OfRelationship(v.Type, 0, 0, fromDriver(v.Props))
-	case bolt.Path:
-		nodes, at := map[string]value.Value{}, v.Nodes[0].ElementId
-		for _, n := range v.Nodes {
-			nodes[n.ElementId] = fromDriver(n)
-		}
-		elements := []value.Value{nodes[at]}
-		for _, r := range v.Relationships {
-			at = map[string]string{r.StartElementId: r.EndElementId, r.EndElementId: r.StartElementId}[at]
-			elements = append(elements,
-				value.OfRelationship(r.Type, nodes[r.StartElementId].UID(), nodes[r.EndElementId].UID(), fromDriver(r.Props)), nodes[at])
-		}
-		return value.OfPath(elements)
-	}
-	return value.Value{}
 }

@@ -2,63 +2,71 @@ package reference
 
 import (
 	"bytes"
-	"encoding/csv"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
+	"dragg/alpha"
 	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypher/value"
+	"dragg/alpha/internal/transaction"
 	"dragg/internal/dataset"
+	"dragg/systest/embedded"
 )
 
-// recordedCase is a query that a language model has written, with the response of Neo4j.
+// recordedCase is a statement with the response of Neo4j.
 type recordedCase struct {
-	Query   string
-	Columns []string
+	Fresh      string // set if the case begins with an empty database
+	Query      string
+	Parameters any
+	Columns    []string
 	// Compare is ordered, unordered, bags (the order of lists does not count either), or count.
-	Compare string
-	Count   int
-	Rows    [][]any
+	Compare  string
+	Count    int
+	Rows     [][]any
+	Counters map[string]int64
+	Error    status.Code
 }
 
-// TestRecordedCases replays the queries about two example graphs, with and without indexes and reverse edges.
+// TestRecordedCases loads two example graphs with their own scripts, and replays the queries that language models have written about them.
+// It also replays short applications.
 func TestRecordedCases(t *testing.T) {
-	dir, db := dataset.Require(t, "cypher"), newDatabase(t)
-	known := readKnownFailures(t, "testdata/recorded_failures.txt")
-	for name, build := range map[string]func(*testing.T, string, *Graph){"movies": buildMovies, "northwind": buildNorthwind} {
-		g := db.newGraph()
-		build(t, filepath.Join(dir, name), g)
-		lines := slices.Collect(bytes.Lines(readFile(t, filepath.Join(dir, name+".jsonl"))))
-		problems, unstorable := map[int]string{}, map[int]bool{}
-		for _, l := range []layout{{}, indexedLayout} {
-			must(t, db.load(t.Context(), g, l))
-			service := db.service(cypher.Config{})
-			for i, line := range lines {
-				if bytes.Contains(line, []byte("roles")) {
-					unstorable[i] = true
-					continue
-				}
-				var c recordedCase
-				decoder := json.NewDecoder(bytes.NewReader(line))
-				decoder.UseNumber()
-				must(t, decoder.Decode(&c))
-				if problem := c.judge(execute(t.Context(), service, c.Query, value.Value{})); problem != "" {
-					problems[i] = c.Query + "\n" + problem
-				}
+	t.Parallel()
+	dir := dataset.Require(t, "cypher")
+	db := useDatabase(t, embedded.ForTestWith(t, alpha.Config{Limits: transaction.Limits{ImportDir: filepath.Join(dir, "northwind")}}))
+	known, client := readKnownFailures(t, "testdata/recorded_failures.txt"), db.serve(t, cypher.Config{})
+	for _, name := range []string{"movies", "northwind", "applications"} {
+		client.clear(t)
+		script, _ := os.ReadFile(filepath.Join(dir, name, "load.cypher")) // the applications have none
+		for _, text := range regexp.MustCompile(`;\s*(\n|$)`).Split(string(script), -1) {
+			if strings.TrimSpace(text) != "" {
+				client.must(t, text)
 			}
 		}
-		for i := range lines {
-			known.report(t, fmt.Sprintf("%s:%d", name, i+1), "", problems[i])
+		lines, failed := slices.Collect(bytes.Lines(readFile(t, filepath.Join(dir, name+".jsonl")))), 0
+		for i, line := range lines {
+			var c recordedCase
+			decoder := json.NewDecoder(bytes.NewReader(line))
+			decoder.UseNumber()
+			must(t, decoder.Decode(&c))
+			if c.Fresh != "" {
+				client.clear(t)
+			}
+			problem := c.judge(client.run(t.Context(), c.Query, fromJSON(c.Parameters)))
+			if problem != "" {
+				failed++
+			}
+			known.report(t, fmt.Sprintf("%s:%d", name, i+1), c.Query, problem)
 		}
-		t.Logf("%s: of %d cases, %d pass, %d fail, and %d need a list on a relationship",
-			name, len(lines), len(lines)-len(problems)-len(unstorable), len(problems), len(unstorable))
+		t.Logf("%s: of %d cases, %d pass and %d fail", name, len(lines), len(lines)-failed, failed)
 	}
 }
 
@@ -69,10 +77,21 @@ func readFile(t *testing.T, path string) []byte {
 	return data
 }
 
-func (c *recordedCase) judge(got Result, err error) string {
-	if err != nil {
-		return err.Error()
+func (c *recordedCase) judge(got Result, counters store.Counters, err error) string {
+	switch {
+	case err != nil && status.Of(err).Code == c.Error:
+		return ""
+	case err != nil || c.Error != "":
+		return fmt.Sprintf("got the error %v, want %q", err, c.Error)
 	}
+	named := map[string]int64{}
+	for name, n := range counters.All() {
+		named[strings.ReplaceAll(name, "-", "_")] = n
+	}
+	if !maps.Equal(named, c.Counters) {
+		return fmt.Sprintf("got the counters %v, want %v", named, c.Counters)
+	}
+	got = got.transformed(asRecorded)
 	want := Result{Columns: c.Columns}
 	for _, values := range c.Rows {
 		want.Rows = append(want.Rows, fromJSON(values).List())
@@ -99,6 +118,14 @@ func fromJSON(v any) value.Value {
 		}
 		return value.OfList(list)
 	case map[string]any:
+		if v["$point"] != nil {
+			return fromJSON(v["$point"])
+		}
+		for _, key := range []string{"$Date", "$Time", "$DateTime", "$Duration"} {
+			if v[key] != nil {
+				return value.OfString(key)
+			}
+		}
 		keys := slices.DeleteFunc(slices.Sorted(maps.Keys(v)), func(key string) bool { return key == "$labels" || key == "$type" })
 		values := make([]value.Value, len(keys))
 		for i, key := range keys {
@@ -120,76 +147,20 @@ func fromJSON(v any) value.Value {
 	return value.Value{}
 }
 
-// buildMovies runs the last statement of the script; the others create indexes. It drops the roles, which are lists on relationships.
-func buildMovies(t *testing.T, dir string, g *Graph) {
-	t.Helper()
-	script := string(readFile(t, filepath.Join(dir, "load.cypher")))
-	_, err := g.Run(script[strings.Index(script, "CREATE ("):], Options{})
-	must(t, err)
-	for i, r := range g.Relationships {
-		if start, end := r.Ends(); r.Type() == "ACTED_IN" {
-			g.Relationships[i] = value.OfRelationship(r.Type(), start, end, value.OfMap(nil, nil))
-		}
+// asRecorded reduces points to their coordinates, and temporal values to their kinds. The files have these in the notation of Python's
+// driver; TestWrites compares their contents.
+func asRecorded(v value.Value) value.Value {
+	switch v.Kind() {
+	case value.Point:
+		return value.OfList([]value.Value{value.OfFloat(v.Coordinates().X), value.OfFloat(v.Coordinates().Y)})
+	case value.Date:
+		return value.OfString("$Date")
+	case value.Time, value.LocalTime:
+		return value.OfString("$Time")
+	case value.DateTime, value.LocalDateTime:
+		return value.OfString("$DateTime")
+	case value.Duration:
+		return value.OfString("$Duration")
 	}
-}
-
-// buildNorthwind does the same as the script of the graph, which needs MERGE and SET.
-func buildNorthwind(t *testing.T, dir string, g *Graph) {
-	t.Helper()
-	byID := map[string]value.Value{}
-	find := func(properties value.Value, key string) value.Value {
-		id, _ := properties.Get(key)
-		return byID[key+id.Str()]
-	}
-	for _, table := range []struct{ file, label, key string }{
-		{"categories", "Category", "categoryID"},
-		{"suppliers", "Supplier", "supplierID"},
-		{"products", "Product", "productID"},
-		{"customers", "Customer", "customerID"},
-		{"orders", "Order", "orderID"},
-	} {
-		for _, properties := range readNorthwindTable(t, dir, table.file) {
-			n := g.AddNode([]string{table.label}, properties)
-			id, _ := properties.Get(table.key)
-			byID[table.key+id.Str()] = n
-			switch table.label {
-			case "Product":
-				g.AddRelationship("PART_OF", n, find(properties, "categoryID"), value.Value{})
-				g.AddRelationship("SUPPLIES", find(properties, "supplierID"), n, value.Value{})
-			case "Order":
-				g.AddRelationship("PURCHASED", find(properties, "customerID"), n, value.Value{})
-			}
-		}
-	}
-	for _, properties := range readNorthwindTable(t, dir, "order-details") {
-		g.AddRelationship("ORDERS", find(properties, "orderID"), find(properties, "productID"), properties)
-	}
-}
-
-// readNorthwindTable returns a map for each row.
-func readNorthwindTable(t *testing.T, dir, name string) (rows []value.Value) {
-	t.Helper()
-	reader := csv.NewReader(bytes.NewReader(readFile(t, filepath.Join(dir, name+".csv"))))
-	reader.FieldsPerRecord, reader.LazyQuotes = -1, true
-	records, err := reader.ReadAll()
-	must(t, err)
-	for _, record := range records[1:] {
-		values := make([]value.Value, len(records[0]))
-		for i, text := range record[:min(len(record), len(values))] {
-			number, _ := strconv.ParseFloat(text, 64)
-			switch key := records[0][i]; {
-			case text == "":
-			case key == "unitPrice" && name == "products":
-				values[i] = value.OfFloat(number)
-			case key == "unitsInStock", key == "unitsOnOrder", key == "reorderLevel", key == "quantity":
-				values[i] = value.OfInt(int64(number))
-			case key == "discontinued":
-				values[i] = value.OfBool(text != "0")
-			default:
-				values[i] = value.OfString(text)
-			}
-		}
-		rows = append(rows, value.OfMap(records[0], values))
-	}
-	return rows
+	return v
 }

@@ -26,7 +26,17 @@ type scenario struct {
 	parameters value.Value
 	query      string
 	writes     bool
+	outcome
+	// effects contains the numbers of added and removed nodes, relationships, labels and properties, by names such as +nodes.
+	effects map[string]int
 
+	// control is a query that follows, or "".
+	control     string
+	wantControl outcome
+}
+
+// outcome is the result or the error that a query must have.
+type outcome struct {
 	want       Result
 	comparison comparison
 	// wantCodes contains the codes of which the error must have one. It is empty if the query must succeed.
@@ -76,9 +86,7 @@ func readScenarios(t *testing.T, dir string) (all []*scenario) {
 				s.name += fmt.Sprint("#", examples[number])
 			}
 			for _, step := range pickle.Steps {
-				if !s.writes {
-					s.readStep(t, dir, step)
-				}
+				s.readStep(t, dir, step)
 			}
 			all = append(all, s)
 		}
@@ -119,14 +127,29 @@ func (s *scenario) readStep(t *testing.T, dir string, step *messages.PickleStep)
 	case text == "executing query:":
 		s.query = step.Argument.DocString.Content
 		s.writes = writingClause.MatchString(s.query)
+	case text == "executing control query:":
+		s.control = step.Argument.DocString.Content
+	case text == "the side effects should be:":
+		s.effects = map[string]int{}
+		for _, r := range step.Argument.DataTable.Rows {
+			if n := int(readCells(t, r.Cells[1:])[0].Int()); n != 0 {
+				s.effects[r.Cells[0].Value] = n
+			}
+		}
 	case strings.HasPrefix(text, "the result should be"):
-		s.want = readTable(t, step)
-		s.comparison = comparison{ignoresRowOrder: !strings.Contains(text, "in order"), ignoresListOrder: strings.Contains(text, "for lists")}
+		e := &s.outcome
+		if s.control != "" {
+			e = &s.wantControl
+		}
+		e.want = readTable(t, step)
+		e.comparison = comparison{ignoresRowOrder: !strings.Contains(text, "in order"), ignoresListOrder: strings.Contains(text, "for lists")}
 	case errorStep.MatchString(text):
 		m := errorStep.FindStringSubmatch(text)
 		s.wantCodes = []status.Code{status.Code("Neo.ClientError.Statement." + m[1])}
 		if m[1] == "ProcedureError" {
 			s.wantCodes = []status.Code{status.ProcedureUnknown}
+		} else if m[1] == "ConstraintVerificationFailed" {
+			s.wantCodes = []status.Code{status.Constraint}
 		} else if m[1] == "TypeError" && m[2] != "runtime" {
 			s.wantCodes = append(s.wantCodes, status.Syntax)
 		}
@@ -176,7 +199,7 @@ func (s *scenario) build(g *Graph) error {
 }
 
 // judge describes how the outcome of the query differs from the expected one, or returns "".
-func (s *scenario) judge(got Result, err error) string {
+func (s *outcome) judge(got Result, err error) string {
 	switch {
 	case err != nil && slices.Contains(s.wantCodes, status.Of(err).Code):
 		return ""

@@ -1,7 +1,8 @@
 package reference
 
 import (
-	"errors"
+	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -9,7 +10,6 @@ import (
 
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/internal/cypher/procedure"
-	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/internal/dataset"
 )
@@ -45,60 +45,80 @@ func (known knownFailures) report(t *testing.T, name, query, problem string) {
 	}
 }
 
-// isWrite reports whether the interpreter has refused a statement because it has a clause such as DELETE.
-func isWrite(err error) bool { return err != nil && status.Of(err).Code == status.Unsupported }
-
-// TestTCK runs the scenarios of the openCypher TCK that only read. The interpreter creates the graph of each, and DQL writes it to a
-// database: once without indexes and reverse edges, and once with both.
+// TestTCK runs the whole openCypher TCK through Bolt. Its graphs are created by their own statements.
 func TestTCK(t *testing.T) {
+	t.Parallel()
 	scenarios := readScenarios(t, dataset.Require(t, "cypher/tck"))
 	known, db := readKnownFailures(t, "testdata/tck_failures.txt"), newDatabase(t)
-	problems, unstorable, reasons := map[*scenario]string{}, map[*scenario]bool{}, map[string]int{}
 	slices.SortStableFunc(scenarios, func(a, b *scenario) int { return slices.Compare(a.setup, b.setup) })
-	for pass, l := range []layout{{}, indexedLayout} {
-		var loaded *scenario
-		var loadErr error
-		for _, s := range scenarios {
-			if s.writes || pass > 0 && (len(s.setup) == 0 || unstorable[s] || problems[s] != "") {
-				continue
-			}
-			if loaded == nil || !slices.Equal(s.setup, loaded.setup) {
-				g := db.newGraph()
-				if loadErr = s.build(g); loadErr == nil {
-					loadErr = db.load(t.Context(), g, l)
-				}
-				loaded = s
-			}
-			switch {
-			case errors.Is(loadErr, errUnstorable):
-				unstorable[s] = true
-				reasons[loadErr.Error()]++
-			case isWrite(loadErr):
-				s.writes = true
-			case loadErr != nil:
-				problems[s] = "create the graph: " + loadErr.Error()
-			default:
-				problems[s] = s.judge(execute(t.Context(), db.service(s.config()), s.query, s.parameters))
-			}
-		}
-	}
-	var passed, failed, writing int
+	shared, failed := db.serve(t, cypher.Config{}), 0
+	var previous *scenario
 	for _, s := range scenarios {
-		switch {
-		case s.writes:
-			writing++
-		case problems[s] != "":
-			failed++
-		case !unstorable[s]:
-			passed++
+		c := shared
+		if s.procedures != nil {
+			c = db.serve(t, s.config())
 		}
-		known.report(t, s.name, s.query, problems[s])
+		if previous == nil || previous.writes || !slices.Equal(s.setup, previous.setup) {
+			c.must(t, "MATCH (n) DETACH DELETE n")
+			for _, text := range s.setup {
+				c.must(t, text)
+			}
+		}
+		problem := s.play(t, c)
+		if problem != "" {
+			failed++
+		}
+		known.report(t, s.name, s.query, problem)
+		previous = s
 	}
-	t.Logf("of %d scenarios, %d pass, %d fail, %d have a graph that cannot be stored, and %d write",
-		len(scenarios), passed, failed, len(unstorable), writing)
-	for reason, n := range reasons {
-		t.Logf("%d times %s", n, reason)
+	t.Logf("of %d scenarios, %d pass and %d fail", len(scenarios), len(scenarios)-failed, failed)
+}
+
+// play runs a scenario on its graph, and returns its problem or "".
+func (s *scenario) play(t *testing.T, c *client) string {
+	t.Helper()
+	var before map[string]bool
+	if s.writes {
+		before = factsOf(t, c)
 	}
+	got, _, err := c.run(t.Context(), s.query, s.parameters)
+	if problem := s.judge(got, err); problem != "" || !s.writes {
+		return problem
+	}
+	after, effects := factsOf(t, c), map[string]int{}
+	for sign, sets := range map[string][2]map[string]bool{"+": {after, before}, "-": {before, after}} {
+		for fact := range sets[0] {
+			if kind, _, _ := strings.Cut(fact, " "); !sets[1][fact] {
+				effects[sign+kind]++
+			}
+		}
+	}
+	if !maps.Equal(effects, s.effects) {
+		return fmt.Sprintf("got the side effects %v, want %v", effects, s.effects)
+	}
+	if s.control == "" {
+		return ""
+	}
+	got, _, err = c.run(t.Context(), s.control, s.parameters)
+	return s.wantControl.judge(got, err)
+}
+
+// factsOf returns the nodes, relationships, labels and properties of a graph. The first word of each fact is its kind.
+func factsOf(t *testing.T, c *client) map[string]bool {
+	t.Helper()
+	facts := map[string]bool{}
+	for _, row := range c.must(t, "MATCH (x) RETURN 'nodes' AS kind, elementId(x) AS id, labels(x) AS labels, properties(x) AS p UNION ALL "+
+		"MATCH ()-[x]->() RETURN 'relationships' AS kind, elementId(x) AS id, [] AS labels, properties(x) AS p").Rows {
+		facts[row[0].Str()+" "+row[1].Str()] = true
+		for _, label := range row[2].List() {
+			facts["labels "+label.Str()] = true
+		}
+		keys, values := row[3].Entries()
+		for i, key := range keys {
+			facts[fmt.Sprint("properties ", row[1], key, values[i])] = true
+		}
+	}
+	return facts
 }
 
 var indexedLayout = layout{
@@ -128,20 +148,15 @@ func (s *scenario) config() (c cypher.Config) {
 	return c
 }
 
-// TestInterpreterPassesTCK runs the interpreter on the scenarios that expect rows. This includes the graphs that cannot be stored, except
-// for those with parallel relationships.
+// TestInterpreterPassesTCK runs the interpreter on the scenarios that expect rows.
 func TestInterpreterPassesTCK(t *testing.T) {
 	known, count := readKnownFailures(t, "testdata/tck_interpreter_failures.txt"), 0
 	for _, s := range readScenarios(t, dataset.Require(t, "cypher/tck")) {
 		g := &Graph{FirstUID: 1}
-		if s.writes || len(s.wantCodes) > 0 {
+		if len(s.wantCodes) > 0 {
 			continue
 		}
-		err := s.build(g)
-		if isWrite(err) || len(firstOfEach(g.Relationships, func(r value.Value) []value.Value { return []value.Value{r} })) < len(g.Relationships) {
-			continue
-		}
-		must(t, err)
+		must(t, s.build(g))
 		opts := Options{Parameters: s.parameters, Procedures: map[string]Procedure{}}
 		for _, p := range s.procedures {
 			opts.Procedures[p.name] = Procedure{namesOfColumns(p.inputs), namesOfColumns(p.outputs), p.call}
