@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"dragg/embedded/nodes"
@@ -14,6 +13,7 @@ import (
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
+	"dragg/schema"
 	"dragg/zero"
 )
 
@@ -44,7 +44,7 @@ func (c *client) prepareGroups(ctx context.Context, cfg Config, n *nodes.Nodes) 
 // divide returns the predicates of each of n groups, so that the groups have about the same size. The first one has the reserved
 // predicates.
 func divide(sizes map[graph.Predicate]int64, n int) [][]graph.Predicate {
-	isReserved := func(p graph.Predicate) bool { return strings.HasPrefix(p.Name, graph.Reserved) }
+	isReserved := func(p graph.Predicate) bool { return schema.IsOfSystem(p.Name) }
 	groups, totals := make([][]graph.Predicate, n), make([]int64, n)
 	largestFirst := slices.SortedFunc(maps.Keys(sizes), func(a, b graph.Predicate) int {
 		return cmp.Or(cmp.Compare(sizes[b], sizes[a]), cmp.Compare(a.String(), b.String()))

@@ -97,7 +97,7 @@ func (t *restoreTarget) collect(part *pb.BackupPart) (*pb.BackupPart, error) {
 // needsCommits reports whether the data of a predicate is committed instead of loaded. The nodes themselves write to built-in predicates,
 // whose lists may therefore exist already.
 func (t *restoreTarget) needsCommits(namespace uint64, name string) bool {
-	if schema.IsReserved(name) {
+	if schema.IsOfSystem(name) {
 		return name != schema.TypePredicate
 	}
 	p, ok := t.nodes.Alphas[0].Schema().Predicate(graph.Predicate{Namespace: graph.Namespace(namespace), Name: name})

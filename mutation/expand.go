@@ -30,6 +30,8 @@ type expansion struct {
 	remaining []Step             // the present step and the later ones
 	stepStart int                // index of the first edge of the present step
 	cleared   map[nodeField]bool // fields whose edges the present step deletes; set by deleteEdgesTo
+	// lost contains the pairs of the present step that deleteFurther has to process.
+	lost map[graph.Predicate]*lostPairs
 }
 
 // step adds the edges of the first of the remaining steps.
@@ -45,7 +47,7 @@ func (e *expansion) step(ctx context.Context, remaining []Step) error {
 			return err
 		}
 	}
-	return nil
+	return e.deleteFurther(ctx)
 }
 
 // edgeBytes is the approximate memory of an edge without its value.

@@ -47,7 +47,7 @@ func (e *expansion) deleteIncoming(ctx context.Context, quads []nquad.Quad) erro
 // predicatesWhere returns the predicates of the namespace that satisfy a condition, also if the user may not write them.
 func (e *expansion) predicatesWhere(condition func(*schema.Predicate) bool) []*schema.Predicate {
 	return slices.DeleteFunc(e.schema.Unlimited().Predicates(), func(p *schema.Predicate) bool {
-		return p.Name.Namespace != e.namespace() || schema.IsInternal(p.Name.Name) || !condition(p)
+		return p.Name.Namespace != e.namespace() || schema.IsInternal(p.Name.Name) || schema.IsCompanion(p.Name.Name) || !condition(p)
 	})
 }
 
@@ -60,6 +60,7 @@ func (e *expansion) deleteEdgesTo(ctx context.Context, nodes []graph.UID, predic
 		return nil
 	}
 	e.b.sealer().SealIncoming(e.namespace(), nodes)
+	e.loseAll(nodes, predicates, true)
 	selected := make(map[graph.Predicate]bool, len(predicates))
 	for _, p := range predicates {
 		selected[p.Name] = true

@@ -19,11 +19,13 @@ type Implied struct {
 	Owned []graph.UID
 	// Edges contains the deletions of incoming edges, except in the fields whose edges are all deleted.
 	Edges []graph.Edge
+
+	hasFurther bool // further relationships are deleted
 }
 
 // Conceal returns err, unless it is a denial that may name graph nodes of the implied deletions. It then returns one that names none.
 func (i *Implied) Conceal(err error) error {
-	if len(i.Owned)+len(i.Edges) > 0 && fault.ClassOf(err) == fault.Denied {
+	if (len(i.Owned)+len(i.Edges) > 0 || i.hasFurther) && fault.ClassOf(err) == fault.Denied {
 		return errImplied
 	}
 	return err
@@ -143,7 +145,9 @@ func (e *expansion) deleteOwned(ctx context.Context, owned []graph.UID) error {
 	if err := e.sealFields(ctx, owned); err != nil {
 		return err
 	}
-	return e.deleteEdgesTo(ctx, owned, e.predicatesWhere((*schema.Predicate).IsUID))
+	predicates := e.predicatesWhere((*schema.Predicate).IsUID)
+	e.loseAll(owned, predicates, false)
+	return e.deleteEdgesTo(ctx, owned, predicates)
 }
 
 // sealFields keeps concurrent transactions from changing any value or edge of deleted graph nodes. It also seals the fields of their types
@@ -193,7 +197,7 @@ func (e *expansion) fieldsWithData(ctx context.Context, nodes []graph.UID) (fiel
 		}
 	}
 	for _, x := range e.edges {
-		if x.Op == graph.Set && contains(nodes, x.Subject) {
+		if x.Op == graph.Set && contains(nodes, x.Subject) && !schema.IsCompanion(x.Predicate.Name) {
 			fields = append(fields, nodeField{x.Predicate, x.Subject})
 		}
 	}

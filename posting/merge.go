@@ -55,7 +55,7 @@ func (d *Deriver) merge(history *stampReader, edges []graph.Edge) error {
 			if own != nil {
 				d.lost = append(d.lost, LostWrite{Edge: *e, Won: local})
 			}
-			if local != e.Stamp && e.Op == graph.Set && e.Lang == "" && !schema.IsReserved(d.p.Name.Name) {
+			if local != e.Stamp && e.Op == graph.Set && e.Lang == "" && !schema.IsOfSystem(d.p.Name.Name) {
 				overruled = &graph.Edge{Subject: subject, Op: graph.Delete, Object: e.Object, Value: e.Value, Stamp: local}
 			}
 			continue

@@ -98,3 +98,16 @@ func IsStandIn(facets []graph.Facet) bool {
 	}
 	return false
 }
+
+// ExpectsFurther reports whether a predicate of any namespace is a companion or has the type any. In other databases, deletions do not pay
+// for further relationships.
+func (s Snapshot) ExpectsFurther() bool { return s.hasCypher }
+
+func hasCypherForms(predicates map[graph.Predicate]*Predicate) bool {
+	for _, p := range predicates {
+		if p.IsCypherForm() {
+			return true
+		}
+	}
+	return false
+}

@@ -36,9 +36,9 @@ func FirstUID(part string) graph.UID {
 // isLaterPart reports whether a name belongs to a part that is not the first one.
 func isLaterPart(name string) bool { return strings.Contains(name, partMark) }
 
-// IsDivisible reports whether the predicate can be split. Reserved predicates, predicates with a CRDT and their merge predicates
-// cannot.
+// IsDivisible reports whether the predicate can be split. Predicates of the system, predicates with a CRDT and their merge
+// predicates cannot.
 func (p *Predicate) IsDivisible() bool {
 	_, isMerged := MergedPredicate(p.Name.Name)
-	return !IsReserved(p.Name.Name) && !isMerged && p.CRDT == LastWriterWins
+	return !IsOfSystem(p.Name.Name) && !isMerged && p.CRDT == LastWriterWins
 }

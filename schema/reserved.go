@@ -11,6 +11,9 @@ import (
 // TypePredicate is the predicate that holds the types of a graph node. Every schema contains it.
 const TypePredicate = graph.Reserved + "type"
 
+// UnlabeledType is the type that makes a graph node exist for Cypher although it has no label, value or edge.
+const UnlabeledType = graph.Reserved + "node"
+
 // Predicates of graph nodes that stand for sites. They exist only in clusters that exchange changes with other sites.
 const (
 	SiteState       = graph.Reserved + "site.state"       // what the site publishes about itself
@@ -32,6 +35,9 @@ func IsInternal(name string) bool {
 func IsReserved(name string) bool {
 	return len(name) >= len(graph.Reserved) && strings.EqualFold(name[:len(graph.Reserved)], graph.Reserved)
 }
+
+// IsOfSystem reports whether a predicate or type is reserved, and is not one of the forms in which Cypher stores the data of clients.
+func IsOfSystem(name string) bool { return IsReserved(name) && name != UnlabeledType && !IsCompanion(name) }
 
 // Reserved returns the built-in predicates and types. They are the initial schema, and also the schema after all data is
 // dropped.

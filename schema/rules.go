@@ -146,7 +146,11 @@ func (s Snapshot) Check(u Update, hasData func(graph.Predicate) (bool, error)) e
 		data := false
 		if old != nil && (old.IsUID() != p.IsUID() || old.List && !p.List || old.CRDT != p.CRDT) {
 			var err error
-			if data, err = hasData(p.Name); err != nil {
+			data, err = hasData(p.Name)
+			if from, _ := Companions(p.Name); !data && err == nil && s.Has(from.Name) { // another site can have deleted the edges alone
+				data, err = hasData(from.Name)
+			}
+			if err != nil {
 				return err
 			}
 		}

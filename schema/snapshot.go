@@ -16,6 +16,7 @@ type Snapshot struct {
 	rules      map[graph.Predicate][]UniqueRule // by the predicates on which they depend
 	owners     int                              // number of predicates with @owns
 	crdts      int                              // number of predicates with a CRDT
+	hasCypher  bool                             // see ExpectsFurther
 	view       *View                            // nil for everything
 	misses     MissRecorder                     // nil if lookups are not reported
 }
@@ -132,6 +133,7 @@ func (s Snapshot) With(u Update) Snapshot {
 			s.predicates[p.Name] = p
 		}
 		s.crdts, s.owners = countCRDTs(s.predicates), countOwners(s.predicates)
+		s.hasCypher = hasCypherForms(s.predicates)
 	}
 	if len(u.Types)+len(u.DropTypes) > 0 {
 		s.types = cloneMap(s.types, len(u.Types))

@@ -7,6 +7,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/posting/uidset"
+	"dragg/schema"
 )
 
 // CheckWrite returns an error if a change names a graph node that the user may not see.
@@ -19,6 +20,9 @@ func (n *Nodes) CheckWrite(ctx context.Context, readTs graph.Timestamp, steps []
 		for i := range step {
 			if uids = append(uids, step[i].Subject); step[i].Object != 0 {
 				uids = append(uids, step[i].Object)
+			}
+			if name := step[i].Predicate.Name; step[i].Op == graph.Set && schema.IsCompanion(name) {
+				uids = append(uids, schema.UIDInFacets(step[i].Facets, schema.OtherEndFacet(name)))
 			}
 		}
 	}

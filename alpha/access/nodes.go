@@ -34,6 +34,7 @@ type Nodes struct {
 	// evaluated contains the graph nodes for which the rules were evaluated. hidden contains the evaluated graph nodes that the
 	// user may not see. Both are in ascending order.
 	evaluated, hidden []graph.UID
+	hiddenFurther     []graph.UID // the further relationships that were read and lead to hidden graph nodes, in ascending order
 }
 
 // NodesConfig has the dependencies of Nodes.
@@ -117,6 +118,9 @@ func (n *Nodes) run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 	lists := slices.Clone(arguments)
 	for i := range found {
 		lists = append(lists, distinct(found[i].Targets, len(found[i].Offsets) == 2))
+		if ends := otherEnds(&tasks[i], &found[i]); ends != nil {
+			lists = append(lists, distinct(ends, false))
+		}
 	}
 	if err := n.evaluateRules(ctx, readTs, lists...); err != nil {
 		return nil, err
@@ -128,6 +132,7 @@ func (n *Nodes) run(ctx context.Context, readTs graph.Timestamp, batch []task.Ta
 		if batch[i].Root || batch[i].IsRanking() {
 			continue
 		}
+		n.hideFurther(&batch[i], &found[next])
 		if n.lacksEdges(&batch[i], &tasks[next], &found[next]) {
 			return n.run(ctx, readTs, batch, margin*searchGrowth)
 		}
@@ -173,7 +178,8 @@ func (n *Nodes) dependsOnEdges(t *task.Task) bool {
 		return true
 	}
 	def, ok := n.cfg.Schema.Predicate(t.Predicate)
-	return ok && def.IsUID() && (t.Kind == task.Counts || t.Func.Count || t.Func.Name == task.Has)
+	return ok && def.IsUID() && (t.Kind == task.Counts || t.Func.Count || t.Func.Name == task.Has ||
+		t.Func.Name == task.UIDIn && schema.IsCompanion(t.Predicate.Name))
 }
 
 // replaceLimits returns the limits to use in place of a task's own, which would also count hidden edges. The query checks its own
@@ -195,6 +201,9 @@ func (n *Nodes) prepare(t *task.Task, margin int) task.Task {
 			conditionTask.Func = task.Func{}
 		}
 		conditionTask.Kind, conditionTask.Page, conditionTask.Distinct = task.Edges, graph.Page{}, false
+		if schema.IsCompanion(t.Predicate.Name) {
+			conditionTask.Facets = withOtherEnd(t)
+		}
 		if wanted := wantedEdges(t); wanted > 0 && wanted < maxPage/margin {
 			conditionTask.Page = graph.Page{After: t.Page.After, First: wanted * margin}
 		}
@@ -218,8 +227,10 @@ func (n *Nodes) lacksEdges(t, prepared *task.Task, found *task.Result) bool {
 	if prepared.Kind != task.Edges || prepared.Page.First == 0 {
 		return false
 	}
+	hidden := n.hiddenTargets(t)
 	for i := 1; i < len(found.Offsets); i++ {
-		if row := found.Targets[found.Offsets[i-1]:found.Offsets[i]]; len(row) == prepared.Page.First && len(n.visible(row)) < wantedEdges(t) {
+		row := found.Targets[found.Offsets[i-1]:found.Offsets[i]]
+		if len(row) == prepared.Page.First && len(row)-len(uidset.Intersect(nil, row, hidden)) < wantedEdges(t) {
 			return true
 		}
 	}
@@ -236,13 +247,16 @@ func (n *Nodes) convertResult(t *task.Task, frontier []graph.UID, found task.Res
 	if found.Offsets == nil { // the reverse edges are incomplete; see task.Task.Optional
 		return found, nil
 	}
-	found = n.visibleRows(expandResult(found, frontier, t.Frontier), t.Page)
+	found = visibleRows(expandResult(found, frontier, t.Frontier), n.hiddenTargets(t), t.Page)
 	if t.Kind == task.Edges {
 		return found, nil
 	}
 	counts := make([]int64, len(t.Frontier))
 	for i := range counts {
 		counts[i] = int64(found.Offsets[i+1] - found.Offsets[i])
+		if t.Func.Name == task.UIDIn {
+			counts[i] = int64(len(uidset.Intersect(nil, found.Targets[found.Offsets[i]:found.Offsets[i+1]], t.Func.UIDs)))
+		}
 	}
 	if t.Kind == task.Counts {
 		return task.Result{Counts: counts}, nil
@@ -312,8 +326,8 @@ func appendRow[T any](dst, column []T, from, to uint32) []T {
 }
 
 // visibleRows removes hidden graph nodes from the rows of edges, and then paginates each row.
-func (n *Nodes) visibleRows(found task.Result, page graph.Page) task.Result {
-	if len(n.hidden) == 0 && page == (graph.Page{}) {
+func visibleRows(found task.Result, hidden []graph.UID, page graph.Page) task.Result {
+	if len(hidden) == 0 && page == (graph.Page{}) {
 		return found
 	}
 	out := task.Result{Offsets: make([]uint32, 1, len(found.Offsets)), Targets: make([]graph.UID, 0, len(found.Targets))}
@@ -322,7 +336,7 @@ func (n *Nodes) visibleRows(found task.Result, page graph.Page) task.Result {
 	for i := 1; i < len(found.Offsets); i++ {
 		row, positions = row[:0], positions[:0]
 		for j := found.Offsets[i-1]; j < found.Offsets[i]; j++ {
-			if _, isHidden := slices.BinarySearch(n.hidden, found.Targets[j]); !isHidden {
+			if _, isHidden := slices.BinarySearch(hidden, found.Targets[j]); !isHidden {
 				row, positions = append(row, found.Targets[j]), append(positions, j)
 			}
 		}

@@ -106,10 +106,13 @@ func (a *Alterer) dropPredicate(ctx context.Context, p graph.Predicate) error {
 	if err := a.checkNodeRules(ctx, schema.Update{DropPredicates: []graph.Predicate{p}}); err != nil {
 		return err
 	}
-	// The merge predicate may be left from an earlier definition, or be unknown to this Alpha yet. Dropping a missing one has no effect.
+	// The merge predicate and the companions may be left from an earlier definition, or be unknown to this Alpha yet. Dropping a missing
+	// one has no effect.
 	return a.requestChange(ctx, &pb.AlterRequest{Predicates: []*pb.PredicateChange{
 		{Namespace: uint64(p.Namespace), Predicate: p.Name, Force: true},
 		{Namespace: uint64(p.Namespace), Predicate: schema.MergeName(p.Name), Force: true},
+		{Namespace: uint64(p.Namespace), Predicate: schema.FromName(p.Name), Force: true},
+		{Namespace: uint64(p.Namespace), Predicate: schema.ToName(p.Name), Force: true},
 	}})
 }
 

@@ -44,7 +44,7 @@ func (a *Alterer) AddLang(ctx context.Context, name graph.Predicate) error {
 func (a *Alterer) DropAtSite(ctx context.Context, own *pb.OwnSite) error {
 	r := &pb.AlterRequest{Site: own}
 	for _, p := range a.shard.State().Schema().Predicates() {
-		name := p.Name.Name
+		name, _ := schema.Accompanied(p.Name.Name)
 		if merged, ok := schema.MergedPredicate(name); ok {
 			name = merged
 		}
@@ -76,7 +76,7 @@ func (a *Alterer) DropCopied(ctx context.Context, own *pb.OwnSite) error {
 		case schema.SiteState, schema.SiteConflicts, schema.SiteUnreachable:
 			r.Predicates = append(r.Predicates, change)
 		default:
-			if isMerge || !schema.IsReserved(p.Name.Name) {
+			if isMerge || !schema.IsOfSystem(p.Name.Name) {
 				r.Predicates = append(r.Predicates, change)
 			}
 		}

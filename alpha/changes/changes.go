@@ -9,7 +9,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -31,13 +30,14 @@ import (
 // Filter selects the changes of a stream. Changes of users, user groups, permissions and internal predicates are never selected.
 type Filter struct {
 	Namespace  graph.Namespace
-	Predicates []string // empty for all
+	Predicates []string // with their companions; empty for all
 	Types      []string // types of the changed graph nodes; empty for all
 }
 
 func (f *Filter) matches(namespace uint64, predicate string) bool {
+	of, _ := schema.Accompanied(predicate)
 	return !schema.IsAccessControl(predicate) && !schema.IsInternal(predicate) && graph.Namespace(namespace) == f.Namespace &&
-		(len(f.Predicates) == 0 || slices.Contains(f.Predicates, predicate))
+		(len(f.Predicates) == 0 || slices.Contains(f.Predicates, predicate) || slices.Contains(f.Predicates, of))
 }
 
 // Source reads the history of all groups.
@@ -254,7 +254,7 @@ func merge(parts []peers.GroupChanges, definitions []*pb.SchemaChange, maxTs gra
 func (f *Filter) apply(t *pb.Transaction) *pb.Transaction {
 	t.Changes = slices.DeleteFunc(t.Changes, func(c *pb.Change) bool { return !f.matches(c.Namespace, c.Predicate) })
 	t.Schema = slices.DeleteFunc(t.Schema, func(c *pb.SchemaChange) bool {
-		return strings.HasPrefix(c.Predicate+c.Type, graph.Reserved) || !f.matches(c.Namespace, c.Predicate) && c.Type == "" ||
+		return schema.IsOfSystem(c.Predicate+c.Type) || !f.matches(c.Namespace, c.Predicate) && c.Type == "" ||
 			graph.Namespace(c.Namespace) != f.Namespace
 	})
 	if len(t.Changes)+len(t.Schema) == 0 {

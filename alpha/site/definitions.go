@@ -227,6 +227,9 @@ func (s *service) definitions(t *pb.Topology, after, upto graph.Timestamp) (out 
 // sharesDefinition reports whether other sites receive the definition of p. If its data stays at each site, they receive it only if a
 // constraint depends on it. Their first write would otherwise define it without the constraint.
 func sharesDefinition(t *pb.Topology, now schema.Snapshot, p *schema.Predicate) bool {
+	if schema.IsCompanion(p.Name.Name) {
+		return isShared(t, now, p.Name)
+	}
 	if p.Name.Namespace != 0 || schema.IsReserved(p.Name.Name) {
 		return false
 	}

@@ -187,7 +187,7 @@ func newDigest(r *pb.SiteDigestRequest) *pb.SiteDigest {
 
 // isOwnType reports whether e is the type of a graph node that belongs to one site, such as a user.
 func isOwnType(p *schema.Predicate, e *graph.Edge) bool {
-	return p.Name.Name == schema.TypePredicate && schema.IsReserved(e.Value.Text())
+	return p.Name.Name == schema.TypePredicate && schema.IsOfSystem(e.Value.Text())
 }
 
 // hashOf returns the hash of a value or edge with its graph node, language and facets. Values count as queries of p return them.

@@ -132,6 +132,8 @@ func isShared(t *pb.Topology, now schema.Snapshot, p graph.Predicate) bool {
 	case p.Namespace != 0: // each cluster numbers its namespaces itself, so the same number may stand for another tenant
 		return false
 	case isMerge:
+	case schema.IsCompanion(p.Name):
+		name, _ = schema.Accompanied(p.Name)
 	case schema.IsReserved(p.Name):
 		return p.Name == schema.TypePredicate || p.Name == schema.SiteState || p.Name == schema.SiteConflicts ||
 			p.Name == schema.SiteUnreachable

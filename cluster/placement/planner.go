@@ -86,7 +86,7 @@ func (g *group) remove(t *item) {
 
 // countOf returns the number of tablets for which a predicate counts. Reserved predicates are numerous, but almost empty.
 func countOf(p graph.Predicate) int {
-	if schema.IsReserved(p.Name) {
+	if schema.IsOfSystem(p.Name) {
 		return 0
 	}
 	return 1

@@ -65,7 +65,7 @@ func isWatched(only *Selection, namespace uint64, name string) bool {
 
 // isAddedType reports whether c changes a type of a graph node that a partial restore only adds to, or leaves alone.
 func isAddedType(only *Selection, c *pb.Change) bool {
-	return only != nil && c.Predicate == schema.TypePredicate && (len(only.Predicates) > 0 || schema.IsReserved(nodeTypeOf(c).name))
+	return only != nil && c.Predicate == schema.TypePredicate && (len(only.Predicates) > 0 || schema.IsOfSystem(nodeTypeOf(c).name))
 }
 
 // stageChanges is the set of the changes of a stage.

@@ -346,7 +346,7 @@ func (r *restorer) selectFrom(t *pb.Transaction) {
 		omit := !only.has(c.Namespace, c.Predicate) || r.survey.isDropped(definedName{namespace: c.Namespace, predicate: c.Predicate}, t.CommitTs)
 		if c.Predicate == schema.TypePredicate { // omit the types of users and groups, too
 			typ := string(c.Edge.Value.GetData())
-			omit = omit || schema.IsReserved(typ) && (typ != graphQLNodeType || len(only.Predicates) > 0)
+			omit = omit || schema.IsOfSystem(typ) && (typ != graphQLNodeType || len(only.Predicates) > 0)
 			// The types are added to the present ones. Their history would meet the present values, and could violate @unique on its way.
 			omit = omit || len(only.Predicates) > 0 && r.survey.isPastType(c, t.CommitTs)
 		}
@@ -391,6 +391,7 @@ func (s *Selection) has(namespace uint64, name string) bool {
 	if of, ok := schema.MergedPredicate(name); ok { // belongs to a predicate with a CRDT
 		name = of
 	}
+	name, _ = schema.Accompanied(name)
 	switch {
 	case graph.Namespace(namespace) != s.Namespace:
 		return false

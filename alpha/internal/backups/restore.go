@@ -196,7 +196,7 @@ func (s *Service) reserveRestored(ctx context.Context, b *pb.BackupBegin) error 
 func isPlainData(part *pb.BackupPart) bool {
 	isPlain := func(name string) bool {
 		_, isMerge := schema.MergedPredicate(name)
-		return isMerge || !schema.IsReserved(name) || schema.ShowsGraphQL(name) // the type that holds the GraphQL schema has such a name, too
+		return isMerge || !schema.IsOfSystem(name) || schema.ShowsGraphQL(name) // the type that holds the GraphQL schema has such a name, too
 	}
 	isBuiltIn := func(predicate string) bool { return !isPlain(predicate) && predicate != schema.TypePredicate }
 	if part.Access != nil || part.Begin != nil && !part.Begin.Partial ||
@@ -266,7 +266,7 @@ func checkRestoreAtSite(st *shard.State, b *pb.BackupBegin) error {
 
 // replaces reports whether a restore can replace the predicate p. It never replaces dgraph.type, which always exists.
 func replaces(b *pb.BackupBegin, p graph.Predicate) bool {
-	name := p.Name
+	name, _ := schema.Accompanied(p.Name)
 	if of, ok := schema.MergedPredicate(name); ok {
 		name = of
 	}

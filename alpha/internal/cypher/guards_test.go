@@ -59,11 +59,13 @@ func TestHiddenDataChangesNoAnswer(t *testing.T) {
 	}
 	guarded, plain := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password}), embedded.ForTest(t)
 	data := regexp.MustCompile(`<0x(\d)>`).ReplaceAllString(townData, "<0x90$1>") // the lowest uids are those of users and groups
+	data += further(0x901, "KNOWS", 0x902, 0x9a1) + further(0x904, "KNOWS", 0x904, 0x9a2)
+	toHidden := further(0x901, "KNOWS", 0x903, 0x9a3) + further(0x903, "KNOWS", 0x904, 0x9a4) + further(0x905, "KNOWS", 0x903, 0x9a5)
 	permissions := `_:g <dgraph.xid> "staff" .` + "\n" + `_:n <dgraph.xid> "none" .` + "\n"
 	for i, name := range strings.Fields("name age born tags motto secret home taste KNOWS LIVES_IN dgraph.type") {
 		permissions += fmt.Sprintf("_:g <dgraph.acl.rule> _:r%d .\n_:r%[1]d <dgraph.rule.predicate> %q .\n_:r%[1]d <dgraph.rule.permission> \"4\" .\n", i, name)
 	}
-	fill(t, guarded, townSchema+"type Person {\nname\n}", data+permissions)
+	fill(t, guarded, townSchema+"type Person {\nname\n}", data+toHidden+permissions)
 	hash, other := sha256.Sum256([]byte("token")), sha256.Sum256([]byte("other"))
 	for _, change := range []*pb.AccessChange{
 		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"staff"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
@@ -87,6 +89,15 @@ func TestHiddenDataChangesNoAnswer(t *testing.T) {
 		if got != want || fmt.Sprint(summary.Notifications) != fmt.Sprint(wantSummary.Notifications) {
 			t.Errorf("%s\n got %s %v\nwant %s %v", text, got, summary.Notifications, want, wantSummary.Notifications)
 		}
+	}
+	raw := &api.Request{ReadOnly: true, Query: `{
+		a(func: has(dgraph.from.KNOWS)) { uid count(dgraph.from.KNOWS) dgraph.from.KNOWS @facets(n) { uid } dgraph.to.KNOWS (first: 1) { uid } }
+		b(func: has(dgraph.to.KNOWS)) { uid dgraph.to.KNOWS @facets { uid } }
+		c(func: uid(0x901, 0x904, 0x905)) @filter(uid_in(dgraph.from.KNOWS, [0x9a2, 0x9a3, 0x9a5])) { uid } }`}
+	got, err := guarded.Executor().Execute(t.Context(), access.Program("token"), raw, txn.Options{})
+	want, _ := plain.Executor().Execute(t.Context(), access.System(0), raw, txn.Options{})
+	if err != nil || string(got.GetJson()) != string(want.GetJson()) {
+		t.Errorf("the companions in DQL: %v\n got %s\nwant %s", err, got.GetJson(), want.GetJson())
 	}
 	if got, _ := answerOf(t, limited, access.System(0), readOnly("MATCH (n) RETURN count(n)")); got != "7" {
 		t.Errorf("the owner sees %s nodes, want 7 without users, groups and permissions", got)

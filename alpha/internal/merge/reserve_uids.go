@@ -77,7 +77,7 @@ func readBuiltIn(
 			continue
 		}
 		has := task.Task{Kind: task.Match, Root: true, Predicate: p.Name, Func: task.Func{Name: task.Has}}
-		isOfClients := !schema.IsReserved(p.Name.Name)
+		isOfClients := !schema.IsOfSystem(p.Name.Name)
 		if isOfClients {
 			has.Page = dql.Page{First: 1}
 		} else if builtIn = append(builtIn, p); p.Name.Name == schema.TypePredicate {

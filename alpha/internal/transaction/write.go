@@ -252,11 +252,16 @@ func (w *write) lacksStates(all schema.Snapshot) bool {
 	})
 }
 
-// unknownDeletions returns the predicates whose deletion has no effect because they do not exist.
+// unknownDeletions returns the predicates whose deletion has no effect because they do not exist. The deletion of an edge includes a
+// companion of its predicate.
 func (w *write) unknownDeletions(all schema.Snapshot) (unknown []graph.Predicate) {
 	for _, s := range w.Steps {
 		for i := range s.Delete {
-			if p := w.builder.Schema.Resolve(s.Delete[i].Predicate); !s.Delete[i].StarPredicate && !all.Has(p) {
+			p := w.builder.Schema.Resolve(s.Delete[i].Predicate)
+			if def, ok := all.Predicate(p); ok && def.IsUID() && !s.KeepsFurther {
+				p.Name = schema.FromName(p.Name)
+			}
+			if !s.Delete[i].StarPredicate && !all.Has(p) && (len(unknown) == 0 || unknown[len(unknown)-1] != p) {
 				unknown = append(unknown, p)
 			}
 		}

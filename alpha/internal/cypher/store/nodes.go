@@ -15,7 +15,7 @@ import (
 )
 
 // Unlabeled is the type that makes a node exist although it has no label, value or edge.
-const Unlabeled = graph.Reserved + "node"
+const Unlabeled = schema.UnlabeledType
 
 // WithLabel returns the nodes that have at least one of some labels. If first is above 0, it may return only so many of the lowest uids.
 func (g *Graph) WithLabel(labels []string, first int) (uidset.Set, error) {
