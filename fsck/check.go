@@ -80,6 +80,9 @@ func (c *checker) everything(ctx context.Context) error {
 		if err := c.tablet(ctx, t); err != nil {
 			return err
 		}
+		if err := c.companion(ctx, t); err != nil {
+			return err
+		}
 	}
 	c.transactions()
 	return nil

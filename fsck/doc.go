@@ -7,6 +7,7 @@
 //   - index keys with the tokens of the stored values, for all tokenizers and languages;
 //   - reverse keys with the edges and their facets;
 //   - count keys with the lengths of lists, forward and reverse;
+//   - the two edges of each further relationship with each other, if the replica has both companions;
 //   - every key with the layout (posting/keys), and its incarnation with the existing and retired tablets;
 //   - pending transactions with the known decisions.
 //

@@ -144,6 +144,9 @@ func (r *replica) edges(text string) (out []graph.Edge) {
 		if len(f) > 3 {
 			key, value, _ := strings.Cut(f[3], "=")
 			e.Facets = []graph.Facet{{Key: key, Value: types.OfString(value)}}
+			if n, err := types.Parse(value, types.Int); err == nil && schema.IsReserved(key) {
+				e.Facets[0].Value = n
+			}
 		}
 		out = append(out, e)
 	}
