@@ -36,7 +36,7 @@ func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string,
 	}
 	for i := range s.Predicates {
 		p := &s.Predicates[i]
-		if isSystem := strings.HasPrefix(p.Name, graph.Reserved); isSystem && p.Name != schema.TypePredicate {
+		if isSystem := strings.HasPrefix(p.Name, graph.Reserved) && !schema.IsCompanion(p.Name); isSystem && p.Name != schema.TypePredicate {
 			continue
 		}
 		if err := dgraphPredicate(ctx, query, p, o); err != nil {

@@ -48,7 +48,7 @@ func mutationObject(p schema.JSONPredicate, typ types.ID, object json.RawMessage
 // these graph nodes are not converted either.
 func withoutBuiltInTypes(object json.RawMessage, fields map[string]json.RawMessage) (json.RawMessage, error) {
 	var names []string
-	if json.Unmarshal(fields[schema.TypePredicate], &names) != nil || !slices.ContainsFunc(names, schema.IsReserved) {
+	if json.Unmarshal(fields[schema.TypePredicate], &names) != nil || !slices.ContainsFunc(names, schema.IsOfSystem) {
 		return object, nil //nolint:nilerr // the caller reports a value that is no list of texts
 	}
 	for key := range fields {
@@ -56,7 +56,7 @@ func withoutBuiltInTypes(object json.RawMessage, fields map[string]json.RawMessa
 			delete(fields, key)
 		}
 	}
-	if names = slices.DeleteFunc(names, schema.IsReserved); len(names) > 0 {
+	if names = slices.DeleteFunc(names, schema.IsOfSystem); len(names) > 0 {
 		var err error
 		if fields[schema.TypePredicate], err = json.Marshal(names); err != nil {
 			return nil, err

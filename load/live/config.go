@@ -114,6 +114,9 @@ type Reading struct {
 	// UpsertPredicate identifies graph nodes, so that the load updates those that exist. If the files lack this predicate, it stores the
 	// names that the nodes have in the files.
 	UpsertPredicate string
+	// ParallelEdges keeps every edge between two graph nodes that already have one in its predicate, as a further relationship for Cypher.
+	// Otherwise it replaces the earlier edge.
+	ParallelEdges bool
 	// IRIPredicate stores the IRIs of RDF, which also identify graph nodes. Default iri; - to store none.
 	IRIPredicate string
 	// UIDField is node if the key uid of JSON always identifies a graph node, and value if it never does. By default, a decimal number is

@@ -17,6 +17,7 @@ import (
 	"dragg/load/internal/datafile"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
+	"dragg/schema"
 )
 
 // loader is one load.
@@ -48,6 +49,7 @@ type pendingRecord struct {
 	key          string // of the file in the progress
 	number, line int
 	text         string
+	edges        int          // see statementID
 	statements   atomic.Int32 // not yet loaded or refused
 	hasFailed    atomic.Bool
 }
@@ -110,7 +112,7 @@ func (l *loader) write(ctx context.Context) error {
 			return err
 		}
 		l.subject = nquad.Node{}
-		for _, step := range []func(context.Context, *part) error{l.applySchema, l.define, l.identify, l.load} {
+		for _, step := range []func(context.Context, *part) error{l.applySchema, l.define, l.identify, l.findPairs, l.load} {
 			if err := step(ctx, p); err != nil {
 				return err
 			}
@@ -281,7 +283,22 @@ func (l *loader) add(ctx context.Context, p *part, q *nquad.Quad, of *pendingRec
 	b := &l.batches[at]
 	b.quads, b.of = append(b.quads, *q), append(b.of, of)
 	added := &b.quads[len(b.quads)-1]
-	if added.Subject, added.Object = l.subjectUID, object; len(b.quads) < l.cfg.Batch {
+	added.Subject, added.Object = l.subjectUID, object
+	if object.Kind != nquad.Absent && schema.IsCompanion(q.Predicate) {
+		if added.Facets, err = l.renumber(ctx, p, q); err != nil {
+			return err
+		}
+	} else if known := p.pairs[q.Predicate]; known != nil {
+		both, err := l.keepEdge(ctx, known, added, of)
+		if err != nil {
+			return err
+		}
+		if both != nil { // one transaction writes them
+			of.statements.Add(1)
+			b.quads, b.of = append(b.quads[:len(b.quads)-1], both...), append(b.of, of)
+		}
+	}
+	if len(b.quads) < l.cfg.Batch {
 		return nil
 	}
 	return l.flush(ctx, int(at))

@@ -33,6 +33,7 @@ type part struct {
 	survey  *survey.Survey
 	result  *survey.Result
 	used    graph.UIDBounds
+	pairs   map[string]pairs // by predicate; see findPairs
 }
 
 // findParts returns the parts that Config.Namespaces selects.
@@ -150,9 +151,9 @@ func (p *part) each(ctx context.Context, f *datafile.File, fn func(*record.Recor
 func isOfSystem(r *record.Record) bool {
 	return r.Namespace != nil && slices.ContainsFunc(r.Statements, func(st record.Statement) bool {
 		if st.Predicate == schema.TypePredicate {
-			return st.Value.Type().IsString() && schema.IsReserved(st.Value.Str())
+			return st.Value.Type().IsString() && schema.IsOfSystem(st.Value.Str())
 		}
-		return schema.IsReserved(st.Predicate)
+		return schema.IsOfSystem(st.Predicate)
 	})
 }
 

@@ -118,6 +118,7 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
 	p.known.KeyPredicate, p.known.IRIPredicate, p.known.Notes = l.cfg.UpsertPredicate, l.cfg.IRIPredicate, &l.files.Notes
 	p.known.TempDir, p.known.InMemory = l.cfg.TempDir, l.cfg.ReserveMemory != nil // statementBytes includes the hashes
 	p.known.FindsDuplicates = l.cfg.DryRun && l.cfg.UpsertPredicate == ""         // a load leaves them to the server, which names the record
+	p.known.ParallelEdges = l.cfg.ParallelEdges
 	p.survey = survey.New(p.known)
 	defer func() { err = errors.Join(err, p.survey.Close()) }()
 	blanks := map[string]*datafile.File{}

@@ -56,6 +56,7 @@ func (l *loadFlags) addCommon(f *pflag.FlagSet, cfg *live.Config) {
 	f.StringVar(&cfg.SkippedTo, "skipped-file", "skipped.txt", "file for the records that --on-error skip omits")
 	f.BoolVar(&cfg.DryRun, "dry-run", false, "check the files and show the chosen types, keys and edges, without loading")
 	f.StringVarP(&cfg.UpsertPredicate, "upsert-predicate", "U", "", "predicate that identifies nodes, so that a second load updates them")
+	f.BoolVar(&cfg.ParallelEdges, "parallel-edges", false, "keep all edges between the same two nodes for Cypher, instead of only the last")
 }
 
 func (l *loadFlags) addTables(f *pflag.FlagSet, cfg *live.Config) {

@@ -11,6 +11,7 @@ import (
 	"dragg/load/internal/cell"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
+	"dragg/schema"
 	"dragg/schema/tok"
 )
 
@@ -32,6 +33,12 @@ func checkLimits(st *record.Statement, u *usage) error {
 	for _, n := range [...]nquad.Node{st.Subject, st.Object} {
 		if uid, ok := record.UID(n); ok && uid == 0 {
 			return errors.New("a uid must be greater than 0: write a name such as _:0 for a new node")
+		}
+	}
+	if schema.IsCompanion(u.name) {
+		if _, ok := record.OtherNode(&st.Quad); !ok {
+			return fmt.Errorf("an edge of %s needs the facet %s, and a subject with its exported uid, as in <0x1f> or _:x1f",
+				u.name, schema.OtherEndFacet(u.name))
 		}
 	}
 	if size < maxTokenBytes/8 || !u.exists || !u.def.Type.IsString() || !st.Value.Type().IsString() {

@@ -50,6 +50,9 @@ func (s *Survey) usage(name string) (*usage, error) {
 		return u, err
 	}
 	known := s.cfg.Predicates[name]
+	if known == nil && schema.IsCompanion(name) { // its first edge creates it
+		known, _ = schema.Infer(graph.Pred(name), schema.Usage{}) // a companion has no error
+	}
 	if known == nil && schema.IsReserved(name) {
 		return nil, fmt.Errorf("the name %s is reserved for the system", name)
 	}

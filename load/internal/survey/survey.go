@@ -28,6 +28,8 @@ type Config struct {
 	InMemory bool
 	// FindsDuplicates makes the survey compare the values of the predicates with @unique.
 	FindsDuplicates bool
+	// ParallelEdges reports that the load keeps all edges of a list between the same graph nodes.
+	ParallelEdges bool
 }
 
 // Survey describes the statements of a load. It is not safe for concurrent use.

@@ -137,8 +137,10 @@ func (s *Survey) decide(u *usage, out *Result) {
 	if u.owners.replaced > 0 {
 		out.Duplicated = append(out.Duplicated, u.name)
 	}
-	if n := u.parallel.replaced; n > 0 {
-		s.cfg.Notes.Lost("%s: at least %d edges connect the same nodes as another one, with other facets; only the last one remains", u.name, n)
+	keepsAll := s.cfg.ParallelEdges && (!u.exists || u.def.List)
+	if n := u.parallel.replaced; n > 0 && !keepsAll {
+		s.cfg.Notes.Lost("%s: at least %d edges connect the same nodes as another one, with other facets; only the last one remains, "+
+			"unless a list is loaded with --parallel-edges", u.name, n)
 	}
 	if u.list.hasRepeats || u.list.isUnordered || u.list.hasSeveral && !u.exists && !u.isConverted {
 		notes.Lost("%s: a list keeps neither the order nor the repetitions of its elements; for vectors, define it as float32vector", u.name)
@@ -155,7 +157,7 @@ func (s *Survey) decide(u *usage, out *Result) {
 	}
 	target := u
 	if u.hasEdges {
-		u.define(types.UID, u.edges.isList || edges > 0)
+		u.define(types.UID, u.edges.isList || edges > 0 || keepsAll)
 		if u.def.Reverse = u.isConverted; u.types == 0 {
 			return
 		}
