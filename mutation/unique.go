@@ -65,7 +65,7 @@ func (b *Builder) duplicate(e *graph.Edge) error {
 	if b.hides(e.Predicate.Name) {
 		text = "hidden"
 	}
-	return fmt.Errorf("could not insert duplicate value [%s] for predicate [%s]", text, e.Predicate)
+	return newDuplicateError("", "could not insert duplicate value [%s] for predicate [%s]", text, e.Predicate)
 }
 
 func langsOf(lang string) []string {

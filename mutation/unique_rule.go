@@ -150,8 +150,8 @@ func (c *ruleCheck) addKey(part []byte) {
 // A user with limited permissions does not learn the other graph node, or the names of hidden fields.
 func (c *ruleCheck) duplicate(own claim, other graph.UID) error {
 	if slices.ContainsFunc(c.Fields, c.b.hides) { // otherwise one request could test many guesses of a hidden value
-		return fmt.Errorf("could not insert duplicate value for type [%s]: a node would have the same unique fields as another node; "+
-			"change one of the values", c.Type.Name)
+		return newDuplicateError(c.Type.Name, "could not insert duplicate value for type [%s]: a node would have the same unique fields as "+
+			"another node; change one of the values", c.Type.Name)
 	}
 	holder, parts := "another node", slices.Clone(c.Fields)
 	for i, v := range own.values {
@@ -168,7 +168,8 @@ func (c *ruleCheck) duplicate(own claim, other graph.UID) error {
 	if !c.b.Schema.IsLimited() && !c.b.HidesNodes {
 		holder = c.b.nameOf(other)
 	}
-	return fmt.Errorf("could not insert duplicate value for type [%s]: %s would have the same %s as %s; change one of the values",
+	return newDuplicateError(c.Type.Name,
+		"could not insert duplicate value for type [%s]: %s would have the same %s as %s; change one of the values",
 		c.Type.Name, c.b.nameOf(own.uid), strings.Join(parts, " and "), holder)
 }
 

@@ -98,6 +98,6 @@ func (s *UniqueScan) eachKey(ctx context.Context, from Reader, nodes uidset.Set,
 }
 
 func (s *UniqueScan) duplicate(a, b graph.UID) error {
-	return fault.New(fault.Invalid, "there are duplicates in existing data for %s: nodes %s and %s have the same values; "+
-		"change or delete one of them first", s.rule.UniqueRule, min(a, b), max(a, b))
+	return fault.Wrap(fault.Invalid, newDuplicateError(s.rule.Type.Name, "there are duplicates in existing data for %s: "+
+		"nodes %s and %s have the same values; change or delete one of them first", s.rule.UniqueRule, min(a, b), max(a, b)))
 }

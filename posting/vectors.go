@@ -128,8 +128,8 @@ func (l List) vector() ([]float32, error) {
 	if err != nil || !ok {
 		return nil, err
 	}
-	if v, err = types.Convert(v, types.Vector); err != nil {
-		return nil, err
+	if v, err = types.Convert(v, types.Vector); err != nil || len(v.Vector()) == 0 {
+		return nil, nil //nolint:nilerr // a predicate of the type any can have other values, and a search checks each candidate
 	}
 	return v.Vector(), nil
 }

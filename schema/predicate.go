@@ -17,7 +17,7 @@ type Predicate struct {
 	// Index holds the tokenizers in the order of the schema text; empty if there is no index. While a precise index replaces a
 	// coarse one, it holds both, which have the same name; see tok.Coarse.
 	Index []tok.Tokenizer
-	// Vector is the vector index of a float32vector predicate; nil if there is none.
+	// Vector is the vector index of a predicate of the type float32vector or any; nil if there is none.
 	Vector *VectorIndex
 	// Building lists the tokenizers of Index (see tok.BuildName), "reverse" or "count" whose index build is incomplete. Writes maintain
 	// these keys, but queries must not use them.

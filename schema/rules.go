@@ -63,7 +63,7 @@ const hnsw = "hnsw"
 
 // vectorIndex parses the optional (metric: "cosine", efSearch: "50") after hnsw.
 func (p *parser) vectorIndex(def *Predicate) error {
-	if def.Type != types.Vector {
+	if def.Type != types.Vector && def.Type != types.Any {
 		return fmt.Errorf("IndexFactory: %s isn't valid for predicate: %s of type: %s",
 			hnsw, def.Name.Name, def.Type)
 	}

@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/lookup"
 	"dragg/alpha/shard"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/protos/pb"
 	"dragg/schema"
 	"dragg/schema/tok"
@@ -253,5 +254,5 @@ func changesCRDT(old, def *schema.Predicate) bool { return old != nil && old.CRD
 
 // addsVectorIndex reports whether a change adds a vector index to an existing predicate.
 func addsVectorIndex(old, def *schema.Predicate) bool {
-	return def.Vector != nil && old != nil && old.Vector == nil
+	return def.Vector != nil && old != nil && def.Type != types.Any && (old.Vector == nil || old.Type == types.Any)
 }

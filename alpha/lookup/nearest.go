@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting"
 	"dragg/posting/keys"
 	"dragg/posting/uidset"
@@ -39,6 +40,7 @@ func (r *runner) nearest(ctx context.Context, t *task.Task, p Tablet) (task.Resu
 	if err != nil {
 		return task.Result{}, err
 	}
+	s.hasOtherLength = s.hasOtherLength && p.Type != types.Any // its lists need not be vectors of one model
 	return s.result(t.IsPart)
 }
 
@@ -242,6 +244,9 @@ func (p Tablet) vector(l posting.List) ([]float32, error) {
 	v, ok, err := l.Value("")
 	if err != nil || !ok {
 		return nil, err
+	}
+	if p.Type == types.Any {
+		return types.VectorIn(v), nil
 	}
 	if v, err = p.convertStored(v); err != nil {
 		return nil, err

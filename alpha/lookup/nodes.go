@@ -42,7 +42,7 @@ func (r *runner) matchHas(ctx context.Context, t *task.Task, p Tablet) (uidset.S
 			return f.matches, err
 		}
 	}
-	if t.Root && p.Vector != nil && t.Page == (graph.Page{}) {
+	if t.Root && p.Vector != nil && p.Type == types.Vector && t.Page == (graph.Page{}) {
 		if set, ok, err := r.nodesWithVector(ctx, p); ok || err != nil {
 			return set, err
 		}

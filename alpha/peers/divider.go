@@ -8,6 +8,7 @@ import (
 	"dragg/alpha/lookup"
 	"dragg/alpha/shard"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -393,11 +394,11 @@ func (d *divider) divideNearestTo(ctx context.Context, t *task.Task, parts []sha
 		return nil, nil, err
 	}
 	v := mergeConsecutive(found).Values
-	if len(v) == 0 {
+	if len(v) == 0 || types.VectorIn(v[0]) == nil {
 		return nil, func(context.Context, []task.Result) (task.Result, error) { return task.Result{}, nil }, nil
 	}
 	search, known := *t.Search, *t
-	search.Vector = v[0].Vector()
+	search.Vector = types.VectorIn(v[0])
 	known.Search = &search
 	return d.divide(ctx, &known, parts)
 }

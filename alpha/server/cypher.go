@@ -46,6 +46,7 @@ func (s *Server) httpCypher(w http.ResponseWriter, r *http.Request) {
 	req.ReadOnly = req.ReadOnly || req.BestEffort
 	req.CommitNow = p.flag("commitNow")
 	statement := &cypher.Request{CommitsWrites: req.StartTs == 0 && p.text("commitNow") == ""}
+	statement.AlterRefusal = s.checkAdminToken(r.Header.Get("X-Dgraph-AuthToken"))
 	opts, timeout := p.options(s), p.duration("timeout")
 	body, memory, err := s.readRequest(r)
 	defer memory.Release()
@@ -110,7 +111,7 @@ func (s *Server) grpcCypher(ctx context.Context, req *api.Request, opts *txn.Opt
 	sender := senderOf(ctx)
 	memory := s.txns.RequestMemory().NewReservation(sender.Host())
 	defer memory.Release()
-	statement := &cypher.Request{}
+	statement := &cypher.Request{AlterRefusal: s.checkAdminMetadata(ctx)}
 	if !req.CommitNow && len(req.Mutations) == 0 { // the clients skip the commit of a transaction without mutations
 		statement.WriteRefusal = "the statement writes: set CommitNow, or add an empty mutation so that the client commits the transaction later"
 	}

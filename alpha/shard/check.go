@@ -110,7 +110,7 @@ func (s *Shard) CheckValues(ctx context.Context, def *schema.Predicate, sinceTs 
 			}
 		}
 		length, err := 0, error(nil)
-		if def.Vector != nil && t.def.Vector == nil {
+		if def.Vector != nil && def.Type != types.Any && (t.def.Vector == nil || t.def.Type == types.Any) {
 			if length, err = s.storedVectorLength(t); err != nil {
 				return err
 			}

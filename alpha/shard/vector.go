@@ -21,7 +21,7 @@ import (
 // one case: two concurrent transactions can add the first vectors with different lengths, because writers of different graph nodes
 // do not conflict. Vectors of another site or of a backup are not checked.
 func checkVectorLengths(view *posting.View, t *tablet, edges []graph.Edge) error {
-	if t.def.Vector == nil {
+	if t.def.Vector == nil || t.def.Type == types.Any {
 		return nil
 	}
 	length := 0
@@ -113,7 +113,7 @@ func (st *State) CheckSplitVectors(ctx context.Context, ts graph.Timestamp, r ta
 			}
 			def, _ := st.schema.Predicate(e.Predicate)
 			length, isKnown := lengths[e.Predicate]
-			if !isKnown && len(st.later[e.Predicate]) > 0 && def.Vector != nil {
+			if !isKnown && len(st.later[e.Predicate]) > 0 && def.Vector != nil && def.Type != types.Any {
 				stored, err := firstVectors(ctx, ts, r, e.Predicate, []Part{{}})
 				if err != nil {
 					return err
@@ -135,6 +135,9 @@ func (st *State) CheckSplitVectors(ctx context.Context, ts graph.Timestamp, r ta
 // CheckPartVectors returns an error if the first vectors in the parts of a predicate have different lengths. def is a new definition with a
 // vector index.
 func (st *State) CheckPartVectors(ctx context.Context, ts graph.Timestamp, r task.Runner, def *schema.Predicate) error {
+	if def.Type == types.Any {
+		return nil
+	}
 	first, err := firstVectors(ctx, ts, r, def.Name, st.Parts(def.Name, ts))
 	if err != nil {
 		return err

@@ -169,3 +169,14 @@ func listToVector(v Value) (Value, error) {
 	}
 	return OfVector(vector), nil
 }
+
+// VectorIn returns the components of a vector, or of a list that can be converted to one. It returns nil for other values.
+func VectorIn(v Value) []float32 {
+	if v.typ == List {
+		v, _ = listToVector(v) // the zero Value has no components
+	}
+	if len(v.Vector()) == 0 {
+		return nil
+	}
+	return v.Vector()
+}

@@ -195,7 +195,7 @@ func (b *Builder) tabletFunction(fn *Function, f *dql.Func) error {
 // checkVectorIndex returns an error if a function cannot search the vectors of a predicate.
 func checkVectorIndex(f *dql.Func, def *schema.Predicate) error {
 	switch {
-	case def.Type != types.Vector || f.Attr.Reverse:
+	case def.Type != types.Vector && def.Type != types.Any || f.Attr.Reverse:
 		return fmt.Errorf("Predicate %s is not indexed for %s: its type is %s, not float32vector", f.Attr.Name, f.Name, def.Type)
 	case def.Vector == nil:
 		return fmt.Errorf("Predicate %s is not indexed for %s: add @index(hnsw) in the schema", f.Attr.Name, f.Name)

@@ -33,6 +33,8 @@ type login struct {
 	isBearer bool
 	refresh  string    // token that renews the login; "" if there is none
 	issued   time.Time // of the access token, if there is a refresh token
+	// tokenRefusal is nil unless the node has an administrative token that the login lacks.
+	tokenRefusal error
 }
 
 func (l *login) setIdentity(i access.Identity) {
@@ -105,6 +107,7 @@ const adminTokenParameter = "auth-token"
 func (ls *logins) logIn(ctx context.Context, from *client, auth value.Value) (*login, error) {
 	l := &login{cfg: ls.cfg, client: from}
 	l.setIdentity(access.Client(""))
+	l.tokenRefusal = ls.cfg.CheckAdminToken(entry(entry(auth, "parameters"), adminTokenParameter).Str())
 	secret := entry(auth, "credentials").Str()
 	switch scheme := entry(auth, "scheme").Str(); {
 	case scheme == "basic" && ls.cfg.HasAccessControl():
@@ -130,7 +133,7 @@ func (ls *logins) logIn(ctx context.Context, from *client, auth value.Value) (*l
 
 // logInUser completes a login with a name and a password.
 func (ls *logins) logInUser(ctx context.Context, l *login, auth value.Value) (*login, error) {
-	if err := ls.cfg.CheckAdminToken(entry(entry(auth, "parameters"), adminTokenParameter).Str()); err != nil {
+	if err := l.tokenRefusal; err != nil {
 		return nil, status.New(status.Unauthorized, "%v Send the token of --security as the parameter %s of the login.", err, adminTokenParameter)
 	}
 	creds := access.Credentials{User: entry(auth, "principal").Str(), Password: entry(auth, "credentials").Str(), Host: l.client.host}

@@ -54,6 +54,7 @@ func (s *session) runStatement(in *input, text string, parameters, extra value.V
 		port: s.port, session: s, ctx: in.ctx, sender: sender, request: cypher.Request{Text: text, Parameters: parameters, Options: t.options},
 		database: t.database, notifications: t.notifications, began: time.Now(),
 	}
+	r.request.AlterRefusal = s.login.tokenRefusal
 	if s.tx != nil {
 		r.tx, r.request.TransactionTime = s.tx, s.tx.began
 	}

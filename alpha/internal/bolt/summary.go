@@ -13,6 +13,8 @@ import (
 // summarize sets the response that follows the last record of a statement that has succeeded.
 func (r *result) summarize(m *metadata, endsTransaction bool) {
 	switch {
+	case r.summary.ChangesSchema:
+		m.setString("type", "s")
 	case !r.summary.Writes:
 		m.setString("type", "r")
 	case len(r.columns) == 0:
@@ -91,9 +93,10 @@ const (
 	deprecation
 	unrecognized
 	performance
+	ofSchema
 )
 
-var categories = [...]string{"GENERIC", "DEPRECATION", "UNRECOGNIZED", "PERFORMANCE"}
+var categories = [...]string{"GENERIC", "DEPRECATION", "UNRECOGNIZED", "PERFORMANCE", "SCHEMA"}
 
 // The severities of notifications.
 const (
@@ -109,6 +112,8 @@ func kindOf(code status.Code) notificationKind {
 		return notificationKind{"The property is not in the database.", warning, unrecognized}
 	case status.UnknownType:
 		return notificationKind{"The relationship type is not in the database.", warning, unrecognized}
+	case status.AlreadyExists, status.DoesNotExist:
+		return notificationKind{"The command has no effect.", information, ofSchema}
 	case status.NoIndex:
 		return notificationKind{"An index would make the statement faster.", information, performance}
 	}

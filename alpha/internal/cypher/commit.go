@@ -133,7 +133,7 @@ func afterCommits(err error, commits int) error {
 // addFields adds the properties and relationships that a statement has written to the definitions of its labels, so that expand(_all_) and
 // S * * of DQL find them. The statement has succeeded, so a failure is left to the next one that writes the same fields.
 func (s *statement) addFields(ctx context.Context, g *store.Graph) {
-	if changer := s.service.cfg.Schema; changer != nil && len(g.Fields) > 0 {
+	if changer := s.service.cfg.Schema; changer != nil && len(g.Fields) > 0 && s.req.AlterRefusal == nil {
 		_ = changer.AddFields(ctx, s.user, g.FieldsByType())
 	}
 }

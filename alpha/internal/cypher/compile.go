@@ -37,7 +37,7 @@ func (s *statement) parse(t *transaction.Txn) (err error) {
 		p := s.service.catalog.Lookup(name)
 		return p != nil && p.Writes
 	})
-	s.effects = effects{mode: s.parsed.Mode, writes: s.parsed.Writes || callsWriter, commits: s.parsed.Commits}
+	s.effects = effects{mode: s.parsed.Mode, writes: s.parsed.Writes || callsWriter, commits: s.parsed.Commits, command: s.parsed.Command}
 	return nil
 }
 

@@ -24,6 +24,7 @@ type effects struct {
 	mode syntax.Mode
 	// writes reports that the statement can change the graph, and commits that it has IN TRANSACTIONS.
 	writes, commits bool
+	command         *syntax.SchemaCommand
 }
 
 // planKey contains what a plan depends on, besides the schema and the statistics.

@@ -26,6 +26,8 @@ type Request struct {
 	CommitsWrites bool
 	// WriteRefusal, unless it is "", is the reason why the statement must not write.
 	WriteRefusal string
+	// AlterRefusal, unless it is nil, is the reason why the statement must not change indexes, constraints and types.
+	AlterRefusal error
 	// TransactionTime is the result of datetime.transaction(). By default, it follows from Options.
 	TransactionTime time.Time
 }
@@ -50,8 +52,10 @@ type Summary struct {
 	transaction.Outcome
 	Notifications []status.Notification
 	// Writes reports that the statement has clauses that write, and has run.
-	Writes   bool
-	Counters store.Counters
+	Writes bool
+	// ChangesSchema reports that the statement is a command for an index or a constraint, and has run.
+	ChangesSchema bool
+	Counters      store.Counters
 	// Plan is the last step of the plan, after EXPLAIN and PROFILE; otherwise nil.
 	Plan *Step
 	// IsProfile reports that the steps have their costs.

@@ -57,6 +57,9 @@ func New(c Config) *Service {
 func (s *Service) Run(ctx context.Context, sender access.Identity, req *Request, out Output) (Summary, error) {
 	st := &statement{service: s, sender: sender, req: req, out: out, startTime: time.Now()}
 	outcome, err := s.do(ctx, sender, req.Options, st)
+	if err == nil && st.command != nil {
+		err = st.changeSchema(ctx)
+	}
 	if err != nil && st.commits > 0 {
 		err = afterCommits(err, st.commits)
 	}

@@ -29,7 +29,8 @@ type statement struct {
 	req       *Request
 	out       Output
 	startTime time.Time
-	commits   int // number of the transactions that IN TRANSACTIONS has committed
+	commits   int            // number of the transactions that IN TRANSACTIONS has committed
+	command   *schemaCommand // nil unless the statement changes the schema
 
 	attempt
 }
@@ -68,6 +69,11 @@ func (s *statement) Prepare(t *transaction.Txn) error {
 	s.attempt = attempt{}
 	if s.effects, isKnown = s.service.plans.effectsOf(s.req.Text); !isKnown {
 		if err := s.parse(t); err != nil {
+			return err
+		}
+	}
+	if s.effects.command != nil && !s.isExplain() {
+		if err := s.prepareCommand(); err != nil {
 			return err
 		}
 	}

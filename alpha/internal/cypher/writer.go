@@ -33,7 +33,7 @@ func (w writer) write(ctx context.Context, m transaction.Mutations) error {
 		return nil
 	}
 	_, err := w.Txn.Write(ctx, m)
-	return err
+	return ofViolation(err)
 }
 
 // MaxChanges implements store.Writer.

@@ -39,6 +39,9 @@ func (c *checker) completeStandalone(call *syntax.Call) []syntax.Clause {
 
 func yieldAll(call *syntax.Call, p *procedure.Procedure) {
 	for _, result := range p.Results {
+		if call.IsBrief && result.IsDetail {
+			continue
+		}
 		variable := syntax.Expr{Op: syntax.Variable, Pos: call.Position(), Name: result.Name}
 		call.Yield = append(call.Yield, &syntax.Item{Expr: new(variable), Variable: new(variable)})
 	}

@@ -34,6 +34,8 @@ type Field struct {
 	// IsOptional reports that a call may omit the argument, which then has the value Default.
 	IsOptional bool
 	Default    value.Value
+	// IsDetail reports a result that SHOW has only with YIELD.
+	IsDetail bool
 }
 
 // Accepts returns the kinds that a call may pass for an argument. An integer is converted to a float.
@@ -94,7 +96,7 @@ type Catalog struct{ byName map[string]*Procedure }
 // NewCatalog returns a catalog with the built-in procedures and further ones.
 func NewCatalog(further ...*Procedure) *Catalog {
 	c := &Catalog{byName: map[string]*Procedure{}}
-	for _, p := range slices.Concat(schemaProcedures(), systemProcedures(), algorithms(), searches(), further) {
+	for _, p := range slices.Concat(schemaProcedures(), indexProcedures(), systemProcedures(), algorithms(), searches(), further) {
 		c.byName[p.Name] = p
 	}
 	return c
@@ -130,4 +132,18 @@ func fields(kinds value.Kinds, names ...string) (list []Field) {
 		list = append(list, Field{Name: name, Kinds: kinds})
 	}
 	return list
+}
+
+// optional returns an argument that a call may omit.
+func optional(name string, kinds value.Kinds, otherwise value.Value) Field {
+	return Field{Name: name, Kinds: kinds, IsOptional: true, Default: otherwise}
+}
+
+// details returns results that SHOW has only with YIELD.
+func details(lists ...[]Field) []Field {
+	all := slices.Concat(lists...)
+	for i := range all {
+		all[i].IsDetail = true
+	}
+	return all
 }

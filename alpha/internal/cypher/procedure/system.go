@@ -55,7 +55,8 @@ func systemProcedures() []*Procedure {
 
 func showProcedures(c *Context, _ []value.Value, emit Emit) error {
 	for _, p := range slices.DeleteFunc(c.Catalog.All(), (*Procedure).IsShow) {
-		if err := emit(value.OfString(p.Name), value.OfString(p.Description), value.OfString("READ"), value.OfString(p.Signature())); err != nil {
+		mode := map[bool]string{false: "READ", true: "WRITE"}[p.Writes]
+		if err := emit(value.OfString(p.Name), value.OfString(p.Description), value.OfString(mode), value.OfString(p.Signature())); err != nil {
 			return err
 		}
 	}

@@ -51,6 +51,8 @@ const (
 	Deprecated      Code = "Neo.ClientNotification.Statement.FeatureDeprecationWarning"
 	UnknownProperty Code = "Neo.ClientNotification.Statement.UnknownPropertyKeyWarning"
 	UnknownType     Code = "Neo.ClientNotification.Statement.UnknownRelationshipTypeWarning"
+	AlreadyExists   Code = "Neo.ClientNotification.Schema.IndexOrConstraintAlreadyExists"
+	DoesNotExist    Code = "Neo.ClientNotification.Schema.IndexOrConstraintDoesNotExist"
 	NoIndex         Code = "Neo.ClientNotification.Statement.NoApplicableIndex"
 )
 

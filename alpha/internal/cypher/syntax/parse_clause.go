@@ -5,6 +5,7 @@ import (
 
 	"github.com/agnivade/levenshtein"
 
+	"dragg/alpha/internal/cypher/value"
 	"dragg/internal/fault"
 )
 
@@ -221,9 +222,13 @@ func (p *parser) show() []Clause {
 	for p.isName(0) && !p.isOneOf("YIELD", "WHERE", "RETURN") {
 		words = append(words, strings.ToLower(p.advance().text))
 	}
+	words, kind := cutSchemaKind(words)
 	c.Name = strings.Join(words, " ")
 	rest := &Projection{At: c.At, HasStar: true}
-	if p.accept("YIELD") {
+	if kind != "" {
+		c.Arguments = []*Expr{NewLiteral(c.Position(), value.OfString(kind))}
+	}
+	if c.IsBrief = !p.accept("YIELD"); !c.IsBrief {
 		p.yield(c)
 		p.page(rest)
 	}

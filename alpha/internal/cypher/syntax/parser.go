@@ -75,6 +75,9 @@ func (p *parser) statement() *Statement {
 			p.options()
 		case p.accept("USE"):
 			s.Database = p.dottedName()
+		case p.isSchemaCommand():
+			s.Command, s.Query = p.schemaCommand()
+			return s
 		default:
 			s.Query = p.query()
 			return s

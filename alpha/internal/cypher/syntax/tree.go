@@ -27,6 +27,8 @@ const (
 type Statement struct {
 	Mode  Mode
 	Query *Query
+	// Command is set if the statement changes an index or a constraint. Query then returns its name and its options.
+	Command *SchemaCommand
 	// Database is the name after USE, or "".
 	Database      string
 	Notifications []status.Notification
@@ -127,6 +129,8 @@ type Call struct {
 	IsShow bool
 	// Writing has a scope if the procedure changes the graph.
 	Writing
+	// IsBrief reports SHOW without YIELD, which omits some columns.
+	IsBrief bool
 }
 
 // Finish is FINISH, which ends a query without a result.
