@@ -26,6 +26,12 @@ func termTokens(dst []string, v types.Value, _ string) []string {
 	return distinct(dst, start)
 }
 
+// Words returns the words of a text in their order and with repetitions, as the tokenizer term has them.
+func Words(text string) (words []string) {
+	eachWord(text, func(word string) { words = append(words, foldWord(word)) })
+	return words
+}
+
 // foldWord returns the normalized form of a word. Lower-case ASCII words, which are the most frequent, cause no allocation.
 func foldWord(word string) string {
 	for i := range len(word) {

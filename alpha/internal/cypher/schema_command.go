@@ -46,8 +46,8 @@ func (c *schemaCommand) Columns([]string) error { return c.Output.Columns(nil) }
 // Row implements Output.
 func (c *schemaCommand) Row(_ context.Context, values []value.Value) error {
 	c.Name, c.Options = strings.Clone(values[0].Str()), values[1]
-	if c.HasName && (values[0].Kind() != value.String || strings.TrimSpace(c.Name) == "") {
-		return status.New(status.Argument, "the name must be a string that is not empty, but is %.60s", values[0])
+	if c.HasName && strings.TrimSpace(c.Name) == "" {
+		return status.New(status.Type, "the name must be a string that is not empty, but is %.60s", values[0])
 	}
 	return nil
 }

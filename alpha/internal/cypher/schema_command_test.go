@@ -120,3 +120,26 @@ func TestConcurrentSchemaCommands(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// Concurrent transactions that merge the same node or relationship create it once, whether they use MERGE or APOC.
+func TestAPOCMergesLikeMERGE(t *testing.T) {
+	t.Parallel()
+	s := serviceOf(embedded.ForTest(t))
+	answerOf(t, s, access.System(0), committing("CREATE (:S {id: 0})-[:R {k: 0}]->(e:E)"))
+	for _, forms := range [][2]string{
+		{"MERGE (:B:A {id: 1})", "CALL apoc.merge.node(['A', 'B'], {id: 1.0})"},
+		{"MATCH (s:S), (e:E) MERGE (e)<-[:R {k: 1}]-(s)", "MATCH (s:S), (e:E) CALL apoc.merge.relationship(s, 'R', {k: 1}, {}, e) YIELD rel RETURN 1"},
+	} {
+		var open []cypher.Summary
+		for _, text := range []string{forms[1], forms[1], forms[0]} {
+			_, summary := answerOf(t, s, access.System(0), &cypher.Request{Text: text})
+			open = append(open, summary)
+		}
+		for i, summary := range open {
+			_, err := s.End(t.Context(), access.System(0), transaction.Ending{StartTs: summary.StartTs, Token: summary.Token})
+			if !summary.Writes || (err == nil) != (i == 0) {
+				t.Errorf("%s, transaction %d: %v", forms[0], i, err)
+			}
+		}
+	}
+}

@@ -200,7 +200,7 @@ func functionHint(name string) string {
 	case name == "exists":
 		return ": write x IS NOT NULL, or EXISTS { pattern }"
 	case strings.HasPrefix(name, "apoc."), strings.HasPrefix(name, "gds."):
-		return ": Dragg does not have this library; SHOW FUNCTIONS lists all functions"
+		return ": Dragg has only a small part of APOC, and nothing of GDS; SHOW FUNCTIONS lists all functions"
 	}
 	var names []string
 	for f := range function.All() {

@@ -65,20 +65,14 @@ func (k *mergeKeys) hash(row int) (sum uint64) {
 	}
 	for i := range k.path.Links {
 		left, right := k.elements[i].hash(row), k.elements[i+1].hash(row)
-		sum += store.Combine(min(left, right), max(left, right), k.elements[nodes+i].hash(row))
+		sum += store.LinkHash(left, right, k.elements[nodes+i].hash(row))
 	}
 	return sum
 }
 
-func (e *mergeElement) hash(row int) (h uint64) {
+func (e *mergeElement) hash(row int) uint64 {
 	if e.bound != nil {
 		return store.Hash(e.bound.at(row))
 	}
-	for _, label := range e.labels.at(row) {
-		h = store.Combine(h, store.Hash(value.OfString(label)))
-	}
-	if keys, _ := e.properties.at(row).Entries(); len(keys) > 0 {
-		h = store.Combine(h, store.Hash(e.properties.at(row)))
-	}
-	return h
+	return store.ElementHash(e.labels.at(row), e.properties.at(row))
 }

@@ -67,6 +67,7 @@ type Function struct {
 
 var functions = byName(slices.Concat(
 	listFunctions(), graphFunctions(), stringFunctions(), mathFunctions(), conversionFunctions(), temporalFunctions(), pointFunctions(),
+	apocFunctions(),
 ))
 
 func byName(list []*Function) map[string]*Function {

@@ -27,6 +27,7 @@ const (
 	repeatedLabel        status.Code = "Neo.ClientError.Schema.RepeatedLabelInSchema"
 	indexDropFailed      status.Code = "Neo.DatabaseError.Schema.IndexDropFailed"
 	constraintDropFailed status.Code = "Neo.DatabaseError.Schema.ConstraintDropFailed"
+	invalidArguments     status.Code = "Neo.ClientError.General.InvalidArguments"
 
 	// NotFound is the code of a name that no index has.
 	NotFound status.Code = "Neo.ClientError.Schema.IndexNotFound"
@@ -60,8 +61,8 @@ func (c *Command) Change(g *store.Graph) (*Change, error) {
 	}
 	all := All(g.Schema)
 	if other, code := conflictOf(x, all); other != nil {
-		// With IF NOT EXISTS, the sender must not take an index for the constraint, or a constraint of that name for the index.
-		if !c.IsLenient || x.IsConstraint() && !other.IsConstraint() || code == constraintNameExists && !x.IsConstraint() && !x.covers(other) {
+		// With IF NOT EXISTS, the sender must not take an index for the constraint.
+		if !c.IsLenient || x.IsConstraint() && !other.IsConstraint() {
 			return nil, status.New(code, "%s already exists: drop it first, or use it", other.describe())
 		}
 		ch.notify(status.AlreadyExists, "the command has no effect, because %s already exists", other.describe())

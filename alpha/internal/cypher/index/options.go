@@ -17,6 +17,7 @@ const (
 	Analyzer   = "fulltext.analyzer"
 
 	Euclidean = "EUCLIDEAN"
+	Standard  = "standard"
 	English   = "english"
 )
 
@@ -30,7 +31,7 @@ type setting struct {
 }
 
 // Analyzers returns the names of the analyzers of full-text indexes, the default first.
-func Analyzers() []string { return []string{"standard-no-stop-words", "standard", English} }
+func Analyzers() []string { return []string{"standard-no-stop-words", Standard, English} }
 
 func settingsOf(kind string) (list []setting) {
 	switch kind {
@@ -74,7 +75,7 @@ func storedOptions(kind string, given value.Value) (map[string]string, error) {
 		settings := settingsOf(kind)
 		k := slices.IndexFunc(settings, func(s setting) bool { return strings.EqualFold(s.key, key) })
 		if k < 0 {
-			return nil, status.New(status.Argument, "a %s index has no setting %.60s", kind, key)
+			return nil, status.New(invalidArguments, "a %s index has no setting %.60s", kind, key)
 		}
 		text, err := settings[k].text(values[i])
 		if err != nil {
@@ -92,14 +93,14 @@ func storedOptions(kind string, given value.Value) (map[string]string, error) {
 func (s setting) text(v value.Value) (string, error) {
 	choice := slices.IndexFunc(s.choices, func(c string) bool { return strings.EqualFold(c, v.Str()) })
 	switch {
+	case v.Kind() != s.kind:
+		return "", status.New(invalidArguments, "%s needs the type %s, but is %.60s", s.key, s.kind, v)
 	case s.kind == value.String && choice >= 0:
 		return s.choices[choice], nil
 	case s.kind == value.String:
-		return "", status.New(status.Argument, "%s must be one of %s, but is %.60s", s.key, strings.Join(s.choices, ", "), v)
-	case s.kind == value.Int && (v.Kind() != value.Int || v.Int() < 1 || v.Int() > s.most):
-		return "", status.New(status.Argument, "%s must be an integer from 1 to %d, but is %.60s", s.key, s.most, v)
-	case v.Kind() != s.kind:
-		return "", status.New(status.Argument, "%s must be true or false, but is %.60s", s.key, v)
+		return "", status.New(status.ExecutionFailed, "%s must be one of %s, but is %.60s", s.key, strings.Join(s.choices, ", "), v)
+	case s.kind == value.Int && (v.Int() < 1 || v.Int() > s.most):
+		return "", status.New(status.ExecutionFailed, "%s must be an integer from 1 to %d, but is %.60s", s.key, s.most, v)
 	}
 	return v.Text(), nil
 }

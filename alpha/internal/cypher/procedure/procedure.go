@@ -96,7 +96,10 @@ type Catalog struct{ byName map[string]*Procedure }
 // NewCatalog returns a catalog with the built-in procedures and further ones.
 func NewCatalog(further ...*Procedure) *Catalog {
 	c := &Catalog{byName: map[string]*Procedure{}}
-	for _, p := range slices.Concat(schemaProcedures(), indexProcedures(), systemProcedures(), algorithms(), searches(), further) {
+	for _, p := range slices.Concat(
+		schemaProcedures(), indexProcedures(), systemProcedures(), algorithms(), searches(), indexQueries(), writingProcedures(),
+		metaProcedures(), further,
+	) {
 		c.byName[p.Name] = p
 	}
 	return c

@@ -24,6 +24,22 @@ func (g *Graph) claimPair(p *schema.Predicate, pair edge) {
 	g.Claim(Combine(xxhash.Sum64String(p.Name.Name), uint64(pair.start), uint64(pair.end)))
 }
 
+// ElementHash returns the hash of a node or relationship in a pattern to merge. The labels must be in ascending order.
+func ElementHash(labels []string, properties value.Value) (h uint64) {
+	for _, label := range labels {
+		h = Combine(h, Hash(value.OfString(label)))
+	}
+	if keys, _ := properties.Entries(); len(keys) > 0 {
+		h = Combine(h, Hash(properties))
+	}
+	return h
+}
+
+// LinkHash returns the hash of a relationship with its nodes, from those of the three. It does not depend on the direction.
+func LinkHash(left, right, link uint64) uint64 {
+	return Combine(min(left, right), max(left, right), link)
+}
+
 // Combine returns the hash of a sequence of hashes.
 func Combine(hashes ...uint64) uint64 {
 	b := make([]byte, 0, 32)
