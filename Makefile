@@ -8,7 +8,7 @@ STAMP = -ldflags "-X dragg/cmd/internal/cli.commit=$(shell git rev-parse --short
 PEOPLE ?= 500000
 
 .DEFAULT_GOAL := help
-.PHONY: help build install run bench beside ldbc large compare proto proto-check dist docs commands openapi manifests
+.PHONY: help build install run bench beside ldbc writes large compare proto proto-check dist docs commands openapi manifests
 .PHONY: console console-lib console-check clean
 
 include tools/test.mk tools/released.mk tools/lint.mk
@@ -37,6 +37,10 @@ beside: build ## speed next to Neo4j, FalkorDB and Ladybug, PEOPLE=500000; KEEP=
 ldbc: build ## LDBC's queries in Cypher on a million nodes, next to Neo4j and FalkorDB; needs TEST_DATA
 	tools/install-servers --counterparts
 	$(GO) test -tags systest -timeout 2h -run '^$$' -bench LDBC -benchtime 1x ./systest/beside -args -keep "$(abspath $(KEEP))"
+
+writes: build ## UNWIND … MERGE and LDBC's updates in Cypher, next to Neo4j; needs TEST_DATA
+	tools/install-servers neo4j
+	$(GO) test -tags systest -timeout 2h -run '^$$' -bench 'Merge|Updates' -benchtime 1x ./systest/beside -args -keep "$(abspath $(KEEP))"
 
 large: build ## the life of a database with 100 million N-Quads, in an hour; KEEP=dir keeps the loaded database
 	$(GO) test -tags systest -timeout 0 -run '^$$' -bench Large -benchtime 1x -v ./systest/bench -args -large-data "$(abspath $(KEEP))"

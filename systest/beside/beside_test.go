@@ -86,7 +86,7 @@ func BenchmarkBeside(b *testing.B) {
 	fmt.Print(markdown(b, systems, table))
 }
 
-// draggWithCypher is the column for Dragg over Bolt. Cypher only reads there.
+// draggWithCypher is the column for Dragg over Bolt. It has only the questions that read.
 const draggWithCypher = "Dragg, Cypher"
 
 // selectSystems returns the first system, and the others that the flag selects.

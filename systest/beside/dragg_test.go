@@ -60,7 +60,9 @@ func openDraggWithCypher(b *testing.B, dir string, from *source) database {
 // overBolt returns the same server with Neo4j's client.
 func (d *dragg) overBolt(b *testing.B) *neo4j {
 	b.Helper()
-	return &neo4j{process: d.process, session: openSession(b, d.bolt)}
+	n := &neo4j{process: d.process}
+	n.connect(b, d.bolt)
+	return n
 }
 
 func (d *dragg) execute(ctx context.Context, q question, text string, p parameters) (rows [][]any, elapsed time.Duration, err error) {

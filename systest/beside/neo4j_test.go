@@ -23,6 +23,7 @@ import (
 // which needs the fewest round trips.
 type neo4j struct {
 	process
+	driver  bolt.DriverWithContext
 	session bolt.SessionWithContext
 }
 
@@ -39,7 +40,7 @@ func openNeo4j(b *testing.B, dir string, from *source) database {
 	}
 	n := &neo4j{process: startServer(b, dir,
 		java(dir, "org.neo4j.server.CommunityEntryPoint", "--home-dir="+dir, "--config-dir="+filepath.Join(dir, "conf")))}
-	n.session = openSession(b, address)
+	n.connect(b, address)
 	execute := func(text string) error {
 		_, _, err := n.execute(b.Context(), question{}, text, nil)
 		return err
@@ -62,12 +63,12 @@ func openNeo4j(b *testing.B, dir string, from *source) database {
 	return n
 }
 
-func openSession(b *testing.B, address string) bolt.SessionWithContext {
+func (n *neo4j) connect(b *testing.B, address string) {
 	b.Helper()
 	driver, err := bolt.NewDriverWithContext("bolt://"+address, bolt.NoAuth(), func(c *config.Config) { c.TelemetryDisabled = true })
 	must(b, err)
 	b.Cleanup(func() { must(b, driver.Close(context.Background())) })
-	return driver.NewSession(b.Context(), bolt.SessionConfig{DatabaseName: "neo4j"})
+	n.driver, n.session = driver, driver.NewSession(b.Context(), bolt.SessionConfig{DatabaseName: "neo4j"})
 }
 
 // java returns a command that runs a class with those options of Neo4j's distribution that concern speed.

@@ -1,0 +1,141 @@
+package cypher_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"dragg/alpha"
+	"dragg/alpha/access"
+	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypher/value"
+	"dragg/alpha/internal/transaction"
+	"dragg/protos/pb"
+	"dragg/systest/embedded"
+)
+
+// expectWrites runs the statement of each line as a transaction of its own. Its answer must begin with the text after the arrow.
+func expectWrites(t *testing.T, s *cypher.Service, sender access.Identity, lines string) {
+	t.Helper()
+	for line := range strings.Lines(strings.TrimSpace(strings.ReplaceAll(lines, "´", "`"))) {
+		text, want, _ := strings.Cut(strings.TrimSpace(line), " =>")
+		got, _ := answerOf(t, s, sender, &cypher.Request{Text: text, Options: transaction.Options{Commits: true}})
+		if want = strings.TrimSpace(want); !strings.HasPrefix(got, want) || want == "" && got != "" {
+			t.Errorf("%s\n got %s\nwant %s", text, got, want)
+		}
+	}
+}
+
+func TestWritesToPredicatesWithTypes(t *testing.T) {
+	t.Parallel()
+	db := embedded.ForTest(t)
+	fill(t, db, `age: int . height: float . tags: [string] . motto: string @lang . secret: password . taste: float32vector .
+		boss: uid . parts: [uid] @owns . old: [uid] . visits: int @crdt(counter) .`,
+		`_:a <dgraph.type> "A" .`+"\n"+`_:a <secret> "password" .`+"\n"+`_:a <motto> "eins"@de .`+"\n"+`_:b <dgraph.type> "Two Words" .`)
+	expectWrites(t, serviceOf(db), access.System(0), `
+		MATCH (a:A) SET a.age = 1.5 => TypeError: the property age cannot have the FLOAT 1.5, because its predicate has the type int
+		MATCH (a:A) SET a.age = '1' => TypeError
+		MATCH (a:A) SET a.tags = 'x' => TypeError
+		MATCH (a:A) SET a.secret = 'plain' => TypeError: Cypher cannot write to the predicate secret
+		MATCH (a:A) SET a.height = 2, a.tags = ['b', 'a', 'b'], a.taste = [1, 0.5] RETURN a.height, a.tags, a.taste => 2.0 ['a', 'b'] [1.0, 0.5]
+		MATCH (a:A) SET a.tags = ['c'], a.motto = 'one', a.´motto@fr´ = 'un' REMOVE a.motto, a.height, a.taste RETURN a => (:A {´motto@de´: 'eins', ´motto@fr´: 'un', tags: ['c']})
+		MATCH (a:A) REMOVE a.´motto@de´ SET a.visits = 5 SET a.visits = a.visits + 2 RETURN keys(a), a.visits => ['motto@fr', 'tags', 'visits'] 7
+		MATCH (a:A), (b:´Two Words´) CREATE (a)-[:boss]->(b), (a)-[:old]->(b) REMOVE b:´Two Words´ RETURN labels(b) => []
+		MATCH (a:A) CREATE (a)-[:boss]->(:New) => ConstraintValidationFailed: a node can have only one relationship of the type boss
+		MATCH (a:A)-[r:boss]->() DELETE r CREATE (a)-[:boss]->(:New) WITH a MATCH (a)-[:boss]->(b) RETURN b => (:New)
+		MATCH ()-[:old]->(b) DELETE b => ConstraintValidationFailed
+		MATCH (a:A) CREATE (a)-[:parts]->(:Part)-[:parts]->(:Part) =>
+		MATCH (a:A) DETACH DELETE a =>
+		MATCH (n) RETURN n => (); (:New)`)
+}
+
+// A later transaction of IN TRANSACTIONS must not bring back what an earlier one has deleted.
+func TestTransactionsKnowDeletions(t *testing.T) {
+	t.Parallel()
+	expectWrites(t, serviceOf(embedded.ForTest(t)), access.System(0), `
+		CREATE (:A)-[:R]->(:B) =>
+		MATCH ()-[r]->() UNWIND [1, 2] AS i CALL (r) { SET r.x = 1 DELETE r } IN TRANSACTIONS OF 1 ROW => EntityNotFound
+		MATCH (a:A), (b:B) UNWIND [1, 2] AS i CALL (a, b) { CREATE (b)-[:R]->(a) DETACH DELETE a } IN TRANSACTIONS OF 1 ROW => EntityNotFound
+		MATCH (n) RETURN n, COUNT { (n)--() } => (:B) 0`)
+}
+
+func TestLimitOfChanges(t *testing.T) {
+	t.Parallel()
+	db := embedded.ForTestWith(t, alpha.Config{Limits: transaction.Limits{MutationEdges: 100}})
+	expectWrites(t, serviceOf(db), access.System(0), `
+		UNWIND range(1, 51) AS i MERGE (:A {i: i})-[:R]->(:B)-[:R]->(:C) => LimitExceeded: the statement changes more than the limit of 100
+		UNWIND range(1, 51) AS i CALL (i) { CREATE (:A {i: i}) } IN TRANSACTIONS OF 50 ROWS =>
+		MATCH (n) RETURN count(n) => 51`)
+}
+
+func TestWritesNeedPermissions(t *testing.T) {
+	t.Parallel()
+	password := filepath.Join(t.TempDir(), "password")
+	if err := os.WriteFile(password, []byte("password"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	db := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password, Limits: transaction.Limits{ImportDir: t.TempDir()}})
+	data := `_:g <dgraph.xid> "staff" .` + "\n"
+	for name, permission := range map[string]int{"name": 6, "KNOWS": 6, "dgraph.type": 6, "fresh": 6, "age": 4, "blind": 2} {
+		data += fmt.Sprintf("_:g <dgraph.acl.rule> _:%s .\n_:%[1]s <dgraph.rule.predicate> %[1]q .\n_:%[1]s <dgraph.rule.permission> \"%d\" .\n",
+			name, permission)
+	}
+	fill(t, db, "name: string @index(exact) .\nage: int .\nblind: int .\ntype Person {\nname\n}", data)
+	hash := sha256.Sum256([]byte("token"))
+	for _, change := range []*pb.AccessChange{
+		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"staff"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
+		{SetNodeRule: &pb.NodeRule{Group: "staff", Type: "Person", Filter: `not eq(name, "Cy")`}},
+	} {
+		if err := db.ChangeAccess(t.Context(), change); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s := serviceOf(db)
+	expectWrites(t, s, access.System(0), "CREATE (:Person {name: 'Cy'}), (:Person {name: 'Old', age: 9, hidden: 1}) =>")
+	expectWrites(t, s, access.Program("token"), `
+		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>
+		MATCH (n:Person)-[r]->() RETURN n.name, count(r) => 'Ann' 2
+		CREATE (:Person {name: 'Di', age: 1}) => Forbidden
+		CREATE (:Person {name: 'Di', other: 1}) => Forbidden
+		CREATE (:Person {name: 'Di', blind: 1}) => Forbidden
+		MATCH (n:Person) WHERE n.hidden IS NULL SET n.name = 'Wrong' => Forbidden: unauthorized to read following predicates: hidden
+		MATCH (n:Person) WHERE NOT (n)-[:HIDDEN]->() DETACH DELETE n => Forbidden
+		MATCH (n:Person {name: 'Old'}) DETACH DELETE n => Forbidden
+		MATCH (n:Person {name: 'Ann'}) SET n.name = 'Cy' => Forbidden
+		LOAD CSV FROM 'file:///a.csv' AS row RETURN row => Forbidden
+		MATCH (n:Person) WHERE n.age IS NULL DETACH DELETE n =>`)
+	expectWrites(t, s, access.System(0), `
+		MATCH (n) RETURN n.name => 'Cy'; 'Old'
+		MATCH (n) DETACH DELETE n =>`)
+	expectWrites(t, s, access.Program("token"), "CREATE (n {name: 'still permitted'}) RETURN n.name => 'still permitted'")
+}
+
+// cancelingRows is an Output that ends the request when it has received its last row.
+type cancelingRows struct {
+	textRows
+	cancel func()
+}
+
+func (o *cancelingRows) Row(context.Context, []value.Value) error {
+	o.cancel()
+	return nil
+}
+
+// A statement that is interrupted around its commit has either an error that is true, or one that drivers do not repeat.
+func TestInterruptedCommitIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	s := serviceOf(embedded.ForTest(t))
+	ctx, cancel := context.WithCancel(t.Context())
+	_, err := s.Run(ctx, access.System(0), &cypher.Request{Text: "CREATE (:A) RETURN 1", CommitsWrites: true}, &cancelingRows{cancel: cancel})
+	if count, _ := answerOf(t, s, access.System(0), readOnly("MATCH (n:A) RETURN count(n)")); err == nil && count != "1" {
+		t.Errorf("the statement has succeeded with %s nodes", count)
+	}
+	if err != nil && !strings.Contains(err.Error(), "it is unknown whether the transaction has committed") {
+		t.Errorf("got %v", err)
+	}
+}
