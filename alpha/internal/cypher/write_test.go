@@ -34,8 +34,8 @@ func expectWrites(t *testing.T, s *cypher.Service, sender access.Identity, lines
 func TestWritesToPredicatesWithTypes(t *testing.T) {
 	t.Parallel()
 	db := embedded.ForTest(t)
-	fill(t, db, `age: int . height: float . tags: [string] . motto: string @lang . secret: password . taste: float32vector .
-		boss: uid . parts: [uid] @owns . old: [uid] . visits: int @crdt(counter) .`,
+	fill(t, db, strings.ReplaceAll(`age: int . height: float . tags: [string] . motto: string @lang . secret: password . taste: float32vector .
+		boss: uid . parts: [uid] @owns . old: [uid] . visits: int @crdt(counter) .`, " . ", " .\n"),
 		`_:a <dgraph.type> "A" .`+"\n"+`_:a <secret> "password" .`+"\n"+`_:a <motto> "eins"@de .`+"\n"+`_:b <dgraph.type> "Two Words" .`)
 	expectWrites(t, serviceOf(db), access.System(0), `
 		MATCH (a:A) SET a.age = 1.5 => TypeError: the property age cannot have the FLOAT 1.5, because its predicate has the type int

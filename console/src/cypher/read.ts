@@ -10,7 +10,7 @@ export interface Token {
 export const keywords: ReadonlySet<string> = new Set(
   `MATCH RETURN WHERE WITH OPTIONAL UNWIND ORDER BY LIMIT SKIP AS AND OR NOT XOR IN IS NULL TRUE FALSE DISTINCT DESC ASC DESCENDING
   ASCENDING STARTS ENDS CONTAINS CASE WHEN THEN ELSE END CALL YIELD UNION ALL ANY EXISTS COUNT COLLECT SHORTEST EXPLAIN PROFILE SHOW
-  FUNCTIONS PROCEDURES`.split(/\s+/),
+  FUNCTIONS PROCEDURES CREATE MERGE SET REMOVE DELETE DETACH FOREACH`.split(/\s+/),
 );
 
 const patterns: [Token["kind"], RegExp][] = [
@@ -48,6 +48,17 @@ export const isExplained = (text: string) =>
   tokensOf(text)
     .find((t) => t.kind !== "comment")
     ?.text.toUpperCase() === "EXPLAIN";
+
+/** effectOf tells whether a statement "reads", "writes" in a transaction that can wait for its commit, or "commits" by itself. */
+export function effectOf(text: string): "reads" | "writes" | "commits" {
+  const code = tokensOf(text)
+    .map((t) => (t.kind === "word" || t.kind === "symbol" ? t.text : t.kind === "comment" ? "" : "x"))
+    .join(" ");
+  if (isExplained(text)) return "reads";
+  if (/^\s*(CREATE|DROP) (\w+ )?(INDEX|CONSTRAINT)\b|} IN .*TRANSACTIONS/i.test(code)) return "commits";
+  const clause = /(?<![.:] |AS )\b(CREATE|INSERT|MERGE|SET|REMOVE|DELETE) (?!:)|CALL \w+ \. (create|merge|refactor) /i;
+  return clause.test(code) ? "writes" : "reads";
+}
 
 /** quoteName returns a name as it is written in Cypher. */
 export const quoteName = (name: string) => (/^[\p{L}_][\p{L}\p{Nd}_]*$/u.test(name) ? name : `\`${name.replaceAll("`", "``")}\``);

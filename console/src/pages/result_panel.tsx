@@ -105,11 +105,15 @@ function PendingNotice({ change }: { change: PendingChange }) {
   const created = Object.keys(change.uids).length;
   return (
     <div class="notice" role="status">
-      <p>
-        This changes <b>{change.edges.toLocaleString("en")}</b> {change.edges === 1 ? "value or edge" : "values and edges"}
-        {change.predicates.length > 0 && ` of ${change.predicates.join(", ")}`}
-        {created > 0 && `, and adds ${created} ${created === 1 ? "node" : "nodes"}`}. Nothing is saved yet.
-      </p>
+      {change.changes ? (
+        <p>Nothing is saved yet ({change.changes}).</p>
+      ) : (
+        <p>
+          This changes <b>{change.edges.toLocaleString("en")}</b> {change.edges === 1 ? "value or edge" : "values and edges"}
+          {change.predicates.length > 0 && ` of ${change.predicates.join(", ")}`}
+          {created > 0 && `, and adds ${created} ${created === 1 ? "node" : "nodes"}`}. Nothing is saved yet.
+        </p>
+      )}
       <button class="run" onClick={() => void decide(true)}>
         Change data
       </button>
@@ -125,6 +129,7 @@ function ResultView({ run }: { run: Run }) {
   );
   if (view.value === "Plan") return <PlanView plan={run.plan!} goToLine={goToLine} />;
   const { data, plan, rows } = run.result!;
+  if (rows?.columns.length === 0) return null;
   if (rows) return <RowsView result={run.result!} rows={rows} />;
   if (view.value === "JSON") return <JSONView data={data} withUids={withUids} />;
   if (Object.values(data).every((list) => list.length === 0)) return <NothingFound result={run.result!} text={run.text} />;

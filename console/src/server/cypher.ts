@@ -1,7 +1,8 @@
 // Statements in Cypher.
 import { signal } from "../../lib/preact.js";
+import { effectOf } from "../cypher/read.ts";
 import { send, ServerError } from "./http.ts";
-import { maxResponseBytes, type QueryOptions, type Result, type Step } from "./query.ts";
+import { maxResponseBytes, type PendingChange, type QueryOptions, type Result, type Step } from "./query.ts";
 
 /** Rows is the result of a statement. A value that JSON lacks is an object with the key "$type". */
 export interface Rows {
@@ -19,23 +20,44 @@ interface Operator {
 
 interface Response {
   data: Rows;
-  extensions: { server_latency?: { total_ns?: number }; profile?: Operator[]; explain?: Operator[]; warnings?: string[] };
+  extensions: {
+    server_latency?: { total_ns?: number };
+    profile?: Operator[];
+    explain?: Operator[];
+    warnings?: string[];
+    counters?: Record<string, number>;
+    txn: { start_ts: number; hash?: string };
+  };
 }
 
-/** runCypher runs a statement. The values of its parameters are JSON or texts. */
-export async function runCypher(text: string, options: QueryOptions = {}): Promise<Result> {
+/** runCypher runs a statement. The values of its parameters are JSON or texts. If it writes, the result has its pending change. */
+export async function runCypher(text: string, options: QueryOptions = {}): Promise<Result & { pending?: PendingChange }> {
   const parameters = Object.entries(options.values ?? {}).map(([name, v]) => `${JSON.stringify(name.slice(1))}:${parameterJSON(name, v)}`);
+  const effect = options.explain ? "reads" : effectOf(text);
+  const mode = { reads: "ro=true", writes: "commitNow=false", commits: "commitNow=true" }[effect];
   const { data, extensions } = await send<Response>(
-    `/cypher?ro=true&${options.explain ? "explain" : "profile"}=true&response-size=${maxResponseBytes}`,
+    `/cypher?${mode}&${options.explain ? "explain" : "profile"}=true&response-size=${maxResponseBytes}`,
     { type: "application/json", body: `{"query":${JSON.stringify(text)},"parameters":{${parameters.join()}}}`, signal: options.signal },
   ).catch(withoutExcerpt);
+  const { txn, counters, warnings = [] } = extensions;
+  const changes =
+    counters &&
+    (Object.entries(counters)
+      .map(([name, n]) => `${name.replace("-", " ")}: ${n}`)
+      .join(", ") ||
+      "no changes");
   return {
     data: {},
     rows: data,
     milliseconds: (extensions.server_latency?.total_ns ?? 0) / 1e6,
     plan: stepsOf(extensions.profile ?? extensions.explain ?? []),
     unknownPredicates: [],
-    warnings: extensions.warnings ?? [],
+    warnings,
+    changes,
+    pending:
+      effect === "writes"
+        ? { startTs: txn.start_ts, hash: txn.hash ?? "", keys: [], preds: [], predicates: [], edges: 0, uids: {}, warnings, changes }
+        : undefined,
   };
 }
 

@@ -24,6 +24,7 @@ export interface Step {
 export interface Result {
   data: Record<string, Node[]>;
   rows?: Rows; // replaces data for Cypher
+  changes?: string; // the counters of Cypher
   milliseconds: number; // on the server
   plan: Step[];
   unknownPredicates: string[];
@@ -87,6 +88,7 @@ export interface PendingChange {
   preds: string[];
   predicates: string[]; // that it changes
   edges: number; // values and edges that it changes
+  changes?: string; // replaces predicates, edges and uids for Cypher
   uids: Record<string, string>; // of new nodes, by name
   warnings: string[];
 }

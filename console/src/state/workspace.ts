@@ -87,15 +87,17 @@ export async function run(explain = false): Promise<void> {
   runs.value = { ...runs.value, [id]: { text, result: last?.result, plan: last?.plan, started: Date.now(), abort } };
   const execute = isCypher(text) ? runCypher : runQuery;
   try {
-    if (isMutation(text)) {
+    if (!isCypher(text) && isMutation(text)) {
       set({ pending: await prepareChange(text, abort.signal) });
     } else if (isCypher(text) && isExplained(text)) {
       set({ result: undefined, plan: (await execute(text, { values, explain: true, signal: abort.signal })).plan });
     } else if (explain) {
       set({ plan: (await execute(text, { values, explain, signal: abort.signal })).plan });
     } else {
-      const result = await execute(text, { values, signal: abort.signal });
-      set({ result, plan: result.plan });
+      const result: Result & Pick<Run, "pending"> = await execute(text, { values, signal: abort.signal });
+      const isSaved = result.changes && !result.pending;
+      set({ result, plan: result.plan, pending: result.pending, message: isSaved ? `Saved (${result.changes}).` : undefined });
+      if (isSaved) void loadSchema();
       void remember({ text, values, milliseconds: result.milliseconds });
     }
   } catch (error) {

@@ -55,5 +55,20 @@ test("Cypher is completed and run, and gives a graph, a table, a plan or a marke
   await page.getByRole("button", { name: "Go to line 2" }).waitFor();
   assert.equal(await page.locator(".cm-lintRange-error").innerText(), "flim");
   await visitor.picture("cypher-error");
+
+  await write("CREATE (n:Note {text: 'draft'}) RETURN n");
+  for (const [button, message] of [
+    ["Discard", "Nothing was changed."],
+    ["Change data", "Saved."],
+  ] as const) {
+    await page.getByRole("button", { name: /^Preview/ }).click();
+    await page.getByText("nodes created: 1").waitFor();
+    await visitor.picture("cypher-write");
+    await page.getByRole("button", { name: button }).click();
+    await page.getByText(message).waitFor();
+  }
+  await write("MATCH (n:Note) CALL (n) { DELETE n } IN TRANSACTIONS");
+  await page.keyboard.press("Control+Enter");
+  await page.getByText("Saved (nodes deleted: 1).").waitFor();
   await visitor.close();
 });
