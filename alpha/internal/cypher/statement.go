@@ -90,10 +90,9 @@ func (s *statement) chooseOptions(o *transaction.Options) error {
 	o.Writes, o.Commits, o.HasSteps = true, o.Commits || s.req.CommitsWrites, s.effects.commits
 	s.isAlone = o.Commits && o.StartTs == 0
 	switch {
-	case o.AsOf != 0 || o.BestEffort:
-		return status.New(status.AccessMode, "the statement writes, so it cannot have as-of or best-effort")
-	case o.ReadOnly:
-		return status.New(status.AccessMode, "the statement writes, but its transaction is read-only: send it in one that may write")
+	case o.ReadOnly || o.AsOf != 0 || o.BestEffort:
+		return status.New(status.AccessMode, "the statement writes, but its transaction is read-only: "+
+			"send it in one that may write, without as-of and best-effort")
 	case s.req.WriteRefusal != "":
 		return status.New(status.AccessMode, "%s", s.req.WriteRefusal)
 	case s.effects.commits && !s.isAlone:

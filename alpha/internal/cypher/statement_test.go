@@ -207,7 +207,7 @@ RETURN 1 / 0 => ArithmeticError: / by zero
 RETURN $x => ParameterMissing: the request has no value for the parameter $x
 MATCH (person) RETURN persn => SyntaxError: the variable persn is not defined: did you mean person?
 MATCH (n) RETRUN n => SyntaxError: unexpected RETRUN: did you mean RETURN?
-MATCH (n) SET n.a = 1 => AccessMode: the statement writes, but its transaction is read-only
+MATCH (n) SET n.a = 1 => AccessMode: the statement writes, but its transaction is read-only: send it in one that may write, without as-of and best-effort
 `
 
 // Statements have the expected answers, with all rewrites and with none, and with batches of one row.
