@@ -132,7 +132,8 @@ func (e *expansion) appendSealed(batch []task.Task, companion graph.Predicate, n
 	if len(nodes) == 0 {
 		return batch
 	}
-	if e.b.sealer().SealOutgoing(companion, nodes); !e.schema.Has(companion) {
+	e.b.sealer().SealOutgoing(companion, nodes)
+	if !e.schema.Has(companion) {
 		return batch
 	}
 	facets := &task.Facets{Keys: []string{schema.OtherEndFacet(companion.Name)}, Filter: filter}
@@ -187,7 +188,8 @@ func (d *furtherDeleter) deleteIfLost(companion graph.Predicate, node, relations
 	d.isDeleted[relationship], d.implied.hasFurther = true, true
 	from, to := schema.Companions(p)
 	for _, x := range []graph.Edge{{Subject: start, Predicate: from.Name}, {Subject: end, Predicate: to.Name}} {
-		if x.Op, x.Object = graph.Delete, relationship; x.Subject == 0 || !d.schema.Has(x.Predicate) {
+		x.Op, x.Object = graph.Delete, relationship
+		if x.Subject == 0 || !d.schema.Has(x.Predicate) {
 			continue
 		}
 		if err := d.addImplied(x); err != nil {

@@ -167,7 +167,8 @@ func (p *parser) namedOptions(n *Named) error {
 func checkNamed(t *Type) error {
 	for _, n := range t.Named {
 		if t.lacksRuleOf(n) {
-			return fmt.Errorf("type %s has the constraint %s, but not %s: add the directive, or remove the constraint with DROP CONSTRAINT in Cypher",
+			return fmt.Errorf("type %s has the constraint %s, but not %s: add the directive, "+
+				"or remove the constraint with DROP CONSTRAINT in Cypher",
 				t.Name, n.Name, appendUnique(nil, n.Fields))
 		}
 	}
@@ -216,7 +217,8 @@ func (r *reader) named() (list []Named) {
 			key := r.text()
 			n.Options[key] = r.text()
 		}
-		if list = append(list, n); len(n.Fields) == 0 || !slices.Contains(namedKinds(), n.Kind) {
+		list = append(list, n)
+		if len(n.Fields) == 0 || !slices.Contains(namedKinds(), n.Kind) {
 			r.fail("@named without fields, or of an unknown kind")
 			break
 		}

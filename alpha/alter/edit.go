@@ -62,8 +62,8 @@ func (a *Alterer) waitForOthers(ctx context.Context, ns graph.Namespace) error {
 	return ErrStale
 }
 
-// EditTypes is like Edit for a change of only types. It checks neither their fields nor the data, and leaves all epochs as they are, so open
-// transactions continue.
+// EditTypes is like Edit for a change of only types. It checks neither their fields nor the data, and leaves all epochs as they are, so
+// open transactions continue.
 func (a *Alterer) EditTypes(ctx context.Context, ns graph.Namespace, edit Edit) error {
 	return a.repeatEdit(ctx, ns, edit, func(update schema.Update, b basis) error {
 		r := &pb.AlterRequest{IfTypes: b.condition(update)}
@@ -106,11 +106,13 @@ func (b basis) condition(update schema.Update) *pb.TypeCondition {
 	for i := 0; i < len(update.Types) && update.IsEdit; i++ {
 		c.Whole = append(c.Whole, update.Types[i].Name)
 	}
-	c.Digest = schema.TypeDigest(b.schema.In(&schema.View{Namespace: ns}).Types(), func(name string) bool { return slices.Contains(c.Whole, name) })
+	all := b.schema.In(&schema.View{Namespace: ns}).Types()
+	c.Digest = schema.TypeDigest(all, func(name string) bool { return slices.Contains(c.Whole, name) })
 	return c
 }
 
-// hasSamePredicates reports whether the predicates of an update are still defined as in the basis. Zero notices later changes by the epochs.
+// hasSamePredicates reports whether the predicates of an update are still defined as in the basis. Zero notices later changes by the
+// epochs.
 func (b basis) hasSamePredicates(now schema.Snapshot, update schema.Update) bool {
 	return !slices.ContainsFunc(update.Predicates, func(p *schema.Predicate) bool {
 		old, existed := b.schema.Predicate(p.Name)

@@ -103,7 +103,8 @@ func (b *builder) compileAnyEq() (condition, error) {
 			}
 			var f candidates
 			var err error
-			if budget := unlimited; r.first != r.last {
+			budget := unlimited
+			if r.first != r.last {
 				f, _, err = b.within(ctx, k, "", span{lo: r.first, hi: r.last}, &budget)
 			} else {
 				f.matches, err = b.r.intersectTokens(b.p, k, "", []string{tok.TokenOfKey(r.first)}, b.page)

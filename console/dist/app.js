@@ -487,8 +487,8 @@ F("p",{class:"dim"},r?.types.join(", ")||Ne(n)," ",F("code",null,n.uid)),F("dl",
 a),F("dd",{title:J(i)},Array.isArray(i)?i.map(J).join(", "):J(i))))),F("ul",null,r?.edges.map(([a,i])=>{let l=e.shown(n.uid,a);return F("li",null,F("button",{class:"\
 mono",disabled:l>=i,onClick:()=>o(e.expand(n.uid,a))},a),F("span",null,l>0&&l<i?`${l} of ${i}`:i.toLocaleString("en")))})),s&&F("button",{class:"framed",onClick:()=>o(
 e.connect())},"How is it connected to ",s.label,"?"),F("footer",null,F("button",{onClick:()=>o(e.expand(n.uid))},"Expand ",F("kbd",null,"E")),F("button",{onClick:()=>e.
-hide(n.uid)},"Hide ",F("kbd",null,"H")),F("button",{onClick:()=>D("data",{node:n.uid})},"Edit")))}import{computed as Xo,signal as Lr}from"../lib/preact.js";import{signal as Hl}from"../lib/preact.js";async function Ko(e,t={}){let n=Object.entries(t.values??{}).map(([u,m])=>`${JSON.stringify(u.slice(1))}:${Ql(u,m)}`),r=t.explain?"reads":an(e),s={reads:"ro=tru\
-e",writes:"commitNow=false",commits:"commitNow=true"}[r],{data:o,extensions:a}=await h(`/cypher?${s}&${t.explain?"explain":"profile"}=true&response-size=${or}`,
+hide(n.uid)},"Hide ",F("kbd",null,"H")),F("button",{onClick:()=>D("data",{node:n.uid})},"Edit")))}import{computed as Xo,signal as Lr}from"../lib/preact.js";import{signal as Hl}from"../lib/preact.js";async function Ko(e,t={}){let n=Object.entries(t.values??{}).map(([u,m])=>`${JSON.stringify(u.slice(1))}:${Ql(u,m)}`),r=t.explain?"reads":t.effect??"reads",s={reads:"\
+ro=true",writes:"commitNow=false",commits:"commitNow=true"}[r],{data:o,extensions:a}=await h(`/cypher?${s}&${t.explain?"explain":"profile"}=true&response-size=${or}`,
 {type:"application/json",body:`{"query":${JSON.stringify(e)},"parameters":{${n.join()}}}`,signal:t.signal}).catch(Vl),{txn:i,counters:l,warnings:c=[]}=a,d=l&&(Object.
 entries(l).map(([u,m])=>`${u.replace("-"," ")}: ${m}`).join(", ")||"no changes");return{data:{},rows:o,milliseconds:(a.server_latency?.total_ns??0)/1e6,plan:Rr(
 a.profile??a.explain??[]),unknownPredicates:[],warnings:c,changes:d,pending:r==="writes"?{startTs:i.start_ts,hash:i.hash??"",keys:[],preds:[],predicates:[],edges:0,
@@ -506,8 +506,8 @@ r=>r.id===e);H.value=t.length>0?t:[{id:e+1,text:"",values:{}}],Be.value===e&&(Be
 let{id:t,text:n}=X.value;if(n.trim()==="")return;let r=Kl(X.value),s=new AbortController,o=Oe.value[t];o?.abort?.abort();let a=l=>{Oe.value[t]?.abort===s&&(Oe.value=
 {...Oe.value,[t]:{...Oe.value[t],abort:void 0,started:void 0,...l}})};o?.pending&&ar(o.pending,!1).catch(()=>{}),Oe.value={...Oe.value,[t]:{text:n,result:o?.result,
 plan:o?.plan,started:Date.now(),abort:s}};let i=z(n)?Ko:re;try{if(!z(n)&&dn(n))a({pending:await Rs(n,s.signal)});else if(z(n)&&Xn(n))a({result:void 0,plan:(await i(
-n,{values:r,explain:!0,signal:s.signal})).plan});else if(e)a({plan:(await i(n,{values:r,explain:e,signal:s.signal})).plan});else{let l=await i(n,{values:r,signal:s.
-signal}),c=l.changes&&!l.pending;a({result:l,plan:l.plan,pending:l.pending,message:c?`Saved (${l.changes}).`:void 0}),c&&he(),dr({text:n,values:r,milliseconds:l.
+n,{values:r,explain:!0,signal:s.signal})).plan});else if(e)a({plan:(await i(n,{values:r,explain:e,signal:s.signal})).plan});else{let l=await i(n,{values:r,effect:an(
+n),signal:s.signal}),c=l.changes&&!l.pending;a({result:l,plan:l.plan,pending:l.pending,message:c?`Saved (${l.changes}).`:void 0}),c&&he(),dr({text:n,values:r,milliseconds:l.
 milliseconds})}}catch(l){if(s.signal.aborted){a({});return}a({error:l}),dr({text:n,values:r,error:l.message})}}async function Ar(e){let{id:t}=X.value,{pending:n,
 ...r}=me.value;if(!n)return;let s=o=>Oe.value={...Oe.value,[t]:{...r,...o}};try{await ar(n,e);let o=Object.values(n.uids);s({message:e?o.length>0?`Saved. New no\
 des: ${o.slice(0,5).join(", ")}${o.length>5?" \u2026":""}`:"Saved.":"Nothing was changed."}),e&&await he()}catch(o){s({error:o})}}var ta=()=>me.value.abort?.abort();

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 // NeedsAny reports whether id is a type of values that no predicate can have. Such values fit only into a predicate of the type Any, and

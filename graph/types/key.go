@@ -102,7 +102,8 @@ func appendKeyText(dst []byte, text string, isElement bool) []byte {
 		return append(dst, text...)
 	}
 	for i := range len(text) {
-		if dst = append(dst, text[i]); text[i] == 0 {
+		dst = append(dst, text[i])
+		if text[i] == 0 {
 			dst = append(dst, 1)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 const secondsPerDay = 86_400

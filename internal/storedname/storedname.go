@@ -8,8 +8,6 @@ import (
 	"net/url"
 	"strings"
 	"unicode/utf8"
-
-	"dragg/graph"
 )
 
 // If a name is both a key and a type of relationships, the predicate of its later use has one of these suffixes.
@@ -17,6 +15,9 @@ const (
 	ValueSuffix = "%value"
 	EdgeSuffix  = "%edge"
 )
+
+// reserved is graph.Reserved.
+const reserved = "dgraph."
 
 // Of returns the name of the predicate or type for a name of Cypher.
 func Of(name string) string {
@@ -40,7 +41,7 @@ func Name(stored string) string {
 // OfFacet returns the key of the facet for a property of a relationship. A facet can have any key, but those that begin with dgraph. are
 // reserved. Such a key gets a percent sign in front.
 func OfFacet(key string) string {
-	if strings.HasPrefix(strings.TrimLeft(key, "%"), graph.Reserved) {
+	if strings.HasPrefix(strings.TrimLeft(key, "%"), reserved) {
 		return "%" + key
 	}
 	return key
@@ -67,7 +68,7 @@ func refuses(r rune) bool {
 }
 
 func isReserved(name string) bool {
-	return name == "uid" || len(name) >= len(graph.Reserved) && strings.EqualFold(name[:len(graph.Reserved)], graph.Reserved)
+	return name == "uid" || len(name) >= len(reserved) && strings.EqualFold(name[:len(reserved)], reserved)
 }
 
 func nameOf(stored string) string {

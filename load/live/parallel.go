@@ -32,7 +32,8 @@ func (l *loader) findPairs(ctx context.Context, p *part) error {
 		if !def.IsUID() || !def.List || schema.IsReserved(name) {
 			continue
 		}
-		if p.pairs[name] = (pairs{}); isNewDatabase {
+		p.pairs[name] = pairs{}
+		if isNewDatabase {
 			continue
 		}
 		if err := l.readPairs(ctx, name, p.pairs[name]); err != nil {
@@ -64,7 +65,8 @@ func (l *loader) readPairs(ctx context.Context, name string, all pairs) error {
 			for _, end := range start.Ends {
 				all[[2]graph.UID{parseUID(start.UID), parseUID(end.UID)}] = struct{}{}
 			}
-			if starts = append(starts, node{start.UID}); len(start.Ends) == endsPerPage {
+			starts = append(starts, node{start.UID})
+			if len(start.Ends) == endsPerPage {
 				full = append(full, node{start.UID}, start.Ends[endsPerPage-1])
 			}
 		}

@@ -18,9 +18,7 @@ import (
 
 // result is a statement with the rows that the client has not read. The statement runs only during a call of advance or abandon.
 type result struct {
-	port          *port
 	session       *session
-	tx            *explicitTx // nil if the statement is its own transaction
 	ctx           context.Context
 	sender        access.Identity
 	request       cypher.Request
@@ -81,14 +79,14 @@ func (r *result) execute() {
 	defer func() {
 		r.isDone = true
 		if cause := recover(); cause != nil {
-			r.port.logPanic(cause)
+			r.session.port.logPanic(cause)
 			r.err = status.New(status.ExecutionFailed, "internal error: %v", cause)
 		}
 	}()
-	r.summary, r.err = r.port.cfg.Statements.Run(r.ctx, r.sender, &r.request, r)
+	r.summary, r.err = r.session.port.cfg.Statements.Run(r.ctx, r.sender, &r.request, r)
 	switch {
-	case r.err == nil && r.tx != nil && !r.isAbandoned:
-		r.tx.continueAfter(r)
+	case r.err == nil && !r.isAbandoned && r.session.tx != nil:
+		r.session.tx.continueAfter(r)
 	case r.err != nil && r.isHeld:
 		r.records.clear()
 	}
@@ -98,7 +96,7 @@ func (r *result) execute() {
 func (r *result) Hold() error {
 	r.isHeld = true
 	r.records.clear()
-	if r.tx != nil {
+	if r.session.tx != nil {
 		return nil
 	}
 	return r.session.beginCommit()
@@ -176,6 +174,6 @@ func (r *result) outcome() (isDone bool, err error) {
 // requests, so that the rest remains for work that cannot wait.
 func (r *result) canRunAhead() bool {
 	isDone, _ := r.outcome()
-	budget := r.port.cfg.Executor.RequestMemory()
+	budget := r.session.port.cfg.Executor.RequestMemory()
 	return !isDone && r.records.unread() < maxAheadBytes && budget.Used() < budget.Limit()/4
 }

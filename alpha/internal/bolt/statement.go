@@ -51,12 +51,12 @@ func (s *session) runStatement(in *input, text string, parameters, extra value.V
 	t.options.Limits.Timeout = access.Lowest(t.options.Limits.Timeout, t.timeout)
 	t.options.Memory, in.memory = in.memory, nil
 	r := &result{
-		port: s.port, session: s, ctx: in.ctx, sender: sender, request: cypher.Request{Text: text, Parameters: parameters, Options: t.options},
+		session: s, ctx: in.ctx, sender: sender, request: cypher.Request{Text: text, Parameters: parameters, Options: t.options},
 		database: t.database, notifications: t.notifications, began: time.Now(),
 	}
 	r.request.AlterRefusal = s.login.tokenRefusal
 	if s.tx != nil {
-		r.tx, r.request.TransactionTime = s.tx, s.tx.began
+		r.request.TransactionTime = s.tx.began
 	}
 	s.openResult(r)
 	r.advance()

@@ -77,7 +77,7 @@ func (t *explicitTx) continueAfter(r *result) {
 	if !r.summary.Writes {
 		return
 	}
-	ctx, cfg, sender := context.WithoutCancel(r.ctx), &r.port.cfg, r.sender
+	ctx, cfg, sender := context.WithoutCancel(r.ctx), &r.session.port.cfg, r.sender
 	t.abort = func() {
 		ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 		defer cancel()

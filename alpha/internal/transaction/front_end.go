@@ -28,7 +28,8 @@ func (t *Txn) Sealer() mutation.Sealer { return &t.reads }
 // HasSites reports whether the cluster is a site.
 func (t *Txn) HasSites() bool { return t.runner.replica.Shard.State().Site() != nil }
 
-// Define adds predicates to the schema, as their first use in a write does. It has no effect if another request has just defined one of them.
+// Define adds predicates to the schema, as their first use in a write does. It has no effect if another request has just defined one of
+// them.
 func (t *Txn) Define(ctx context.Context, defs []*schema.Predicate) error {
 	r := t.runner.replica
 	for _, def := range defs {

@@ -1,6 +1,5 @@
 // Statements in Cypher.
 import { signal } from "../../lib/preact.js";
-import { effectOf } from "../cypher/read.ts";
 import { send, ServerError } from "./http.ts";
 import { maxResponseBytes, type PendingChange, type QueryOptions, type Result, type Step } from "./query.ts";
 
@@ -33,7 +32,7 @@ interface Response {
 /** runCypher runs a statement. The values of its parameters are JSON or texts. If it writes, the result has its pending change. */
 export async function runCypher(text: string, options: QueryOptions = {}): Promise<Result & { pending?: PendingChange }> {
   const parameters = Object.entries(options.values ?? {}).map(([name, v]) => `${JSON.stringify(name.slice(1))}:${parameterJSON(name, v)}`);
-  const effect = options.explain ? "reads" : effectOf(text);
+  const effect = options.explain ? "reads" : (options.effect ?? "reads");
   const mode = { reads: "ro=true", writes: "commitNow=false", commits: "commitNow=true" }[effect];
   const { data, extensions } = await send<Response>(
     `/cypher?${mode}&${options.explain ? "explain" : "profile"}=true&response-size=${maxResponseBytes}`,

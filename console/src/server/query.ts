@@ -47,6 +47,7 @@ interface Response {
 export const maxResponseBytes = 16 << 20;
 
 export interface QueryOptions {
+  effect?: "reads" | "writes" | "commits"; // of a Cypher statement; the default permits no write
   values?: Record<string, string>; // of the variables, by name with "$"
   explain?: boolean; // returns only the plan
   timeout?: string; // such as "2s"

@@ -1,6 +1,6 @@
 // The open queries, their results, and how they are kept.
 import { computed, signal } from "../../lib/preact.js";
-import { isCypher, isExplained } from "../cypher/read.ts";
+import { effectOf, isCypher, isExplained } from "../cypher/read.ts";
 import { runCypher } from "../server/cypher.ts";
 import { isMutation, parametersOf, titleOf } from "./language.ts";
 import { remember } from "./history.ts";
@@ -94,7 +94,7 @@ export async function run(explain = false): Promise<void> {
     } else if (explain) {
       set({ plan: (await execute(text, { values, explain, signal: abort.signal })).plan });
     } else {
-      const result: Result & Pick<Run, "pending"> = await execute(text, { values, signal: abort.signal });
+      const result: Result & Pick<Run, "pending"> = await execute(text, { values, effect: effectOf(text), signal: abort.signal });
       const isSaved = result.changes && !result.pending;
       set({ result, plan: result.plan, pending: result.pending, message: isSaved ? `Saved (${result.changes}).` : undefined });
       if (isSaved) void loadSchema();

@@ -17,5 +17,6 @@ func OtherNode(q *nquad.Quad) (nquad.Node, bool) {
 	}
 	digits := strings.LastIndexByte(q.Subject.Name, 'x') + 1
 	_, err := strconv.ParseUint(q.Subject.Name[digits:], 16, 64)
-	return nquad.Node{Kind: q.Subject.Kind, Name: q.Subject.Name[:digits] + strconv.FormatUint(uint64(u), 16)}, u != 0 && digits > 0 && err == nil
+	return nquad.Node{Kind: q.Subject.Kind, Name: q.Subject.Name[:digits] + strconv.FormatUint(uint64(u), 16)},
+		u != 0 && digits > 0 && err == nil
 }

@@ -9,7 +9,7 @@ import (
 
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 // AppendInt appends an integer in its shortest form.

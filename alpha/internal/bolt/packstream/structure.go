@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"dragg/alpha/internal/cypher/value"
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 // fieldKinds has the kinds of the fields of each structure that a client may send.

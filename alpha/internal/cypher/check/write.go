@@ -86,7 +86,8 @@ func (c *checker) create(clause *syntax.Create) {
 // boundNode checks a node of CREATE or MERGE whose variable already exists.
 func (c *checker) boundNode(n *syntax.Node, path *syntax.Path) {
 	if n.Labels != nil || n.Properties != nil || len(path.Links) == 0 {
-		c.failAt(n.Variable.Pos, "the variable %s is already defined: choose another name for a new node, or change this one with SET", n.Variable)
+		c.failAt(n.Variable.Pos, "the variable %s is already defined: choose another name for a new node, or change this one with SET",
+			n.Variable)
 	}
 }
 

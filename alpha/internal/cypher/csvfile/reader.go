@@ -1,7 +1,7 @@
 // Package csvfile opens and reads the files of LOAD CSV.
 //
-// Its dialect is the one that statements for Neo4j expect, and differs from that of dragg live: an empty field is null unless it has quotes,
-// nothing is trimmed or converted, and a backslash also escapes a quote.
+// Its dialect is the one that statements for Neo4j expect, and differs from that of dragg live: an empty field is null unless it has
+// quotes, nothing is trimmed or converted, and a backslash also escapes a quote.
 package csvfile
 
 import (

@@ -13,8 +13,8 @@ import (
 // Merge extends each row by the matches of a pattern, and creates the pattern if there is none.
 //
 // A row also matches what earlier rows have created. For a pattern with at most one relationship, these are exactly the earlier rows with
-// the same values, so one search serves the whole batch. Otherwise, and if ON CREATE or ON MATCH may change what the pattern compares, Merge
-// treats one row at a time.
+// the same values, so one search serves the whole batch. Otherwise, and if ON CREATE or ON MATCH may change what the pattern compares,
+// Merge treats one row at a time.
 type Merge struct {
 	Pattern
 	// Values are computed first. The pattern uses their variables, so that the search and the creation have the same values.

@@ -7,7 +7,7 @@ import (
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/syntax"
 	"dragg/alpha/internal/cypher/value"
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 func durationFunctions() []*Function {

@@ -159,7 +159,8 @@ func (p *planner) addNew(pattern *exec.Pattern, path *syntax.Path, defines []int
 		if link.Direction == syntax.Incoming {
 			start, end = end, start
 		}
-		pattern.Elements = append(pattern.Elements, exec.Element{Element: &link.Element, Start: start, End: end, StartLabels: p.Slots[start].Labels})
+		e := exec.Element{Element: &link.Element, Start: start, End: end, StartLabels: p.Slots[start].Labels}
+		pattern.Elements = append(pattern.Elements, e)
 	}
 	if whole.Slot != 0 {
 		pattern.Paths = append(pattern.Paths, whole)
@@ -189,7 +190,8 @@ func (p *pipeline) merge(c *syntax.Merge) {
 	inner.match(c.Match, false)
 	op.Match = inner.plan
 	p.addNew(&op.Pattern, path, c.Match.Defines)
-	step := p.add(op, "Merge", p.names(c.Match.Defines...), slices.Concat(expressionsOf(op.Values), changeExprs(c.OnCreate), changeExprs(c.OnMatch))...)
+	exprs := slices.Concat(expressionsOf(op.Values), changeExprs(c.OnCreate), changeExprs(c.OnMatch))
+	step := p.add(op, "Merge", p.names(c.Match.Defines...), exprs...)
 	step.Inner = append(step.Inner, op.Match)
 }
 

@@ -20,7 +20,7 @@ import (
 	"dragg/alpha/internal/cypher/value"
 	"dragg/alpha/internal/transaction"
 	"dragg/graph"
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 // client sends statements to Dragg or Neo4j with Neo4j's driver.

@@ -135,7 +135,8 @@ func (in *interpreter) change(changes []*syntax.Change, r row) {
 
 // update makes a change, which sets some properties.
 func (g *Graph) update(target value.Value, c *syntax.Change, keys []string, values []value.Value) {
-	if oldKeys, old := target.Properties().Entries(); c.Op != syntax.ReplaceProperties {
+	oldKeys, old := target.Properties().Entries()
+	if c.Op != syntax.ReplaceProperties {
 		keys, values = slices.Concat(oldKeys, keys), slices.Concat(old, values)
 	}
 	properties := withoutNulls(value.OfMap(keys, values))

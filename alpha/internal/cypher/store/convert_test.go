@@ -9,8 +9,8 @@ import (
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
+	"dragg/graph/temporal"
 	"dragg/graph/types"
-	"dragg/internal/temporal"
 )
 
 func propertyValues(t *testing.T) []value.Value {

@@ -109,12 +109,13 @@ func (g *Graph) deleteOwned(nodes []graph.UID, detaches bool) error {
 		return nil
 	}
 	var owned []graph.UID
+	all := nquad.Node{Kind: nquad.Star}
 	step := mutation.Step{CheckImplied: func(implied *mutation.Implied) error {
 		owned = implied.Owned
 		return nil
 	}}
 	for _, u := range nodes {
-		step.Delete = append(step.Delete, nquad.Quad{Subject: named(u), Predicate: "*", StarPredicate: true, Object: nquad.Node{Kind: nquad.Star}})
+		step.Delete = append(step.Delete, nquad.Quad{Subject: named(u), Predicate: "*", StarPredicate: true, Object: all})
 	}
 	if err := g.write([]mutation.Step{step}, nil); err != nil {
 		return err

@@ -154,7 +154,8 @@ func Order(a, b Value) int {
 	case Relationship:
 		startA, endA := a.Ends()
 		startB, endB := b.Ends()
-		return cmp.Or(cmp.Compare(startA, startB), cmp.Compare(endA, endB), strings.Compare(a.Type(), b.Type()), cmp.Compare(a.Further(), b.Further()))
+		return cmp.Or(cmp.Compare(startA, startB), cmp.Compare(endA, endB), strings.Compare(a.Type(), b.Type()), cmp.Compare(a.Further(),
+			b.Further()))
 	case List, Path:
 		return slices.CompareFunc(a.List(), b.List(), Order)
 	case Map:

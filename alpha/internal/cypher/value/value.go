@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unsafe"
 
-	"dragg/internal/temporal"
+	"dragg/graph/temporal"
 )
 
 // Value is a value of any kind. The zero Value is null. The operator == reports whether two values are the same in memory; use Equal to
