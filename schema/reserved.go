@@ -37,7 +37,9 @@ func IsReserved(name string) bool {
 }
 
 // IsOfSystem reports whether a predicate or type is reserved, and is not one of the forms in which Cypher stores the data of clients.
-func IsOfSystem(name string) bool { return IsReserved(name) && name != UnlabeledType && !IsCompanion(name) }
+func IsOfSystem(name string) bool {
+	return IsReserved(name) && name != UnlabeledType && !IsCompanion(name)
+}
 
 // Reserved returns the built-in predicates and types. They are the initial schema, and also the schema after all data is
 // dropped.

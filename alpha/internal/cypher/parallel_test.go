@@ -105,7 +105,8 @@ func TestDeletionSealsCompanions(t *testing.T) {
 	t.Parallel()
 	d := embedded.ForTest(t)
 	for _, c := range []struct{ deletion, addition string }{
-		{"<0x1> <PAID> <0x2> .", further(1, "PAID", 2, 99)}, {"* * <0x2> .", further(5, "PAID", 2, 99)},
+		{"<0x1> <PAID> <0x2> .", further(1, "PAID", 2, 99)},
+		{"* * <0x2> .", further(5, "PAID", 2, 99)},
 		{"<0x4> <HAS> <0x2> .", further(4, "HAS", 2, 99)},
 	} {
 		for first := range 2 {
