@@ -72,7 +72,8 @@ func (s *statement) changeSchema(ctx context.Context) error {
 	return nil
 }
 
-// ofViolation gives the error of a write its code if it has violated a constraint. Libraries look for the words "already exists with label".
+// ofViolation gives the error of a write its code if it has violated a constraint. Libraries look for the words
+// "already exists with label".
 func ofViolation(err error) error {
 	d, ok := errors.AsType[*mutation.DuplicateError](err)
 	if !ok {

@@ -77,7 +77,8 @@ func (c *Command) Change(g *store.Graph) (*Change, error) {
 }
 
 func (ch *Change) notify(code status.Code, format string, args ...any) {
-	ch.Notifications = append(ch.Notifications, status.Notification{Code: code, Message: fmt.Sprintf(format, args...), Offset: status.NoOffset})
+	n := status.Notification{Code: code, Message: fmt.Sprintf(format, args...), Offset: status.NoOffset}
+	ch.Notifications = append(ch.Notifications, n)
 }
 
 func (x *Index) describe() string {
@@ -93,7 +94,8 @@ func (c *Command) declaration(g *store.Graph) (*Index, error) {
 	x.Labels = slices.Sorted(slices.Values(c.Labels))
 	switch {
 	case c.IsConstraint && c.Kind != schema.NamedUnique:
-		return nil, status.New(CreationFailed, "%s constraints are not supported: only IS UNIQUE is, and the application must check the rest", c.Kind)
+		return nil, status.New(CreationFailed,
+			"%s constraints are not supported: only IS UNIQUE is, and the application must check the rest", c.Kind)
 	case c.IsConstraint && c.IsForRelationships:
 		return nil, status.New(CreationFailed, "constraints on relationships are not supported: create them with MERGE, or use a node")
 	case x.isSearch() && c.IsForRelationships:

@@ -113,7 +113,9 @@ func (x *Index) Config() value.Value {
 		v := s.otherwise
 		if text, ok := x.Options[s.key]; ok {
 			n, _ := strconv.ParseInt(text, 10, 64)
-			v = map[value.Kind]value.Value{value.Int: value.OfInt(n), value.Bool: value.OfBool(text == "true"), value.String: value.OfString(text)}[s.kind]
+			v = map[value.Kind]value.Value{
+				value.Int: value.OfInt(n), value.Bool: value.OfBool(text == "true"), value.String: value.OfString(text),
+			}[s.kind]
 		}
 		if !v.IsNull() && x.IsDeclared() {
 			keys, values = append(keys, s.key), append(values, v)

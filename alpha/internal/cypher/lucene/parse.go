@@ -145,7 +145,8 @@ func (p *parser) clause(field string) (q *Query) {
 	}
 	switch {
 	case p.accept("("):
-		if q = p.group(field); !p.accept(")") {
+		q = p.group(field)
+		if !p.accept(")") {
 			p.fail(")")
 		}
 	case p.accept(`"`):
@@ -194,7 +195,8 @@ func (p *parser) until(end byte) (text string) {
 func (p *parser) number(otherwise float64) float64 {
 	rest := strings.TrimLeft(p.rest, "0123456789.")
 	n, err := strconv.ParseFloat(p.rest[:len(p.rest)-len(rest)], 64)
-	if p.rest = rest; err != nil {
+	p.rest = rest
+	if err != nil {
 		return otherwise
 	}
 	return n

@@ -1,7 +1,7 @@
 // Package lucene parses the queries of full-text indexes, in the classic syntax of Apache Lucene, and compares them with texts.
 //
-// A query is a list of clauses. A text matches if it has all required clauses and no forbidden one, and, without a required clause, at least
-// one of the others. AND makes its two neighbours required, so it has no precedence over OR. All functions are pure.
+// A query is a list of clauses. A text matches if it has all required clauses and no forbidden one, and, without a required clause, at
+// least one of the others. AND makes its two neighbours required, so it has no precedence over OR. All functions are pure.
 package lucene
 
 import (

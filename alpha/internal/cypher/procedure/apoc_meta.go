@@ -23,9 +23,9 @@ func metaProcedures() []*Procedure {
 			fields(list, "other", "otherLabels"), fields(text, "elementType")),
 	}, {
 		Name: "apoc.schema.nodes", Description: "Lists the indexes and constraints of nodes.", Args: config, Call: schemaNodes,
-		Results: slices.Concat(fields(text, "name"), fields(text|list, "label"), fields(list, "properties"), fields(text, "status", "type", "failure"),
-			fields(value.Floats, "populationProgress"), fields(number, "size"), fields(value.Floats, "valuesSelectivity"),
-			fields(text, "userDescription")),
+		Results: slices.Concat(fields(text, "name"), fields(text|list, "label"), fields(list, "properties"),
+			fields(text, "status", "type", "failure"), fields(value.Floats, "populationProgress"), fields(number, "size"),
+			fields(value.Floats, "valuesSelectivity"), fields(text, "userDescription")),
 	}, {
 		Name: "apoc.schema.properties.distinct", Description: "Returns the distinct values of a property in the nodes with a label.",
 		Args: fields(text, "label", "key"), Results: fields(list, "value"), Call: distinctProperty,
@@ -57,7 +57,8 @@ func metaData(c *Context, args []value.Value, emit Emit) error {
 	of, none, zero := value.OfString, value.OfList(nil), value.OfInt(0)
 	put := func(owner, key, typ, element string, l *linkSample) {
 		isOn := func(x *index.Index) bool {
-			return element == "node" && !x.IsForRelationships && (x.Labels == nil || slices.Contains(x.Labels, owner)) && slices.Contains(x.Keys(), key)
+			return element == "node" && !x.IsForRelationships && (x.Labels == nil || slices.Contains(x.Labels, owner)) &&
+				slices.Contains(x.Keys(), key)
 		}
 		isUnique := slices.ContainsFunc(indexes, func(x *index.Index) bool { return isOn(x) && x.IsConstraint() })
 		row := []value.Value{
@@ -131,8 +132,9 @@ func schemaNodes(c *Context, _ []value.Value, emit Emit) error {
 		if failure == "" {
 			failure = "NO FAILURE"
 		}
+		name := ":" + strings.Join(x.Labels, ",") + "(" + strings.Join(x.Keys(), ",") + ")"
 		for i := 0; i < len(kinds) && err == nil; i++ {
-			err = emit(of(":"+strings.Join(x.Labels, ",")+"("+strings.Join(x.Keys(), ",")+")"), label, value.OfStrings(x.Keys()), of(state), of(kinds[i]),
+			err = emit(of(name), label, value.OfStrings(x.Keys()), of(state), of(kinds[i]),
 				of(failure), value.OfFloat(100), value.OfInt(size), value.OfFloat(selectivity), of(x.Statement()))
 		}
 		if err != nil {

@@ -29,12 +29,14 @@ func writingProcedures() []*Procedure {
 		},
 		Call: mergeRelationship,
 	}, {
-		Name: "apoc.create.node", Description: "Creates a node.", Args: []Field{labels, arg("props", value.Maps)}, Results: node, Call: createNode,
+		Name: "apoc.create.node", Description: "Creates a node.", Args: []Field{labels, arg("props", value.Maps)}, Results: node,
+		Call: createNode,
 	}, {
 		Name: "apoc.create.relationship", Description: "Creates a relationship.", Results: rel, Call: createRelationship,
 		Args: []Field{arg("from", value.Nodes), typ, arg("props", value.Maps), arg("to", value.Nodes)},
 	}, {
-		Name: "apoc.create.addLabels", Description: "Adds labels to nodes.", Args: []Field{nodes, labels}, Results: node, Call: changeLabels(true),
+		Name: "apoc.create.addLabels", Description: "Adds labels to nodes.", Args: []Field{nodes, labels}, Results: node,
+		Call: changeLabels(true),
 	}, {
 		Name: "apoc.create.removeLabels", Description: "Removes labels from nodes.", Args: []Field{nodes, labels}, Results: node,
 		Call: changeLabels(false),
@@ -72,7 +74,8 @@ func uncounted(call func(*Context, []value.Value, Emit) error) func(*Context, []
 func labelsIn(list value.Value) ([]string, error) {
 	labels := make([]string, len(list.List()))
 	for i, v := range list.List() {
-		if labels[i] = v.Str(); v.Kind() != value.String || v.Str() == "" {
+		labels[i] = v.Str()
+		if v.Kind() != value.String || v.Str() == "" {
 			return nil, status.New(status.ProcedureFailed, "a label must be a string that is not empty, but is %.60s", v)
 		}
 	}
@@ -85,7 +88,8 @@ func checkIdentity(identity value.Value) error {
 	keys, values := identity.Entries()
 	for i, v := range values {
 		if _, err := store.Stored(v); err != nil || !value.Equal(v, v).IsTrue() {
-			return status.New(status.ProcedureFailed, "cannot merge by the property %.100s, because its value is %.40s: filter such rows", keys[i], v)
+			return status.New(status.ProcedureFailed,
+				"cannot merge by the property %.100s, because its value is %.40s: filter such rows", keys[i], v)
 		}
 	}
 	return nil
@@ -169,7 +173,8 @@ func findNodes(g *store.Graph, labels []string, properties value.Value) (found [
 		reads = append(reads, store.Read{Field: store.Field{Name: key}, Nodes: nodes})
 	}
 	for _, label := range labels {
-		reads, wanted = append(reads, store.Read{Field: store.Field{Name: label, IsLabel: true}, Nodes: nodes}), append(wanted, value.OfBool(true))
+		reads = append(reads, store.Read{Field: store.Field{Name: label, IsLabel: true}, Nodes: nodes})
+		wanted = append(wanted, value.OfBool(true))
 	}
 	if err := g.ReadFields(reads); err != nil {
 		return nil, err

@@ -56,7 +56,8 @@ func indexType(x *index.Index) string {
 
 // coverage returns the columns entityType, labelsOrTypes and properties.
 func coverage(x *index.Index) (entity, labels, keys value.Value) {
-	if entity = value.OfString("NODE"); x.IsForRelationships {
+	entity = value.OfString("NODE")
+	if x.IsForRelationships {
 		entity = value.OfString("RELATIONSHIP")
 	}
 	if x.Labels != nil {
@@ -129,7 +130,8 @@ func showConstraints(c *Context, args []value.Value, emit Emit) error {
 		}
 		entity, labels, keys := coverage(x)
 		_, options, statement := definition(x)
-		err := emit(indexID(x), value.OfString(x.Name), value.OfString("UNIQUENESS"), entity, labels, keys, owned, propertyType, options, statement)
+		err := emit(indexID(x), value.OfString(x.Name), value.OfString("UNIQUENESS"), entity, labels, keys, owned,
+			propertyType, options, statement)
 		if err != nil {
 			return err
 		}

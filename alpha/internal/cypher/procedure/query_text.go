@@ -149,7 +149,8 @@ func (s *textSearch) readParts() error {
 			if leaf.Field != "" && leaf.Field != f.Field.Name {
 				continue
 			}
-			if part.nodes = f.holders; leaf.Kind != lucene.Phrase {
+			part.nodes = f.holders
+			if leaf.Kind != lucene.Phrase {
 				part.weight = 1
 				continue
 			}

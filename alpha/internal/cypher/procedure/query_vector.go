@@ -128,7 +128,8 @@ func (s *vectorSearch) run() ([]hit, error) {
 	vector, _ := function.VectorOf(s.query)
 	t := task.Task{Kind: task.Nearest, Predicate: p.Name, Search: &task.VectorSearch{K: s.count, Vector: vector, MaxDistance: math.Inf(1)}}
 	hasIndex := p.Vector.Metric() == s.index.Metric()
-	if t.Root = true; hasIndex { // often all nodes with the property have the label, and listing them would cost more than the search
+	t.Root = true
+	if hasIndex { // often all nodes with the property have the label, and listing them would cost more than the search
 		if hits, isComplete, err := s.nearest(t); err != nil || isComplete {
 			return hits, err
 		}
@@ -137,7 +138,8 @@ func (s *vectorSearch) run() ([]hit, error) {
 	if err != nil || labeled.IsEmpty() {
 		return nil, err
 	}
-	if t.Root, t.Frontier = false, labeled.Slice(); hasIndex {
+	t.Root, t.Frontier = false, labeled.Slice()
+	if hasIndex {
 		if hits, isComplete, err := s.nearest(t); err != nil || isComplete {
 			return hits, err
 		}

@@ -88,7 +88,9 @@ func (s *survey) addLabel(name string, limit int) error {
 		return err
 	}
 	sample := sampleOf(set.Slice(), limit)
-	l := &labelSample{name: name, count: int64(set.Len()), sampled: int64(len(sample)), properties: propertyTypes{}, links: map[string]*linkSample{}}
+	l := &labelSample{
+		name: name, count: int64(set.Len()), sampled: int64(len(sample)), properties: propertyTypes{}, links: map[string]*linkSample{},
+	}
 	s.labels = append(s.labels, l)
 	for nodes := range slices.Chunk(sample, surveyNodes) {
 		if err := s.addNodes(l, nodes); err != nil {
