@@ -74,6 +74,9 @@ func (c *client) WriteQuads(ctx context.Context, quads []nquad.Quad) error {
 			return fault.Wrap(fault.Invalid, err)
 		}
 		if len(built.NewPredicates) == 0 {
+			if err := c.node.Executor().Alterer().PermitValues(ctx, built.Steps); err != nil {
+				return err
+			}
 			return c.add(built.Steps[0])
 		}
 		if err := c.define(ctx, built.NewPredicates); err != nil {

@@ -38,6 +38,7 @@ type expansion struct {
 func (e *expansion) step(ctx context.Context, remaining []Step) error {
 	s := remaining[0]
 	s.Set, s.Delete = joinVectors(s.Set, e.schema), joinVectors(s.Delete, e.schema)
+	s.Set, s.Delete = joinLists(s.Set, e.schema), joinLists(s.Delete, e.schema)
 	e.stepStart, e.remaining = len(e.edges), remaining
 	if err := e.deleteQuads(ctx, s); err != nil {
 		return err
@@ -195,6 +196,8 @@ func checkKind(q *nquad.Quad, def *schema.Predicate, deletes bool) error {
 		return fmt.Errorf("Input for predicate %q of type uid is scalar: %s", def.Name, describe(q))
 	case !def.IsUID() && isEdge:
 		return fmt.Errorf("Input for predicate %q of type scalar is uid: %s", def.Name, describe(q))
+	case def.Type == types.Any && q.Origin == nquad.FromArray:
+		return fmt.Errorf("the array for predicate %q of type any is no list: remove null, variables, lists and the facets of elements", def.Name)
 	case def.Type == types.Vector && !def.List && (q.Origin == nquad.FromArray || !q.Value.Type().Textual() && q.Value.Type() != types.Vector):
 		return fmt.Errorf("Input for predicate %q of type vector is not vector. "+
 			"Did you forget to add quotes before []?", def.Name)

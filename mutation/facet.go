@@ -49,7 +49,7 @@ func (b *Builder) addFacets(edge *graph.Edge, vars []facetVar) (bool, error) {
 		switch t := v.Type(); {
 		case t == types.Default || t == types.String:
 			v = types.OfString(v.Str())
-		case t == types.Float && !math.IsNaN(v.Float()) && !math.IsInf(v.Float(), 0):
+		case t == types.Float && !math.IsNaN(v.Float()) && !math.IsInf(v.Float(), 0), t.NeedsAny():
 		case t != types.Int && t != types.Bool && t != types.DateTime:
 			return false, fmt.Errorf("the facet %s cannot have the %s in val(%s) of node %s: use a string, int, finite float, bool or datetime",
 				f.Key, t, f.Var, node)

@@ -2,10 +2,8 @@ package mutation
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
-	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/mutation/nquad"
 	"dragg/schema"
@@ -44,17 +42,12 @@ func vectorText(quads []nquad.Quad) (text string, ok bool) {
 	}
 	var numbers []string
 	for i, q := range quads[:first.ArrayLength] {
-		if int(q.ArrayIndex) != i || q.Subject != first.Subject || q.Predicate != first.Predicate || !isNumber(q) || !hasFacetsOf(&q, first) {
+		if int(q.ArrayIndex) != i || q.Subject != first.Subject || q.Predicate != first.Predicate || !isNumber(q) || !q.HasFacetsOf(first) {
 			return "", false
 		}
 		numbers = append(numbers, cmp.Or(q.Digits, q.Value.Text()))
 	}
 	return "[" + strings.Join(numbers, ",") + "]", true
-}
-
-func hasFacetsOf(q, other *nquad.Quad) bool {
-	return slices.Equal(q.FacetVars, other.FacetVars) &&
-		slices.EqualFunc(q.Facets, other.Facets, func(a, b graph.Facet) bool { return a.Key == b.Key && types.Equal(a.Value, b.Value) })
 }
 
 func isNumber(q nquad.Quad) bool { return q.Value.Type() == types.Int || q.Value.Type() == types.Float }

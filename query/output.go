@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"dragg/dql"
+	"dragg/graph/types"
 	"dragg/query/output"
 )
 
@@ -152,7 +153,7 @@ func (l *level) outputField(n *output.Field, alloc *fieldMemory) bool {
 		return true
 	}
 	n.Kind, n.List, n.IsPasswordCheck = output.Scalar, l.List, l.Kind == dql.CheckPwdField
-	n.Offsets, n.Values = l.values.offsets, l.values.values
+	n.Offsets, n.Values, n.IsAny = l.values.offsets, l.values.values, l.Def != nil && l.Def.Type == types.Any
 	if l.HasAllLanguages() {
 		n.Langs = l.values.langs
 	}

@@ -2,6 +2,7 @@ package changes
 
 import (
 	"encoding/json"
+	"slices"
 
 	"dragg/graph"
 	"dragg/protos/pb"
@@ -28,6 +29,8 @@ type jsonObject struct {
 	Type   string                     `json:"type"`
 	Value  json.RawMessage            `json:"value"`
 	Facets map[string]json.RawMessage `json:"facets,omitempty"`
+	// FacetTypes has the types of the facets whose JSON does not show them: all but strings, ints and bools.
+	FacetTypes map[string]string `json:"facet_types,omitempty"`
 }
 
 type jsonSchema struct {
@@ -64,6 +67,13 @@ func objectJSON(o *pb.Object) *jsonObject {
 			out.Facets = map[string]json.RawMessage{}
 		}
 		out.Facets[f.Key] = textJSON(f.Type, f.Text)
+		if slices.Contains([]string{"string", "default", "int", "bool"}, f.Type) {
+			continue
+		}
+		if out.FacetTypes == nil {
+			out.FacetTypes = map[string]string{}
+		}
+		out.FacetTypes[f.Key] = f.Type
 	}
 	return out
 }

@@ -33,6 +33,10 @@ func (c *lossCheck) add(node graph.UID, p record.Posting) error {
 		return fault.New(fault.Invalid, "predicate %s cannot become any: the value %.100q of node %s was written as %s, and would get this "+
 			"type back. Write the values again first, for example with an upsert", c.def.Name, p.Value.Text(), node, was)
 	}
+	if p.Value.Type() == types.List && c.def.List {
+		return fault.New(fault.Invalid, "predicate %s cannot become [%s]: the value %.100s of node %s is one ordered list, and would become "+
+			"one element. Use a new predicate, and copy the data with Cypher", c.def.Name, c.def.Type, p.Value.Text(), node)
+	}
 	if converted, err := types.Convert(p.Value, c.def.Type); err == nil && !types.IsLossless(p.Value, converted) {
 		return fault.New(fault.Invalid, "predicate %s cannot become %s: the value %.100s of node %s would become %.100s. "+
 			"Change or delete this value first", c.def.Name, c.def.Type, p.Value.Text(), node, converted.Text())

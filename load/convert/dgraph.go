@@ -314,6 +314,7 @@ func dgraphNode(
 		for i, raw := range all {
 			q := nquad.Quad{Subject: subject, Predicate: p.Name, Lang: lang}
 			facets := fields
+			var err error
 			if typ == types.UID {
 				clear(byIndex)
 				facets = nil // a new map, because Unmarshal would keep the keys of fields
@@ -324,18 +325,9 @@ func dgraphNode(
 				if err := json.Unmarshal(facets["uid"], &q.Object.Name); err != nil {
 					return err
 				}
-			} else {
-				text := string(raw)
-				if raw[0] == '"' {
-					if err := json.Unmarshal(raw, &text); err != nil {
-						return err
-					}
-				}
-				if q.Value = types.OfDefault(text); typ == types.Password {
-					q.Value = types.OfPassword(text)
-				}
+			} else if q.Value, err = responseValue(raw, typ); err != nil {
+				return err
 			}
-			var err error
 			if q.Facets, err = dgraphFacets(facets, byIndex, key+"|", i); err != nil {
 				return err
 			}
@@ -358,7 +350,7 @@ func dgraphFacets(
 			continue
 		}
 		raw := fields[key]
-		if raw[0] == '{' {
+		if raw[0] == '{' && !isTyped(raw) {
 			object, isDecoded := byIndex[key]
 			if !isDecoded {
 				if err := json.Unmarshal(raw, &object); err != nil {
@@ -370,17 +362,9 @@ func dgraphFacets(
 				continue
 			}
 		}
-		text, typ, err := scalar(raw)
+		v, err := responseFacet(raw)
 		if err != nil {
 			return nil, err
-		}
-		v, err := types.Parse(text, typ)
-		if err != nil {
-			return nil, err
-		}
-		// Responses contain datetimes only in the format of Text. Dragg also escapes the first character of a text that looks like one.
-		if typ == types.DateTime && (v.Text() != text || raw[1] == '\\') {
-			v = types.OfString(text)
 		}
 		facets = append(facets, graph.Facet{Key: name, Value: v})
 	}

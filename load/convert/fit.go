@@ -36,13 +36,17 @@ const maxHeldBytes = 32 << 10
 
 // newFitter returns a fitter that changes p, or nil if p accepts all values of its type.
 func newFitter(p *schema.JSONPredicate, typ types.ID, query QueryFunc) *fitter {
-	if len(p.Tokenizer) == 0 || !p.Unique && !typ.Textual() && typ != types.Geo && typ != types.Vector {
+	if len(p.Tokenizer) == 0 || !p.Unique && !typ.Textual() && typ != types.Any && typ != types.Geo && typ != types.Vector {
 		return nil
 	}
 	f := &fitter{p: p, query: query, holders: map[string]map[string]string{}, longValues: map[[sha256.Size]byte]struct{}{}}
 	f.def = schema.Predicate{Name: graph.Predicate{Name: p.Name}, Type: typ}
 	for _, name := range p.Tokenizer {
-		if t, ok := tok.Lookup(name); ok {
+		t, ok := tok.Lookup(name)
+		if typ == types.Any {
+			t, ok = tok.For(name, typ)
+		}
+		if ok {
 			f.def.Index = append(f.def.Index, t)
 		}
 	}
@@ -55,10 +59,14 @@ func (f *fitter) add(ctx context.Context, q *nquad.Quad) error {
 	if err != nil {
 		return nil //nolint:nilerr // no index is the cause, and the load reports the value
 	}
+	isAny := f.def.Type == types.Any
 	for _, t := range mutation.UnfitIndexes(&f.def, v, q.Lang) {
+		if isAny && !v.Type().Textual() { // its index skips such a shape
+			break
+		}
 		f.removeIndex(t.Name(), "it cannot contain the value of node "+q.Subject.Name)
 	}
-	if v.Type() == types.Vector && len(f.p.Tokenizer) > 0 {
+	if v.Type() == types.Vector && !isAny && len(f.p.Tokenizer) > 0 {
 		if f.vectorLength == 0 {
 			f.vectorLength = len(v.Vector())
 		}
@@ -68,6 +76,9 @@ func (f *fitter) add(ctx context.Context, q *nquad.Quad) error {
 	}
 	if !f.p.Unique {
 		return nil
+	}
+	if isAny {
+		return f.addUnique(ctx, q.Subject.Name, q.Lang, f.def.EqArgument(v))
 	}
 	return f.addUnique(ctx, q.Subject.Name, q.Lang, q.Value.Text())
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -160,14 +161,18 @@ func (e *tableExport) fitsText(text string) bool {
 func (e *tableExport) fits(q *nquad.Quad) bool {
 	switch isName := func(name string) bool { return record.Name(name) == name }; {
 	case q.Predicate == schema.TypePredicate:
-		return isName(q.Value.Text())
+		return isName(q.Value.Text()) && !schema.IsReserved(q.Value.Text())
 	case !isName(q.Predicate) || e.defs[q.Predicate] == nil:
 		return false
 	case q.HasValue():
-		return e.defs[q.Predicate].Type != types.Password && e.fitsText(q.Value.Text())
+		typ, isNaN := e.defs[q.Predicate].Type, q.Value.Type() == types.Float && math.IsNaN(q.Value.Float())
+		if typ == types.Any { // each type of values has a column of its own
+			return nquad.IsPlainFacet(q.Value) && e.fitsText(q.Value.Text())
+		}
+		return typ != types.Password && !isNaN && e.fitsText(q.Value.Text())
 	default:
 		for _, f := range q.Facets {
-			if !isName(f.Key) || !e.fitsText(f.Value.Text()) {
+			if !isName(f.Key) || !nquad.IsPlainFacet(f.Value) || !e.fitsText(f.Value.Text()) {
 				return false
 			}
 		}
@@ -176,6 +181,9 @@ func (e *tableExport) fits(q *nquad.Quad) bool {
 }
 
 func (e *tableExport) keyOf(q *nquad.Quad) columnKey {
+	if e.defs[q.Predicate].Type == types.Any {
+		return columnKey{q.Predicate, q.Lang, q.Value.Type()}
+	}
 	return columnKey{q.Predicate, q.Lang, cmp.Or(e.defs[q.Predicate].Type, types.String)}
 }
 
@@ -249,6 +257,9 @@ func (e *tableExport) eachNode(ctx context.Context, fn rowFunc) (err error) {
 		if q.HasValue() {
 			_, err := partOf(q.Subject).Write(line)
 			return err
+		}
+		if schema.IsCompanion(q.Predicate) { // its object is a relationship
+			q.Object = q.Subject
 		}
 		for _, n := range []nquad.Node{q.Subject, q.Object} {
 			fmt.Fprintf(partOf(n), "<%s> <_> _:exists .\n", n.Name)

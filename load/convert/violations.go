@@ -78,7 +78,14 @@ func reportEqualValues(ctx context.Context, query QueryFunc, p *schema.Predicate
 				}
 			}
 			for _, v := range values {
-				key := mutation.UniqueKeyOf([]types.Value{types.OfString(name), types.OfString(string(v))})
+				compared := types.OfString(string(v))
+				if p.Type == types.Any {
+					var err error
+					if compared, err = comparedValue(v, p); err != nil {
+						return false, err
+					}
+				}
+				key := mutation.UniqueKeyOf([]types.Value{types.OfString(name), compared})
 				if other, ok := holders[key]; !ok {
 					holders[key] = uid
 				} else if other != uid {
@@ -160,18 +167,21 @@ func keyOf(node map[string]json.RawMessage, defs []*schema.Predicate) (key mutat
 		if raw == nil {
 			return key, nil
 		}
-		text := string(raw) // a number, a bool, or an object with only a uid
-		if raw[0] == '"' {
-			if err := json.Unmarshal(raw, &text); err != nil {
-				return key, err
-			}
-		}
-		values[i] = types.OfString(text)
-		if !p.IsUID() {
-			if values[i], err = types.Parse(text, p.Type); err != nil {
-				return key, err
-			}
+		if values[i], err = comparedValue(raw, p); err != nil {
+			return key, err
 		}
 	}
 	return mutation.UniqueKeyOf(values), nil
+}
+
+// comparedValue returns a value of a response in the form in which mutation.UniqueKeyOf compares it. An edge is an object with only a uid.
+func comparedValue(raw json.RawMessage, p *schema.Predicate) (types.Value, error) {
+	v, err := responseValue(raw, p.Type)
+	switch {
+	case err != nil || p.IsUID():
+		return v, err
+	case p.Type == types.Any:
+		return types.OfString(p.EqArgument(v)), nil
+	}
+	return types.Convert(v, p.Type)
 }

@@ -10,8 +10,8 @@ import (
 	"dragg/graph/types"
 )
 
-// maxFacets is the maximum number of facets of a statement.
-const maxFacets = 256
+// MaxFacets is the maximum number of facets of a statement.
+const MaxFacets = 256
 
 // facets parses (key=value, ...).
 func (s *scanner) facets(q *Quad) {
@@ -39,8 +39,8 @@ func (s *scanner) facets(q *Quad) {
 			s.fail("Repeated keys are not allowed in facets. But got %s", key)
 			return
 		}
-		if len(q.Facets)+len(q.FacetVars) > maxFacets {
-			s.fail("could not parse facet: more than %d facets on one edge", maxFacets)
+		if len(q.Facets)+len(q.FacetVars) > MaxFacets {
+			s.fail("could not parse facet: more than %d facets on one edge", MaxFacets)
 			return
 		}
 		switch {
@@ -87,10 +87,10 @@ func (s *scanner) facetKey() string {
 }
 
 // facetValue parses a quoted string, or an unquoted number, bool or date (docs/dql-facts.md, fact 106). A missing value is the
-// empty string.
+// empty string. Other values are literals with one of ownTypes.
 func (s *scanner) facetValue() types.Value {
 	if s.peek() == '"' {
-		return types.OfString(s.quoted())
+		return s.quotedFacet()
 	}
 	start := s.pos
 	for s.pos < len(s.text) && !strings.ContainsRune(" \t\r,()", rune(s.text[s.pos])) {
@@ -100,6 +100,19 @@ func (s *scanner) facetValue() types.Value {
 	v, problem := bareFacet(word)
 	if problem != "" {
 		s.fail("could not parse facet: %s", problem)
+	}
+	return v
+}
+
+func (s *scanner) quotedFacet() types.Value {
+	text := s.quoted()
+	if s.failed != nil || !strings.HasPrefix(s.text[s.pos:], "^^<"+ownTypes) {
+		return types.OfString(text)
+	}
+	s.pos += len("^^")
+	v, err := types.ParseNamed(text, strings.TrimPrefix(s.iri(), ownTypes))
+	if err != nil && s.failed == nil {
+		s.fail("could not parse facet: %s", err)
 	}
 	return v
 }

@@ -363,6 +363,8 @@ func scalar(q *Quad, v any) error {
 			return nil
 		}
 		q.Value = types.OfString(v)
+	case types.Value:
+		q.Value = v
 	case bool:
 		q.Value = types.OfBool(v)
 	case json.Number:
@@ -419,6 +421,8 @@ func kindOf(v any) string {
 		return "a string"
 	case json.Number:
 		return "a number"
+	case types.Value:
+		return "a value with @type"
 	case []any:
 		return "an array"
 	}

@@ -27,8 +27,8 @@ func (r *jsonReader) readFacets(q *Quad, o *jsonObject, key string) error {
 			return fmt.Errorf("facet: %s: facet value can only be string/number/bool", k)
 		}
 	}
-	if len(facets.values)+len(facets.vars) > maxFacets {
-		return fmt.Errorf("more than %d facets of %s", maxFacets, key)
+	if len(facets.values)+len(facets.vars) > MaxFacets {
+		return fmt.Errorf("more than %d facets of %s", MaxFacets, key)
 	}
 	sortFacets(facets.values)
 	q.Facets, q.FacetVars = facets.values, facets.vars
@@ -69,8 +69,8 @@ func (r *jsonReader) listFacets(o *jsonObject, key string, list []any) ([]facetL
 		}
 	}
 	for _, f := range out {
-		if len(f.values)+len(f.vars) > maxFacets {
-			return nil, fmt.Errorf("more than %d facets of an element of %s", maxFacets, key)
+		if len(f.values)+len(f.vars) > MaxFacets {
+			return nil, fmt.Errorf("more than %d facets of an element of %s", MaxFacets, key)
 		}
 		sortFacets(f.values)
 	}
@@ -114,6 +114,8 @@ func facetValue(o *jsonObject, key string) (types.Value, bool) {
 			return t, true
 		}
 		return types.OfString(v), true
+	case types.Value:
+		return v, true
 	case bool:
 		return types.OfBool(v), true
 	case json.Number:

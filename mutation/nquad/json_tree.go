@@ -8,6 +8,8 @@ import (
 	"io"
 	"strings"
 	"unicode/utf8"
+
+	"dragg/graph/types"
 )
 
 // maxDepth is the maximum nesting of JSON objects and arrays.
@@ -18,7 +20,7 @@ type jsonObject struct {
 	offset int // byte offset of the object
 	keys   []string
 	keysAt []int          // byte offsets of the keys
-	values map[string]any // nil, bool, string, json.Number, *jsonObject or []any
+	values map[string]any // nil, bool, string, json.Number, types.Value, *jsonObject or []any
 	// escaped contains the keys whose value is a string that begins with an escape.
 	escaped map[string]bool
 	facets  map[string][]int // positions of the keys of the form key|name, by key
@@ -44,7 +46,8 @@ func (o *jsonObject) markEscaped(key string) {
 	o.escaped[key] = true
 }
 
-// readTree decodes one JSON text to nil, bool, string, json.Number, *jsonObject or []any.
+// readTree decodes one JSON text to nil, bool, string, json.Number, *jsonObject or []any. An object with only @type and @value
+// becomes a types.Value.
 func readTree(text []byte) (any, error) {
 	if !utf8.Valid(text) {
 		return nil, errors.New("the JSON is not valid UTF-8")
@@ -170,5 +173,9 @@ func (r *treeReader) object(offset, depth int) (any, error) {
 		o.put(key, keyAt, v)
 	}
 	r.at++
+	if len(o.keys) == 2 && o.values["@type"] != nil && o.values["@value"] != nil {
+		v, err := types.ParseTypedJSON(r.text[offset:r.at])
+		return v, withOffset(offset, err)
+	}
 	return o, nil
 }

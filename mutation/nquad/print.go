@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/base64"
 	"fmt"
+	"math"
 	"strings"
 
 	"dragg/graph/types"
@@ -63,6 +64,9 @@ func appendNode(dst []byte, n Node) []byte {
 
 func (q *Quad) appendValue(dst []byte) []byte {
 	id := q.Value.Type()
+	if id.NeedsAny() || id == types.Float && math.IsNaN(q.Value.Float()) {
+		return appendTyped(dst, q.Value)
+	}
 	if id == types.Binary {
 		dst = append(dst, '"')
 		dst = base64.StdEncoding.AppendEncode(dst, []byte(q.Value.Str()))
@@ -130,7 +134,9 @@ func appendLiteral(dst []byte, text string) []byte {
 func (q *Quad) appendFacets(dst []byte) []byte {
 	for i, f := range q.Facets {
 		dst = appendFacetKey(dst, i, f.Key)
-		if f.Value.Type().Textual() {
+		if !IsPlainFacet(f.Value) {
+			dst = appendTyped(dst, f.Value)
+		} else if f.Value.Type().Textual() {
 			dst = appendLiteral(dst, f.Value.Str())
 		} else if f.Value.Type() == types.Float {
 			dst = appendFloat(dst, f.Value)

@@ -1,6 +1,8 @@
 package nquad
 
 import (
+	"slices"
+
 	"dragg/graph"
 	"dragg/graph/types"
 )
@@ -62,6 +64,12 @@ type FacetVar struct{ Key, Var string }
 
 // HasValue reports whether the object is a literal.
 func (q *Quad) HasValue() bool { return q.Object.Kind == Absent && q.ValueOf == "" }
+
+// HasFacetsOf reports whether two statements have the same facets.
+func (q *Quad) HasFacetsOf(other *Quad) bool {
+	return slices.Equal(q.FacetVars, other.FacetVars) &&
+		slices.EqualFunc(q.Facets, other.Facets, func(a, b graph.Facet) bool { return a.Key == b.Key && types.Equal(a.Value, b.Value) })
+}
 
 // IsStar reports whether the object is a wildcard.
 func (q *Quad) IsStar() bool { return q.Object.Kind == Star }

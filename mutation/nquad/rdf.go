@@ -364,6 +364,13 @@ func (s *scanner) typed(q *Quad, text string) {
 		return
 	}
 	s.written, s.datatype = text, name
+	if own, ok := strings.CutPrefix(name, ownTypes); ok {
+		var err error
+		if q.Value, err = types.ParseNamed(text, own); err != nil {
+			s.fail("%s", err)
+		}
+		return
+	}
 	if s.isFile && !strings.HasPrefix(name, "xs:") && name != "geo:geojson" {
 		q.Value = FileLiteral(text, name)
 		return

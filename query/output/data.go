@@ -59,6 +59,8 @@ type Field struct {
 	List bool
 	// IsPasswordCheck reports whether the values are results of checkpwd.
 	IsPasswordCheck bool
+	// IsAny reports whether the values are those of a predicate of the type any.
+	IsAny bool
 	// Key is the name of the field in the response.
 	Key string
 
@@ -136,6 +138,7 @@ type Options struct {
 	Debug bool
 	// FloatFacets writes the facets of edges and values so that floats differ from ints: 1.0 instead of 1. It does not affect @normalize.
 	// Also for exports, it escapes the first character of a text facet that looks like a datetime, and writes infinite floats as text.
+	// The values of a predicate of the type any, NaN, and the facets that plain JSON would change are written by types.AppendTypedJSON.
 	FloatFacets bool
 	// MaxBytes is the maximum length of the text. Default 256 MiB.
 	MaxBytes int

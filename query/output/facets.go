@@ -49,6 +49,10 @@ func (e *encoder) facetsOf(key string, keys *FacetKeys, facets []graph.Facet) {
 
 // facetValue appends the value of a facet. It returns false for values that responses omit.
 func (e *encoder) facetValue(v types.Value) (shown bool) {
+	if e.opts.FloatFacets && (v.Type() > types.DateTime || isInfinite(v) || isNaN(v)) {
+		e.buf = types.AppendTypedJSON(e.buf, v)
+		return true
+	}
 	at := len(e.buf)
 	e.buf, shown = types.AppendJSON(e.buf, v)
 	if shown && e.opts.FloatFacets && v.Type() == types.Float && !bytes.ContainsAny(e.buf[at:], ".e") {
@@ -70,7 +74,11 @@ func isDateTime(text string) bool {
 }
 
 // storedValue appends the value of a predicate. It returns false for values that responses omit.
-func (e *encoder) storedValue(v types.Value) (shown bool) {
+func (e *encoder) storedValue(n *Field, v types.Value) (shown bool) {
+	if e.opts.FloatFacets && (n.IsAny || isNaN(v)) {
+		e.buf = types.AppendTypedJSON(e.buf, v)
+		return true
+	}
 	if e.opts.FloatFacets {
 		v = finiteOrText(v)
 	}
@@ -87,6 +95,8 @@ func finiteOrText(v types.Value) types.Value {
 }
 
 func isInfinite(v types.Value) bool { return v.Type() == types.Float && math.IsInf(v.Float(), 0) }
+
+func isNaN(v types.Value) bool { return v.Type() == types.Float && math.IsNaN(v.Float()) }
 
 // facetColumn is one facet of a list of values, with its alias.
 type facetColumn struct{ key, alias string }

@@ -322,7 +322,7 @@ func (e *encoder) scalar(n *Field, row int) {
 	at := len(e.buf)
 	e.key(n.Key)
 	if !n.List {
-		if !e.storedValue(n.Values[from]) {
+		if !e.storedValue(n, n.Values[from]) {
 			e.buf = e.buf[:at]
 			return
 		}
@@ -348,7 +348,7 @@ func (e *encoder) values(n *Field, from, to int) bool {
 	for i := from; i < to; i++ {
 		at := len(e.buf)
 		e.sep()
-		if !e.storedValue(n.Values[i]) {
+		if !e.storedValue(n, n.Values[i]) {
 			e.buf = e.buf[:at]
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"dragg/graph/types"
 	"dragg/load/internal/record"
 	"dragg/mutation/nquad"
 )
@@ -144,6 +145,9 @@ func (a *jsonAdapter) value(i int, key string) {
 			a.value(element, key)
 		}
 	case '{':
+		if a.isTyped(i) {
+			return
+		}
 		if scalar, ok := a.mongoValue(i); ok {
 			a.replaceValue(i, scalar)
 		} else if a.isGeometry(i) && a.hasOnly(i, "type", "coordinates", "bbox", "crs") {
@@ -157,6 +161,15 @@ func (a *jsonAdapter) value(i int, key string) {
 			a.replaceValue(i, "null")
 		}
 	}
+}
+
+// isTyped reports whether an object is a value with its type, as in a mutation. JSON-LD uses the same keys with other types.
+func (a *jsonAdapter) isTyped(at int) bool {
+	if a.member(at, "@type") < 0 {
+		return false
+	}
+	_, err := types.ParseTypedJSON([]byte(a.raw(at)))
+	return err == nil
 }
 
 func (a *jsonAdapter) hasOnly(at int, keys ...string) bool {

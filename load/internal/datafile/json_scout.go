@@ -43,7 +43,7 @@ func (s *jsonScout) object(depth int) error {
 		case key == "uid":
 			isNumber := len(head) > 0 && head[0] >= '0' && head[0] <= '9'
 			key, isDivisible = "uid_", isDivisible && isNumber && !s.hasOnlyOwnUIDs()
-		case strings.Contains(key, "|"), key == "coordinates" && len(head) > 0 && head[0] == '[' && !hasObjects:
+		case strings.Contains(key, "|"), key == "@value", key == "coordinates" && len(head) > 0 && head[0] == '[' && !hasObjects:
 			isDivisible = false
 		}
 		isDivisible = isDivisible && !keys[key]

@@ -159,7 +159,7 @@ func Predicate(text string) string {
 }
 
 // MaxFacets is the number of the facets of a statement that servers accept.
-const MaxFacets = 256
+const MaxFacets = nquad.MaxFacets
 
 // AddFacet adds a facet. If its key is taken, it gets an underscore.
 func AddFacet(facets []graph.Facet, key string, v types.Value) []graph.Facet {

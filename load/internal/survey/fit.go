@@ -65,6 +65,8 @@ func (s *Survey) fit(st *record.Statement, u *usage) error {
 		return fmt.Errorf("the predicate %s needs @lang for the language tag %q: add it with dragg schema", u.name, st.Lang)
 	case def.IsUID() || from == def.Type || from.IsString() && def.Type.IsString():
 		return nil
+	case def.Type == types.Any && from != types.Password:
+		return nil
 	case def.Type == types.Password && from.IsString(): // exports contain hashes, which the server keeps
 		st.Value = types.OfPassword(st.Value.Str())
 		return types.CheckNewPassword(st.Value)
@@ -92,6 +94,17 @@ func (s *Survey) fit(st *record.Statement, u *usage) error {
 	}
 	st.Value, st.Digits = v, ""
 	return nil
+}
+
+// joinList replaces the elements of a JSON array, which begin at the given index, by one list. Other elements count as single values.
+func joinList(all []record.Statement, first int) []record.Statement {
+	list, n := nquad.JoinList(len(all)-first, func(i int) *nquad.Quad { return &all[first+i].Quad })
+	st := &all[first]
+	if n == 0 {
+		return all
+	}
+	st.Value, st.Origin, st.Digits, st.Written = list, nquad.FromObject, "", ""
+	return slices.Delete(all, first+1, first+n)
 }
 
 // joinVector replaces the numbers of an array, which begin at the given index, by the text of one vector.

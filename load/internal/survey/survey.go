@@ -116,6 +116,8 @@ func (s *Survey) Fit(r *record.Record) error {
 		if st.Origin == nquad.FromArray && !u.def.List {
 			if u.def.Type == types.Vector {
 				r.Statements = joinVector(r.Statements, i)
+			} else if u.def.Type == types.Any {
+				r.Statements = joinList(r.Statements, i)
 			}
 			if elements[element{st.Subject, u, st.Lang}] {
 				return fmt.Errorf("%s has several elements, but the predicate is no list: change it with dragg schema", u.name)
@@ -124,7 +126,7 @@ func (s *Survey) Fit(r *record.Record) error {
 				elements = map[element]bool{}
 			}
 			elements[element{st.Subject, u, st.Lang}] = true
-			if u.def.Type == types.Vector {
+			if u.def.Type == types.Vector || u.def.Type == types.Any {
 				st.Origin = nquad.FromObject // servers refuse an element of an array
 			}
 		}

@@ -167,7 +167,7 @@ func (s *Survey) decide(u *usage, out *Result) {
 	typ, isList := u.widestType(), u.values.isList || values > 0
 	if typ == types.String && u.types&^(1<<types.String|1<<types.Default) != 0 {
 		s.cfg.Notes.Add("%s has values of the types %s, so it stores all as text", target.name, u.typeNames())
-	} else if isList && (typ == types.Bool || typ == types.Password) {
+	} else if isList && (typ == types.Bool || typ == types.Password || typ == types.Any) {
 		notes.Add("%s has several values for a node, and there are no lists of %s, so it stores them as text", target.name, typ)
 		typ = types.String
 	}
@@ -212,6 +212,9 @@ func (s *Survey) newPart(u *usage, suffix string) *usage {
 // widestType returns the narrowest type that keeps all values.
 func (u *usage) widestType() types.ID {
 	const numbers = 1<<types.Int | 1<<types.Float | 1<<types.BigFloat
+	if u.types >= 1<<types.List && len(u.langs) == 0 {
+		return types.Any
+	}
 	for typ := types.Default; typ.Valid() && len(u.langs) == 0; typ++ {
 		if u.types == 1<<typ {
 			return typ

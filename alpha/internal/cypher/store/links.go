@@ -8,6 +8,7 @@ import (
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/internal/storedname"
+	"dragg/mutation/nquad"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -220,6 +221,10 @@ func withoutNulls(m value.Value) value.Value {
 // writeRelationship writes the edge that has the properties of a relationship. It returns the properties as they are stored.
 func (g *Graph) writeRelationship(p *schema.Predicate, id relationshipID, properties value.Value) (value.Value, error) {
 	keys, values := properties.Entries()
+	if len(keys) >= nquad.MaxFacets { // an export could not be loaded; a further relationship has one more facet
+		return properties, status.New(status.Argument, "a relationship can have at most %d properties: store the others in a node",
+			nquad.MaxFacets-1)
+	}
 	facets, shown := make([]graph.Facet, len(keys), len(keys)+1), make([]value.Value, len(keys))
 	for i, key := range keys {
 		stored, err := Stored(values[i])
