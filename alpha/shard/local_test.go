@@ -339,3 +339,12 @@ func TestRecordOfVersion1(t *testing.T) {
 		t.Error("a record of an unknown version was accepted")
 	}
 }
+
+// Older programs keep reading the record of a replica until it has a stored form of Cypher.
+func TestOnlyCypherFormsRaiseTheRecordVersion(t *testing.T) {
+	for text, want := range map[string]uint32{"name: string .\nknows: [uid] .": openMetaVersion, "name: any .": metaVersion} {
+		if got := recordOf(t, newRig(t, crashable(), text).s).Version; got != want {
+			t.Errorf("%s: got version %d, want %d", text, got, want)
+		}
+	}
+}
