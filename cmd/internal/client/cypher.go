@@ -98,6 +98,12 @@ func (c *Client) cypher(ctx context.Context, text string, parameters map[string]
 	return c.runCypher(ctx, text, parameters, false)
 }
 
+// CommitCypher executes a statement that may write, and returns the JSON of its result. parameters contains JSON, by names with the $.
+func (c *Client) CommitCypher(ctx context.Context, text string, parameters map[string]string) ([]byte, error) {
+	resp, err := c.runCypher(ctx, text, parameters, true)
+	return resp.GetJson(), err
+}
+
 // runCypher executes a statement as a transaction of its own.
 func (c *Client) runCypher(ctx context.Context, text string, parameters map[string]string, mayWrite bool) (*api.Response, error) {
 	if !utf8.ValidString(text) { // gRPC would refuse it without naming the cause

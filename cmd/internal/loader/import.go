@@ -37,7 +37,7 @@ func Import() *cobra.Command {
 			"data is written to files for dragg live instead.",
 		Example: "  dragg import dgraph old-server:9080\n" +
 			"  dragg import postgres postgres://user@host/shop\n" +
-			"  dragg import neo4j export.json\n" +
+			"  dragg import neo4j bolt://old-server:7687\n" +
 			"  dragg import csv people.csv companies.csv --mapping mapping.yaml",
 		FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},
 	}
@@ -94,14 +94,6 @@ func importPostgres() *cobra.Command {
 	})
 }
 
-func importNeo4j() *cobra.Command {
-	return importFiles("neo4j", &cobra.Command{
-		Use: "neo4j FILE...", Short: "Load an export of Neo4j, with labels as types and relationships as edges",
-		Long: "Load the file that Neo4j writes with: CALL apoc.export.json.all('export.json')\n" +
-			"For the CSV files of neo4j-admin import and of APOC, use dragg import csv.",
-	})
-}
-
 func importCSV() *cobra.Command {
 	return importFiles("csv", &cobra.Command{
 		Use: "csv FILE...", Short: "Load tables and edge lists, with their columns as predicates",
@@ -118,22 +110,25 @@ func importGraphML() *cobra.Command {
 func importFiles(format string, cmd *cobra.Command) *cobra.Command {
 	i := &importer{cfg: live.Config{Reading: live.Reading{Format: format}}}
 	cmd.Args = cobra.MinimumNArgs(1)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if i.cfg.Paths = args; i.out == "" {
-			return i.load(cmd)
-		}
-		if err := i.loads.setEnds(&i.cfg.Table); err != nil {
-			return err
-		}
-		files := convert.FileConfig{Paths: args, Format: format, Encoding: i.cfg.Encoding, Mapping: i.cfg.Mapping, Table: i.cfg.Table}
-		return i.run(cmd, func(ctx context.Context, o *convert.Output) (string, error) { return "", convert.Files(ctx, files, o) })
-	}
+	cmd.RunE = i.runFiles
 	if addEncoding(cmd.Flags(), &i.cfg); format == "csv" {
 		i.loads.addTables(cmd.Flags(), &i.cfg)
 	} else if format == "graphml" {
 		addEdgeColumn(cmd.Flags(), &i.cfg)
 	}
 	return i.add(cmd)
+}
+
+// runFiles loads or converts files.
+func (i *importer) runFiles(cmd *cobra.Command, paths []string) error {
+	if i.cfg.Paths = paths; i.out == "" {
+		return i.load(cmd)
+	}
+	if err := i.loads.setEnds(&i.cfg.Table); err != nil {
+		return err
+	}
+	files := convert.FileConfig{Paths: paths, Format: i.cfg.Format, Encoding: i.cfg.Encoding, Mapping: i.cfg.Mapping, Table: i.cfg.Table}
+	return i.run(cmd, func(ctx context.Context, o *convert.Output) (string, error) { return "", convert.Files(ctx, files, o) })
 }
 
 // load loads the files of the importer, without changing a definition.
@@ -182,8 +177,8 @@ func (i *importer) run(cmd *cobra.Command, source func(context.Context, *convert
 		}
 	}
 	if i.out != "" {
-		_, err := fmt.Fprintf(cmd.OutOrStdout(), "wrote %d N-Quads; load them with: dragg live -s %s -f %s\n",
-			o.Quads, i.cfg.Schema, i.cfg.Paths[0])
+		_, err := fmt.Fprintf(cmd.OutOrStdout(), "wrote %d N-Quads; load them with: dragg live -s %s -f %s%s\n",
+			o.Quads, i.cfg.Schema, i.cfg.Paths[0], map[bool]string{true: " --parallel-edges"}[i.cfg.ParallelEdges])
 		return err
 	}
 	return i.load(cmd)
