@@ -129,6 +129,8 @@ func TestPlans(t *testing.T) {
 		{"MATCH (a {age: 3})-[:KNOWS]->(b {name: $n}) RETURN a", "IndexSeek(b.name) Expand Filter"},
 		{"MATCH (a:Person) WHERE a.name STARTS WITH 'p12' RETURN a", "IndexRange Filter"},
 		{"MATCH (a:Person), (b:Person) WHERE a.motto = b.motto RETURN a", "LabelScan IndexSeek Filter"},
+		{"MATCH ()<-[r]-() WHERE elementId(r) = $n RETURN r", "NodeByID Expand Filter"},
+		{"MATCH ()-[r:KNOWS]-() WHERE $n = elementId(r) RETURN r", "NodeByID Expand Filter"},
 		{"MATCH (a:Person) RETURN count(a)", "CountNodes Aggregate Project"},
 		{"MATCH (a:Person) RETURN avg(a.age)", "Summarize Project"},
 		{"MATCH (a:Person)-[:KNOWS]->(b) RETURN a, count(b)", "LabelScan CountRelationships Aggregate Project"},

@@ -3,6 +3,7 @@ package exec
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"dragg/alpha/internal/cypher/function"
 	"dragg/alpha/internal/cypher/store"
@@ -22,6 +23,9 @@ const (
 	ByID
 	ByElementID
 	ByIdentity // the node itself
+	// ByStart and ByEnds find the start node, or both nodes, in the element id of a relationship, which need not exist. They take no list.
+	ByStart
+	ByEnds
 )
 
 // Seek extends each row by the nodes of which a part equals the value of an expression. It searches once for the values of all rows, and
@@ -110,25 +114,40 @@ func (o *Seek) find(f *frame, keys *value.Table) ([][]graph.UID, error) {
 	matches := make([][]graph.UID, len(values))
 	var uids []graph.UID
 	for i, v := range values {
-		u, ok := v.UID(), v.Kind() == value.Node
-		if o.By != ByIdentity {
-			u, ok = store.UIDOf(v, o.By == ByElementID)
-		}
-		if ok {
-			matches[i], uids = []graph.UID{u}, append(uids, u)
-		}
+		matches[i] = o.namedBy(v)
+		uids = append(uids, matches[i]...)
 	}
 	if o.By == ByIdentity {
 		return matches, nil
 	}
 	slices.Sort(uids)
-	existing, err := f.Graph.Existing(uids, o.Labels)
+	existing, err := f.Graph.Existing(slices.Compact(uids), o.Labels)
 	for i, match := range matches {
-		if match != nil && !existing.Contains(match[0]) {
-			matches[i] = nil
-		}
+		matches[i] = slices.DeleteFunc(match, func(u graph.UID) bool { return !existing.Contains(u) })
 	}
 	return matches, err
+}
+
+// namedBy returns the distinct uids that a node or an id names.
+func (o *Seek) namedBy(v value.Value) (uids []graph.UID) {
+	add := func(u graph.UID, ok bool) {
+		if ok && !slices.Contains(uids, u) {
+			uids = append(uids, u)
+		}
+	}
+	switch {
+	case o.By == ByIdentity:
+		add(v.UID(), v.Kind() == value.Node)
+	case o.By == ByID || o.By == ByElementID:
+		add(store.UIDOf(v, o.By == ByElementID))
+	case v.Kind() == value.String:
+		start, rest, _ := strings.Cut(v.Str(), ":")
+		add(store.UIDOf(value.OfString(start), true))
+		if i := strings.IndexAny(rest, ".:"); i >= 0 && o.By == ByEnds {
+			add(store.UIDOf(value.OfString(rest[:i]), true))
+		}
+	}
+	return uids
 }
 
 // assign reads the property of some nodes, and returns those that have each key.

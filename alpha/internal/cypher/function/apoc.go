@@ -2,6 +2,7 @@ package function
 
 import (
 	"slices"
+	"strings"
 
 	"dragg/alpha/internal/cypher/value"
 )
@@ -19,7 +20,45 @@ func apocFunctions() []*Function {
 		define("apoc.coll.toSet", value.Lists, "Returns a list without repetitions.", unary(distinctElements), value.Lists),
 		define("apoc.coll.flatten", value.Lists, "Replaces the lists in a list by their elements; with true, at all levels.", flatten,
 			value.Lists, value.Bools).optional(1),
+		define("apoc.meta.cypher.type", value.Strings, "Returns the name of the type of a value.", unary(typeOfValue), value.Any).takingNull(),
+		define("apoc.meta.cypher.types", value.Maps, "Returns the name of the type of each property.", unary(typesOfProperties), holders).
+			needing(Properties),
 	}
+}
+
+// APOCType returns the name that APOC has for a kind of values.
+func APOCType(k value.Kind) string {
+	switch k {
+	case value.Bytes:
+		return "LIST"
+	case value.Time:
+		return "TIME"
+	case value.DateTime:
+		return "DATE_TIME"
+	case value.LocalDateTime:
+		return "LOCAL_DATE_TIME"
+	}
+	return strings.ReplaceAll(k.String(), " ", "_")
+}
+
+func typeOfValue(v value.Value) value.Value {
+	if v.Kind() != value.List {
+		return value.OfString(APOCType(v.Kind()))
+	}
+	list := v.List()
+	if len(list) == 0 || slices.ContainsFunc(list, func(e value.Value) bool { return e.Kind() != list[0].Kind() }) {
+		return value.OfString("LIST OF ANY")
+	}
+	return value.OfString("LIST OF " + APOCType(list[0].Kind()))
+}
+
+func typesOfProperties(holder value.Value) value.Value {
+	keys, values := PropertiesOf(holder).Entries()
+	types := make([]value.Value, len(values))
+	for i, v := range values {
+		types[i] = typeOfValue(v)
+	}
+	return value.OfSortedMap(keys, types)
 }
 
 func anyProperty(_ *Context, args []value.Value) (value.Value, error) {

@@ -83,6 +83,7 @@ func (t *pattern) analyze(exprs []*syntax.Expr) {
 		} else if !t.bound.has(n.bit) {
 			t.addScans(n)
 			t.addSeeks(n)
+			t.addRelationshipSeeks(n)
 		}
 		slices.SortStableFunc(n.starts, func(a, b *start) int { return cmp.Compare(a.cost+a.nodes, b.cost+b.nodes) })
 		n.starts = append(n.starts[:min(len(n.starts), maxStarts)], &start{
@@ -240,6 +241,31 @@ func (t *pattern) addSeeks(n *node) {
 			n.starts = append(n.starts, s)
 		case ok && c.by == exec.ByProperty:
 			t.addBound(n, c, ranges)
+		}
+	}
+}
+
+// addRelationshipSeeks adds the starts that find a node in the element id of its relationship. Object mappers save relationships by it.
+func (t *pattern) addRelationshipSeeks(n *node) {
+	for _, e := range t.edges {
+		if e.left != n && e.right != n || e.group != nil || e.selection != nil {
+			continue
+		}
+		by := exec.ByEnds
+		switch (&move{edge: e, isBackwards: e.left != n}).relationships(0).Direction {
+		case syntax.Outgoing:
+			by = exec.ByStart
+		case syntax.Incoming:
+			continue
+		}
+		for _, cond := range t.conditions {
+			c, ok := t.comparisonIn(cond.expr, &node{slot: e.slot, bit: e.bit})
+			if ok && c.by == exec.ByElementID && c.op == syntax.Equal && !c.isList && !t.needsOf(c.value).has(n.bit) {
+				c.by = by
+				s := t.seek(n, c)
+				s.details, s.rowCost = cond.expr.String, 5
+				n.starts = append(n.starts, s)
+			}
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"dragg/alpha/internal/cypher/function"
 	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypher/syntax"
 	"dragg/alpha/internal/cypher/value"
@@ -163,21 +164,7 @@ func (p propertyTypes) add(element value.Value) {
 	keys, values := element.Properties().Entries()
 	for i, key := range keys {
 		if p[key] == "" {
-			p[strings.Clone(key)] = apocType(values[i].Kind())
+			p[strings.Clone(key)] = function.APOCType(values[i].Kind())
 		}
 	}
-}
-
-func apocType(k value.Kind) string {
-	switch k {
-	case value.Bytes:
-		return "LIST"
-	case value.Time:
-		return "TIME"
-	case value.DateTime:
-		return "DATE_TIME"
-	case value.LocalDateTime:
-		return "LOCAL_DATE_TIME"
-	}
-	return strings.ReplaceAll(k.String(), " ", "_")
 }
