@@ -1,6 +1,7 @@
 package alter
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -81,14 +82,21 @@ func (a *Alterer) checkCypherForms(ctx context.Context, r *pb.AlterRequest) erro
 	}
 }
 
-// findOlderSite returns the name of another site whose published state has a format below fsm.CypherFormat, or "". A site without a state
-// has not joined, and an older program cannot join once the forms exist.
+// findOlderSite returns the name of another site that has not published fsm.CypherFormat in its state, or "". A site without a state
+// counts too: it may have copied the data already, and would then stop receiving changes.
 func (a *Alterer) findOlderSite(ctx context.Context) (string, error) {
 	own := a.shard.State().Site()
-	if own == nil || !a.shard.State().Schema().Has(graph.Pred(schema.SiteState)) {
+	if own == nil {
 		return "", nil
 	}
 	others := slices.DeleteFunc(slices.Clone(own.Topology.Sites), func(s *pb.Site) bool { return s.Removed || s.Id == own.Id })
+	slices.SortFunc(others, func(a, b *pb.Site) int { return cmp.Compare(a.Id, b.Id) }) // a frontier ascends
+	if len(others) == 0 {
+		return "", nil
+	}
+	if !a.shard.State().Schema().Has(graph.Pred(schema.SiteState)) {
+		return others[0].Name, nil
+	}
 	t := task.Task{Kind: task.Values, Predicate: graph.Pred(schema.SiteState)}
 	for _, s := range others {
 		t.Frontier = append(t.Frontier, graph.SiteID(s.Id).FirstUID())
@@ -99,14 +107,13 @@ func (a *Alterer) findOlderSite(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("reading the versions of the sites: %w", err)
 	}
-	for i := 1; i < len(res[0].Offsets); i++ {
-		for _, v := range res[0].Values[res[0].Offsets[i-1]:res[0].Offsets[i]] {
-			var state struct { // a part of site.State
-				Format uint32 `json:"format"`
-			}
-			if json.Unmarshal([]byte(v.Str()), &state) != nil || state.Format < fsm.CypherFormat {
-				return others[i-1].Name, nil
-			}
+	for i, site := range others {
+		var state struct { // a part of site.State
+			Format uint32 `json:"format"`
+		}
+		values := res[0].Values[res[0].Offsets[i]:res[0].Offsets[i+1]]
+		if len(values) == 0 || json.Unmarshal([]byte(values[0].Str()), &state) != nil || state.Format < fsm.CypherFormat {
+			return site.Name, nil
 		}
 	}
 	return "", nil
