@@ -190,6 +190,17 @@ func TestAdapter(t *testing.T) {
 		"Anna, Bobby bought 5 for 5.25, Cid by Bobby, Dee by Bobby bought 7 for 5.25")
 	a.want(`{ q(func: eq(customer.id, 4)) { customer.name customer.seen } }`, `{"q":[{"customer.name":"Dee","customer.seen":"2026-01-01T00:00:00Z"}]}`)
 
+	t.Log("a row of a join table is the first relationship of its pair")
+	d := driverOf(t, a.db)
+	const items, quantity = "MATCH (p:purchase {`purchase.id`: 1})-[r:item]->(product) ", "SELECT coalesce(quantity, 0) FROM item WHERE purchase_id = 1"
+	queryCypher(t, d, items+"SET r.quantity = 6 CREATE (p)-[:item {quantity: 9}]->(product)")
+	a.wantRow(quantity, "6")
+	queryCypher(t, d, items+"WHERE r.quantity = 6 DELETE r")
+	a.wantRow(quantity, "0")
+	expectRows(t, d, items+"RETURN r.quantity", "[9]")
+	a.shop.Exec("DELETE FROM item WHERE purchase_id = 1")
+	await.Until(t, "no relationship is left", func() bool { return len(queryCypher(t, d, items+"RETURN r")) == 0 })
+
 	t.Log("truncated tables are empty in the graph")
 	a.shop.Exec("TRUNCATE purchase, item; INSERT INTO purchase (id, customer_id) VALUES (100, 4)")
 	a.want(`{ p(func: has(purchase.id)) { purchase.id purchase.customer { customer.name } } i(func: has(item)) { uid } }`,

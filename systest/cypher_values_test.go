@@ -9,6 +9,7 @@ import (
 	"io"
 	"math"
 	"net/http"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -154,7 +155,7 @@ func expectCypherContent(t *testing.T, d neo4j.DriverWithContext, want []string)
 	}
 	for line, n := range counts {
 		if n != 0 {
-			t.Errorf("%+d times: %s", n, line)
+			t.Errorf("%+d times: %.1000s", n, line)
 		}
 	}
 }
@@ -178,6 +179,18 @@ func TestCypherValuesSurviveCopies(t *testing.T) {
 	t.Parallel()
 	source, dir := start(t), t.TempDir()
 	fillWithCypher(t, driverOf(t, source))
+	var widest []string
+	for i := range 255 {
+		widest = append(widest, fmt.Sprintf("p%d: %[1]d", i))
+	}
+	wide := "CREATE (n {id: -6})-[:WIDE]->(n), (n)-[:WIDE {" + strings.Join(widest, ", ")
+	queryCypher(t, driverOf(t, source), wide+"}]->(n)")
+	if _, err := runOnce(t.Context(), driverOf(t, source), wide+", more: 1}]->(n)"); !hasCode(err, "ArgumentError") {
+		t.Errorf("more properties than a load accepts: %v", err)
+	}
+	// Loaders divide the objects of JSON above 1 MiB.
+	queryCypher(t, driverOf(t, source), fmt.Sprintf("WITH [i IN range(1, %d) | date('2000-01-01') + duration({days: i})] AS days "+
+		"CREATE (n {id: -7, days: days})-[:LARGE {days: days}]->(n)", seed.Rounds(3, 40_000)))
 	want := cypherContent(t, driverOf(t, source))
 	in := func(name string) string { return filepath.Join(dir, name) }
 	for _, format := range []string{"rdf", "json", "csv", "parquet", "graphml"} {
@@ -273,6 +286,14 @@ func TestCypherValuesInOtherLanguages(t *testing.T) {
 	}
 	expect("is no list", "mutate", fmt.Sprintf(upsert, `"size": [1, null, 2]`))
 	expect("not the type of a value", "mutate", fmt.Sprintf(upsert, `"size": {"@type": "password", "@value": "123456"}`))
+	for text, want := range map[string]string{`[3, 1, 3]`: "1 loaded", `[1, null]`: "without null"} {
+		file := filepath.Join(t.TempDir(), "list.json")
+		if err := os.WriteFile(file, []byte(`{"dgraph.type": "Loaded", "size": `+text+"}"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		expect(want, "live", "-f", file)
+	}
+	expectRows(t, d, "MATCH (n:Loaded) RETURN n.size", "[[3 1 3]]")
 	expect("is one ordered list", "schema", "tags: [string] .")
 
 	graphQL := func(path, body string) string {

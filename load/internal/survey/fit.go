@@ -96,7 +96,7 @@ func (s *Survey) fit(st *record.Statement, u *usage) error {
 	return nil
 }
 
-// joinList replaces the elements of a JSON array, which begin at the given index, by one list. Other elements count as single values.
+// joinList replaces the elements of a JSON array, which begin at the given index, by one list. It leaves other elements as they are.
 func joinList(all []record.Statement, first int) []record.Statement {
 	list, n := nquad.JoinList(len(all)-first, func(i int) *nquad.Quad { return &all[first+i].Quad })
 	st := &all[first]

@@ -113,11 +113,15 @@ func (s *Survey) Fit(r *record.Record) error {
 		if !u.exists && !s.isDecided {
 			continue
 		}
+		if st.Origin == nquad.FromArray && u.def.Type == types.Any && st.HasValue() {
+			r.Statements = joinList(r.Statements, i)
+			if st.Origin == nquad.FromArray {
+				return fmt.Errorf("%s has the type any, which takes a list only as a JSON array of values, without null and facets", u.name)
+			}
+		}
 		if st.Origin == nquad.FromArray && !u.def.List {
 			if u.def.Type == types.Vector {
 				r.Statements = joinVector(r.Statements, i)
-			} else if u.def.Type == types.Any {
-				r.Statements = joinList(r.Statements, i)
 			}
 			if elements[element{st.Subject, u, st.Lang}] {
 				return fmt.Errorf("%s has several elements, but the predicate is no list: change it with dragg schema", u.name)
@@ -126,7 +130,7 @@ func (s *Survey) Fit(r *record.Record) error {
 				elements = map[element]bool{}
 			}
 			elements[element{st.Subject, u, st.Lang}] = true
-			if u.def.Type == types.Vector || u.def.Type == types.Any {
+			if u.def.Type == types.Vector {
 				st.Origin = nquad.FromObject // servers refuse an element of an array
 			}
 		}
