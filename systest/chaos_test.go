@@ -18,6 +18,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250"
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"github.com/neo4j/neo4j-go-driver/v5/neo4j"
 
 	"dragg/internal/await"
 	"dragg/internal/seed"
@@ -45,6 +46,7 @@ type chaos struct {
 	*testing.T
 	c       *Cluster
 	clients []*Client
+	drivers []neo4j.DriverWithContext
 	bank    *bank // nil if it is not selected
 	crowd   *workload.ClientPool
 	nemesis *Nemesis
@@ -60,7 +62,7 @@ type chaos struct {
 func TestChaos(t *testing.T) {
 	t.Parallel()
 	c, clients := startMeshCluster(t, Size{Zeros: 3, Alphas: 2 * *chaosReplicas, Replicas: *chaosReplicas})
-	workloads := append(workload.All(firstOwnUID), workload.Serializable(firstOwnUID)...)
+	workloads := slices.Concat(workload.All(firstOwnUID), workload.Serializable(firstOwnUID), workload.Cypher())
 	runChaos(t, c, clients, append(workloads, workload.NewCareless(firstOwnUID)), (*chaos).injectFaults)
 }
 
@@ -131,7 +133,13 @@ func (k *chaos) prepare(ctx context.Context, workloads []workload.Workload) {
 	if len(workloads) == 0 && k.bank == nil {
 		k.Fatalf("no workload matches %q", *chaosWorkloads)
 	}
+	for _, n := range k.c.Alphas {
+		k.drivers = append(k.drivers, boltDriver(k.T, "bolt://"+n.Bolt(), neo4j.NoAuth()))
+	}
 	for _, w := range workloads {
+		if err := workload.Prepare(ctx, w, &workload.Client{RNG: newRNG(k.seed, 0), Drivers: k.drivers}); err != nil {
+			k.Fatal(err)
+		}
 		for _, line := range w.Schema() {
 			if err := k.clients[0].Alter(ctx, &api.Operation{Schema: line}); err != nil {
 				k.Fatalf("%s: %v", line, err)
@@ -153,6 +161,7 @@ func (k *chaos) prepare(ctx context.Context, workloads []workload.Workload) {
 	}
 	k.crowd = workload.NewClientPool(workloads, *chaosClients, alphas, k.seed)
 	k.crowd.UseWeb(workload.Web{URLs: k.c.alphaURLs()})
+	k.crowd.UseDrivers(k.drivers)
 	faults := strings.FieldsFunc(*chaosFaults, func(r rune) bool { return r == ',' })
 	if slices.Contains(faults, "move") {
 		k.mover = &mover{z: k.c.Zero(), groups: []uint32{1, 2}, splitUpto: 100}
@@ -222,6 +231,7 @@ func (k *chaos) checkResults(ctx context.Context) {
 			k.bank.verify(ctx, k.T, n.Name, k.clients[i])
 		}
 		reader := &workload.Client{Process: 900_000_000 + i, RNG: newRNG(k.seed, i), Alphas: []*dgo.Dgraph{k.clients[i].Dgraph}, Errors: k.crowd.Errors}
+		reader.Drivers = k.drivers[i : i+1]
 		for _, w := range k.crowd.Workloads {
 			await.Until(k.T, "the last reads of "+w.Name()+" at "+n.Name, func() error { return w.Final(ctx, reader) })
 		}

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/dgraph-io/dgo/v250"
+	"github.com/neo4j/neo4j-go-driver/v5/neo4j"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
@@ -47,6 +49,18 @@ func drops() depgraph.Op { return does(dropAll, "p", 0) }
 
 func cas(key string, old, next int64) depgraph.Op { return does(compareAndSet, key, 0, old, next) }
 
+func linked(id, start, end int64) depgraph.Op { return does(depgraph.Append, "", id, start, end) }
+
+func refunds(ids ...int64) depgraph.Op { return does(refund, "", 0, ids...) }
+
+func paid(ids ...int64) []depgraph.Op {
+	return []depgraph.Op{read(fromStarts, ids...), read(fromEnds, ids...)}
+}
+
+func stopsWith(nodes, ends []int64, ids ...int64) []depgraph.Op {
+	return append([]depgraph.Op{read(allStops, nodes...), read(endsOfLink, ends...)}, paid(ids...)...)
+}
+
 // Every checker detects the violations of its workload and accepts valid histories. An empty finds means that the history is
 // valid; otherwise the findings must contain it.
 func TestChecks(t *testing.T) {
@@ -71,6 +85,21 @@ func TestChecks(t *testing.T) {
 			txn(1, 5, ok, ups("a")), txn(6, 7, ok, read("a", 8)), txn(8, 9, ok, read("a", 9)),
 		}},
 		{"upsert, from nowhere", "no transaction created it", upsert, []*depgraph.Txn{txn(1, 5, fail, ups("a")), txn(6, 7, ok, read("a", 8))}},
+
+		{"detach, gone with its node", "", detach, []*depgraph.Txn{txn(1, 2, ok, linked(5, 1, 2)), txn(3, 4, ok, stopsWith([]int64{1}, nil)...)}},
+		{"detach, lost", "5 was missing", detach, []*depgraph.Txn{txn(1, 2, ok, linked(5, 1, 2)), txn(3, 4, ok, stopsWith([]int64{1, 2}, nil)...)}},
+		{"detach, outlived", "deleted graph node 0x2", detach, []*depgraph.Txn{txn(3, 4, ok, stopsWith([]int64{1}, []int64{1, 2}, 5)...)}},
+		{"detach, damaged", "only a stand-in", detach, []*depgraph.Txn{txn(1, 2, ok, does(damaged, "only a stand-in", 0))}},
+
+		{"payments, unknown", "", payments, []*depgraph.Txn{
+			txn(1, 2, open, add(1)), txn(1, 2, open, add(2)), txn(1, 2, ok, add(3)), txn(3, 4, open, refunds(3)), txn(5, 6, ok, paid(1)...),
+		}},
+		{"payments, repeated", "1 existed twice", payments, []*depgraph.Txn{txn(1, 2, ok, add(1)), txn(3, 4, ok, paid(1, 1)...)}},
+		{"payments, lost", "1 was missing", payments, []*depgraph.Txn{txn(1, 2, ok, add(1)), txn(3, 4, fail, refunds(1)), txn(5, 6, ok, paid()...)}},
+		{"payments, failed", "no transaction created it", payments, []*depgraph.Txn{txn(1, 2, fail, add(1)), txn(3, 4, ok, paid(1)...)}},
+		{"payments, back again", "it was deleted", payments, []*depgraph.Txn{txn(1, 2, ok, add(1)), txn(3, 4, ok, refunds(1)), txn(5, 6, ok, paid(1)...)}},
+		{"payments, two refunds", "deleted twice", payments, []*depgraph.Txn{txn(1, 2, ok, add(1)), txn(3, 4, ok, refunds(1)), txn(3, 4, ok, refunds(1))}},
+		{"payments, one direction", "and the ends []", payments, []*depgraph.Txn{txn(1, 2, ok, add(1)), txn(3, 4, ok, read(fromStarts, 1), read(fromEnds))}},
 
 		{"set, all there", "", set1, []*depgraph.Txn{
 			txn(1, 2, ok, add(1)), txn(1, 2, open, add(2)), txn(1, 2, open, add(3)), txn(1, 2, fail, add(4)), txn(3, 4, ok, read("set", 1, 3)),
@@ -203,6 +232,8 @@ func types(l log) Workload       { return &Types{log: l} }
 func index(l log) Workload       { return &Index{log: l} }
 func retype(l log) Workload      { return &Retype{log: l} }
 func drop(l log) Workload        { return &Drop{log: l} }
+func detach(l log) Workload      { return &Detach{log: l} }
+func payments(l log) Workload    { return &Payments{log: l} }
 func long(l log) Workload        { return &Long{log: l} }
 
 // An operation may count as failed only if it had no effect and never will.
@@ -224,6 +255,9 @@ func TestOutcomes(t *testing.T) {
 		{notCommitted(context.DeadlineExceeded), fail},
 		{status.Error(codes.Internal, "bug"), open},
 		{errors.New("no code"), open},
+		{ofDriver(&neo4j.Neo4jError{Code: "Neo.DatabaseError.Transaction.TransactionCommitFailed"}), open},
+		{ofDriver(&neo4j.Neo4jError{Code: "Neo.TransientError.General.DatabaseUnavailable"}), fail},
+		{ofDriver(&neo4j.ConnectivityError{Inner: context.Canceled}), open},
 	} {
 		if got := e.classify(c.err); got != c.want {
 			t.Errorf("%v: %s, want %s", c.err, got, c.want)
@@ -240,7 +274,7 @@ func TestOutcomes(t *testing.T) {
 // The names and predicates of all workloads are different.
 func TestDisjoint(t *testing.T) {
 	predicates, names := map[string]string{}, map[string]bool{}
-	for _, w := range append(All(1), Serializable(1)...) {
+	for _, w := range slices.Concat(All(1), Serializable(1), Cypher()) {
 		if names[w.Name()] {
 			t.Errorf("duplicate workload name %s", w.Name())
 		}

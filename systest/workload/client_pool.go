@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250"
+	"github.com/neo4j/neo4j-go-driver/v5/neo4j"
 
 	"dragg/systest/history"
 )
@@ -57,6 +58,13 @@ func NewClientPool(workloads []Workload, clients int, alphas []*dgo.Dgraph, seed
 func (c *ClientPool) UseWeb(w Web) {
 	for _, m := range c.members {
 		m.c.Web = w
+	}
+}
+
+// UseDrivers gives all clients a driver of Neo4j for each Alpha. It must be called before Run.
+func (c *ClientPool) UseDrivers(drivers []neo4j.DriverWithContext) {
+	for _, m := range c.members {
+		m.c.Drivers = drivers
 	}
 }
 

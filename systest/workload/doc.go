@@ -8,6 +8,8 @@
 // The clients of Careless do not use the standard client, but do what other clients do: they reuse tokens, send parallel requests and
 // repeat commits, over gRPC and HTTP.
 //
+// Merge, Detach and Payments send Cypher through Neo4j's driver. Half of their writes are transaction functions, which the driver repeats.
+//
 // A workload records every operation as a transaction of package depgraph, with its reads, writes, times and outcome. An
 // operation fails only if it had no effect and never will: no commit was requested, or the response confirms the failure. Any
 // other operation that does not succeed has an unknown outcome, and the checkers allow both possibilities.

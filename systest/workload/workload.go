@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250"
+	"github.com/neo4j/neo4j-go-driver/v5/neo4j"
 
 	"dragg/systest/depgraph"
 	"dragg/systest/history"
@@ -64,6 +65,8 @@ type Client struct {
 	RNG     *rand.Rand
 	Alphas  []*dgo.Dgraph
 	Errors  *Errors
+	// Drivers contains a driver of Neo4j for each Alpha. Only the workloads of Cypher use them.
+	Drivers []neo4j.DriverWithContext
 	// Web is used by the workload Careless.
 	Web Web
 	// MaxLinger is the maximum time for which the client may keep a transaction open without a request.
