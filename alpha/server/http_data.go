@@ -53,8 +53,8 @@ type httpMetrics struct {
 func extensionsOf(r *api.Response) httpExtensions {
 	e := httpExtensions{
 		Explain: txn.PlanHeader(r, txn.ExplainWord), Profile: txn.PlanHeader(r, txn.ProfileWord),
-		Unknown: r.Hdrs[txn.UnknownPredicatesKey].GetValue(), Warnings: r.Hdrs[txn.WarningsKey].GetValue(), Counters: txn.PlanHeader(r,
-			CountersKey),
+		Unknown: r.Hdrs[txn.UnknownPredicatesKey].GetValue(), Warnings: r.Hdrs[txn.WarningsKey].GetValue(),
+		Counters: txn.PlanHeader(r, CountersKey),
 	}
 	if l := r.Latency; l != nil {
 		e.Latency = &httpLatency{l.ParsingNs, l.ProcessingNs, l.EncodingNs, l.AssignTimestampNs, l.TotalNs}

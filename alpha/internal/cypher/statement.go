@@ -49,6 +49,8 @@ type attempt struct {
 	summary  Summary
 	// isAlone reports that the statement writes, and is a transaction of its own.
 	isAlone, mayHaveCommitted bool
+	// hasAdvanced reports that clauses after IN TRANSACTIONS have begun a new transaction.
+	hasAdvanced bool
 }
 
 func (s *statement) state() (mayHaveCommitted, isRepeatable bool) {
@@ -106,6 +108,11 @@ func (s *statement) chooseOptions(o *transaction.Options) error {
 func (s *statement) Run(ctx context.Context, t *transaction.Txn) error {
 	if err := t.Query(ctx, s); err != nil || !t.Options().Writes {
 		return err
+	}
+	if s.effects.commits && !s.hasAdvanced {
+		// Only the parts have written. A commit could fail because a long load has outlived the transaction.
+		t.Options().Writes = false
+		return nil
 	}
 	s.mayHaveCommitted, s.last.IsLast = t.Options().Commits, true
 	return newWriter(t).write(ctx, s.last) // outside of the timeout, which must not interrupt a commit
@@ -198,6 +205,7 @@ func (s *statement) advance(ctx context.Context, t *transaction.Txn) error {
 	if err := t.Advance(ctx); err != nil {
 		return err
 	}
+	s.hasAdvanced = true
 	return s.graph.Advance(t.StartTs())
 }
 

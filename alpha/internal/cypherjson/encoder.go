@@ -50,13 +50,12 @@ func (e *Encoder) Row(_ context.Context, values []value.Value) error {
 	return e.err
 }
 
-// Finish returns the text.
+// Finish returns the text. It fails only if an earlier call has failed, because the statement may have committed.
 func (e *Encoder) Finish() ([]byte, error) {
 	if len(e.buf) == 0 && e.err == nil {
-		_ = e.Columns(nil) // e.err keeps the error
+		e.buf = append(e.buf, `{"columns":[],"rows":[`...)
 	}
-	e.raw("]}")
-	return e.buf, e.err
+	return append(e.buf, "]}"...), e.err
 }
 
 // fits reports whether the text may grow by so many bytes. If not, it sets e.err.

@@ -15,6 +15,7 @@ import (
 // The methods in this file serve a front end that reads and writes in turns, and builds its edges itself.
 
 // Options returns the options of the attempt. Request.Prepare may change them, for example because only the text shows that it writes.
+// Request.Run may clear Writes if it has written nothing.
 func (t *Txn) Options() *Options { return &t.opts }
 
 // NewUIDs returns the first of n consecutive new uids.

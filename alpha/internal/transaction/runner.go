@@ -139,7 +139,7 @@ func (r *Runner) Do(ctx context.Context, sender access.Identity, opts Options, r
 // call contains the facts about a request that all its attempts share.
 type call struct {
 	opts       Options
-	writes     bool // Options.Writes of the last attempt; see Txn.Options
+	writes     bool // the last attempt or its steps were allowed to write; see Txn.Options
 	startTime  time.Time
 	session    access.Session
 	predicates *gate.PredicateSet // nil unless the audit log contains all requests
@@ -174,7 +174,7 @@ func (r *Runner) retry(ctx context.Context, sender access.Identity, c *call, req
 	for {
 		t := r.newTxn(c)
 		err := t.attempt(ctx, req)
-		c.writes = t.opts.Writes
+		c.writes = t.opts.Writes || t.opts.HasSteps
 		if err == nil {
 			out := t.outcome
 			t.release()
