@@ -114,7 +114,8 @@ func (dw *databaseWriter) apply(ctx context.Context, rows []*outRow, upto graph.
 		}
 		for isProbed := false; ; isProbed = true {
 			failure, err := dw.applyOnce(ctx, t, upto)
-			if refusal, _ = errors.AsType[*RefusedError](failure); err != nil || failure == nil {
+			refusal, _ = errors.AsType[*RefusedError](failure)
+			if err != nil || failure == nil {
 				return err
 			}
 			if isBusy := fault.ClassOf(failure) == fault.Aborted || refusal != nil && refusal.Busy; isBusy &&

@@ -131,7 +131,8 @@ func (ins *inspector) inspect(ctx context.Context) error {
 		return nil
 	}
 	ins.readErrors.Delete("scan")
-	if d.open, in.isReached = in, ins.readOnly; ins.readOnly {
+	d.open, in.isReached = in, ins.readOnly
+	if ins.readOnly {
 		return ins.concludeInspection(ctx)
 	}
 	_, err = ins.databaseWriter.apply(ctx, nil, ins.state.sent)

@@ -92,7 +92,8 @@ func (re *receiver) receive(ctx context.Context, pieces []*piece) error {
 				return err
 			}
 		}
-		if re.state.partial = (partial{}); p.done == 0 {
+		re.state.partial = partial{}
+		if p.done == 0 {
 			re.state.received = p.Position
 		} else {
 			re.state.partial = partial{p.Position, p.done}
@@ -146,7 +147,8 @@ func (re *receiver) receiveRows(ctx context.Context, w *batch, t *Transaction) (
 				}
 			}
 		} else if re.inDatabase.touches(r) {
-			if re.contest(r.id(), r.oldID()); r.Op == Delete || r.OldKey != nil {
+			re.contest(r.id(), r.oldID())
+			if r.Op == Delete || r.OldKey != nil {
 				re.toCompare.compareAllActions(re.mapping.Tables[r.Table])
 			}
 			var rest, repeat *Row

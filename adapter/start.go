@@ -175,7 +175,8 @@ func (sa *starter) prepare(ctx context.Context) error {
 		if t != nil {
 			maps.DeleteFunc(r.Columns, func(name, _ string) bool { return name != "" && !t.isMapped[name] })
 		}
-		if sa.aside.insert(r); t == nil || sa.state.received == "" || r.Change == nil && len(r.Columns) == 0 {
+		sa.aside.insert(r)
+		if t == nil || sa.state.received == "" || r.Change == nil && len(r.Columns) == 0 {
 			sa.aside.remove(r)
 		} else if r.Change == nil && sa.scanner == nil {
 			r.MayPass = true // the mapping may now have the column as text

@@ -186,7 +186,8 @@ func (st *stateStore) showError(ctx context.Context, err error) {
 		return
 	}
 	m := &mutation{}
-	if m.deleteAll(st.state.uid, errorPredicate); err != nil {
+	m.deleteAll(st.state.uid, errorPredicate)
+	if err != nil {
 		m.value(st.state.uid, errorPredicate, reasonOf(err))
 	}
 	if st.commitOnce(ctx, m, 0) == nil {

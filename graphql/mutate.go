@@ -74,7 +74,8 @@ func (x *execution) mutateField(ctx context.Context, s request.Selected) (err er
 		if call.Err != nil && call.Result == nil {
 			return call.Err
 		}
-		if x.writer.Fetched(s, call.Result, call.Err); call.Err != nil {
+		x.writer.Fetched(s, call.Result, call.Err)
+		if call.Err != nil {
 			return errReported
 		}
 		return nil

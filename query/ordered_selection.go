@@ -197,7 +197,8 @@ func (o *orderedSelection) keepFirst(found []graph.UID, continuation func([]grap
 	for i, x := range sorted {
 		first[i] = found[x.row]
 	}
-	if last := int(sorted[o.size-1].row); len(o.order) > 1 { // the further keys decide among equal values
+	last := int(sorted[o.size-1].row)
+	if len(o.order) > 1 { // the further keys decide among equal values
 		for i := last + 1; i < len(found); i++ {
 			if o.values.compare(i, last) == 0 {
 				first = append(first, found[i])

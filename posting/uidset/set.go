@@ -208,7 +208,8 @@ func (s Set) AppendAfter(dst []graph.UID, u graph.UID, n int) []graph.UID {
 		return append(dst, rest[:min(n, len(rest))]...)
 	}
 	n = min(n, s.n)
-	if dst = slices.Grow(dst, n); u < s.Min() { // this iterator is faster, but cannot skip
+	dst = slices.Grow(dst, n)
+	if u < s.Min() { // this iterator is faster, but cannot skip
 		return dst[:len(dst)+s.bitmap.ManyIterator().NextMany(raw(dst[len(dst):len(dst)+n]))]
 	}
 	for member := range s.After(u) {

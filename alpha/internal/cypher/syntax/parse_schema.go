@@ -96,7 +96,8 @@ func (p *parser) schemaName() *Expr {
 
 // indexed reads what an index covers.
 func (p *parser) indexed(c *SchemaCommand) {
-	if pos := p.pos(); c.Kind == "range" && p.accept("ON", ":") {
+	pos := p.pos()
+	if c.Kind == "range" && p.accept("ON", ":") {
 		p.deprecated(pos, "ON :Label(key) is a form of Neo4j 4: write FOR (n:Label) ON (n.key)")
 		c.Labels = []string{p.name("a label")}
 		p.expect("(")
@@ -129,7 +130,8 @@ func (p *parser) indexed(c *SchemaCommand) {
 }
 
 func (p *parser) constraint(c *SchemaCommand) {
-	if pos := p.pos(); p.accept("ON") {
+	pos := p.pos()
+	if p.accept("ON") {
 		p.deprecated(pos, "ON … ASSERT is a form of Neo4j 4: write FOR … REQUIRE")
 	} else {
 		p.expect("FOR")
