@@ -29,6 +29,7 @@ func TestGuides(t *testing.T) {
 		{"install", 1, 4},
 		{"mcp", 2, 3},
 		{"cypher", 1, 8},
+		{"from-neo4j", 1, 2},
 	} {
 		t.Run(guide.name, func(t *testing.T) {
 			t.Parallel()

@@ -28,7 +28,7 @@ type chapter struct {
 // chapters returns all pages in their order. The first one is the start page.
 func chapters() []chapter {
 	return []chapter{
-		{"Start", []string{"README.md", "docs/install.md", "docs/tutorial.md", "docs/console.md", "docs/from-dgraph.md"}},
+		{"Start", []string{"README.md", "docs/install.md", "docs/tutorial.md", "docs/console.md", "docs/from-dgraph.md", "docs/from-neo4j.md"}},
 		{"Use", []string{
 			"docs/clients.md", "docs/dql.md", "docs/cypher.md", "docs/schema-and-mutations.md", "docs/search.md", "docs/algorithms.md",
 			"docs/graphql.md", "docs/import.md", "docs/changes.md", "docs/adapters.md", "docs/mcp.md",
