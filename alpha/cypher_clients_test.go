@@ -59,11 +59,16 @@ func TestCypherOverHTTP(t *testing.T) {
 		{"sql", &api.Request{Query: names}},
 		{"dql", &api.Request{Query: names}},
 		{"cypher", &api.Request{Query: "RETURN"}},
-		{"cypher", &api.Request{Query: names, StartTs: open, CommitNow: true}},
 		{"cypher", &api.Request{Query: names, Mutations: []*api.Mutation{{SetNquads: []byte(`_:a <name> "a" .`)}}}},
 	} {
 		if _, err := call(c.language, c.req); status.Code(err) != codes.InvalidArgument {
 			t.Errorf("%s %v: %v", c.language, c.req, err)
 		}
+	}
+	if resp, err := call("cypher", &api.Request{Query: names, StartTs: open, CommitNow: true}); err != nil || resp.Txn.CommitTs == 0 {
+		t.Errorf("the commit of the earlier writes gives %v, %v", resp, err)
+	}
+	if got := w.send("POST", "/cypher", names).Body.String(); !strings.Contains(got, `"rows":[["ann"]]`) {
+		t.Errorf("after the commit, a new transaction reads %s", got)
 	}
 }
