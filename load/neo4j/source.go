@@ -101,13 +101,14 @@ func (s *source) eachElement(ctx context.Context, k kind, fn func(*element) erro
 		e := &element{}
 		var properties map[string]any
 		var name string
-		// The deprecated numbers need less memory than element ids.
 		switch x := r.Values[0].(type) {
 		case driver.Node:
-			e.pattern, e.start, properties = patternOf(x.Labels...), x.Id, x.Props //nolint:staticcheck // see above
+			//lint:ignore SA1019 the deprecated numbers need less memory than element ids
+			e.pattern, e.start, properties = patternOf(x.Labels...), x.Id, x.Props
 			name = "node " + x.ElementId
 		case driver.Relationship:
-			e.pattern, e.start, e.end, properties = patternOf(x.Type), x.StartId, x.EndId, x.Props //nolint:staticcheck // see above
+			//lint:ignore SA1019 the deprecated numbers need less memory than element ids
+			e.pattern, e.start, e.end, properties = patternOf(x.Type), x.StartId, x.EndId, x.Props
 			name = "relationship " + x.ElementId
 		}
 		localTimes, _ := r.Values[1].([]any)
