@@ -113,7 +113,7 @@ func (a *Alterer) findOlderSite(ctx context.Context) (string, error) {
 		}
 		values := res[0].Values[res[0].Offsets[i]:res[0].Offsets[i+1]]
 		if len(values) == 0 || json.Unmarshal([]byte(values[0].Str()), &state) != nil || state.Format < fsm.CypherFormat {
-			return site.Name, nil
+			return site.Name, nil //nolint:nilerr // a site with an unreadable state counts as old
 		}
 	}
 	return "", nil

@@ -63,7 +63,7 @@ func (s *Sources) openFile(u *url.URL) (io.ReadCloser, error) {
 	if err != nil {
 		return nil, errors.New("the server cannot open the directory of --import-dir")
 	}
-	defer root.Close()
+	defer func() { _ = root.Close() }() // it was only read
 	name := strings.TrimLeft(u.Path+u.Opaque, "/")
 	switch info, err := root.Stat(name); {
 	case errors.Is(err, fs.ErrNotExist):

@@ -33,7 +33,7 @@ func (o *LoadCSV) load(x *Execution, url value.Value, emit func(value.Value) err
 	if err != nil {
 		return status.Near(o.URL.Pos, err)
 	}
-	defer file.Close()
+	defer func() { _ = file.Close() }() // it was only read
 	r, err := csvfile.NewReader(file, o.Separator, o.HasHeaders)
 	for err == nil {
 		var record value.Value
