@@ -44,7 +44,10 @@ func Dgraph(ctx context.Context, query QueryFunc, o *Output) (schemaText string,
 		}
 	}
 	s.Types = loadableTypes(s)
-	s.Predicates = slices.DeleteFunc(s.Predicates, func(p schema.JSONPredicate) bool { return strings.HasPrefix(p.Name, graph.Reserved) })
+	// Companions keep their definitions, also if they are empty. Without them, Cypher would take a stand-in for a relationship.
+	s.Predicates = slices.DeleteFunc(s.Predicates, func(p schema.JSONPredicate) bool {
+		return strings.HasPrefix(p.Name, graph.Reserved) && !schema.IsCompanion(p.Name)
+	})
 	notices, err := fitTypes(ctx, query, &s)
 	if err != nil {
 		return "", err
