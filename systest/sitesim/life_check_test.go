@@ -134,6 +134,12 @@ func (l *life) indexesOf(s *site) (map[string][]string, error) {
 // compare compares the values and edges of a predicate with the model and, if isIndexed is set, what its index finds.
 func (l *life) compare(ctx context.Context, s *site, m *model, predicate string, isIndexed bool) error {
 	d, want := m.definitions[predicate], m.facts.of(predicate)
+	switch predicate {
+	case anyPredicate:
+		return l.compareProperties(ctx, s, want, isIndexed)
+	case parallelPredicate:
+		return l.compareRelationships(ctx, s, want)
+	}
 	got, err := l.read(ctx, s, predicate, d)
 	if err != nil {
 		return err
@@ -198,7 +204,7 @@ func (l *life) compareSite(s *site) error {
 			return err
 		}
 	}
-	for p := range firstDefinitions {
+	for _, p := range slices.AppendSeq([]string{anyPredicate, parallelPredicate}, maps.Keys(firstDefinitions)) {
 		_, exists := indexes[p]
 		if _, want := m.definitions[p]; exists != want {
 			return fmt.Errorf("predicate %s exists: %v, want %v", p, exists, want)
@@ -295,12 +301,14 @@ func (l *life) comparePastOfUser(at moment) error {
 // compareStream applies the whole change stream of a site to no data, and compares the result with the model.
 func (l *life) compareStream(s *site) error {
 	var got facts
+	var forms streamedForms
 	err := l.call(func() error {
-		got = facts{}
+		got, forms = facts{}, streamedForms{}
 		in, err := pb.NewChangeStreamClient(s.client()).Follow(l.as(s, root), &pb.FollowRequest{After: 1, Once: true, Pieces: true})
 		for err == nil {
 			var t *pb.Transaction
 			if t, err = wire.ReceiveTransaction(in.Recv); err == nil {
+				forms.apply(t)
 				err = got.apply(t)
 			}
 		}
@@ -314,10 +322,13 @@ func (l *life) compareStream(s *site) error {
 	}
 	m := l.modelOf(s)
 	for p, d := range m.definitions {
-		if !d.isPlain() && d.typ != "uid" { // the stream has other texts for these types
+		streamed := got.of(p)
+		if isOfCypher(p) {
+			streamed = forms.facts().of(p)
+		} else if !d.isPlain() && d.typ != "uid" { // the stream has other texts for these types
 			continue
 		}
-		if err := got.of(p).differ(m.facts.of(p)); err != nil {
+		if err := streamed.differ(m.facts.of(p)); err != nil {
 			return fmt.Errorf("the change stream: %w", err)
 		}
 	}

@@ -1,6 +1,7 @@
 package sitesim
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -42,9 +43,14 @@ func (l *life) claim(s *site, uid, predicate string, deletes bool) bool {
 	return true
 }
 
+// isTaken reports whether any site has a graph node with a label.
+func (l *life) isTaken(label string) bool {
+	return l.model.find(label) != "" || l.cut != nil && (l.cut.own.find(label) != "" || l.cut.others.find(label) != "")
+}
+
 func (l *life) create(a arguments) error {
 	s, label := l.site(a), a[1]
-	if l.model.find(label) != "" || l.modelOf(s).find(label) != "" || l.cut != nil && (l.cut.own.find(label) != "" || l.cut.others.find(label) != "") {
+	if l.isTaken(label) {
 		return nil
 	}
 	uids, ok, err := l.write(s, labelPredicate, fmt.Sprintf("_:n <label> %q .\n_:n <dgraph.type> \"Thing\" .", label), "")
@@ -76,6 +82,12 @@ func statement(f fact, d definition) string {
 // language or the facet.
 func (l *life) set(a arguments) error {
 	s, predicate, k := l.site(a), a[2], a.number(3)
+	switch predicate {
+	case anyPredicate:
+		return l.assign(s, a[1], a.value(3))
+	case parallelPredicate:
+		return l.relate(arguments{a[0], a[1], fmt.Sprint("n", k%2), a[3], a[4]})
+	}
 	if err := l.define(predicate); err != nil {
 		return err
 	}
@@ -127,6 +139,12 @@ func (l *life) set(a arguments) error {
 // deleteOne deletes one of the values or edges of a graph node by its value.
 func (l *life) deleteOne(a arguments) error {
 	s, predicate := l.site(a), a[2]
+	switch predicate {
+	case anyPredicate:
+		return l.assign(s, a[1], "null")
+	case parallelPredicate:
+		return l.deletePair(a)
+	}
 	m := l.modelOf(s)
 	uid, d := m.find(a[1]), m.definitions[predicate]
 	all := m.facts.of(predicate).sortedOf(uid)
@@ -230,7 +248,7 @@ func (l *life) define(predicate string) error {
 	if err := l.heal(); err != nil {
 		return err
 	}
-	d := firstDefinitions[predicate]
+	d := cmp.Or(firstDefinitions[predicate], cypherDefinitions[predicate])
 	l.model.definitions[predicate], l.redefined[predicate] = d, l.step
 	s := l.writerOf("marker", l.sites[l.step%len(l.sites)]) // awaitExchange waits for the sites that can write a marker
 	if err := l.alter(s, &api.Operation{Schema: d.text(predicate) + "\n" + l.typeText()}); err != nil {
@@ -242,8 +260,11 @@ func (l *life) define(predicate string) error {
 // redefine changes a definition at every site. A site may refuse the change. If it does not, all values must remain as they are.
 func (l *life) redefine(predicate string, change func(*definition)) error {
 	old, ok := l.model.definitions[predicate]
+	if !ok || isOfCypher(predicate) {
+		return nil
+	}
 	d := old
-	if change(&d); !ok || d == old || d.crdt != "" || d.lang && (d.list || d.typ != "string") || d.list && d.typ == "float32vector" {
+	if change(&d); d == old || d.crdt != "" || d.lang && (d.list || d.typ != "string") || d.list && d.typ == "float32vector" {
 		return nil
 	}
 	if err := l.heal(); err != nil {

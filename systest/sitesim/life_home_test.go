@@ -1,6 +1,7 @@
 package sitesim
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -48,13 +49,17 @@ func (l *life) mustAccept(s *site, predicate string) bool {
 // write sets and deletes N-Quads of a predicate, and reports whether the site has accepted them. Only the home may. During a failover,
 // any site may refuse, but once another site has accepted a write, that site is the home.
 func (l *life) write(s *site, predicate, set, del string) (uids map[string]string, ok bool, err error) {
+	return l.attempt(l.as(s, root), s, predicate, &api.Request{Mutations: []*api.Mutation{{SetNquads: []byte(set), DelNquads: []byte(del)}}})
+}
+
+// attempt is like write, for any request.
+func (l *life) attempt(ctx context.Context, s *site, predicate string, request *api.Request) (uids map[string]string, ok bool, err error) {
 	if l.mustAccept(s, predicate) {
-		uids, err = l.mutate(s, set, del)
+		uids, err = l.commit(ctx, s, request)
 		return uids, err == nil, err
 	}
-	r, err := api.NewDgraphClient(s.client()).Query(l.as(s, root), &api.Request{
-		CommitNow: true, Mutations: []*api.Mutation{{SetNquads: []byte(set), DelNquads: []byte(del)}},
-	})
+	request.CommitNow = true
+	r, err := api.NewDgraphClient(s.client()).Query(ctx, request)
 	switch c, home := fault.ClassOf(fault.FromGRPC(err)), l.homeOf(predicate); {
 	case err != nil && (c == fault.Invalid || c == fault.Unavailable || c == fault.Aborted):
 		return nil, false, nil

@@ -25,7 +25,7 @@ var firstDefinitions = map[string]definition{
 
 // tokenizers contains an index for each type that has one.
 var tokenizers = map[string]string{
-	"string": "exact", "int": "int", "float": "float", "bool": "bool", "datetime": "year", "geo": "geo",
+	"string": "exact", "int": "int", "float": "float", "bool": "bool", "datetime": "year", "geo": "geo", "any": "value",
 	"float32vector": `hnsw(metric: "euclidean")`,
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"dragg/internal/seed"
 	"dragg/internal/simtime"
+	"dragg/schema"
 )
 
 var (
@@ -29,6 +30,7 @@ var (
 
 // A cluster loses and invents nothing during its life. A seed draws a script of the things that users and operators do. After each
 // step, the test compares all sites with a simple model. It shortens a script that fails, and prints the command that runs it.
+// The scripts of even seeds also write in Cypher.
 func TestLife(t *testing.T) {
 	if *lifeScript != "" {
 		runLife(t, strings.Split(*lifeScript, ";"))
@@ -36,7 +38,7 @@ func TestLife(t *testing.T) {
 	}
 	first, began := seed.Of(t), time.Now()
 	for n := first; n < first+uint64(*lifeRuns) || time.Since(began) < *lifeTime; n++ {
-		script := drawScript(rand.New(rand.NewPCG(n, 0)), *lifeSteps)
+		script := drawScript(rand.New(rand.NewPCG(n, 0)), *lifeSteps, n%2 == 0)
 		if t.Run(fmt.Sprint(n), func(t *testing.T) { runLife(t, script) }) {
 			continue
 		}
@@ -86,7 +88,7 @@ func (l *life) run(line string) {
 			l.Fatalf("step %d failed at %s: %q: %v", l.step, verb, strings.TrimSpace(line), err)
 		}
 	}
-	all := slices.Concat(driftSteps, steps)
+	all := slices.Concat(driftSteps, steps, cypherSteps)
 	k := slices.IndexFunc(all, func(s stepKind) bool { return s.verb == verb })
 	if k < 0 {
 		l.Fatalf("step %d: unknown verb in %q", l.step, line)
@@ -115,7 +117,8 @@ func (a arguments) number(i int) int {
 // part of a script is a script.
 type stepKind struct {
 	verb string
-	// args has a letter for each argument: s a site, n the label of a graph node, p a predicate, k a number from 0 to 9.
+	// args has a letter for each argument: s a site, n the label of a graph node, m one of the first two labels,
+	// p a predicate, t a predicate or a companion, k a number from 0 to 9.
 	args   string
 	weight int
 	run    func(*life, arguments) error
@@ -142,10 +145,10 @@ var steps = []stepKind{
 	{"drop", "sp", 3, (*life).dropPredicate},
 	{"drop-data", "k", 1, (*life).dropData},
 
-	{"move", "sp", 6, (*life).move},
-	{"split", "spn", 5, (*life).split},
-	{"join-parts", "spk", 5, (*life).joinParts},
-	{"pin", "spk", 2, (*life).pin},
+	{"move", "st", 6, (*life).move},
+	{"split", "stn", 5, (*life).split},
+	{"join-parts", "stk", 5, (*life).joinParts},
+	{"pin", "stk", 2, (*life).pin},
 	{"replace", "sk", 2, (*life).replaceNode},
 	{"crash", "sk", 3, (*life).crash},
 	{"restart", "s", 2, (*life).restart},
@@ -176,6 +179,16 @@ var steps = []stepKind{
 	{"stream", "s", 4, func(l *life, a arguments) error { return l.compareStream(l.site(a)) }},
 }
 
+// cypherSteps are the steps that only scripts with the predicates of Cypher have. In these, set and delete write in Cypher too.
+var cypherSteps = []stepKind{
+	{"cypher-create", "snmkk", 10, (*life).createByCypher},
+	{"relate", "smmkk", 24, (*life).relate},
+	{"amend", "skkk", 12, (*life).amend},
+	{"unrelate", "sk", 20, (*life).unrelate},
+	{"detach", "sn", 5, (*life).detach},
+	{"contend", "mmkk", 6, (*life).contend},
+}
+
 // driftSteps are the steps that do not end a drift.
 var driftSteps = []stepKind{
 	{"set-at", "skkk", 20, inDrift((*life).setAt)},
@@ -193,12 +206,15 @@ var driftSteps = []stepKind{
 const driftLength = 20
 
 // drawScript returns a random script. It uses few predicates and omits some kinds of steps, so that the others meet more often.
-func drawScript(rng *rand.Rand, n int) (script []string) {
+func drawScript(rng *rand.Rand, n int, usesCypher bool) (script []string) {
 	if rng.IntN(4) == 0 {
 		script = append(script, "secure")
 	}
-	predicates := drawPredicates(rng)
-	draw, drawInDrift := newUrn(rng, steps, predicates), newUrn(rng, driftSteps, predicates)
+	predicates, kinds := drawPredicates(rng), steps
+	if usesCypher { // the other scripts keep the formats and the paths of a database without Cypher
+		predicates, kinds = []string{predicates[0], anyPredicate, parallelPredicate, parallelPredicate}, slices.Concat(steps, cypherSteps)
+	}
+	draw, drawInDrift := newUrn(rng, kinds, predicates), newUrn(rng, driftSteps, predicates)
 	script = append(script, "create 0 n0", "create 0 n1")
 	for len(script) < n {
 		line := draw()
@@ -231,9 +247,13 @@ func newUrn(rng *rand.Rand, kinds []stepKind, predicates []string) func() string
 		s := urn[rng.IntN(len(urn))]
 		words := []string{s.verb}
 		for _, arg := range s.args {
+			at, n, p, k := rng.IntN(maxSites), rng.IntN(labels), predicates[rng.IntN(len(predicates))], rng.IntN(10)
+			tablet := p
+			if p == parallelPredicate {
+				tablet = []string{p, schema.FromName(p), schema.ToName(p)}[k%3]
+			}
 			words = append(words, map[rune]string{
-				's': fmt.Sprint(rng.IntN(maxSites)), 'n': fmt.Sprint("n", rng.IntN(labels)), 'p': predicates[rng.IntN(len(predicates))],
-				'k': fmt.Sprint(rng.IntN(10)),
+				's': fmt.Sprint(at), 'n': fmt.Sprint("n", n), 'm': fmt.Sprint("n", n%2), 'p': p, 't': tablet, 'k': fmt.Sprint(k),
 			}[arg])
 		}
 		return strings.Join(words, " ")

@@ -68,6 +68,7 @@ func drawUpgrade(rng *rand.Rand, sites int) []string {
 		add(5, writes+changes+"past")
 	}
 	add(30, writes+changes+"past term restore-part join-parts pin")
+	script = append(script, "relate 0 n0 n1 5 8", "set 1 n0 note 6 0", "cypher-create 1 n4 n0 3 0", "unrelate 0 0")
 	script = append(script, "past 0", "stream 0", "backup 0 1", fmt.Sprint("restore ", rng.IntN(10)))
 	add(5, "create set")
 	return script
@@ -97,6 +98,7 @@ func runUpgradedLife(t *testing.T, release string, script []string) {
 		switch words := strings.Fields(line); {
 		case words[0] == "upgrade":
 			u.upgrade(words[1:])
+			u.lacksCypher = u.runsRelease()
 			u.run("agree") // compares the data
 		case hasFaults && u.runsRelease() && u.meetsFault(words[0], words[1:]):
 			u.run("agree")

@@ -45,6 +45,8 @@ type life struct {
 	// redefined and reindexed contain the last step that has changed the definition of each predicate, and its indexes.
 	redefined, reindexed map[string]int
 
+	cypherHistory
+
 	moments []moment
 	backups *backups // nil before the first backup
 	tokens  map[login]string
@@ -77,6 +79,7 @@ func newLife(t *testing.T, dir string, isSecure bool) *life {
 
 // beginFirst starts the first site. launch is that of all simulations of this life.
 func (l *life) beginFirst(t *testing.T, launch func(*site)) {
+	l.cypherHistory = cypherHistory{ids: map[string]string{}, contested: facts{}}
 	l.simulation, l.model = &simulation{launch: launch}, &model{map[string]definition{}, facts{}}
 	if err := os.WriteFile(filepath.Join(l.baseDir, "password"), []byte(password), 0o600); err != nil {
 		t.Fatal(err)
