@@ -38,6 +38,7 @@ type constraint struct {
 
 	graphQLType, graphQLSecond string
 	table, sqlFirst, sqlSecond string
+	cypherSecond               string
 }
 
 func uniquePredicate(name, typ, directives string) constraint {
@@ -51,6 +52,7 @@ func uniquePredicate(name, typ, directives string) constraint {
 		graphQLSecond: "add" + typ + `(input: [{mail: "a"}])`,
 		table:         typ + " (id int PRIMARY KEY, mail text)",
 		sqlFirst:      "INSERT INTO " + typ + " VALUES (1, 'a')", sqlSecond: "INSERT INTO " + typ + " VALUES (2, 'a')",
+		cypherSecond: fmt.Sprintf("CREATE (:%s {`%[1]s.mail`: 'a'})", typ),
 	}
 }
 
@@ -69,6 +71,7 @@ func constraints() []constraint {
 			graphQLSecond: `addstay(input: [{room: "hall", night: 1}])`,
 			table:         "stay (id int PRIMARY KEY, room text, night int)",
 			sqlFirst:      "INSERT INTO stay VALUES (1, 'hall', 1)", sqlSecond: "INSERT INTO stay VALUES (2, 'hall', 1)",
+			cypherSecond: "CREATE (n:stay {`stay.room`: 'hall'}) SET n.`stay.night` = 1",
 		},
 		{
 			name: "owned node", typ: "bill", predicate: "bill.notes",
@@ -79,6 +82,7 @@ func constraints() []constraint {
 			graphQLType:   "type bill { id: ID!  notes: [note] @owns }  type note { text: String }",
 			graphQLSecond: "deletebill(filter: {})",
 			table:         "bill (id int PRIMARY KEY)", sqlFirst: "INSERT INTO bill VALUES (1)", sqlSecond: "DELETE FROM bill",
+			cypherSecond: "MATCH (n:bill) DETACH DELETE n",
 		},
 	}
 }
@@ -92,6 +96,7 @@ func TestConstraintsOnEveryPath(t *testing.T) {
 		"concurrent transactions": inOneDatabase(constraintTest.throughTransactions),
 		"parallel requests":       inOneDatabase(constraintTest.throughParallelRequests),
 		"GraphQL":                 inOneDatabase(constraintTest.throughGraphQL),
+		"Cypher":                  inOneDatabase(constraintTest.throughCypher),
 		"live":                    inOneDatabase(constraintTest.throughLive),
 		"bulk":                    func(*testing.T) func(constraintTest) { return constraintTest.throughBulk },
 		"full restore":            inOneDatabase(constraintTest.throughFullRestore),
@@ -142,7 +147,7 @@ func (c constraintTest) try(args ...string) (string, error) {
 	if c.db != nil {
 		args = append(args, "--port-offset", strconv.Itoa(c.db.offset))
 	}
-	if slices.Contains([]string{"query", "mutate", "schema"}, args[0]) { // these are frequent, and need no process of their own
+	if slices.Contains([]string{"query", "mutate", "schema", "cypher"}, args[0]) { // these are frequent, and need no process of their own
 		out, err := runDragg(c.T, args...)
 		if err != nil {
 			err = fmt.Errorf("%q: %w\n%s", args, err, out)
@@ -306,6 +311,14 @@ func (c constraintTest) throughGraphQL() {
 		c.Errorf("got %s, want %q", out, c.refusal)
 	}
 	c.wantHolds()
+}
+
+func (c constraintTest) throughCypher() {
+	c.prepare()
+	_, err := c.try("cypher", c.cypherSecond)
+	c.wantError(err, c.refusal)
+	c.wantHolds()
+	c.run("schema", "--violations")
 }
 
 func (c constraintTest) throughLive() {
