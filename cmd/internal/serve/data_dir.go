@@ -43,7 +43,7 @@ func LockDir(flag, dir string) (DirLock, error) {
 }
 
 // Release unlocks the directory.
-func (f DirLock) Release() error { return f.lock.Close() }
+func (f DirLock) Release() error { return errors.Join(unlockFile(f.lock), f.lock.Close()) }
 
 // checkNodeDir returns an error if dir contains the data of dragg up. Otherwise dragg zero or dragg alpha, the given kind, would create an
 // empty node next to that data.

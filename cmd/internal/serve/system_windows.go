@@ -14,3 +14,5 @@ var errNoServer = errors.New("servers do not support Windows, which cannot store
 func checkSystem() error { return errNoServer }
 
 func lockFile(*os.File) (free bool, err error) { return false, errNoServer }
+
+func unlockFile(*os.File) error { return errNoServer }
