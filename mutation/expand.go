@@ -48,6 +48,9 @@ func (e *expansion) step(ctx context.Context, remaining []Step) error {
 			return err
 		}
 	}
+	if err := e.mirrorFurther(); err != nil {
+		return err
+	}
 	return e.deleteFurther(ctx)
 }
 
@@ -92,6 +95,9 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	def, known := e.schema.Predicate(e.schema.Resolve(q.Predicate))
 	if !known {
 		return nil // a deletion; for unknown predicates that the request sets, there is an inferred definition
+	}
+	if schema.IsToCompanion(def.Name.Name) && !e.remaining[0].KeepsFurther {
+		return nil // see mirrorFurther
 	}
 	if err := checkKind(q, def, deletes); err != nil {
 		if deletes {

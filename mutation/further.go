@@ -2,6 +2,7 @@ package mutation
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -17,6 +18,8 @@ type lostPairs struct {
 	pairs    map[[2]graph.UID]bool   // start and end
 	from, to map[graph.UID]bool      // all pairs with these starts, or with these ends
 	except   map[graph.UID]graph.UID // all pairs with these starts but one, whose end replaces a single edge
+	// single contains the starts of further relationships that are deleted without their pairs, by the uids of the relationships.
+	single map[graph.UID]graph.UID
 }
 
 func (l *lostPairs) has(start, end graph.UID) bool {
@@ -27,6 +30,7 @@ func (l *lostPairs) has(start, end graph.UID) bool {
 // starts returns the starts of the pairs in ascending order, except for those of l.to.
 func (l *lostPairs) starts() []graph.UID {
 	uids := slices.AppendSeq(slices.Collect(maps.Keys(l.from)), maps.Keys(l.except))
+	uids = slices.AppendSeq(uids, maps.Values(l.single))
 	for pair := range l.pairs {
 		uids = append(uids, pair[0])
 	}
@@ -38,7 +42,7 @@ const maxFilteredEnds = 8
 
 // filter returns a condition that the edges of the starts to lost relationships satisfy, or nil.
 func (l *lostPairs) filter() *task.FacetFilter {
-	if len(l.from)+len(l.except) > 0 || len(l.pairs) > maxFilteredEnds {
+	if len(l.from)+len(l.except)+len(l.single) > 0 || len(l.pairs) > maxFilteredEnds {
 		return nil
 	}
 	one := &task.FacetFilter{Op: task.Or}
@@ -61,6 +65,7 @@ func (e *expansion) lostIn(p graph.Predicate) *lostPairs {
 	}
 	e.lost[p] = &lostPairs{
 		pairs: map[[2]graph.UID]bool{}, from: map[graph.UID]bool{}, to: map[graph.UID]bool{}, except: map[graph.UID]graph.UID{},
+		single: map[graph.UID]graph.UID{},
 	}
 	return e.lost[p]
 }
@@ -90,7 +95,34 @@ func (e *expansion) replacesEdge(x *graph.Edge) bool {
 	return e.schema.Has(e.schema.Resolve(schema.FromName(x.Predicate.Name)))
 }
 
-// deleteFurther deletes the further relationships of the pairs whose edges the present step deletes or replaces.
+// mirrorFurther adds the edge in the second companion for each further relationship that the present step sets in the first. The step's own
+// changes of the second companion are ignored, so that both always have the same relationships. An export lists them too, but a load may
+// write them in another transaction.
+func (e *expansion) mirrorFurther() error {
+	if !e.schema.ExpectsFurther() || e.remaining[0].KeepsFurther {
+		return nil
+	}
+	for _, x := range e.edges[e.stepStart:] {
+		name, ok := schema.Accompanied(x.Predicate.Name)
+		if !ok || x.Op != graph.Set {
+			continue
+		}
+		end := schema.UIDInFacets(x.Facets, schema.EndFacet)
+		if end == 0 {
+			return fmt.Errorf("the edge of predicate %s from %s to %s needs the facet %s, an int with the uid of the end of the relationship",
+				x.Predicate, x.Subject, x.Object, schema.EndFacet)
+		}
+		facets := []graph.Facet{schema.UIDFacet(schema.StartFacet, x.Subject)}
+		mirror := graph.Edge{Subject: end, Predicate: e.schema.Resolve(schema.ToName(name)), Op: graph.Set, Object: x.Object, Facets: facets}
+		if err := e.add(mirror); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deleteFurther deletes the further relationships of the pairs whose edges the present step deletes or replaces. It also completes the
+// deletions in the first companion.
 func (e *expansion) deleteFurther(ctx context.Context) error {
 	if !e.schema.ExpectsFurther() || e.remaining[0].KeepsFurther {
 		return nil
@@ -100,8 +132,11 @@ func (e *expansion) deleteFurther(ctx context.Context) error {
 		if x.Op == graph.Set && !e.replacesEdge(x) {
 			continue
 		}
-		switch l := e.lostIn(x.Predicate); {
+		name, isCompanion := schema.Accompanied(x.Predicate.Name)
+		switch l := e.lostIn(graph.Predicate{Namespace: x.Predicate.Namespace, Name: name}); {
 		case l == nil || x.Lang != "":
+		case isCompanion && x.Op == graph.Delete:
+			l.single[x.Object] = x.Subject
 		case x.Op == graph.Set:
 			l.except[x.Subject] = x.Object
 		case x.Op == graph.DeleteAll:
@@ -182,7 +217,7 @@ func (d *furtherDeleter) deleteIfLost(companion graph.Predicate, node, relations
 	if key == schema.StartFacet {
 		start, end = end, start
 	}
-	if l := d.pairs[p]; l == nil || !l.has(start, end) || d.isDeleted[relationship] {
+	if l := d.pairs[p]; l == nil || !l.has(start, end) && l.single[relationship] != start || d.isDeleted[relationship] {
 		return nil
 	}
 	d.isDeleted[relationship], d.implied.hasFurther = true, true

@@ -15,6 +15,9 @@ func (b *Builder) infer(steps []Step) ([]*schema.Predicate, error) {
 	for _, s := range steps {
 		for i := range s.Set {
 			q := &s.Set[i]
+			if of, ok := schema.Accompanied(q.Predicate); ok && !b.Schema.Has(b.Schema.Resolve(schema.ToName(of))) {
+				usages[schema.ToName(of)] = &usage{subjects: map[nquad.Node]bool{}} // see mirrorFurther
+			}
 			if _, known := b.Schema.Predicate(b.Schema.Resolve(q.Predicate)); known {
 				continue
 			}

@@ -63,6 +63,9 @@ func IsCompanion(name string) bool {
 	return ok
 }
 
+// IsToCompanion reports whether a predicate is the companion ToName of another one.
+func IsToCompanion(name string) bool { return strings.HasPrefix(name, toPrefix) && IsCompanion(name) }
+
 // OtherEndFacet returns the key of the facet that names the other graph node on the edges of a companion.
 func OtherEndFacet(companion string) string {
 	if strings.HasPrefix(companion, fromPrefix) {

@@ -57,7 +57,7 @@ func (w *tabletMarker) add(marks *mark.Set, key, rec []byte) {
 		addPart(marks, w.whole.Node(keys.UID(key)), &w.keys)
 		addPart(marks, w.anyField.Node(keys.UID(key)), &w.nodes)
 		if w.t.def.IsUID() && w.edges <= mark.MaxSet {
-			w.addEdges(marks, rec)
+			w.addEdges(marks, keys.UID(key), rec)
 		}
 	case keys.KindReverse:
 		addPart(marks, w.whole.Reverse(keys.UID(key)), &w.keys)
@@ -71,14 +71,20 @@ func (w *tabletMarker) add(marks *mark.Set, key, rec []byte) {
 	}
 }
 
-// addEdges marks the targets of the edges that a record adds.
-func (w *tabletMarker) addEdges(marks *mark.Set, rec []byte) {
+// addEdges marks the targets of the edges that a record adds to a subject. A further relationship leads to the subject of its edge in
+// the second companion.
+func (w *tabletMarker) addEdges(marks *mark.Set, subject graph.UID, rec []byte) {
 	r, err := record.Decode(rec)
 	if err != nil {
 		marks.Add(w.newEdges)
 		return
 	}
+	isIncoming := schema.IsToCompanion(w.t.def.Name.Name)
 	r.Added.Each(func(e record.Element) bool {
+		if isIncoming {
+			addPart(marks, w.newEdges.Reverse(subject), &w.edges)
+			return false
+		}
 		addPart(marks, w.newEdges.Reverse(graph.UID(e.ID)), &w.edges)
 		return w.edges <= mark.MaxSet
 	})

@@ -124,6 +124,51 @@ func TestDeletionSealsCompanions(t *testing.T) {
 	}
 }
 
+// The deletion of the edges to a node conflicts with a further relationship to it, also if that is the database's first form of Cypher.
+func TestFirstFormMeetsDeletion(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	for first := range 2 {
+		alter(t, d, &api.Operation{DropAll: true})
+		fill(t, d, paymentSchema, "<0x1> <PAID> <0x2> .")
+		open := []*api.TxnContext{
+			mutate(t, d, false, &api.Mutation{DelNquads: []byte("* * <0x2> .")}),
+			mutate(t, d, false, &api.Mutation{SetNquads: []byte(further(1, "PAID", 2, 99))}),
+		}
+		_, earlier := d.Executor().CommitOrAbort(t.Context(), access.System(0), open[first])
+		_, later := d.Executor().CommitOrAbort(t.Context(), access.System(0), open[1-first])
+		if class := fault.ClassOf(later); earlier != nil || class != fault.Aborted && class != fault.Conflict {
+			t.Errorf("transaction %d first: got %v and %v, want a commit and an abort", first, earlier, later)
+		}
+	}
+}
+
+// No mutation of DQL lets the two directions of a relationship disagree.
+func TestCompanionsStayEqual(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	const all = "[10, 11, 12, 13, 21, 30, 31, 40]"
+	for _, c := range []struct{ set, deletion, want string }{
+		{set: "<0x1> <dgraph.from.PAID> <0x63> (dgraph.end=2, n=99) .", want: "[10, 11, 12, 13, 21, 30, 31, 40, 99]"},
+		{set: "<0x4> <dgraph.from.HAS> <0x63> (dgraph.end=2, n=99) .", want: "[10, 11, 12, 13, 21, 30, 31, 40, 99]"},
+		{set: "<0x2> <dgraph.to.PAID> <0x63> (dgraph.start=1) .", want: all},
+		{deletion: "<0x1> <dgraph.from.PAID> <0xb> .", want: "[10, 12, 13, 21, 30, 31, 40]"},
+		{deletion: "<0x1> <dgraph.from.PAID> * .", want: "[10, 21, 30, 31, 40]"},
+		{deletion: "<0x2> <dgraph.to.PAID> <0xb> .", want: all},
+		{deletion: "<0x2> <dgraph.to.PAID> * .", want: all},
+	} {
+		alter(t, d, &api.Operation{DropAll: true})
+		fill(t, d, paymentSchema, payments())
+		mutate(t, d, true, &api.Mutation{SetNquads: []byte(c.set), DelNquads: []byte(c.deletion)})
+		t.Run(c.set+c.deletion, func(t *testing.T) { wantRelationships(t, d, c.want) })
+	}
+	request := &api.Request{CommitNow: true, Mutations: []*api.Mutation{{SetNquads: []byte("<0x1> <dgraph.from.PAID> <0x63> .")}}}
+	_, err := d.Executor().Execute(t.Context(), access.System(0), request, txn.Options{})
+	if err == nil || !strings.Contains(err.Error(), "needs the facet dgraph.end") {
+		t.Errorf("a relationship without an end: %v", err)
+	}
+}
+
 // An export keeps every relationship, also if the load assigns new uids.
 func TestExportKeepsRelationships(t *testing.T) {
 	t.Parallel()
