@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 	"google.golang.org/grpc/metadata"
@@ -24,6 +25,7 @@ type cypherHistory struct {
 	// contested has the edges of the pairs that have lost a relationship during a cut. Such an edge may be missing although the other side
 	// has added a relationship, or remain although the sides have together deleted all.
 	contested facts
+	lastJoin  time.Time // when the newest site has joined
 }
 
 func inCypher(ctx context.Context) context.Context {

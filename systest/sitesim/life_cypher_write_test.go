@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/internal/fault"
 )
 
 // This file has the steps that write in Cypher.
@@ -78,6 +80,9 @@ type cypherWrite struct {
 func (l *life) writeCypher(s *site, w cypherWrite, predicates ...string) error {
 	ctx := inCypher(l.as(s, root))
 	_, ok, err := l.attempt(ctx, s, predicates[0], &api.Request{Query: w.statement, Vars: w.parameters})
+	if err != nil && fault.ClassOf(fault.FromGRPC(err)) == fault.Disabled && l.cut != nil && l.cut.began.Sub(l.lastJoin) < time.Second {
+		return nil // the first stored form of Cypher is refused until the new site has reported its version
+	}
 	if !ok {
 		return err
 	}

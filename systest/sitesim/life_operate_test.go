@@ -112,6 +112,7 @@ func (l *life) addSite(a arguments) error {
 	l.changeTopology(at, l.addMissing)
 	l.awaitJoined(s)
 	l.awaitTopology()
+	l.lastJoin = time.Now()
 	return nil
 }
 
