@@ -30,6 +30,8 @@ type expansion struct {
 	remaining []Step             // the present step and the later ones
 	stepStart int                // index of the first edge of the present step
 	cleared   map[nodeField]bool // fields whose edges the present step deletes; set by deleteEdgesTo
+	// tracksFurther reports that the expansion, and not the author of the present step, maintains the companions.
+	tracksFurther bool
 	// lost contains the pairs of the present step that deleteFurther has to process.
 	lost map[graph.Predicate]*lostPairs
 }
@@ -40,6 +42,7 @@ func (e *expansion) step(ctx context.Context, remaining []Step) error {
 	s.Set, s.Delete = joinVectors(s.Set, e.schema), joinVectors(s.Delete, e.schema)
 	s.Set, s.Delete = joinLists(s.Set, e.schema), joinLists(s.Delete, e.schema)
 	e.stepStart, e.remaining = len(e.edges), remaining
+	e.tracksFurther = e.schema.ExpectsFurther() && !s.KeepsFurther
 	if err := e.deleteQuads(ctx, s); err != nil {
 		return err
 	}
@@ -96,7 +99,7 @@ func (e *expansion) addQuad(ctx context.Context, q *nquad.Quad, deletes bool) er
 	if !known {
 		return nil // a deletion; for unknown predicates that the request sets, there is an inferred definition
 	}
-	if schema.IsToCompanion(def.Name.Name) && !e.remaining[0].KeepsFurther {
+	if schema.IsToCompanion(def.Name.Name) && e.tracksFurther {
 		return nil // see mirrorFurther
 	}
 	if err := checkKind(q, def, deletes); err != nil {

@@ -54,7 +54,7 @@ func (l *lostPairs) filter() *task.FacetFilter {
 
 // lostIn returns the pairs that the present step deletes from a predicate, or nil if it can have no further relationships.
 func (e *expansion) lostIn(p graph.Predicate) *lostPairs {
-	if l := e.lost[p]; l != nil || !e.schema.ExpectsFurther() || e.remaining[0].KeepsFurther || schema.IsReserved(p.Name) {
+	if l := e.lost[p]; l != nil || !e.tracksFurther || schema.IsReserved(p.Name) {
 		return l
 	}
 	if def, ok := e.schema.Unlimited().Predicate(p); !ok || !def.IsUID() {
@@ -99,7 +99,7 @@ func (e *expansion) replacesEdge(x *graph.Edge) bool {
 // changes of the second companion are ignored, so that both always have the same relationships. An export lists them too, but a load may
 // write them in another transaction.
 func (e *expansion) mirrorFurther() error {
-	if !e.schema.ExpectsFurther() || e.remaining[0].KeepsFurther {
+	if !e.tracksFurther {
 		return nil
 	}
 	for _, x := range e.edges[e.stepStart:] {
@@ -124,7 +124,7 @@ func (e *expansion) mirrorFurther() error {
 // deleteFurther deletes the further relationships of the pairs whose edges the present step deletes or replaces. It also completes the
 // deletions in the first companion.
 func (e *expansion) deleteFurther(ctx context.Context) error {
-	if !e.schema.ExpectsFurther() || e.remaining[0].KeepsFurther {
+	if !e.tracksFurther {
 		return nil
 	}
 	for i := e.stepStart; i < len(e.edges); i++ {

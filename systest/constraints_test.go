@@ -39,6 +39,7 @@ type constraint struct {
 	graphQLType, graphQLSecond string
 	table, sqlFirst, sqlSecond string
 	cypherSecond               string
+	cypherDefinition           string // a command with the effect of schema, if there is one
 }
 
 func uniquePredicate(name, typ, directives string) constraint {
@@ -56,11 +57,23 @@ func uniquePredicate(name, typ, directives string) constraint {
 	}
 }
 
+// namedConstraint returns a constraint of Cypher. Its schema is the result of its command.
+func namedConstraint() constraint {
+	c := uniquePredicate("constraint of Cypher", "member", "")
+	c.cypherDefinition = "CREATE CONSTRAINT one_mail FOR (n:member) REQUIRE n.`member.mail` IS UNIQUE"
+	c.schema = "member.mail: any @index(value) .\ntype member @unique(member.mail) @named(one_mail: unique(member.mail)) {\nmember.mail\n}"
+	c.violation, c.listed = "violates @unique(member.mail) of type member", "@unique(member.mail) of type member: nodes"
+	c.counted = `type(member)) @filter(eq(member.mail, "a")`
+	c.graphQLType = "type member { mail: String @search(by: [exact]) }" // the constraint needs an index that fits a string
+	return c
+}
+
 func constraints() []constraint {
 	const stay = "_:n <dgraph.type> \"stay\" .\n_:n <stay.room> \"hall\" .\n_:n <stay.night> \"1\" .\n"
 	return []constraint{
 		uniquePredicate("unique predicate", "guest", "@unique"),
 		uniquePredicate("unique predicate with noconflict", "host", "@unique @noconflict"),
+		namedConstraint(),
 		{
 			name: "unique fields", typ: "stay", predicate: "stay.room",
 			schema: "stay.room: string @index(exact) .\nstay.night: int .\ntype stay @unique(stay.room, stay.night) {\nstay.room\nstay.night\n}",
@@ -298,7 +311,7 @@ func (c constraintTest) throughParallelRequests() {
 }
 
 func (c constraintTest) throughGraphQL() {
-	if strings.Contains(c.graphQLType, "@") { // the GraphQL schema defines the constraint
+	if strings.Contains(c.graphQLType, "@") && c.cypherDefinition == "" { // the GraphQL schema defines the constraint
 		c.mustPost("/admin/schema", c.graphQLType)
 		c.set(c.data + c.first)
 	} else {
@@ -314,7 +327,12 @@ func (c constraintTest) throughGraphQL() {
 }
 
 func (c constraintTest) throughCypher() {
-	c.prepare()
+	if c.cypherDefinition != "" {
+		c.run("cypher", c.cypherDefinition)
+		c.set(c.data + c.first)
+	} else {
+		c.prepare()
+	}
 	_, err := c.try("cypher", c.cypherSecond)
 	c.wantError(err, c.refusal)
 	c.wantHolds()
@@ -496,10 +514,10 @@ func withSites(t *testing.T) func(constraintTest) {
 		t.Errorf("the restore does not warn of duplicates:\n%s", out)
 	}
 	_, err = restored.try("schema", "--violations")
-	c.wantError(err, "violations: 3")
+	c.wantError(err, "violations: 4")
 	c.run("restore", "--from", "backup", "--data", "restored")
 	_, err = c.at(start(t, "--data", filepath.Join(c.dir, "restored"))).try("schema", "--violations")
-	c.wantError(err, "violations: 3")
+	c.wantError(err, "violations: 4")
 
 	return func(c constraintTest) {
 		for _, s := range w.sites {
