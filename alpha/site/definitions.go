@@ -101,9 +101,12 @@ func checkKinds(own, theirs schema.Snapshot, edges []*pb.Edge) error {
 	for _, p := range theirs.Predicates() {
 		old, exists := own.Predicate(p.Name)
 		if exists && !isSameKind(old, p) && slices.ContainsFunc(edges, func(e *pb.Edge) bool { return isOf(p, e) }) {
-			return fault.New(fault.Invalid, "predicate %s differs between the sites: it is %q here and %q there. Change the schema of "+
-				"one site, so that both have the same type, both a list or a single one, and the same @crdt",
-				p.Name, old.AppendText(nil), p.AppendText(nil))
+			advice := "Change the schema of one site, so that both have the same type, both a list or a single one, and the same @crdt"
+			if old.IsUID() != p.IsUID() {
+				advice = "At one site, copy its data to a predicate with another name, delete it, and then use the definition of the other site"
+			}
+			return fault.New(fault.Invalid, "predicate %s differs between the sites: it is %q here and %q there. %s",
+				p.Name, old.AppendText(nil), p.AppendText(nil), advice)
 		}
 	}
 	return nil

@@ -293,6 +293,7 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 		options := txn.MergeOptions{Newest: newest, Claim: a.Failures > 0, SeenTs: graph.Timestamp(w.Has[uint32(l.id)])}
 		lost, err := l.cfg.Txns.Merge(ctx, options, build)
 		if err == nil {
+			lost = l.restoreDisplaced(ctx, lost, options.SeenTs)
 			l.note(graph.Timestamp(w.Upto), max(len(written)-1, 0), len(lost))
 			l.conflicts.add(l.lg, l.own.Topology, lost)
 			l.requestResolution(l.own.Topology, lost)

@@ -139,3 +139,18 @@ func TestInterruptedCommitIsNotRepeated(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+// A label gets the fields of the nodes that it is added to, so that DQL can delete them.
+func TestAddedLabelsGetFields(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	expectWrites(t, serviceOf(d), access.System(0), `
+		CREATE (:Person {ssn: 1})-[:KNOWS]->(:Other {name: 'x'}) =>
+		MATCH (n:Person) SET n:Customer REMOVE n:Person =>
+		CREATE (n {code: 3}) WITH n SET n:New =>`)
+	for label, want := range map[string]string{"Customer": "[KNOWS ssn]", "New": "[code]"} {
+		if got := fmt.Sprint(d.Schema().FieldsOf(label)); got != want {
+			t.Errorf("%s has the fields %s, want %s", label, got, want)
+		}
+	}
+}

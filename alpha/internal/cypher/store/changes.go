@@ -44,7 +44,8 @@ type changes struct {
 	remembered    int // bytes that are held for relationships
 	// mustBeBare contains the nodes that DELETE has deleted without DETACH, although they had relationships.
 	mustBeBare []graph.UID
-	unreadable []string // see noteUnreadable
+	unreadable []string                     // see noteUnreadable
+	labeled    ordered[string, []graph.UID] // the nodes that have got each label
 	// failure is the error of a write. All further calls fail too, because a caller may ignore the error of a read, or repeat it.
 	failure error
 }
@@ -82,6 +83,15 @@ type uidRange struct{ first, end graph.UID }
 type edgeBuffer struct {
 	ordered[edge, edgeChange]
 	touched map[graph.UID]bool // the starts and the ends
+}
+
+// has reports whether the buffer has a change of an edge. b may be nil.
+func (b *edgeBuffer) has(e edge) bool {
+	if b == nil {
+		return false
+	}
+	_, ok := b.index[e]
+	return ok
 }
 
 type edgeChange struct {

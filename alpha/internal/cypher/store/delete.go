@@ -59,7 +59,44 @@ func (g *Graph) DeleteNodes(nodes []graph.UID, detaches bool) error {
 	if err := g.DeleteRelationships(relationships); err != nil {
 		return err
 	}
+	if err := g.deleteStandIns(nodes); err != nil {
+		return err
+	}
 	return g.markDeleted(nodes, cleared)
+}
+
+// deleteStandIns deletes the stand-ins at some nodes. One remains without a relationship if two sites have each deleted some of its pair.
+func (g *Graph) deleteStandIns(nodes []graph.UID) error {
+	if !g.Writer.HasSites() {
+		return nil
+	}
+	var batch []task.Task
+	for _, p := range g.Types(nil) {
+		if g.companion(p, false) == nil {
+			continue
+		}
+		t := task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: nodes, Facets: filtered(nil, noStandIn.Children[0])}
+		batch = append(batch, t)
+		if t.Reverse = g.hasReverse(p); t.Reverse {
+			batch = append(batch, t)
+		}
+	}
+	if len(batch) == 0 {
+		return nil
+	}
+	g.Rounds++
+	results, err := g.Runner.Run(g.ctx, g.ReadTs, batch) // without a flush
+	for i := 0; i < len(results) && err == nil; i++ {
+		eachEdge(&batch[i], &results[i], func(e edge, _ []graph.Facet) {
+			if batch[i].Reverse {
+				e.start, e.end = e.end, e.start
+			}
+			if name := batch[i].Predicate.Name; err == nil && !g.changes.edges[name].has(e) {
+				err = g.setEdge(name, e, edgeChange{isDeleted: true})
+			}
+		})
+	}
+	return err
 }
 
 func (g *Graph) markDeleted(nodes []graph.UID, cleared []field) error {

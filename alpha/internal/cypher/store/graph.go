@@ -129,7 +129,7 @@ func (g *Graph) predicate(name string) *schema.Predicate {
 // Predicates returns all visible predicates in the order of their names. The caller must not change the slice.
 func (g *Graph) Predicates() []*schema.Predicate {
 	if g.all == nil {
-		g.all = slices.DeleteFunc(g.Schema.ListForRead(), func(p *schema.Predicate) bool { return !isVisible(p) })
+		g.all = slices.DeleteFunc(g.Schema.ListForRead(), func(p *schema.Predicate) bool { return !isVisible(p) || g.isShadowed(p) })
 	}
 	return g.all
 }

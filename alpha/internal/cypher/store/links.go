@@ -184,8 +184,13 @@ func (g *Graph) place(p *schema.Predicate, first relationshipID, states map[edge
 	if err != nil {
 		return 0, err
 	}
-	facets := []graph.Facet{schema.UIDFacet(schema.StartFacet, pair.start)}
-	return u, g.setEdge(schema.ToName(p.Name.Name), edge{pair.end, u}, edgeChange{facets: facets})
+	return u, g.writeIncoming(p, relationshipID{edge: pair, further: u})
+}
+
+// writeIncoming writes the edge that leads from the end of a further relationship to its uid.
+func (g *Graph) writeIncoming(p *schema.Predicate, id relationshipID) error {
+	facets := []graph.Facet{schema.UIDFacet(schema.StartFacet, id.start)}
+	return g.setEdge(schema.ToName(p.Name.Name), edge{id.end, id.further}, edgeChange{facets: facets})
 }
 
 func (g *Graph) defineCompanions(p *schema.Predicate) error {
@@ -275,6 +280,11 @@ func (g *Graph) assignFacets(r value.Value, list []Assignment) (err error) {
 	}
 	if properties, err = g.writeRelationship(p, id, value.OfSortedMap(keys, values)); err != nil {
 		return err
+	}
+	if id.further != 0 && g.Writer.HasSites() { // an earlier deletion at another site must lose against both edges
+		if err := g.writeIncoming(p, id); err != nil {
+			return err
+		}
 	}
 	return g.remember(id, properties)
 }

@@ -17,16 +17,23 @@ func suffixFor(isEdge bool) string {
 	return storedname.ValueSuffix
 }
 
-// lookUp returns the predicate for a type of relationships or for a key without a language, or nil.
+// lookUp returns the predicate for a type of relationships or for a key without a language, or nil. The name with the suffix comes first, because
+// the data must stay visible if another language defines the plain name later.
 func (g *Graph) lookUp(name string, isEdge bool) *schema.Predicate {
 	stored := storedname.Of(name)
-	if p := g.predicate(stored); p != nil && p.IsUID() == isEdge {
-		return p
-	}
 	if p := g.predicate(stored + suffixFor(isEdge)); p != nil && p.IsUID() == isEdge {
 		return p
 	}
+	if p := g.predicate(stored); p != nil && p.IsUID() == isEdge {
+		return p
+	}
 	return nil
+}
+
+// isShadowed reports whether a predicate with a suffix takes the place of p; see lookUp.
+func (g *Graph) isShadowed(p *schema.Predicate) bool {
+	other := g.predicate(p.Name.Name + suffixFor(p.IsUID()))
+	return other != nil && other.IsUID() == p.IsUID()
 }
 
 // NewName returns the name of the predicate for a key or a type of relationships that has none yet.

@@ -2,7 +2,6 @@ package store
 
 import (
 	"math"
-	"slices"
 
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
@@ -242,6 +241,7 @@ func (g *Graph) SetLabels(nodes []graph.UID, labelsOf func(i int) []string, adds
 func (g *Graph) setLabel(u graph.UID, label string, adds bool) error {
 	if adds {
 		g.Counters.LabelsAdded++
+		g.noteLabeled(u, label)
 		return g.setType(u, storedname.Of(label), true)
 	}
 	g.Counters.LabelsRemoved++
@@ -251,32 +251,4 @@ func (g *Graph) setLabel(u graph.UID, label string, adds bool) error {
 		}
 	}
 	return g.setType(u, Unlabeled, true)
-}
-
-// TypeField is a key or a type of relationships that a statement has written for nodes with a label.
-type TypeField struct {
-	Label, Name string
-	IsEdge      bool
-}
-
-// NoteField adds a key or a type of relationships to g.Fields, for each of some labels.
-func (g *Graph) NoteField(labels []string, name string, isEdge bool) {
-	const maxFields = 100
-	for _, label := range labels {
-		if f := (TypeField{label, name, isEdge}); len(g.Fields) < maxFields && !slices.Contains(g.Fields, f) {
-			g.Fields = append(g.Fields, f)
-		}
-	}
-}
-
-// FieldsByType returns the names of the predicates of g.Fields, by the names of their types.
-func (g *Graph) FieldsByType() map[string][]string {
-	byType := map[string][]string{}
-	for _, f := range g.Fields {
-		if p := g.lookUp(f.Name, f.IsEdge); p != nil {
-			name := storedname.Of(f.Label)
-			byType[name] = append(byType[name], p.Name.Name)
-		}
-	}
-	return byType
 }

@@ -1,0 +1,88 @@
+package store
+
+import (
+	"slices"
+
+	"dragg/graph"
+	"dragg/internal/storedname"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+// This file collects the fields that the definitions of labels need, so that expand(_all_) and S * * of DQL find what Cypher has written.
+
+// TypeField is a key or a type of relationships that a statement has written for nodes with a label.
+type TypeField struct {
+	Label, Name string
+	IsEdge      bool
+}
+
+// NoteField adds a key or a type of relationships to g.Fields, for each of some labels.
+func (g *Graph) NoteField(labels []string, name string, isEdge bool) {
+	const maxFields = 100
+	for _, label := range labels {
+		if f := (TypeField{label, name, isEdge}); len(g.Fields) < maxFields && !slices.Contains(g.Fields, f) {
+			g.Fields = append(g.Fields, f)
+		}
+	}
+}
+
+// FieldsByType returns the names of the predicates of g.Fields, by the names of their types.
+func (g *Graph) FieldsByType() map[string][]string {
+	byType := map[string][]string{}
+	for _, f := range g.Fields {
+		if p := g.lookUp(f.Name, f.IsEdge); p != nil {
+			name := storedname.Of(f.Label)
+			byType[name] = append(byType[name], p.Name.Name)
+		}
+	}
+	return byType
+}
+
+// noteLabeled records that a node has got a label.
+func (g *Graph) noteLabeled(u graph.UID, label string) {
+	nodes, _ := g.changes.labeled.get(label)
+	g.changes.labeled.set(label, append(nodes, u))
+}
+
+// noteFieldsOfLabeled adds the keys and types of relationships of the nodes that have got a label to g.Fields. It needs one round, and no
+// flush.
+func (g *Graph) noteFieldsOfLabeled() error {
+	var batch []task.Task
+	for i := range g.changes.labeled.keys {
+		nodes := sorted(g.changes.labeled.values[i])
+		for _, p := range g.Predicates() {
+			t := hasTask(p, false)
+			t.Root, t.Frontier = false, nodes
+			batch = append(batch, t)
+		}
+	}
+	if len(batch) == 0 {
+		return nil
+	}
+	results, err := g.runUnlessFresh(batch)
+	if err != nil {
+		return err
+	}
+	for i, t := range batch {
+		n := len(g.Predicates())
+		label, p := g.changes.labeled.keys[i/n], g.Predicates()[i%n]
+		if !results[i].Set.IsEmpty() || g.changes.sets(p, t.Frontier) {
+			g.NoteField([]string{label}, storedname.Name(p.Name.Name), p.IsUID())
+		}
+	}
+	return nil
+}
+
+// sets reports whether the buffer has a value or edge of p for one of some nodes, which are ascending.
+func (b *buffer) sets(p *schema.Predicate, nodes []graph.UID) bool {
+	isAmong := func(u graph.UID) bool {
+		_, ok := slices.BinarySearch(nodes, u)
+		return ok
+	}
+	if edges := b.edges[p.Name.Name]; edges != nil {
+		return slices.ContainsFunc(edges.keys, func(e edge) bool { return isAmong(e.start) })
+	}
+	values := b.values[p.Name.Name]
+	return values != nil && slices.ContainsFunc(values.keys, func(k valueKey) bool { return isAmong(k.node) })
+}
