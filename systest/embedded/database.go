@@ -22,6 +22,7 @@ import (
 	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/txn"
+	"dragg/cluster"
 	"dragg/graph"
 	"dragg/internal/await"
 	"dragg/protos/pb"
@@ -40,6 +41,11 @@ type Database struct {
 // Start opens a database with its logs in dir, and returns when it is ready. cfg has settings for the Alpha. If it
 // names a directory, the posting lists are on disk there.
 func Start(ctx context.Context, dir string, cfg alpha.Config) (*Database, error) {
+	return StartWithFaults(ctx, dir, cfg, func(z *zero.Server) cluster.Zero { return z })
+}
+
+// StartWithFaults is like Start. The Alpha calls the result of wrap instead of the Zero.
+func StartWithFaults(ctx context.Context, dir string, cfg alpha.Config, wrap func(*zero.Server) cluster.Zero) (*Database, error) {
 	z, err := zero.Open(ctx, zero.Config{Dir: filepath.Join(dir, "zero")})
 	if err != nil {
 		return nil, err
@@ -50,7 +56,7 @@ func Start(ctx context.Context, dir string, cfg alpha.Config) (*Database, error)
 	if cfg.Dir == "" {
 		cfg.Dir, cfg.Engine = filepath.Join(dir, "alpha"), memkv.New(memkv.Config{})
 	}
-	d.Node, err = alpha.Open(ctx, cfg, z)
+	d.Node, err = alpha.Open(ctx, cfg, wrap(z))
 	if err != nil {
 		stop()
 		return nil, errors.Join(err, <-d.ended)
