@@ -10,6 +10,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/posting/record"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -236,7 +237,7 @@ func sharesDefinition(t *pb.Topology, now schema.Snapshot, p *schema.Predicate) 
 	if p.Name.Namespace != 0 || schema.IsReserved(p.Name.Name) {
 		return false
 	}
-	return !slices.Contains(t.Stay, p.Name.Name) || p.Unique || p.Owns || len(now.UniqueRulesOf(p.Name)) > 0
+	return !storedname.Covers(t.Stay, p.Name.Name) || p.Unique || p.Owns || len(now.UniqueRulesOf(p.Name)) > 0
 }
 
 // uniqueFieldsOf returns the definitions that the directives @unique of a type need.

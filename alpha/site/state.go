@@ -9,6 +9,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -142,5 +143,5 @@ func isShared(t *pb.Topology, now schema.Snapshot, p graph.Predicate) bool {
 			return false
 		}
 	}
-	return !slices.Contains(t.GetStay(), name) && !slices.Contains(t.GetDropping(), name)
+	return !storedname.Covers(t.GetStay(), name) && !slices.Contains(t.GetDropping(), name)
 }

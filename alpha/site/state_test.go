@@ -75,3 +75,17 @@ func TestConflictLog(t *testing.T) {
 		t.Errorf("published again: %s", text)
 	}
 }
+
+// An entry of stay covers each predicate in which Cypher stores its name.
+func TestStayCoversStoredNames(t *testing.T) {
+	topology := &pb.Topology{Stay: []string{"PRIV", "first name", "a%20b"}}
+	for name, want := range map[string]bool{
+		"first%20name": false, "first%20name%edge": false, "PRIV%value": false, "dgraph.from.PRIV%edge": false, "a%20b%value": false,
+		"PRIVATE": true, "first%20names": true, "other%value": true,
+	} {
+		p := &schema.Predicate{Name: graph.Pred(name)}
+		if isShared(topology, schema.Snapshot{}, p.Name) != want || sharesDefinition(topology, schema.Snapshot{}, p) != want {
+			t.Errorf("%s: want shared = %t", name, want)
+		}
+	}
+}

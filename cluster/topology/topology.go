@@ -3,6 +3,7 @@ package topology
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +19,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/kafkanet"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -82,7 +84,7 @@ func (d *Document) Convert() (*pb.Topology, error) {
 	if len(d.Sites) < 2 {
 		return nil, fmt.Errorf("%d sites: a topology has at least two", len(d.Sites))
 	}
-	t := &pb.Topology{Stay: d.Stay, Resolvers: d.Resolvers, Dropping: d.Dropping}
+	t := &pb.Topology{Stay: storedNames(d.Stay), Dropping: storedNames(d.Dropping)}
 	for _, s := range d.Sites {
 		switch {
 		case s.ID == 0 || s.ID > uint32(graph.MaxSite):
@@ -134,9 +136,15 @@ func (d *Document) Convert() (*pb.Topology, error) {
 		}
 		t.Homes[p] = id
 	}
+	if t.Homes, err = withStoredKeys(t.Homes); err != nil {
+		return nil, fmt.Errorf("homes: %w", err)
+	}
+	if t.Resolvers, err = withStoredKeys(d.Resolvers); err != nil {
+		return nil, fmt.Errorf("resolvers: %w", err)
+	}
 	for _, p := range slices.Concat(d.Stay, d.Dropping) {
 		if schema.IsReserved(p) {
-			return nil, fmt.Errorf("%s is a predicate of the system", p)
+			return nil, fmt.Errorf("%s is a predicate of the system%s", p, storedname.Hint(p))
 		}
 	}
 	for p, address := range d.Resolvers {
@@ -149,6 +157,29 @@ func (d *Document) Convert() (*pb.Topology, error) {
 	}
 	slices.SortFunc(t.Sites, func(a, b *pb.Site) int { return int(a.Id) - int(b.Id) })
 	return t, check(t)
+}
+
+// storedNames returns the stored form of each name.
+func storedNames(names []string) (stored []string) {
+	for _, name := range names {
+		stored = append(stored, storedname.Resolve(name))
+	}
+	return stored
+}
+
+// withStoredKeys returns a copy of a map by predicate, with the stored form of each name.
+func withStoredKeys[V any](byName map[string]V) (map[string]V, error) {
+	out := maps.Clone(byName)
+	for name, v := range byName {
+		if stored := storedname.Resolve(name); stored != name {
+			if _, exists := byName[stored]; exists {
+				return nil, fmt.Errorf("the topology lists %s twice, also as %q: remove one entry", stored, name)
+			}
+			delete(out, name)
+			out[stored] = v
+		}
+	}
+	return out, nil
 }
 
 // checkAddress returns an error unless an address is host:port, or a topic of Kafka.
@@ -317,12 +348,10 @@ func Neighbors(t *pb.Topology, id graph.SiteID) (out []*pb.Site) {
 	return out
 }
 
-// HomeOf returns the only site whose clients can write a predicate, or nil if all can.
+// HomeOf returns the only site whose clients can write a predicate, or nil if all can. The home of a name applies to its use as a
+// key and as a type of relationships.
 func HomeOf(t *pb.Topology, predicate string) *pb.Site {
-	id := t.GetHomes()[predicate]
-	if id == 0 {
-		id = t.GetHome()
-	}
+	id := cmp.Or(t.GetHomes()[predicate], t.GetHomes()[storedname.Base(predicate)], t.GetHome())
 	return Find(t, graph.SiteID(id))
 }
 

@@ -189,3 +189,21 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+// A topology contains the stored names of predicates, and a home covers both uses of a name.
+func TestNamesOfCypher(t *testing.T) {
+	p := parse(t, threeSites+"stay: [a b, c]\ndropping: [d e]\nhomes: {f g: b, h: c, h%edge: a}\nresolvers: {i j: 'host:1'}")
+	if !slices.Equal(p.Stay, []string{"a%20b", "c"}) || !slices.Equal(p.Dropping, []string{"d%20e"}) || p.Resolvers["i%20j"] == "" {
+		t.Errorf("got %v", p)
+	}
+	for name, want := range map[string]string{"f%20g": "b", "f%20g%value": "b", "h%value": "c", "h%edge": "a", "f": ""} {
+		if got := HomeOf(p, name).GetName(); got != want {
+			t.Errorf("the home of %s is %q, want %q", name, got, want)
+		}
+	}
+	for lines, want := range map[string]string{"homes: {f g: b, f%20g: c}": "f%20g twice", "stay: [dgraph.x]": "%64graph.x"} {
+		if _, err := Parse([]byte(threeSites + lines)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", lines, err, want)
+		}
+	}
+}

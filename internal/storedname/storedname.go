@@ -6,6 +6,7 @@ package storedname
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -36,6 +37,49 @@ func Name(stored string) string {
 		stored = base
 	}
 	return nameOf(stored)
+}
+
+// Resolve returns the stored name for a name in a request of an operator, who can write either form. A name that a predicate can have
+// stands for itself, also if it is reserved.
+func Resolve(name string) string {
+	isInvalid := func(r rune) bool { return r != utf8.RuneError && refuses(r) }
+	if name == "uid" || !utf8.ValidString(name) || strings.ContainsFunc(name, isInvalid) {
+		return escape(name)
+	}
+	return name
+}
+
+// Hint returns the end of an error about a name: its stored form, if that differs.
+func Hint(name string) string {
+	if !needsEscapes(name) || nameOf(name) != name || Base(name) != name {
+		return ""
+	}
+	return "; Cypher stores this name as " + escape(name)
+}
+
+// Base returns the name of a predicate without ValueSuffix or EdgeSuffix.
+func Base(stored string) string {
+	base, _ := cutSuffix(stored)
+	return base
+}
+
+// Covers reports whether a list of an operator names a predicate, in its stored form or as Cypher shows it. A name without a suffix also
+// covers the predicates with one.
+func Covers(names []string, stored string) bool {
+	return slices.Contains(names, stored) ||
+		len(names) > 0 && strings.Contains(stored, "%") && (slices.Contains(names, Base(stored)) || slices.Contains(names, Name(stored)))
+}
+
+// Spellings returns the values of dgraph.type that Cypher shows as one label, which can be given in either form. There can be two, because
+// DQL can store a type without its escapes. The first is the given one.
+func Spellings(label string) []string {
+	switch plain := nameOf(label); {
+	case plain == label && needsEscapes(label):
+		return []string{label, escape(label)}
+	case plain != label && nameOf(plain) == plain && !strings.HasPrefix(plain, reserved):
+		return []string{label, plain}
+	}
+	return []string{label}
 }
 
 // OfFacet returns the key of the facet for a property of a relationship. A facet can have any key, but those that begin with dgraph. are

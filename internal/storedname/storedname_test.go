@@ -1,6 +1,7 @@
 package storedname
 
 import (
+	"fmt"
 	"testing"
 
 	"dragg/schema"
@@ -39,4 +40,20 @@ func FuzzEachNameHasOneValidStoredName(f *testing.F) {
 			t.Errorf("the facet %q is read as %q", name, got)
 		}
 	})
+}
+
+// An operator can write a name in either form.
+func TestNamesOfOperators(t *testing.T) {
+	for name, want := range map[string]string{
+		"name":    "name [name]",
+		"a b":     "a%20b [a b a%20b]; Cypher stores this name as a%20b",
+		"a%20b":   "a%20b [a%20b a b]",
+		"a%2520b": "a%2520b [a%2520b]",
+		"uid":     "%75id [uid %75id]; Cypher stores this name as %75id",
+		"x%edge":  "x%edge [x%edge x%25edge]",
+	} {
+		if got := fmt.Sprintf("%s %s%s", Resolve(name), Spellings(name), Hint(name)); got != want {
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
+	}
 }
