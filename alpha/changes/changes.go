@@ -21,6 +21,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/sleep"
+	"dragg/internal/storedname"
 	"dragg/posting"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -30,14 +31,14 @@ import (
 // Filter selects the changes of a stream. Changes of users, user groups, permissions and internal predicates are never selected.
 type Filter struct {
 	Namespace  graph.Namespace
-	Predicates []string // with their companions; empty for all
+	Predicates []string // with their companions, see also storedname.Covers; empty for all
 	Types      []string // types of the changed graph nodes; empty for all
 }
 
 func (f *Filter) matches(namespace uint64, predicate string) bool {
 	of, _ := schema.Accompanied(predicate)
 	return !schema.IsAccessControl(predicate) && !schema.IsInternal(predicate) && graph.Namespace(namespace) == f.Namespace &&
-		(len(f.Predicates) == 0 || slices.Contains(f.Predicates, predicate) || slices.Contains(f.Predicates, of))
+		(len(f.Predicates) == 0 || slices.Contains(f.Predicates, predicate) || storedname.Covers(f.Predicates, of))
 }
 
 // Source reads the history of all groups.

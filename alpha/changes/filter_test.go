@@ -20,3 +20,13 @@ func TestInternalPredicatesAreOmitted(t *testing.T) {
 		}
 	}
 }
+
+// A filter selects each predicate in which Cypher stores one of its names.
+func TestFilterFindsStoredNames(t *testing.T) {
+	f := Filter{Predicates: []string{"first name", "T"}}
+	for name, want := range map[string]bool{"first%20name": true, "T%value": true, "dgraph.from.T%edge": true, "U%value": false} {
+		if f.matches(0, name) != want {
+			t.Errorf("%s: want %t", name, want)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 
 	"dragg/alpha/lookup"
 	"dragg/graph"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -21,6 +22,10 @@ func (s *Source) withTypes(ctx context.Context, txns []*pb.Transaction, f *Filte
 		return nil, err
 	}
 	defer s.Leave()
+	var types []string
+	for _, name := range f.Types {
+		types = append(types, storedname.Spellings(name)...)
+	}
 	var uids []graph.UID
 	selected := map[graph.UID]bool{}
 	for _, t := range txns {
@@ -30,7 +35,7 @@ func (s *Source) withTypes(ctx context.Context, txns []*pb.Transaction, f *Filte
 			}
 			uids = append(uids, graph.UID(c.Uid))
 			if c.Predicate == schema.TypePredicate &&
-				(slices.Contains(f.Types, c.Before.GetText()) || slices.Contains(f.Types, c.After.GetText())) {
+				(slices.Contains(types, c.Before.GetText()) || slices.Contains(types, c.After.GetText())) {
 				selected[graph.UID(c.Uid)] = true
 			}
 		}
@@ -48,7 +53,7 @@ func (s *Source) withTypes(ctx context.Context, txns []*pb.Transaction, f *Filte
 	}
 	for i, uid := range uids {
 		for _, v := range res[0].Values[res[0].Offsets[i]:res[0].Offsets[i+1]] {
-			selected[uid] = selected[uid] || slices.Contains(f.Types, v.Text())
+			selected[uid] = selected[uid] || slices.Contains(types, v.Text())
 		}
 	}
 	for _, t := range txns {
