@@ -12,6 +12,7 @@ import (
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/raftgroup/fsm"
 )
@@ -154,7 +155,7 @@ func checkDestination(st *pb.ZeroState, p graph.Predicate, group uint32) error {
 func findTablet(st *pb.ZeroState, p graph.Predicate) (*pb.Tablet, error) {
 	i := slices.IndexFunc(st.Tablets, func(t *pb.Tablet) bool { return graph.Namespace(t.Namespace) == p.Namespace && t.Predicate == p.Name })
 	if i < 0 {
-		return nil, fault.New(fault.NotFound, "name: there is no predicate %s; GET /v1/tablets lists the predicates", p)
+		return nil, fault.New(fault.NotFound, "name: there is no predicate %s; GET /v1/tablets lists the predicates%s", p, storedname.Hint(p.Name))
 	}
 	return st.Tablets[i], nil
 }

@@ -13,6 +13,7 @@ import (
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/storedname"
 	"dragg/mutation"
 	"dragg/protos/pb"
 	"dragg/schema"
@@ -215,7 +216,7 @@ func (s *survey) check(only *Selection) error {
 		case p.dropTs != 0:
 			return fmt.Errorf("the predicate %s was dropped at %s: choose an earlier time with --at", name, timeOf(graph.Timestamp(p.dropTs)))
 		default:
-			return fmt.Errorf("the backup has no predicate %s in namespace %d at %s: check its name", name, ns, timeOf(s.at))
+			return fmt.Errorf("the backup has no predicate %s in namespace %d at %s: check its name%s", name, ns, timeOf(s.at), storedname.Hint(name))
 		}
 	}
 	return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"dragg/cluster/admin"
+	"dragg/internal/storedname"
 )
 
 func pin() *cobra.Command {
@@ -59,7 +60,8 @@ func (o *Operation) setPins(ctx context.Context, namespace uint64, predicates []
 			return slices.ContainsFunc(all.Tablets, func(t admin.TabletInfo) bool { return t.Namespace == namespace && t.Predicate == name })
 		})
 		if len(unknown) > 0 {
-			return fmt.Errorf("there is no predicate %s, so no pin was changed; dragg cluster tablets lists them", strings.Join(unknown, " or "))
+			return fmt.Errorf("there is no predicate %s, so no pin was changed; dragg cluster tablets lists them%s",
+				strings.Join(unknown, " or "), storedname.Hint(unknown[0]))
 		}
 	}
 	for _, name := range predicates {
