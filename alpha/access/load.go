@@ -8,6 +8,7 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -162,7 +163,7 @@ func (l *loader) permissions(uids []graph.UID) (map[string]Permission, error) {
 			continue
 		}
 		if p := given[0].Int(); p >= 0 && p <= int64(every) {
-			out[names[0].Str()] |= Permission(p)
+			out[storedname.Resolve(names[0].Str())] |= Permission(p)
 		}
 	}
 	return out, nil

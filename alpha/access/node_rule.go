@@ -5,13 +5,14 @@ import (
 
 	"dragg/cluster/noderule"
 	"dragg/graph"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 )
 
 // nodeRules contains the rules of a namespace that apply to a user, by type. If a type has rules, but none for the user's
 // groups, its list is empty, and the user sees no graph node of this type.
 type nodeRules struct {
-	types []string // types that have rules, in ascending order
+	types []string // stored names of the types that have rules, in ascending order
 	rules map[string][]noderule.Rule
 }
 
@@ -25,8 +26,9 @@ func nodeRulesFor(state *pb.Access, ns graph.Namespace, user string, groups []st
 		if all == nil {
 			all = &nodeRules{rules: map[string][]noderule.Rule{}}
 		}
-		if !slices.Contains(all.types, r.Type) {
-			all.types = append(all.types, r.Type)
+		name := storedname.Resolve(r.Type)
+		if !slices.Contains(all.types, name) {
+			all.types = append(all.types, name)
 		}
 		if !slices.Contains(groups, r.Group) {
 			continue
@@ -35,7 +37,7 @@ func nodeRulesFor(state *pb.Access, ns graph.Namespace, user string, groups []st
 		if err != nil {
 			return nil, err
 		}
-		all.rules[r.Type] = append(all.rules[r.Type], parsed)
+		all.rules[name] = append(all.rules[name], parsed)
 	}
 	if all != nil {
 		slices.Sort(all.types)

@@ -502,7 +502,7 @@ func (n *Nodes) permitted(ctx context.Context, p *plan.Plan, r task.Runner, read
 func (n *Nodes) condition(ctx context.Context, runner task.Runner, readTs graph.Timestamp) (*dql.Filter, error) {
 	all := &dql.Filter{Op: dql.FilterAnd}
 	for _, name := range n.rules.types {
-		hasType := &dql.Filter{Op: dql.FilterFunc, Func: &dql.Func{Name: "type", Args: []dql.Arg{{Kind: dql.TextArg, Text: name}}}}
+		hasType := &dql.Filter{Op: dql.FilterFunc, Func: noderule.HasType(name)}
 		one, seesAll := &dql.Filter{Op: dql.FilterOr, Children: []*dql.Filter{{Op: dql.FilterNot, Children: []*dql.Filter{hasType}}}}, false
 		for _, rule := range n.rules.rules[name] {
 			filter := rule.Filter

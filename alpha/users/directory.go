@@ -6,6 +6,7 @@ import (
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
 
+	"dragg/internal/storedname"
 	"dragg/schema"
 )
 
@@ -119,9 +120,14 @@ func (d *Directory) Leave(u *User, g *Group) {
 	g.Users = slices.DeleteFunc(g.Users, func(r Ref) bool { return r.Name == u.Name })
 }
 
+// isFor reports whether a permission is on a predicate. Either name can be the stored one, or the one in Cypher.
+func (r Rule) isFor(predicate string) bool {
+	return storedname.Resolve(r.Predicate) == storedname.Resolve(predicate)
+}
+
 // SetRule gives a group a permission on a predicate, instead of the one that it has.
 func (d *Directory) SetRule(g *Group, predicate string, permission int64) {
-	i := slices.IndexFunc(g.Rules, func(r Rule) bool { return r.Predicate == predicate })
+	i := slices.IndexFunc(g.Rules, func(r Rule) bool { return r.isFor(predicate) })
 	if i < 0 {
 		uid := "_:rule-" + g.Name + "-" + predicate
 		d.set = append(d.set, text(uid, schema.RulePredicate, predicate), text(uid, schema.TypePredicate, schema.RuleType),
@@ -138,12 +144,12 @@ func (d *Directory) SetRule(g *Group, predicate string, permission int64) {
 func (d *Directory) DeleteRule(g *Group, predicate string) bool {
 	before := len(g.Rules)
 	for _, r := range g.Rules {
-		if r.Predicate == predicate {
+		if r.isFor(predicate) {
 			d.del = append(d.del, edge(g.UID, schema.GroupRule, r.UID))
 			d.deleteAll(r.UID, schema.RulePredicate, schema.RulePermission)
 		}
 	}
-	g.Rules = slices.DeleteFunc(g.Rules, func(r Rule) bool { return r.Predicate == predicate })
+	g.Rules = slices.DeleteFunc(g.Rules, func(r Rule) bool { return r.isFor(predicate) })
 	return len(g.Rules) < before
 }
 

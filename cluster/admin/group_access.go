@@ -8,6 +8,7 @@ import (
 
 	"dragg/cluster/noderule"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -36,6 +37,16 @@ func nodeRulesOf(s *pb.ZeroState) NodeRules {
 		out.Rules = append(out.Rules, NodeRule{Namespace: r.Namespace, Group: r.Group, Type: r.Type, Filter: r.Filter, Variables: r.Variables})
 	}
 	return out
+}
+
+// find returns the rule of a group for a type, whose name can be the stored one or the one in Cypher.
+func (all NodeRules) find(ns uint64, group, typ string) (NodeRule, bool) {
+	for _, r := range all.Rules {
+		if r.Namespace == ns && r.Group == group && storedname.Resolve(r.Type) == storedname.Resolve(typ) {
+			return r, true
+		}
+	}
+	return NodeRule{}, false
 }
 
 // nodeRules returns all rules with their problems and notes.
@@ -100,6 +111,9 @@ func (v *V1) setNodeRule(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if old, exists := nodeRulesOf(st).find(in.Namespace, in.Group, in.Type); exists {
+		rule.Type = old.Type // Zero replaces only a rule with the same spelling
+	}
 	if in.Note, in.Problem = v.reviewRule(r.Context(), st, all, rule); in.Problem != "" {
 		return nil, fault.New(fault.Invalid, "the rule of group %s for type %s cannot be evaluated: %s; change the schema first, or the rule",
 			in.Group, in.Type, in.Problem)
@@ -125,13 +139,13 @@ func (v *V1) removeNodeRule(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	group, typ, all := r.PathValue("group"), r.PathValue("type"), nodeRulesOf(st)
-	i := slices.IndexFunc(all.Rules, func(o NodeRule) bool { return o.Namespace == ns && o.Group == group && o.Type == typ })
-	if i < 0 {
+	group, typ := r.PathValue("group"), r.PathValue("type")
+	old, exists := nodeRulesOf(st).find(ns, group, typ)
+	if !exists {
 		return nil, fault.New(fault.NotFound, "group %s has no rule for type %s in namespace %d", group, typ, ns)
 	}
-	rule := &pb.NodeRule{Namespace: ns, Group: group, Type: typ}
-	return all.Rules[i], v.zeros.ChangeAccess(r.Context(), &pb.AccessChange{RemoveNodeRule: rule})
+	rule := &pb.NodeRule{Namespace: ns, Group: group, Type: old.Type}
+	return old, v.zeros.ChangeAccess(r.Context(), &pb.AccessChange{RemoveNodeRule: rule})
 }
 
 // GroupLimits are the limits for each member of a user group. 0 means no limit. It is also the request of PUT

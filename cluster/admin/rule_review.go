@@ -10,6 +10,7 @@ import (
 	"dragg/cluster/noderule"
 	"dragg/cluster/wire"
 	"dragg/graph"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/query/task"
 	"dragg/schema"
@@ -58,8 +59,8 @@ func (z LeadingZero) reviewRule(ctx context.Context, st *pb.ZeroState, all schem
 	if z.lacksValue(ctx, st, graph.Predicate{Namespace: ns, Name: schema.UserName}, r.Group) {
 		notes = append(notes, "there is no group "+r.Group)
 	}
-	if _, isDefined := all.In(&schema.View{Namespace: ns}).Type(r.Type); !isDefined &&
-		z.lacksValue(ctx, st, graph.Predicate{Namespace: ns, Name: schema.TypePredicate}, r.Type) {
+	if _, isDefined := all.In(&schema.View{Namespace: ns}).Type(storedname.Resolve(r.Type)); !isDefined &&
+		z.lacksValue(ctx, st, graph.Predicate{Namespace: ns, Name: schema.TypePredicate}, storedname.Spellings(r.Type)...) {
 		notes = append(notes, "neither the schema nor a graph node has the type "+r.Type)
 	}
 	for _, name := range found.UnknownPredicates {
@@ -83,8 +84,9 @@ func (z LeadingZero) checkRuleUpdate(ctx context.Context, st *pb.ZeroState, u sc
 // searchTimeout limits a search for a name. The result is only a note, so a slow group must not delay the request for long.
 const searchTimeout = 2 * time.Second
 
-// lacksValue reports whether certainly no graph node has a value of an indexed predicate. It returns false if a group does not respond.
-func (z LeadingZero) lacksValue(ctx context.Context, st *pb.ZeroState, p graph.Predicate, value string) bool {
+// lacksValue reports whether certainly no graph node has one of the values of an indexed predicate. It returns false if a group does not
+// respond.
+func (z LeadingZero) lacksValue(ctx context.Context, st *pb.ZeroState, p graph.Predicate, values ...string) bool {
 	pool := cmp.Or(z.AlphaPool, z.Pool)
 	if pool == nil {
 		return false
@@ -107,7 +109,7 @@ func (z LeadingZero) lacksValue(ctx context.Context, st *pb.ZeroState, p graph.P
 			Group: t.Group, ReadTs: uint64(ts), MaxCommitTs: uint64(maxCommitTs),
 			Tasks: wire.EncodeTasks([]task.Task{{
 				Kind: task.Match, Root: true, Predicate: graph.Predicate{Namespace: p.Namespace, Name: t.Predicate},
-				Func: task.Func{Name: task.Eq, Args: []string{value}}, Page: graph.Page{First: 1},
+				Func: task.Func{Name: task.Eq, Args: values}, Page: graph.Page{First: 1},
 			}}),
 		})
 		if err != nil {

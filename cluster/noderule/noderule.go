@@ -8,7 +8,9 @@ import (
 
 	"dragg/dql"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
+	"dragg/schema"
 )
 
 // Rule is a parsed rule for graph nodes. $user and $groups are already replaced by the user's name and groups.
@@ -36,7 +38,10 @@ func Parse(r *pb.NodeRule, user string, groups []string) (out Rule, err error) {
 	}
 	last := len(doc.Blocks) - 1
 	out = Rule{doc.Blocks[last].Filter, doc.Blocks[:last]}
-	err = eachFunction(doc.Blocks, func(f *dql.Func) error { return setGroups(f, groups) })
+	err = eachFunction(doc.Blocks, func(f *dql.Func) error {
+		addSpellings(f)
+		return setGroups(f, groups)
+	})
 	for _, b := range out.Variables {
 		if b.Kind != dql.VarBlock {
 			err = errors.New("only var blocks can define variables")
@@ -92,6 +97,28 @@ func eachFilterFunction(f *dql.Filter, visit func(*dql.Func) error) error {
 		}
 	}
 	return nil
+}
+
+// HasType returns the function that finds the graph nodes with a type, in each of its spellings.
+func HasType(name string) *dql.Func {
+	f := &dql.Func{Name: "type", Args: []dql.Arg{{Kind: dql.TextArg, Text: name}}}
+	addSpellings(f)
+	return f
+}
+
+// addSpellings makes a function that tests the types of a graph node find each of their spellings.
+func addSpellings(f *dql.Func) {
+	if f.Name != "type" && (f.Name != "eq" || f.Subject != dql.OnPredicate || f.Attr.Name != schema.TypePredicate) {
+		return
+	}
+	for _, a := range f.Args {
+		if a.Kind != dql.TextArg || a.Text == groupsMarker {
+			continue
+		}
+		for _, other := range storedname.Spellings(a.Text)[1:] {
+			f.Args = append(slices.Clip(f.Args), dql.Arg{Kind: dql.TextArg, Text: other})
+		}
+	}
 }
 
 // setGroups replaces $groups by one argument for each group.

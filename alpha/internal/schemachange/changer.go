@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"google.golang.org/protobuf/proto"
 
 	"dragg/alpha/access"
 	"dragg/alpha/alter"
@@ -18,6 +19,7 @@ import (
 	"dragg/cluster/admin"
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/protos/pb"
 	"dragg/schema"
 )
@@ -56,9 +58,9 @@ func (s *Changer) alter(ctx context.Context, identity access.Identity, op *api.O
 			return err
 		}
 	}
-	target := alter.Target{}
+	target := alter.Target{Namespace: namespaceOf(user)}
+	op = withStoredName(op, s.Replica.Shard.State().Schema().In(&schema.View{Namespace: target.Namespace}))
 	if user != nil {
-		target.Namespace = user.Namespace
 		if err := s.checkAlter(user, op); err != nil {
 			return err
 		}
@@ -92,6 +94,19 @@ func (s *Changer) alter(ctx context.Context, identity access.Identity, op *api.O
 	}
 	_, err = s.Accounts.EnsureRoot(ctx, target.Namespace, newest)
 	return err
+}
+
+// withStoredName returns an operation in which the predicate or type to drop has its stored name.
+func withStoredName(op *api.Operation, now schema.Snapshot) *api.Operation {
+	if op.DropAttr == "" && op.DropValue == "" {
+		return op
+	}
+	op = proto.CloneOf(op)
+	op.DropAttr = storedname.Resolve(op.DropAttr)
+	if _, isType := now.Type(op.DropValue); !isType || op.DropOp != api.Operation_TYPE { // a type can be called uid
+		op.DropValue = storedname.Resolve(op.DropValue)
+	}
+	return op
 }
 
 // mayRevealValues reports whether the outcome of a schema change may contain stored values that the user may not read.
@@ -148,10 +163,10 @@ func (s *Changer) checkAlter(user *access.User, op *api.Operation) error {
 		return nil
 	case user.IsGuardian():
 		return nil
+	case op.DropOp == api.Operation_ATTR: // Alterer.Alter then ignores DropAttr
+		return user.CheckAlter([]string{op.DropValue})
 	case op.DropAttr != "":
 		return user.CheckAlter([]string{op.DropAttr})
-	case op.DropOp == api.Operation_ATTR:
-		return user.CheckAlter([]string{op.DropValue})
 	case op.DropOp == api.Operation_TYPE:
 		return user.CheckAlter(now.FieldsOf(op.DropValue))
 	default:

@@ -1,0 +1,88 @@
+package cypher_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/alpha"
+	"dragg/alpha/access"
+	"dragg/protos/pb"
+	"dragg/systest/embedded"
+)
+
+// guardedBy returns a database with access control, in which the group 010 has permissions and rules. Its members are the programs 007
+// and 7, whose tokens are their names.
+func guardedBy(t *testing.T, schema, quads string, permissions map[string]access.Permission, rules ...*pb.NodeRule) *embedded.Database {
+	t.Helper()
+	password := filepath.Join(t.TempDir(), "password")
+	if err := os.WriteFile(password, []byte("password"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	d := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password})
+	quads += "\n_:g <dgraph.xid> \"010\" .\n"
+	for name, p := range permissions {
+		quads += fmt.Sprintf("_:g <dgraph.acl.rule> _:r%x .\n_:r%[1]x <dgraph.rule.predicate> %[1]q .\n_:r%[1]x <dgraph.rule.permission> \"%d\" .\n", name, p)
+	}
+	fill(t, d, schema, quads)
+	var changes []*pb.AccessChange
+	for _, name := range []string{"007", "7"} {
+		hash := sha256.Sum256([]byte(name))
+		changes = append(changes, &pb.AccessChange{
+			AddProgram: &pb.ProgramToken{Name: name, Hash: hash[:], Groups: []string{"010"}, EndMs: time.Now().Add(time.Hour).UnixMilli()},
+		})
+	}
+	for _, r := range rules {
+		r.Group = "010"
+		changes = append(changes, &pb.AccessChange{SetNodeRule: r})
+	}
+	for _, change := range changes {
+		if err := d.ChangeAccess(t.Context(), change); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return d
+}
+
+func wantAnswer(t *testing.T, d *embedded.Database, sender access.Identity, text, want string) {
+	t.Helper()
+	if got, _ := answerOf(t, serviceOf(d), sender, committing(text)); got != want {
+		t.Errorf("%s\n got %s\nwant %s", text, got, want)
+	}
+}
+
+// Rules, permissions and drops accept a name as Cypher shows it, and as it is stored.
+func TestSettingsFindEscapedNames(t *testing.T) {
+	t.Parallel()
+	d := guardedBy(t, "k: any .", `_:a <dgraph.type> "Top Sec" .`+"\n"+`_:a <k> "raw" .`+"\n"+`_:b <dgraph.type> "C d" .`+"\n"+`_:b <k> "raw" .`,
+		map[string]access.Permission{"k": access.Read, "dgraph.type": access.Read, "first name": access.Read | access.Modify},
+		&pb.NodeRule{Type: "Top Sec", Filter: `eq(k, "open")`}, &pb.NodeRule{Type: "C%20d", Filter: `eq(k, "open")`},
+		&pb.NodeRule{Type: "P", Filter: `not type("a b")`})
+	owner, user := access.System(0), access.Program("7")
+	wantAnswer(t, d, owner, "CREATE (:`Top Sec` {k: 1}), (:`C d` {k: 2}), (:P:`a b` {k: 3}), (:`Top Sec` {k: 'open', `first name`: 'Ann'})", "")
+	wantAnswer(t, d, user, "MATCH (n) RETURN n.k + n.`first name`", "'openAnn'")
+	changer := d.Executor().SchemaChanger()
+	if err := changer.Alter(t.Context(), user, &api.Operation{DropAttr: "first name"}); err != nil {
+		t.Error(err)
+	}
+	wantAnswer(t, d, owner, "MATCH (n) RETURN count(n.`first name`)", "0")
+	wantAnswer(t, d, owner, "CREATE INDEX i FOR (n:`a b`) ON n.k", "")
+	alter(t, d, &api.Operation{DropOp: api.Operation_TYPE, DropValue: "a b"})
+	wantAnswer(t, d, owner, "SHOW INDEXES YIELD name WHERE name = 'i' RETURN count(*)", "0")
+}
+
+// A request that names a predicate in both of its fields needs the permission for the one that is dropped.
+func TestDropChecksTheDroppedPredicate(t *testing.T) {
+	t.Parallel()
+	d := guardedBy(t, "own: int .\nother: int .", `_:a <other> "1" .`, map[string]access.Permission{"own": access.Modify})
+	op := &api.Operation{DropAttr: "own", DropOp: api.Operation_ATTR, DropValue: "other"}
+	if err := d.Executor().SchemaChanger().Alter(t.Context(), access.Program("7"), op); !strings.Contains(fmt.Sprint(err), "unauthorized") {
+		t.Errorf("got %v, want a refusal", err)
+	}
+}
