@@ -155,7 +155,8 @@ func checkDestination(st *pb.ZeroState, p graph.Predicate, group uint32) error {
 func findTablet(st *pb.ZeroState, p graph.Predicate) (*pb.Tablet, error) {
 	i := slices.IndexFunc(st.Tablets, func(t *pb.Tablet) bool { return graph.Namespace(t.Namespace) == p.Namespace && t.Predicate == p.Name })
 	if i < 0 {
-		return nil, fault.New(fault.NotFound, "name: there is no predicate %s; GET /v1/tablets lists the predicates%s", p, storedname.Hint(p.Name))
+		return nil, fault.New(fault.NotFound, "name: there is no predicate %s; GET /v1/tablets lists the predicates%s",
+			p, storedname.Hint(p.Name))
 	}
 	return st.Tablets[i], nil
 }

@@ -216,7 +216,8 @@ func (s *survey) check(only *Selection) error {
 		case p.dropTs != 0:
 			return fmt.Errorf("the predicate %s was dropped at %s: choose an earlier time with --at", name, timeOf(graph.Timestamp(p.dropTs)))
 		default:
-			return fmt.Errorf("the backup has no predicate %s in namespace %d at %s: check its name%s", name, ns, timeOf(s.at), storedname.Hint(name))
+			return fmt.Errorf("the backup has no predicate %s in namespace %d at %s: check its name%s",
+				name, ns, timeOf(s.at), storedname.Hint(name))
 		}
 	}
 	return nil
