@@ -505,13 +505,17 @@ func (n *Nodes) condition(ctx context.Context, runner task.Runner, readTs graph.
 		hasType := &dql.Filter{Op: dql.FilterFunc, Func: noderule.HasType(name)}
 		one, seesAll := &dql.Filter{Op: dql.FilterOr, Children: []*dql.Filter{{Op: dql.FilterNot, Children: []*dql.Filter{hasType}}}}, false
 		for _, rule := range n.rules.rules[name] {
+			rule, err := rule.Bind(n.cfg.Schema)
+			if err != nil {
+				return nil, err
+			}
 			filter := rule.Filter
 			if len(rule.Variables) > 0 {
 				vars, err := n.evaluateVariables(ctx, runner, readTs, rule.Variables)
 				if err != nil {
 					return nil, err
 				}
-				filter = noderule.WithVariables(filter, vars)
+				filter = rule.FilterWith(vars)
 			}
 			seesAll = seesAll || filter.Op == dql.FilterAnd && len(filter.Children) == 0
 			one.Children = append(one.Children, filter)

@@ -18,6 +18,12 @@ type Rule struct {
 	Filter *dql.Filter
 	// Variables contains the blocks that define the variables of the filter. It may be empty.
 	Variables []*dql.Block
+
+	// text, user and groups are the arguments of Parse, and schema is that of Bind.
+	text   *pb.NodeRule
+	user   string
+	groups []string
+	schema schema.Snapshot
 }
 
 // Check returns an error if the text of a rule for graph nodes is invalid.
@@ -37,7 +43,7 @@ func Parse(r *pb.NodeRule, user string, groups []string) (out Rule, err error) {
 		return out, fault.New(fault.Invalid, "rule of group %s for type %s: %w", r.Group, r.Type, err)
 	}
 	last := len(doc.Blocks) - 1
-	out = Rule{doc.Blocks[last].Filter, doc.Blocks[:last]}
+	out = Rule{Filter: doc.Blocks[last].Filter, Variables: doc.Blocks[:last], text: r, user: user, groups: groups}
 	err = eachFunction(doc.Blocks, func(f *dql.Func) error {
 		addSpellings(f)
 		return setGroups(f, groups)

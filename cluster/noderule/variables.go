@@ -6,16 +6,21 @@ import (
 	"dragg/dql"
 	"dragg/graph/types"
 	"dragg/query"
+	"dragg/schema"
 )
 
 // WithVariables returns a copy of the filter in which the variables are replaced by their values.
 func WithVariables(f *dql.Filter, vars map[string]*query.Var) *dql.Filter {
+	return withVariables(f, vars, schema.Snapshot{})
+}
+
+func withVariables(f *dql.Filter, vars map[string]*query.Var, s schema.Snapshot) *dql.Filter {
 	if f == nil || len(vars) == 0 {
 		return f
 	}
 	out := &dql.Filter{Op: f.Op}
 	for _, c := range f.Children {
-		out.Children = append(out.Children, WithVariables(c, vars))
+		out.Children = append(out.Children, withVariables(c, vars, s))
 	}
 	if f.Func == nil {
 		return out
@@ -30,7 +35,7 @@ func WithVariables(f *dql.Filter, vars map[string]*query.Var) *dql.Filter {
 				fn.Args = append(fn.Args, dql.Arg{Kind: dql.UIDArg, UID: u})
 			}
 		case a.Kind == dql.ValVarArg && v != nil:
-			fn.Args = append(fn.Args, textsOf(v)...)
+			fn.Args = append(fn.Args, textsOf(v, comparesAny(f.Func, s))...)
 		case a.Kind != dql.UIDVarArg && a.Kind != dql.ValVarArg:
 			fn.Args = append(fn.Args, a)
 		}
@@ -42,15 +47,19 @@ func WithVariables(f *dql.Filter, vars map[string]*query.Var) *dql.Filter {
 	return out
 }
 
-// textsOf returns the distinct values of a variable as arguments of a function.
-func textsOf(v *query.Var) []dql.Arg {
+// textsOf returns the distinct values of a variable as arguments of a function. If isExact is set, strings pass exactArgument.
+func textsOf(v *query.Var, isExact bool) []dql.Arg {
 	values := v.Values
 	if v.IsConstant {
 		values = []types.Value{v.Constant}
 	}
 	var texts []string
 	for _, x := range values {
-		texts = append(texts, x.Text())
+		text := x.Text()
+		if isExact && x.Type().IsString() {
+			text = exactArgument(text)
+		}
+		texts = append(texts, text)
 	}
 	slices.Sort(texts)
 	var args []dql.Arg

@@ -8,8 +8,10 @@ import (
 	"dragg/alpha/lookup"
 	"dragg/cluster/noderule"
 	"dragg/graph"
+	"dragg/graph/types"
 	"dragg/protos/pb"
 	"dragg/schema"
+	"dragg/schema/tok"
 )
 
 func parse(t *testing.T, text string) schema.Update {
@@ -108,6 +110,25 @@ func TestCheckUpdate(t *testing.T) {
 	} {
 		if err := noderule.CheckUpdate(t.Context(), rules, someSchema(t), c.update, lookup.Checker{}); !strings.Contains(fmt.Sprint(err), c.want) {
 			t.Errorf("change %d: got %v, want %s", i, err, c.want)
+		}
+	}
+}
+
+// Only the name of a user that is an int in its usual form can equal a number in a predicate of the type any.
+func TestBindMakesNamesExact(t *testing.T) {
+	s := schema.Snapshot{}.With(parse(t, "owner: any .\nrank: int ."))
+	for user, want := range map[string]string{"7": "7", "007": tok.Argument(types.OfString("007")), "true": tok.Argument(types.OfString("true"))} {
+		shared, err := noderule.Parse(&pb.NodeRule{Filter: `eq(owner, $user, true) or eq(rank, $user)`}, user, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := shared.Bind(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		owner, rank := r.Filter.Children[0].Func.Args, r.Filter.Children[1].Func.Args
+		if owner[0].Text != want || owner[1].Text != "true" || rank[0].Text != user || shared.Filter.Children[0].Func.Args[0].Text != user {
+			t.Errorf("%s: got %v and %v", user, owner, rank)
 		}
 	}
 }

@@ -17,8 +17,7 @@ import (
 	"dragg/systest/embedded"
 )
 
-// guardedBy returns a database with access control, in which the group 010 has permissions and rules. Its members are the programs 007
-// and 7, whose tokens are their names.
+// guardedBy returns a database with access control, in which the group 010 has permissions and rules. Its member has the token "token".
 func guardedBy(t *testing.T, schema, quads string, permissions map[string]access.Permission, rules ...*pb.NodeRule) *embedded.Database {
 	t.Helper()
 	password := filepath.Join(t.TempDir(), "password")
@@ -31,12 +30,9 @@ func guardedBy(t *testing.T, schema, quads string, permissions map[string]access
 		quads += fmt.Sprintf("_:g <dgraph.acl.rule> _:r%x .\n_:r%[1]x <dgraph.rule.predicate> %[1]q .\n_:r%[1]x <dgraph.rule.permission> \"%d\" .\n", name, p)
 	}
 	fill(t, d, schema, quads)
-	var changes []*pb.AccessChange
-	for _, name := range []string{"007", "7"} {
-		hash := sha256.Sum256([]byte(name))
-		changes = append(changes, &pb.AccessChange{
-			AddProgram: &pb.ProgramToken{Name: name, Hash: hash[:], Groups: []string{"010"}, EndMs: time.Now().Add(time.Hour).UnixMilli()},
-		})
+	hash := sha256.Sum256([]byte("token"))
+	changes := []*pb.AccessChange{
+		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"010"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
 	}
 	for _, r := range rules {
 		r.Group = "010"
@@ -64,7 +60,7 @@ func TestSettingsFindEscapedNames(t *testing.T) {
 		map[string]access.Permission{"k": access.Read, "dgraph.type": access.Read, "first name": access.Read | access.Modify},
 		&pb.NodeRule{Type: "Top Sec", Filter: `eq(k, "open")`}, &pb.NodeRule{Type: "C%20d", Filter: `eq(k, "open")`},
 		&pb.NodeRule{Type: "P", Filter: `not type("a b")`})
-	owner, user := access.System(0), access.Program("7")
+	owner, user := access.System(0), access.Program("token")
 	wantAnswer(t, d, owner, "CREATE (:`Top Sec` {k: 1}), (:`C d` {k: 2}), (:P:`a b` {k: 3}), (:`Top Sec` {k: 'open', `first name`: 'Ann'})", "")
 	wantAnswer(t, d, user, "MATCH (n) RETURN n.k + n.`first name`", "'openAnn'")
 	changer := d.Executor().SchemaChanger()
@@ -82,7 +78,19 @@ func TestDropChecksTheDroppedPredicate(t *testing.T) {
 	t.Parallel()
 	d := guardedBy(t, "own: int .\nother: int .", `_:a <other> "1" .`, map[string]access.Permission{"own": access.Modify})
 	op := &api.Operation{DropAttr: "own", DropOp: api.Operation_ATTR, DropValue: "other"}
-	if err := d.Executor().SchemaChanger().Alter(t.Context(), access.Program("7"), op); !strings.Contains(fmt.Sprint(err), "unauthorized") {
+	if err := d.Executor().SchemaChanger().Alter(t.Context(), access.Program("token"), op); !strings.Contains(fmt.Sprint(err), "unauthorized") {
 		t.Errorf("got %v, want a refusal", err)
 	}
+}
+
+// In a predicate of the type any, a rule takes neither the group 010 nor the text "07" of a variable for a number. A literal is one.
+func TestRulesDoNotReadTextsAsOtherValues(t *testing.T) {
+	t.Parallel()
+	d := guardedBy(t, "owner: any .\nlogin: any @index(value) .\nteam: any .", "", map[string]access.Permission{"dgraph.all": access.Read},
+		&pb.NodeRule{Type: "A", Filter: `eq(owner, $groups)`}, &pb.NodeRule{Type: "B", Filter: `eq(owner, 010)`},
+		&pb.NodeRule{Type: "C", Filter: `eq(owner, val(t))`, Variables: `var(func: eq(login, $groups)) { t as team }`})
+	wantAnswer(t, d, access.System(0), "CREATE ({login: 10, team: 10}), ({login: '010', team: '07'}) "+
+		"WITH * UNWIND [7, '07', 10, '010'] AS o CREATE (:A {owner: o}), (:B {owner: o}), (:C {owner: o})", "")
+	wantAnswer(t, d, access.Program("token"), "MATCH (n:A|B|C) RETURN labels(n)[0] + toString(n.owner) AS x ORDER BY x",
+		"'A010'; 'B010'; 'B10'; 'C07'")
 }
