@@ -164,6 +164,9 @@ func listToVector(v Value) (Value, error) {
 		}
 		vector = append(vector, float32(f.Float()))
 	}
+	if len(vector) == 0 {
+		return Value{}, errors.New("cannot convert the empty list [] to a vector")
+	}
 	if len(vector) > MaxVector || !finite(vector) {
 		return Value{}, fmt.Errorf("a vector has at most %d components, which are finite in 32 bits", MaxVector)
 	}
