@@ -18,6 +18,7 @@ import (
 	"unicode"
 
 	"dragg/graph/types"
+	"dragg/internal/file"
 	"dragg/internal/textfile"
 	"dragg/load/internal/datafile"
 	"dragg/load/internal/record"
@@ -71,8 +72,38 @@ type exportColumn struct {
 }
 
 // WriteTables writes a table of nodes, and a table of edges for each predicate, with a mapping that loads them. For GraphML, it writes one
-// file. Its memory does not depend on the number of the nodes.
-func WriteTables(ctx context.Context, cfg TablesConfig) (TableCounts, error) {
+// file. Its memory does not depend on the number of the nodes. The files appear in cfg.Dir only when all are complete.
+func WriteTables(ctx context.Context, cfg TablesConfig) (_ TableCounts, err error) {
+	dir := cfg.Dir
+	if cfg.Dir, err = os.MkdirTemp(dir, ".incomplete-"); err != nil { // a load ignores hidden directories
+		return TableCounts{}, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(cfg.Dir)) }()
+	counts, err := writeTables(ctx, cfg)
+	if err != nil {
+		return counts, err
+	}
+	return counts, moveFiles(cfg.Dir, dir)
+}
+
+// moveFiles moves all files to another directory. After a failure, that directory has none of them.
+func moveFiles(from, to string) error {
+	files, err := os.ReadDir(from)
+	if err != nil {
+		return err
+	}
+	for i, f := range files {
+		if err := os.Rename(filepath.Join(from, f.Name()), filepath.Join(to, f.Name())); err != nil {
+			for _, moved := range files[:i] {
+				err = errors.Join(err, os.Remove(filepath.Join(to, moved.Name())))
+			}
+			return err
+		}
+	}
+	return file.Sync(to)
+}
+
+func writeTables(ctx context.Context, cfg TablesConfig) (TableCounts, error) {
 	e := &tableExport{TablesConfig: cfg, defs: map[string]*schema.Predicate{}, edges: map[string]*exportTable{}}
 	e.nodes = newExportTable("", "uid")
 	defs, err := schema.Parse(cfg.Schema)

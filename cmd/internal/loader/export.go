@@ -79,7 +79,9 @@ func Export() *cobra.Command {
 						"and only to a user who may make a backup\n", name)
 				}
 				if isTables {
-					err = writeTables(cmd, convert.TablesConfig{Data: data, Dir: dir, Format: format}, schema)
+					if err := writeTables(cmd, convert.TablesConfig{Data: data, Dir: dir, Format: format}, schema); err != nil {
+						return errors.Join(err, os.Remove(schema))
+					}
 				} else {
 					_, err = fmt.Fprintf(cmd.OutOrStdout(), "wrote %d %s; load them with: dragg live -s %s -f %s\n", o.Quads, unitOf(o), schema, data)
 				}
