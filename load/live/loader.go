@@ -288,7 +288,12 @@ func (l *loader) add(ctx context.Context, p *part, q *nquad.Quad, of *pendingRec
 		if added.Facets, err = l.renumber(ctx, p, q); err != nil {
 			return err
 		}
-	} else if known := p.pairs[q.Predicate]; known != nil {
+	} else if known := p.pairs[q.Predicate]; known != nil && schema.IsStandIn(q.Facets) {
+		if isRepeated := known.add(parseUID(added.Subject.Name), parseUID(object.Name)); isRepeated { // it would replace the edge of its pair
+			b.quads, b.of = b.quads[:len(b.quads)-1], b.of[:len(b.of)-1]
+			l.finishStatement(of)
+		}
+	} else if known != nil {
 		both, err := l.keepEdge(ctx, known, added, of)
 		if err != nil {
 			return err

@@ -20,6 +20,13 @@ import (
 // pairs contains the starts and ends of the edges of a predicate, in the database and in the files so far.
 type pairs map[[2]graph.UID]struct{}
 
+// add adds a pair, and reports whether it already had an edge.
+func (p pairs) add(start, end graph.UID) (isRepeated bool) {
+	_, isRepeated = p[[2]graph.UID{start, end}]
+	p[[2]graph.UID{start, end}] = struct{}{}
+	return isRepeated
+}
+
 // findPairs reads the stored edges of the predicates whose repeated edges the load keeps.
 func (l *loader) findPairs(ctx context.Context, p *part) error {
 	if !l.cfg.ParallelEdges {
@@ -102,8 +109,7 @@ func (l *loader) statementID(of *pendingRecord) []byte {
 // keepEdge returns the statements that store a resolved edge without replacing another one, or nil if it is the first of its pair.
 func (l *loader) keepEdge(ctx context.Context, known pairs, q *nquad.Quad, of *pendingRecord) ([]nquad.Quad, error) {
 	start, end := parseUID(q.Subject.Name), parseUID(q.Object.Name)
-	_, isRepeated := known[[2]graph.UID{start, end}]
-	known[[2]graph.UID{start, end}] = struct{}{}
+	isRepeated := known.add(start, end)
 	if !isRepeated && l.cfg.XIDDir == "" {
 		return nil, nil
 	}

@@ -219,6 +219,34 @@ func TestLoadKeepsParallelEdges(t *testing.T) {
 	wantRelationships(t, d, "[1, 2, 2, 3, 4, 5, 6, 7, 8, 9]")
 }
 
+// With ParallelEdges, a stand-in neither becomes a relationship nor replaces one.
+func TestLoadKeepsStandIns(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	const standIn = "<0x1> <PAID> <0x%d> (dgraph.standin=true) .\n"
+	text := "<0x1> <PAID> <0x2> (n=10) .\n" + fmt.Sprintf(standIn+standIn+standIn, 2, 3, 3) + further(1, "PAID", 3, 13)
+	for _, text := range []string{text, text[strings.Index(text, "\n")+1:]} {
+		cfg := live.Config{Files: fstest.MapFS{"a.rdf": {Data: []byte(text)}}, Paths: []string{"a.rdf"}}
+		cfg.ParallelEdges = true
+		if _, err := live.Run(t.Context(), cfg, d.Server().Loader()); err != nil {
+			t.Fatal(err)
+		}
+		wantRelationships(t, d, "[10, 13]")
+		wantAnswer(t, d, access.System(0), "MATCH ()-[r]->() RETURN count(r)", "2")
+	}
+}
+
+// A vector has at least one component. An export with an empty one would not load.
+func TestEmptyListIsNoVector(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	wantAnswer(t, d, access.System(0), "CREATE (:D {e: []}), (:D {e: [1.0, 2.0]})", "")
+	err := d.Executor().Alter(t.Context(), access.System(0), &api.Operation{Schema: "e: float32vector ."})
+	if err == nil || !strings.Contains(err.Error(), "[]") {
+		t.Errorf("got %v, want an error with the value", err)
+	}
+}
+
 // export returns the data and the schema that an export writes.
 func export(t *testing.T, d *embedded.Database, isJSON bool) (data, schemaText string) {
 	t.Helper()
