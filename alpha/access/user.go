@@ -123,15 +123,25 @@ func (u *User) RequireSecrets() error {
 
 // CheckAlter returns an error unless the user may change the schema of all named predicates. The error lists the predicates that
 // the user may not change, whether they exist or not.
-func (u *User) CheckAlter(names []string) error {
+func (u *User) CheckAlter(names []string) error { return u.CheckAlterWith(names, nil) }
+
+// CheckAlterWith is like CheckAlter, and also checks predicates that the request does not name, such as the fields of a type. The error
+// lists those only if the user may read them.
+func (u *User) CheckAlterWith(names, implied []string) error {
 	if u.IsGuardian() {
 		return nil
 	}
-	denied := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return u.may(Modify, strings.TrimPrefix(name, "~")) })
+	denied := slices.DeleteFunc(slices.Concat(names, implied), func(name string) bool { return u.may(Modify, strings.TrimPrefix(name, "~")) })
 	if len(denied) == 0 {
 		return nil
 	}
 	slices.Sort(denied)
+	isHidden := func(name string) bool {
+		return !slices.Contains(names, name) && !u.may(Read, strings.TrimPrefix(name, "~"))
+	}
+	if slices.ContainsFunc(denied, isHidden) {
+		denied = append(slices.DeleteFunc(denied, isHidden), "(predicates that you may not read)")
+	}
 	return fault.New(fault.Denied, "unauthorized to alter following predicates: %s", strings.Join(slices.Compact(denied), " "))
 }
 

@@ -94,3 +94,25 @@ func TestRulesDoNotReadTextsAsOtherValues(t *testing.T) {
 	wantAnswer(t, d, access.Program("token"), "MATCH (n:A|B|C) RETURN labels(n)[0] + toString(n.owner) AS x ORDER BY x",
 		"'A010'; 'B010'; 'B10'; 'C07'")
 }
+
+// A refused change of a type does not name its fields that the user may not read.
+func TestRefusalNamesOnlyReadablePredicates(t *testing.T) {
+	t.Parallel()
+	d := guardedBy(t, "k: any .\nsalary: any .\ntype P {\nk\nsalary\n}", "", map[string]access.Permission{"k": access.Read})
+	wantAnswer(t, d, access.System(0), "CREATE INDEX i FOR (n:P) ON n.k", "")
+	wantAnswer(t, d, access.System(0), "CREATE CONSTRAINT c FOR (n:P) REQUIRE n.salary IS UNIQUE", "")
+	user := access.Program("token")
+	var refusals []string
+	for _, text := range []string{"DROP INDEX i", "DROP CONSTRAINT c", "CREATE TEXT INDEX FOR (n:P) ON n.k"} {
+		got, _ := answerOf(t, serviceOf(d), user, committing(text))
+		refusals = append(refusals, got)
+	}
+	for _, op := range []*api.Operation{{DropOp: api.Operation_TYPE, DropValue: "P"}, {Schema: "type P {\nk\n}"}} {
+		refusals = append(refusals, fmt.Sprint(d.Executor().SchemaChanger().Alter(t.Context(), user, op)))
+	}
+	for _, got := range refusals {
+		if !strings.Contains(got, "unauthorized to alter following predicates: k") || strings.Contains(got, "salary") {
+			t.Errorf("got %s", got)
+		}
+	}
+}

@@ -168,13 +168,13 @@ func (s *Changer) checkAlter(user *access.User, op *api.Operation) error {
 	case op.DropAttr != "":
 		return user.CheckAlter([]string{op.DropAttr})
 	case op.DropOp == api.Operation_TYPE:
-		return user.CheckAlter(now.FieldsOf(op.DropValue))
+		return user.CheckAlterWith(nil, now.FieldsOf(op.DropValue))
 	default:
 		update, err := schema.Parse(op.Schema)
 		if err != nil {
 			return err
 		}
-		return user.CheckAlter(namesIn(update, now))
+		return user.CheckAlterWith(namesIn(update, schema.Snapshot{}), namesIn(update, now))
 	}
 }
 

@@ -46,7 +46,7 @@ func (s *Changer) edit(ctx context.Context, identity access.Identity, edit Edit)
 		text = nil
 		update, err := edit(now, user.View(now.Unlimited(), access.Read))
 		if err == nil {
-			err = user.CheckAlter(namesIn(update, now))
+			err = user.CheckAlterWith(nil, namesIn(update, now))
 		}
 		if err != nil {
 			return update, err
