@@ -40,6 +40,12 @@ func TestRecords(t *testing.T) {
 		{text: "\xff\xfea\x00\n\x00\xe4\x00", hasHeader: true, want: "{a: 'ä'}"},
 		{text: "", hasHeader: true},
 		{text: "a;b\n1;2", hasHeader: true, want: `the header has a single field, which contains ";": add FIELDTERMINATOR ";"`},
+		{text: "a\tb\n1\t2", hasHeader: true, want: `the header has a single field, which contains "\t": add FIELDTERMINATOR "\t"`},
+		{text: "sep=,\na,b\n1,2", hasHeader: true, want: `line 1: "sep=," is no header: remove this line, and use FIELDTERMINATOR ","`},
+		{text: "\"sep=;\"\na;b", hasHeader: true, want: `line 1: "sep=;" is no header: remove this line, and use FIELDTERMINATOR ";"`},
+		{text: "sep=a,b\n1,2", hasHeader: true, want: "{b: '2', `sep=a`: '1'}"},
+		{text: "Köln\nK\xf6ln\n", want: `['Köln'] line 2: the byte 0xF6 is not UTF-8`},
+		{text: "\ufeff\"a\n\ufffd\xe4\"", want: `line 2: the byte 0xE4 is not UTF-8`},
 		{text: "1\n\"2\n3", want: `['1'] line 2: the quote of a field is never closed`},
 		{text: `"a"b`, want: `line 1: "b" follows the closing quote`},
 	} {

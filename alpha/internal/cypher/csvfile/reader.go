@@ -5,11 +5,14 @@
 package csvfile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"dragg/alpha/internal/cypher/value"
 	"dragg/internal/textfile"
@@ -61,8 +64,15 @@ func NewReader(file io.Reader, separator rune, hasHeader bool) (*Reader, error) 
 	return r, nil
 }
 
+// separatorLine matches the first field of the line that names the separator for Excel.
+var separatorLine = regexp.MustCompile(`^sep=(.?)$`)
+
 // checkSeparator returns an error if the header shows that the file has another separator. All its fields would otherwise be null.
 func (r *Reader) checkSeparator(header []value.Value) error {
+	if m := separatorLine.FindStringSubmatch(header[0].Str()); m != nil && (len(header) == 1 || header[1].Str() == "") {
+		other := cmp.Or(m[1], r.separator)
+		return fmt.Errorf("line %d: %q is no header: remove this line, and use FIELDTERMINATOR %q", r.line, "sep="+other, other)
+	}
 	for _, other := range []string{";", "\t"} {
 		if len(header) == 1 && r.separator == "," && strings.Contains(header[0].Str(), other) {
 			return fmt.Errorf("the header has a single field, which contains %q: add FIELDTERMINATOR %[1]q", other)
@@ -89,10 +99,27 @@ func (r *Reader) Next() (value.Value, error) {
 func (r *Reader) nextLine() (string, error) {
 	line, err := r.text.Line()
 	r.line++
+	if err == nil {
+		err = checkUTF8(line)
+	}
 	if err != nil && !errors.Is(err, io.EOF) {
 		err = fmt.Errorf("line %d: %w", r.line, err)
 	}
 	return string(line), err
+}
+
+// checkUTF8 returns an error that names the first invalid byte of a line.
+func checkUTF8(line []byte) error {
+	if utf8.Valid(line) {
+		return nil
+	}
+	for {
+		c, size := utf8.DecodeRune(line)
+		if c == utf8.RuneError && size == 1 {
+			return fmt.Errorf("the byte 0x%X is not UTF-8, unlike other text of the file: save the whole file as UTF-8", line[0])
+		}
+		line = line[size:]
+	}
 }
 
 // fields returns the fields of the next line that is not empty.
