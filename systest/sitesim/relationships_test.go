@@ -91,7 +91,9 @@ func (w twoSites) checkEdgesAgainstValues() {
 	w.cypher(w.b, "MATCH (a {k: 5}), (b {k: 6}) CREATE (a)-[:owner]->(b)")
 	w.net.heal()
 	await.Until(w.T, "a report of the difference", func() bool {
-		reports := func(f *pb.Follower) bool { return strings.Contains(f.Error, "copy its data to a predicate with another name") }
+		reports := func(f *pb.Follower) bool {
+			return strings.Contains(f.Error, "copy its data to a predicate with another name")
+		}
 		return slices.ContainsFunc(w.a.state().Followers, reports)
 	})
 	w.cypher(w.a, "MATCH (a) WHERE a.owner IS NOT NULL SET a.ownerName = a.owner REMOVE a.owner")

@@ -76,13 +76,19 @@ func (c *conflicts) explain(user *access.User, reply *pb.CommitReply) error {
 	if user != nil {
 		ns = user.Namespace
 	}
+	isOfAllNodes := len(marks) == 1 && (mark.Mark(marks[0]) == mark.NewEdges(ns) || mark.Mark(marks[0]) == mark.Of(mark.AnyField(ns)))
+	if kind != "write" && isOfAllNodes {
+		c.count(conflictLabels{kind: "deletion"})
+		return fault.New(fault.Aborted, "%w (one transaction deletes nodes while another one writes, and one of them has more than %d nodes: "+
+			"divide it into smaller ones)", err, mark.MaxSet)
+	}
 	if kind != "write" && len(marks) == 1 && mark.Mark(marks[0]).Predicate() == mark.NewEdges(ns) {
 		c.count(conflictLabels{kind: "deletion"})
 		return fault.New(fault.Aborted, "%w (one transaction deletes a node, and another adds an edge to it)", err)
 	}
 	if kind != "write" && len(marks) == 1 && mark.Mark(marks[0]).Predicate() == mark.Of(mark.AnyField(ns)) {
 		c.count(conflictLabels{kind: "deletion"})
-		return fault.New(fault.Aborted, "%w (one transaction deletes an owned node, and another changes it)", err)
+		return fault.New(fault.Aborted, "%w (one transaction deletes a node or its owner, and another changes it)", err)
 	}
 	names := c.predicatesOf(state.Schema(), ns, marks, kind == "write")
 	labels := conflictLabels{kind: kind}

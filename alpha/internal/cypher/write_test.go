@@ -41,6 +41,12 @@ func TestWritesToPredicatesWithTypes(t *testing.T) {
 		MATCH (a:A) SET a.age = 1.5 => TypeError: the property age cannot have the FLOAT 1.5, because its predicate has the type int
 		MATCH (a:A) SET a.age = '1' => TypeError
 		MATCH (a:A) SET a.tags = 'x' => TypeError
+		MERGE (:M {tags: ['b', 'a']}) => TypeError: MERGE cannot compare the property tags
+		MERGE (:M {tags: ['a', 'a']}) => TypeError: MERGE cannot compare
+		MERGE (:M {tags: []}) => TypeError: MERGE cannot compare
+		MERGE (:M {taste: [0.1, 0.2]}) => TypeError: MERGE cannot compare
+		MERGE (:M {height: 9007199254740993}) => TypeError: MERGE cannot compare
+		MERGE (m:M {tags: ['a', 'b'], height: 2, taste: [1, 0.5]}) MERGE (n:M {tags: ['a', 'b'], height: 2, taste: [1, 0.5]}) DELETE m RETURN m = n => true
 		MATCH (a:A) SET a.secret = 'plain' => TypeError: Cypher cannot write to the predicate secret
 		MATCH (a:A) SET a.height = 2, a.tags = ['b', 'a', 'b'], a.taste = [1, 0.5] RETURN a.height, a.tags, a.taste => 2.0 ['a', 'b'] [1.0, 0.5]
 		MATCH (a:A) SET a.tags = ['c'], a.motto = 'one', a.´motto@fr´ = 'un' REMOVE a.motto, a.height, a.taste RETURN a => (:A {´motto@de´: 'eins', ´motto@fr´: 'un', tags: ['c']})
@@ -97,6 +103,11 @@ func TestWritesNeedPermissions(t *testing.T) {
 	}
 	s := serviceOf(db)
 	expectWrites(t, s, access.System(0), "CREATE (:Person {name: 'Cy'}), (:Person {name: 'Old', age: 9, hidden: 1}) =>")
+	expectWrites(t, s, access.System(0), "CREATE (:Doc {name: 'a', hidden: 1})-[:HIDDEN]->(:Doc {name: 'b'}) =>")
+	expectWrites(t, s, access.Program("token"), `
+		MATCH (n:Doc {name: 'a'}) DETACH DELETE n => Forbidden: a node cannot be deleted, because it has properties or relationships
+		MATCH (n:Doc {name: 'b'}) DELETE n => Forbidden: a node cannot be deleted`)
+	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 2")
 	expectWrites(t, s, access.Program("token"), `
 		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>
 		MATCH (n:Person)-[r]->() RETURN n.name, count(r) => 'Ann' 2
@@ -151,6 +162,30 @@ func TestAddedLabelsGetFields(t *testing.T) {
 	for label, want := range map[string]string{"Customer": "[KNOWS ssn]", "New": "[code]"} {
 		if got := fmt.Sprint(d.Schema().FieldsOf(label)); got != want {
 			t.Errorf("%s has the fields %s, want %s", label, got, want)
+		}
+	}
+}
+
+// Writes of Cypher conflict also in predicates whose own conflict keys would let both commit.
+func TestConflictsWithoutKeysOfPredicates(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, "tags: [string] .\nR: [uid] @noconflict .", `_:a <dgraph.type> "A" .`+"\n_:a <R> _:b .")
+	s := serviceOf(d)
+	for _, pair := range [][2]string{
+		{"MATCH (a:A) SET a.tags = ['x']", "MATCH (a:A) SET a.tags = ['y']"},
+		{"MATCH ()-[r:R]->() DELETE r", "MATCH ()-[r:R]->() SET r.x = 1"},
+		{"MERGE (:P {p: point({x: 0.0, y: 1})})", "MERGE (:P {p: point({x: -0.0, y: 1})})"},
+	} {
+		var open []transaction.Ending
+		for _, text := range pair {
+			_, summary := answerOf(t, s, access.System(0), &cypher.Request{Text: text})
+			open = append(open, transaction.Ending{StartTs: summary.StartTs, Token: summary.Token})
+		}
+		_, earlier := s.End(t.Context(), access.System(0), open[0])
+		_, later := s.End(t.Context(), access.System(0), open[1])
+		if earlier != nil || later == nil || !strings.Contains(later.Error(), "aborted") {
+			t.Errorf("%q: got %v and %v, want a commit and an abort", pair, earlier, later)
 		}
 	}
 }

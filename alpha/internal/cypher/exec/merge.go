@@ -258,7 +258,7 @@ func (m *merger) keysOf(b *batch) (*mergeKeys, error) {
 		b.set(item.Variable.Slot, c)
 	}
 	keys := &mergeKeys{path: m.Path}
-	for _, e := range m.Path.Elements() {
+	for i, e := range m.Path.Elements() {
 		element := mergeElement{Element: e}
 		var err error
 		if element.labels, element.properties, err = m.describe(b, &Element{Element: e}); err != nil {
@@ -268,7 +268,11 @@ func (m *merger) keysOf(b *batch) (*mergeKeys, error) {
 			element.bound = b.column(e.Variable.Slot)
 		}
 		for _, properties := range element.properties {
-			if err := checkMergeable(properties); err != nil {
+			err := checkMergeable(properties)
+			if err == nil && i < len(m.Path.Nodes) {
+				err = m.Graph.CheckFindable(properties)
+			}
+			if err != nil {
 				return nil, status.Near(e.Variable.Pos, err)
 			}
 		}

@@ -3,6 +3,8 @@ package store
 import (
 	"context"
 
+	"github.com/cespare/xxhash/v2"
+
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -25,6 +27,8 @@ type Writer interface {
 	NewUIDs(ctx context.Context, n int) (graph.UID, error)
 	// CheckFinds returns an error if the user may not read some predicates.
 	CheckFinds(names []string) error
+	// HasUnreadableData reports whether one of some nodes has data in a predicate that the user may not read.
+	HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, error)
 	// HasSites reports whether the cluster exchanges its changes with others.
 	HasSites() bool
 	// MaxChanges returns the maximum number of values and edges that a statement may change.
@@ -197,6 +201,9 @@ func (g *Graph) setValues(p Property, node graph.UID, values []types.Value) erro
 	}
 	for _, v := range values {
 		bytes += v.Size()
+	}
+	if p.List && !p.NoConflict && p.CRDT == schema.LastWriterWins { // the elements of a list have separate conflict keys
+		g.Claim(Combine(xxhash.Sum64String(p.Name.Name), uint64(node)))
 	}
 	entryOf(&g.changes.values, p.Name.Name).set(key, values)
 	return g.account(bytes)

@@ -62,6 +62,9 @@ func Hash(v value.Value) uint64 {
 		return Combine(uint64(k), math.Float64bits(f))
 	case value.String, value.Bytes:
 		return xxhash.Sum64String(v.Str())
+	case value.Point:
+		c := v.Coordinates()
+		return Combine(uint64(c.SRID), Hash(value.OfFloat(c.X)), Hash(value.OfFloat(c.Y)), Hash(value.OfFloat(c.Z)))
 	case value.Node:
 		return Combine(uint64(k), uint64(v.UID()))
 	case value.List, value.Map:

@@ -35,6 +35,9 @@ func (g *Graph) DeleteNodes(nodes []graph.UID, detaches bool) error {
 	var relationships []value.Value
 	var cleared []field
 	for some := range slices.Chunk(nodes, deletionNodes) {
+		if err := g.checkReadable(some); err != nil {
+			return err
+		}
 		mark := g.Meter.Mark()
 		own, err := g.relationshipsOf(some, &Relationships{})
 		if err == nil {
@@ -63,6 +66,17 @@ func (g *Graph) DeleteNodes(nodes []graph.UID, detaches bool) error {
 		return err
 	}
 	return g.markDeleted(nodes, cleared)
+}
+
+// checkReadable returns an error if the deletion of nodes would leave data that the user may not read. Without its labels, no rule for
+// nodes would protect that data any more.
+func (g *Graph) checkReadable(nodes []graph.UID) error {
+	hasMore, err := g.Writer.HasUnreadableData(g.ctx, nodes)
+	if err == nil && hasMore {
+		return status.New(status.Forbidden, "a node cannot be deleted, because it has properties or relationships that you may not read: "+
+			"ask a user with these permissions to delete it")
+	}
+	return err
 }
 
 // deleteStandIns deletes the stand-ins at some nodes. One remains without a relationship if two sites have each deleted some of its pair.

@@ -278,6 +278,9 @@ func (g *Graph) assignFacets(r value.Value, list []Assignment) (err error) {
 	if g.Counters.PropertiesSet == before {
 		return nil
 	}
+	if id.further == 0 && p.NoConflict {
+		g.claimPair(p, id.edge)
+	}
 	if properties, err = g.writeRelationship(p, id, value.OfSortedMap(keys, values)); err != nil {
 		return err
 	}
@@ -343,6 +346,9 @@ func (g *Graph) deleteOfType(p *schema.Predicate, list []relationshipID) error {
 	}
 	name, deletion := p.Name.Name, edgeChange{isDeleted: true}
 	for _, id := range list {
+		if id.further == 0 && p.NoConflict {
+			g.claimPair(p, id.edge)
+		}
 		if id.further == 0 {
 			continue
 		}

@@ -17,8 +17,8 @@ func suffixFor(isEdge bool) string {
 	return storedname.ValueSuffix
 }
 
-// lookUp returns the predicate for a type of relationships or for a key without a language, or nil. The name with the suffix comes first, because
-// the data must stay visible if another language defines the plain name later.
+// lookUp returns the predicate for a type of relationships or for a key without a language, or nil.
+// The name with the suffix comes first, because its data must stay visible if another language defines the plain name later.
 func (g *Graph) lookUp(name string, isEdge bool) *schema.Predicate {
 	stored := storedname.Of(name)
 	if p := g.predicate(stored + suffixFor(isEdge)); p != nil && p.IsUID() == isEdge {

@@ -2,6 +2,7 @@ package store
 
 import (
 	"math"
+	"slices"
 
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/value"
@@ -163,6 +164,37 @@ func (g *Graph) setProperty(u graph.UID, key string, v value.Value) error {
 	g.Counters.PropertiesSet++
 	return g.setValues(p, u, values)
 }
+
+// CheckFindable returns an error if a predicate would store a property of a node as another value, which MERGE would not find again.
+func (g *Graph) CheckFindable(properties value.Value) error {
+	keys, values := properties.Entries()
+	for i, v := range values {
+		p, ok := g.Property(keys[i])
+		if !ok || p.Type == types.Any {
+			continue
+		}
+		stored, fits := p.fit(v)
+		if !fits {
+			continue // the creation fails
+		}
+		var found value.Value
+		switch {
+		case len(stored) == 0:
+		case p.List:
+			found = listOf(stored)
+		default:
+			found = valueOf(stored[0])
+		}
+		hasDuplicates := p.List && len(slices.CompactFunc(slices.Clone(found.List()), isEqual)) < len(stored)
+		if hasDuplicates || !isEqual(found, v) {
+			return status.New(status.Type, "MERGE cannot compare the property %.100s, because the type %s of its predicate would change "+
+				"the value %.60s: set the property with ON CREATE SET, or change the type to any", keys[i], p.typeText(), v)
+		}
+	}
+	return nil
+}
+
+func isEqual(a, b value.Value) bool { return value.Equal(a, b).IsTrue() }
 
 func (p Property) typeText() string {
 	if p.List {
