@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -95,7 +96,8 @@ func (c *Client) Snapshot() convert.QueryFunc {
 		if err != nil {
 			return nil, err
 		}
-		if unknown := resp.Hdrs[txn.UnknownPredicatesKey].GetValue(); len(unknown) > 0 { // would appear to be empty
+		// A dropped predicate would appear to be empty. Those of the GraphQL schema are unknown only to a user who may not read them.
+		if unknown := slices.DeleteFunc(resp.Hdrs[txn.UnknownPredicatesKey].GetValue(), schema.ShowsGraphQL); len(unknown) > 0 {
 			return nil, fault.New(fault.Aborted, "predicate %s was dropped in the meantime: repeat the command", unknown[0])
 		}
 		at = resp.GetTxn().GetStartTs()

@@ -50,16 +50,22 @@ func TestSnapshotAfterError(t *testing.T) {
 }
 
 // droppedServer reports that the predicate of a query does not exist.
-type droppedServer struct{ api.DgraphClient }
+type droppedServer struct {
+	api.DgraphClient
+	predicate string
+}
 
-func (droppedServer) Query(context.Context, *api.Request, ...grpc.CallOption) (*api.Response, error) {
-	return &api.Response{Json: []byte("{}"), Hdrs: map[string]*api.ListOfString{"unknown_predicates": {Value: []string{"name"}}}}, nil
+func (s droppedServer) Query(context.Context, *api.Request, ...grpc.CallOption) (*api.Response, error) {
+	return &api.Response{Json: []byte("{}"), Hdrs: map[string]*api.ListOfString{"unknown_predicates": {Value: []string{s.predicate}}}}, nil
 }
 
 // An export fails if a predicate was dropped in the meantime, instead of writing no values.
 func TestDropDuringSnapshot(t *testing.T) {
-	if _, err := (&Client{Dgraph: droppedServer{}}).Snapshot()(t.Context(), "{}", 0); fault.ClassOf(err) != fault.Aborted {
+	if _, err := (&Client{Dgraph: droppedServer{predicate: "name"}}).Snapshot()(t.Context(), "{}", 0); fault.ClassOf(err) != fault.Aborted {
 		t.Error(err)
+	}
+	if _, err := (&Client{Dgraph: droppedServer{predicate: "dgraph.graphql.schema"}}).Snapshot()(t.Context(), "{}", 0); err != nil {
+		t.Errorf("a user who may not read the GraphQL schema: %v", err)
 	}
 }
 
