@@ -32,10 +32,11 @@ export async function startBrowser(): Promise<Browser> {
   });
 }
 
-/** post sends a request as another program would, and returns the data of the response. */
+/** post sends a request as another program would, and returns the data of the response. Tests share a database, so it repeats an abort. */
 export async function post(path: string, type: string, body: string): Promise<unknown> {
   const response = await fetch(address + path, { method: "POST", headers: { "Content-Type": type }, body });
-  const { data, errors } = (await response.json()) as { data?: unknown; errors?: unknown };
+  const { data, errors } = (await response.json()) as { data?: unknown; errors?: { extensions?: { class?: string } }[] };
+  if (errors?.[0]?.extensions?.class === "aborted") return post(path, type, body);
   assert.equal(errors, undefined);
   return data;
 }
