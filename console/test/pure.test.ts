@@ -14,6 +14,7 @@ import { definitionOf, typeText } from "../src/dql/definition.ts";
 import { bareName, isMutation, parametersOf, read, titleOf } from "../src/dql/read.ts";
 import { Layout } from "../src/graph/layout.ts";
 import type { Schema } from "../src/server/schema.ts";
+import { measuresOf, weightsOf } from "../src/answer/sizes.ts";
 
 /** words returns the words of a text with a role. */
 const words = (text: string, role: string) =>
@@ -246,4 +247,11 @@ test("a map in the rows of Cypher is never taken for a node", () => {
   const rows = { columns: ["a", "b"], rows: [[{ $type: "map", value: { $type: "node", id: "0x9" } }, [{ node, edge }]]] };
   assert.deepEqual([...graphOfRows(rows, () => "").nodes.keys()], ["0x1", "0x2"]);
   assert.deepEqual(tableOfRows(rows).rows, [["{`$type`: 'node', id: '0x9'}", "[{node: (:`A b` {n: 'it\\'s'}), edge: [:T]}]"]]);
+});
+
+test("the numbers of a result give its nodes weights from 0 to 1", () => {
+  const nodes = [{ uid: "0x1", score: -2 }, { uid: "0x2", score: 6, age: 1 }, { uid: "0x3", score: 0 }, { uid: "0x4" }];
+  const graph = graphOf({ q: nodes }, String);
+  assert.deepEqual(measuresOf(graph), ["age", "score"]);
+  assert.deepEqual([...weightsOf(graph, "score").values()], [0, 1, 0.25, 0]);
 });

@@ -1,6 +1,7 @@
 // The graph that a result contains, or that the user has explored.
 import type { Node, Result } from "../server/query.ts";
 import { graphOfRows } from "./rows.ts";
+import { numbersIn } from "./sizes.ts";
 import { nodesOf } from "./table.ts";
 
 export interface GraphNode {
@@ -8,6 +9,7 @@ export interface GraphNode {
   label: string;
   type: string; // dgraph.type; "" if unknown
   edge: string; // the edge that led to the node, which replaces an unknown type
+  numbers?: Record<string, number>; // the numeric values in the result, by their names
 }
 
 export interface GraphEdge {
@@ -41,7 +43,7 @@ export function merge(graph: Graph, nodes: GraphNode[], edges: GraphEdge[]): Gra
   for (const node of nodes) {
     const old = allNodes.get(node.uid);
     const label = node.label !== node.uid ? node.label : (old?.label ?? node.label);
-    allNodes.set(node.uid, { ...node, label, type: node.type || (old?.type ?? ""), edge: old?.edge || node.edge });
+    allNodes.set(node.uid, { ...old, ...node, label, type: node.type || (old?.type ?? ""), edge: old?.edge || node.edge });
   }
   const directions = new Map<string, GraphEdge>();
   for (const e of allEdges.values()) directions.set(`${e.from} ${e.to}`, e);
@@ -64,7 +66,13 @@ export function graphOf(data: Record<string, Node[]>, labelOf: (node: Node) => s
       const label = labelOf(node);
       const old = nodes.get(uid);
       const type = (node["dgraph.type"] as string[] | undefined)?.[0] ?? "";
-      nodes.set(uid, { uid, label: label === uid && old ? old.label : label, type: type || (old?.type ?? ""), edge: old?.edge || edge });
+      nodes.set(uid, {
+        uid,
+        label: label === uid && old ? old.label : label,
+        type: type || (old?.type ?? ""),
+        edge: old?.edge || edge,
+        numbers: { ...old?.numbers, ...numbersIn(Object.entries(node)) },
+      });
     }
     for (const [key, value] of Object.entries(node)) {
       for (const child of value === null ? [] : nodesOf(value)) {

@@ -4,6 +4,7 @@ import type { Rows } from "../server/cypher.ts";
 import type { Node } from "../server/query.ts";
 import type { Graph, GraphEdge, GraphNode } from "./graph.ts";
 import { isNumber, type Table, withColumns } from "./table.ts";
+import { numbersIn } from "./sizes.ts";
 
 type Entries = Record<string, unknown>;
 type NodeValue = { $type: "node"; id: string; labels: string[]; properties: Entries };
@@ -73,7 +74,7 @@ function entityLiteral(names: string[], properties: Entries): string {
 }
 
 /** graphOfRows returns the nodes and relationships in the rows, also those in lists, maps and paths. It omits loops, like merge. */
-export function graphOfRows({ rows }: Rows, labelOf: (node: Node) => string): Graph {
+export function graphOfRows({ columns, rows }: Rows, labelOf: (node: Node) => string): Graph {
   const nodes = new Map<string, GraphNode>();
   const edges = new Map<string, GraphEdge>();
   const visit = (value: unknown): void => {
@@ -83,7 +84,8 @@ export function graphOfRows({ rows }: Rows, labelOf: (node: Node) => string): Gr
     if (typed?.$type === "path") visit([typed.nodes, typed.relationships]);
     if (typed?.$type === "node") {
       const uid = typed.id;
-      nodes.set(uid, { uid, label: labelOf({ ...typed.properties, uid }), type: typed.labels[0] ?? "", edge: "" });
+      const numbers = numbersIn(Object.entries(typed.properties));
+      nodes.set(uid, { uid, label: labelOf({ ...typed.properties, uid }), type: typed.labels[0] ?? "", edge: "", numbers });
     }
     if (typed?.$type === "relationship") {
       const { start: from, end: to, type: name } = typed;
@@ -92,5 +94,9 @@ export function graphOfRows({ rows }: Rows, labelOf: (node: Node) => string): Gr
     }
   };
   visit(rows);
+  for (const row of rows) {
+    const first = row.map(typedOf).find((typed) => typed?.$type === "node"); // the numbers of a row belong to its first node
+    if (first) Object.assign(nodes.get(first.id)!.numbers!, numbersIn(row.map((value, i) => [columns[i]!, value])));
+  }
   return { nodes, edges };
 }

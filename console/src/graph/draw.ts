@@ -150,14 +150,15 @@ function drawNodes(pen: Pen, scene: Scene): void {
   }
 }
 
-/** drawLabels writes the names of nodes where they cover nothing: first those of the selected nodes, then those with the most edges. */
+/** drawLabels writes the names of nodes where they cover nothing: first those of the selected nodes, then the largest. */
 function drawLabels(pen: Pen, scene: Scene, near: Set<PlacedNode>, taken: Box[]): void {
   const { layout, eye, colours, width, height, selected, pointed, isStill } = scene;
   const visible = layout.nodes.filter((n) => {
     const [x, y] = [n.x * eye.scale + eye.x, n.y * eye.scale + eye.y];
     return x > 0 && y > 0 && x < width && y < height;
   });
-  const rank = (n: PlacedNode) => (n.id === pointed ? 4e6 : 0) + (selected.has(n.id) ? 2e6 : 0) + (near.has(n) ? 1e6 : 0) + n.degree;
+  const importance = (n: PlacedNode) => (n.weight === undefined ? n.degree : 1000 * n.weight);
+  const rank = (n: PlacedNode) => (n.id === pointed ? 4e6 : 0) + (selected.has(n.id) ? 2e6 : 0) + (near.has(n) ? 1e6 : 0) + importance(n);
   const ranked = visible.length > 3000 && !isStill ? visible.filter((n) => rank(n) > 30) : visible;
   const first = ranked.sort((a, b) => rank(b) - rank(a)).slice(0, isStill && visible.length <= 1000 ? maxLabels : 40);
   if (visible.length <= 400) {
@@ -166,13 +167,13 @@ function drawLabels(pen: Pen, scene: Scene, near: Set<PlacedNode>, taken: Box[])
       taken.push({ left: x - r, right: x + r, top: y - r, bottom: y + r });
     }
   }
-  const median = first[Math.floor(first.length / 3)]?.degree ?? 0;
+  const median = first.map(importance)[Math.floor(first.length / 3)] ?? 0;
   pen.lineJoin = "round";
   pen.lineWidth = 3;
   pen.strokeStyle = colours.panel;
   pen.textBaseline = "alphabetic";
   for (const n of first) {
-    const isMain = selected.has(n.id) || n.id === pointed || (n.degree > 2 && n.degree > median);
+    const isMain = selected.has(n.id) || n.id === pointed || importance(n) > Math.max(2, median);
     pen.font = `${isMain ? 600 : 400} ${selected.has(n.id) ? 12 : 11}px ${scene.font}`;
     const text = n.label.length > 32 ? `${n.label.slice(0, 30)}…` : n.label;
     const spot = freeSpot(

@@ -46,7 +46,7 @@ export class Layout {
     const old = this.byID;
     const isNew = !nodes.some((n) => old.has(n.id));
     this.byID = new Map(
-      nodes.map((n) => [n.id, { ...n, ...(old.get(n.id) ?? { x: NaN, y: NaN }), label: n.label, group: n.group, degree: 0, radius: 0 }]),
+      nodes.map((n) => [n.id, { ...(old.get(n.id) ?? { x: NaN, y: NaN }), ...n, weight: n.weight, degree: 0, radius: 0 }]),
     );
     this.nodes = [...this.byID.values()];
     this.edges = edges.map(({ from, to, name }) => {
@@ -55,7 +55,7 @@ export class Layout {
       target.degree++;
       return { source, target, name, isStory: source.group === target.group };
     });
-    for (const n of this.nodes) n.radius = this.isLarge ? 2 + Math.sqrt(n.degree) : 5 + Math.min(9, Math.sqrt(n.degree) * 1.7);
+    for (const n of this.nodes) n.radius = this.radiusOf(n);
     this.parts = partsOf(this.nodes, this.edges);
     for (const part of this.parts) if (part.nodes.length > 1) part.simulation = this.simulate(part).alpha(isNew ? 1 : 0.4);
     this.isArranged = false;
@@ -65,6 +65,11 @@ export class Layout {
 
   private get isLarge(): boolean {
     return this.nodes.length > 1000;
+  }
+
+  private radiusOf({ degree, weight }: PlacedNode): number {
+    if (weight !== undefined) return (this.isLarge ? 2 : 4) + 14 * Math.sqrt(weight);
+    return this.isLarge ? 2 + Math.sqrt(degree) : 5 + Math.min(9, Math.sqrt(degree) * 1.7);
   }
 
   /** simulate returns the forces within one part. Parts do not act on each other. */

@@ -4,6 +4,7 @@ export interface DrawnNode {
   id: string;
   label: string;
   group: number; // index of its colour
+  weight?: number; // from 0 to 1; without it, the number of its edges decides its size
 }
 
 export interface DrawnEdge {

@@ -1,7 +1,7 @@
 import { h } from "../../lib/preact.js";
 import { formatTime } from "../parts/format.ts";
 import { List, OperationsPage, useLive } from "../parts/operations.tsx";
-import { runQuery } from "../server/query.ts";
+import { runOwnQuery } from "../server/query.ts";
 
 /** Adapter is the state that an adapter stores in the graph; see adapter/state.go. */
 type Adapter = { name: string; position?: string; error?: string; time?: string; written?: string };
@@ -13,7 +13,7 @@ const stoppedAfter = 60_000; // milliseconds without a write
 
 async function fetchAdapters(): Promise<{ adapters: Adapter[]; refusals: string[][] }> {
   const fields = ["name", "position", "error", "time", "written"].map((name) => `${name}: adapter.${name}`).join(" ");
-  const { data } = await runQuery(`{ adapters(func: has(adapter.name)) { ${fields} }
+  const { data } = await runOwnQuery(`{ adapters(func: has(adapter.name)) { ${fields} }
     refusals(func: has(adapter.refusal), first: 100) { of: adapter.refusal_of text: adapter.refusal } }`);
   const refusals = (data.refusals ?? []).map(({ of, text }) => {
     const r = JSON.parse(String(text)) as Refusal;

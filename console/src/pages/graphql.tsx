@@ -62,6 +62,7 @@ export function GraphQLPage() {
         <EditorView
           text={text}
           label="GraphQL"
+          isGraphQL
           marks={marks}
           counts={none}
           onChange={(t) => ((text.value = t), save())}
@@ -197,24 +198,26 @@ function TypeView({ api }: { api: API }) {
 
 /** SchemaView changes the schema from which the API is generated. */
 function SchemaView() {
-  const [schema, setSchema] = useState("");
+  const schema = useMemo(() => signal(""), []);
+  const nothing = useMemo(() => ({ marks: [], counts: new Map<number, number>(), suggest: () => undefined, explain: () => undefined }), []);
+  const isEmpty = schema.value.trim() === "";
   const [state, setState] = useState<{ message: string; failed?: boolean }>({ message: "" });
   useEffect(
     () =>
       void readSchema().then(
-        (t) => setSchema((typed) => typed || t),
+        (t) => (schema.value ||= t),
         (e: Error) => setState({ message: e.message, failed: true }),
       ),
     [],
   );
   const propose = () =>
     void proposeSchema().then(
-      (text) => (setSchema(text), setState({ message: "This is a proposal. Nothing changes until you apply it." })),
+      (text) => ((schema.value = text), setState({ message: "This is a proposal. Nothing changes until you apply it." })),
       (e: Error) => setState({ message: e.message, failed: true }),
     );
   const apply = () => {
     view.value = "Schema"; // also after the first schema
-    void writeSchema(schema).then(
+    void writeSchema(schema.value).then(
       () => setState({ message: "The API has this schema now." }),
       (e: Error) => setState({ message: e.message, failed: true }),
     );
@@ -222,22 +225,15 @@ function SchemaView() {
   return (
     <div class="view form">
       <p class="dim">
-        {api.value === null && "The database has no GraphQL schema yet. "}The API is generated from these types. Existing data stays as it
-        is.
+        {api.value === null && "The database has no GraphQL schema yet. "}The API is generated from the types that you write here.
+        Existing data stays as it is.
       </p>
-      <textarea
-        class="mono fill"
-        aria-label="GraphQL schema"
-        placeholder="Write the types here, or get a proposal for the existing data."
-        value={schema}
-        spellcheck={false}
-        onInput={(e) => setSchema(e.currentTarget.value)}
-      />
+      <EditorView {...nothing} text={schema} label="GraphQL schema" isGraphQL onChange={(t) => (schema.value = t)} onRun={() => {}} />
       <div class="row">
-        <button class="run" disabled={schema.trim() === ""} onClick={apply}>
+        <button class="run" disabled={isEmpty} onClick={apply}>
           Apply
         </button>
-        {schema.trim() === "" && (
+        {isEmpty && (
           <button class="framed" onClick={propose}>
             Propose from the data
           </button>

@@ -2,6 +2,7 @@ import { h, useState } from "../../lib/preact.js";
 import { formatTime } from "../parts/format.ts";
 import { List, OperationsPage, useLive } from "../parts/operations.tsx";
 import { send } from "../server/http.ts";
+import { ownName } from "../server/query.ts";
 
 /** Shape sums up the queries that differ only in their values. */
 interface Shape {
@@ -26,7 +27,10 @@ const orders: Record<string, (s: Shape) => number> = {
 export function QueriesPage() {
   const live = useLive(() => send<{ shapes: Shape[] }>("/v1/queries/shapes"), 5);
   const [order, setOrder] = useState("Most time");
-  const shapes = live.value?.shapes.toSorted((a, b) => orders[order]!(b) - orders[order]!(a)).slice(0, 50);
+  const shapes = live.value?.shapes
+    .filter((s) => !s.shape.startsWith(`${ownName} {`))
+    .sort((a, b) => orders[order]!(b) - orders[order]!(a))
+    .slice(0, 50);
   const rows = shapes?.map((s) => [
     <code class="shape">{s.shape}</code>,
     (s.estimated ? "≈" : "") + s.count.toLocaleString("en"),
@@ -53,7 +57,9 @@ export function QueriesPage() {
         empty="No queries yet."
         tools={tools}
       >
-        <p class="notice small dim">The first 50 of the Alpha that serves this page, since its start. ≈ marks estimates from a sample.</p>
+        <p class="notice small dim">
+          The first 50 of the Alpha that serves this page, since its start, without the console's own. ≈ marks estimates from a sample.
+        </p>
       </List>
     </OperationsPage>
   );

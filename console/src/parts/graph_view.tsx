@@ -1,5 +1,6 @@
 import { type ComponentChildren, h, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../../lib/preact.js";
 import { type Graph, groupOf, groupsOf } from "../answer/graph.ts";
+import { measuresOf, weightsOf } from "../answer/sizes.ts";
 import type { Box, FromWorker, ToWorker } from "../graph/messages.ts";
 import { coloursOf, groupColours } from "../state/colours.ts";
 import { wantedFocus } from "../state/focus.ts";
@@ -25,6 +26,9 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
   latest.current = { select };
   const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());
   const groups = useMemo(() => groupsOf(graph), [graph]);
+  const measures = useMemo(() => measuresOf(graph), [graph]);
+  const [wanted, setMeasure] = useState("");
+  const measure = measures.includes(wanted) ? wanted : "";
   const numbers = useRef(new Map<string, number>());
   numbers.current = useMemo(() => {
     const types = new Set([...graph.nodes.values()].map((n) => n.type));
@@ -81,12 +85,13 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
   useEffect(() => {
     const nodes = [...graph.nodes.values()].filter((n) => !hidden.has(groupOf(n)));
     const visible = new Set(nodes.map((n) => n.uid));
+    const weights = measure ? weightsOf(graph, measure) : undefined;
     tell({
       kind: "graph",
-      nodes: nodes.map((n) => ({ id: n.uid, label: n.label, group: numbers.current.get(groupOf(n))! })),
+      nodes: nodes.map((n) => ({ id: n.uid, label: n.label, group: numbers.current.get(groupOf(n))!, weight: weights?.get(n.uid) })),
       edges: [...graph.edges.values()].filter((e) => visible.has(e.from) && visible.has(e.to)),
     });
-  }, [graph, hidden]);
+  }, [graph, hidden, measure]);
   useEffect(() => {
     tell({ kind: "select", ids: selected });
     tell({ kind: "panels", ...panelsIn(box.current!, box.current!.clientWidth) });
@@ -137,6 +142,17 @@ export function GraphView({ graph, selected, select, expand, hide, panel }: Prop
             {name} <span>{size.toLocaleString("en")}</span>
           </button>
         ))}
+        {measures.length > 0 && (
+          <label class="row">
+            Size by
+            <select value={measure} onChange={(e) => setMeasure(e.currentTarget.value)}>
+              <option value="">edges</option>
+              {measures.map((name) => (
+                <option>{name}</option>
+              ))}
+            </select>
+          </label>
+        )}
       </div>
       <div class="zoom">
         <button aria-label="Zoom out" onClick={() => tell({ kind: "zoom", factor: 1 / 1.3 })}>

@@ -1,7 +1,7 @@
 import { h, useEffect, useState } from "../../lib/preact.js";
 import type { Graph, GraphEdge } from "../answer/graph.ts";
 import { nodesOf } from "../answer/table.ts";
-import { runQuery } from "../server/query.ts";
+import { runOwnQuery } from "../server/query.ts";
 import { predicates, quoteName, schema, type Type } from "../server/schema.ts";
 import { GraphView } from "./graph_view.tsx";
 
@@ -16,7 +16,7 @@ async function fetchGraph(types: Type[]): Promise<Graph> {
     const [name, first] = [quoteName(field), predicates.value.get(field)!.list ? "(first: 5)" : ""];
     return `e${i}(func: type(${quoteName(type)}), first: 50) @filter(has(${name})) { to: ${name} ${first} { uid dgraph.type } }`;
   });
-  const data = blocks.length > 0 ? (await runQuery(`{ ${blocks.join("\n")} }`, { timeout: "10s" })).data : {};
+  const data = blocks.length > 0 ? (await runOwnQuery(`{ ${blocks.join("\n")} }`, { timeout: "10s" })).data : {};
   const edges = new Map<string, GraphEdge>();
   for (const [i, [from, name]] of fields.entries()) {
     const targets = (data[`e${i}`] ?? []).flatMap((n) => nodesOf(n.to));

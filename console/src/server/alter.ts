@@ -1,7 +1,7 @@
 // Changes of the schema.
 import { signal } from "../../lib/preact.js";
 import { send } from "./http.ts";
-import { runQuery } from "./query.ts";
+import { runOwnQuery } from "./query.ts";
 import { loadSchema, type Predicate, quoteName } from "./schema.ts";
 
 /** Preview is the effect of a change that has not been made. */
@@ -50,7 +50,7 @@ export async function countValues(predicates: Predicate[]): Promise<Map<string, 
   for (let i = 0; i < predicates.length; i += 50) {
     const some = predicates.slice(i, i + 50);
     const blocks = some.map((p, n) => `p${n}(func: has(${quoteName(p.predicate)}${p.lang ? "@." : ""})) { count(uid) }`);
-    const found = await runQuery(`{ ${blocks.join("\n")} }`, { timeout: "2s" }).catch(() => undefined);
+    const found = await runOwnQuery(`{ ${blocks.join("\n")} }`, { timeout: "2s" }).catch(() => undefined);
     if (found) some.forEach((p, n) => counts.set(p.predicate, Number(found.data[`p${n}`]?.[0]?.count ?? 0)));
   }
   return counts;

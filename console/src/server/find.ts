@@ -1,5 +1,5 @@
 // Finds nodes by their name.
-import { type Node, runQuery } from "./query.ts";
+import { type Node, runOwnQuery } from "./query.ts";
 import { labelOf, labelPredicates, predicates, quoteName } from "./schema.ts";
 
 export interface Found {
@@ -18,7 +18,7 @@ export async function findNodes(text: string, limit = 10, signal?: AbortSignal):
       functionsFor(name, wanted).map((find, n) => `q${i}_${n}(func: ${find}, first: ${limit}) { uid dgraph.type label: ${fieldOf(name)} }`),
     );
   if (wanted === "" || blocks.length === 0) return [];
-  const { data } = await runQuery(`{ ${blocks.join("\n")} }`, { signal });
+  const { data } = await runOwnQuery(`{ ${blocks.join("\n")} }`, { signal });
   const found = new Map<string, Found>();
   for (const node of Object.values(data).flat()) found.set(String(node.uid), foundOf(node));
   const rank = (f: Found) =>

@@ -75,9 +75,15 @@ export async function runQuery(text: string, options: QueryOptions = {}): Promis
   };
 }
 
-/** fetchNodes returns the first block of a query. */
-export async function fetchNodes(text: string, values: Record<string, string> = {}): Promise<Node[]> {
-  const { data } = await runQuery(text, { values });
+/** ownName begins the queries that the console sends for its pages, so that they can be told from those of users. */
+export const ownName = "query console";
+
+/** runOwnQuery runs a query of the console itself. Its text must begin with the brace. */
+export const runOwnQuery = (text: string, options: QueryOptions = {}): Promise<Result> => runQuery(`${ownName} ${text}`, options);
+
+/** fetchNodes returns the first block of a query of the console itself. */
+export async function fetchNodes(text: string): Promise<Node[]> {
+  const { data } = await runOwnQuery(text);
   return Object.values(data)[0] ?? [];
 }
 

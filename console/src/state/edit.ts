@@ -2,7 +2,7 @@
 import { graphNodeOf, nodeFields } from "./explore.ts";
 import type { Found } from "../server/find.ts";
 import { send } from "../server/http.ts";
-import type { Node } from "../server/query.ts";
+import { type Node, ownName } from "../server/query.ts";
 import { type Predicate, predicates, quoteName, schema } from "../server/schema.ts";
 
 /** NodeData contains the values and edges of a node, as text. */
@@ -31,7 +31,7 @@ export async function readNode(uid: string): Promise<NodeData> {
   );
   const { data, extensions } = await send<{ data: { node: Node[] }; extensions: { txn: { start_ts: number } } }>("/query", {
     type: "application/dql",
-    body: `{ node(func: uid(${uid})) { dgraph.type ${fields.join("\n")} } }`,
+    body: `${ownName} { node(func: uid(${uid})) { dgraph.type ${fields.join("\n")} } }`,
   });
   const node: NodeData = { uid, startTs: extensions.txn.start_ts, types: [], values: {}, edges: {} };
   for (const [key, value] of Object.entries(data.node[0] ?? {})) {

@@ -1,7 +1,7 @@
 // Queries about single nodes, which the user need not write.
 import { edgeOf, type GraphEdge, type GraphNode } from "../answer/graph.ts";
 import { fieldOf, type Found, foundOf, nameFields, typeOf } from "../server/find.ts";
-import { fetchNodes, type Node, runQuery } from "../server/query.ts";
+import { fetchNodes, type Node, runOwnQuery } from "../server/query.ts";
 import { type Predicate, labelOf, labelPredicates, quoteName, schema } from "../server/schema.ts";
 
 /** pageSize is the number of neighbours that one request adds. */
@@ -100,11 +100,11 @@ function connectionQuery(from: string, to: string, paths: number, depth: number)
 
 /** fetchConnection first finds the length of the shortest path, and then all paths of this length. */
 export async function fetchConnection(from: string, to: string): Promise<Connection> {
-  const shortest = (await runQuery(connectionQuery(from, to, 1, maxSteps))).data._path_?.[0];
+  const shortest = (await runOwnQuery(connectionQuery(from, to, 1, maxSteps))).data._path_?.[0];
   const depth = Number(shortest?._weight_ ?? maxSteps);
   const text = connectionQuery(from, to, maxPaths, depth);
   if (!shortest) return { nodes: [], edges: [], text };
-  const edges = ((await runQuery(text)).data._path_ ?? []).flatMap(edgesOfPath);
+  const edges = ((await runOwnQuery(text)).data._path_ ?? []).flatMap(edgesOfPath);
   const uids = [...new Set(edges.flatMap((e) => [e.from, e.to]))];
   return { nodes: await fetchTypes(uids), edges, text };
 }
@@ -125,7 +125,7 @@ function edgesOfPath(path: Node): GraphEdge[] {
 export async function countNodes(): Promise<[string, number][]> {
   const types = schema.value.types.map((t) => t.name);
   if (types.length === 0) return [];
-  const { data } = await runQuery(`{ ${types.map((name, i) => `t${i}(func: type(${quoteName(name)})) { count(uid) }`).join("\n")} }`);
+  const { data } = await runOwnQuery(`{ ${types.map((name, i) => `t${i}(func: type(${quoteName(name)})) { count(uid) }`).join("\n")} }`);
   const counts = types.map((name, i) => [name, Number(data[`t${i}`]?.[0]?.count ?? 0)] as [string, number]);
   return counts.filter(([, count]) => count > 0).sort((a, b) => b[1] - a[1]);
 }

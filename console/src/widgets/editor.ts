@@ -55,6 +55,7 @@ export interface EditorOptions {
   label: string; // for screen readers
   /** cypher lets the editor change to this language for the texts that are written in it. */
   cypher?: { isCypher: (text: string) => boolean; keywords: ReadonlySet<string> };
+  isGraphQL?: boolean;
   onChange: (text: string) => void;
   onRun: () => void;
   suggest: (text: string, at: number) => { from: number; suggestions: Suggestion[] } | undefined;
@@ -90,6 +91,30 @@ const dql = StreamLanguage.define<{ afterColon: boolean }>({
     return null;
   },
   languageData: { commentTokens: { line: "#" }, closeBrackets: { brackets: ["(", "{", "[", '"', "<"] } },
+});
+
+/** graphql highlights operations and schemas. */
+const graphql = StreamLanguage.define<{ inText: boolean }>({
+  name: "graphql",
+  startState: () => ({ inText: false }),
+  token(stream, state) {
+    if (state.inText || stream.match('"""')) {
+      state.inText = !stream.match(/.*?"""/);
+      if (state.inText) stream.skipToEnd();
+      return "string";
+    }
+    if (stream.eatSpace()) return null;
+    if (stream.match(/#.*/)) return "comment";
+    if (stream.match(/"(?:[^"\\]|\\.)*"?/)) return "string";
+    if (stream.match(/[$@]\w*/)) return "variableName";
+    if (stream.match(/(?:type|interface|union|enum|input|scalar|extend|implements|query|mutation|subscription|fragment|on)\b(?!\s*:)/))
+      return "keyword";
+    if (stream.match(/[A-Z]\w*/)) return "typeName";
+    if (stream.match(/-?\d+(?:\.\d+)?/)) return "number";
+    if (!stream.match(/\w+/)) stream.next();
+    return null;
+  },
+  languageData: { commentTokens: { line: "#" }, closeBrackets: { brackets: ["(", "{", "["] } },
 });
 
 /** cypherLanguage returns the highlighting of Cypher. Its state has the end of an open string or comment, and the open brackets. */
@@ -221,7 +246,7 @@ export function createEditor(host: HTMLElement, options: EditorOptions): Editor 
   const label = new Compartment();
   const language = new Compartment();
   const cypher = options.cypher && cypherLanguage(options.cypher.keywords);
-  const languageOf = (text: string) => (cypher && options.cypher?.isCypher(text) ? cypher : dql);
+  const languageOf = (text: string) => (cypher && options.cypher?.isCypher(text) ? cypher : options.isGraphQL ? graphql : dql);
   const view = new EditorView({
     parent,
     root,

@@ -85,6 +85,7 @@ test("queries are summed up by shape, and adapters show their state as text", as
   await page.getByRole("tab", { name: "Most frequent" }).click();
   const shape = page.getByRole("cell", { name: "{ counted(func: eq(name@en, ?)) { uid } }" });
   await shape.waitFor();
+  assert.equal(await page.getByRole("cell", { name: /adapter\.name|^query console/ }).count(), 0);
   await visitor.check("queries");
   await visitor.close();
   for (const name of set.flatMap(Object.keys)) await post("alter", "application/json", JSON.stringify({ dropAttr: name }));

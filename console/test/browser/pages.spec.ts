@@ -84,14 +84,27 @@ test("which actors played in films of both directors is answered by clicking", a
   await visitor.close();
 });
 
+test("a number of the result sizes the nodes of its graph", async () => {
+  const visitor = await Visitor.open(browser);
+  const { page } = visitor;
+  await page.locator(".cm-content").press("Control+a");
+  await page.keyboard.insertText("{ q(func: has(starring), first: 12) { name@en score: count(starring) directed_by { name@en } } }");
+  await page.keyboard.press("Control+Enter");
+  await page.getByRole("tab", { name: "Graph", exact: true }).click();
+  await page.getByRole("combobox", { name: "Size by" }).selectOption("score");
+  await visitor.check("graph-sizes");
+  await visitor.close();
+});
+
 test("a GraphQL schema is uploaded, and its API described and asked", async () => {
   const visitor = await Visitor.open(browser, "#graphql");
   const { page } = visitor;
-  const schema = page.getByRole("textbox", { name: "GraphQL schema" });
+  const schema = page.locator('.cm-content[aria-label="GraphQL schema"]');
   await page.getByRole("button", { name: "Propose from the data" }).click();
   await page.getByText("This is a proposal.").waitFor();
-  assert.match(await schema.inputValue(), /type Film/);
-  await schema.fill("type Boat { name: String! @id  built: Int @search }");
+  await schema.locator("span", { hasText: /^type$/ }).first().waitFor(); // a highlighted word
+  await schema.press("Control+a");
+  await page.keyboard.insertText("type Boat { name: String! @id  built: Int @search }");
   await visitor.check("graphql-schema");
   await page.getByRole("button", { name: "Apply" }).click();
   await page.getByText("The API has this schema now.").waitFor();
