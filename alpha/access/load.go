@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
+	"strings"
 
 	"dragg/graph"
 	"dragg/graph/types"
@@ -163,8 +164,16 @@ func (l *loader) permissions(uids []graph.UID) (map[string]Permission, error) {
 			continue
 		}
 		if p := given[0].Int(); p >= 0 && p <= int64(every) {
-			out[storedname.Resolve(names[0].Str())] |= Permission(p)
+			out[permittedName(names[0].Str())] |= Permission(p)
 		}
 	}
 	return out, nil
+}
+
+// permittedName returns the stored name for the predicate of a permission. A tilde in front stands for its reverse edges.
+func permittedName(name string) string {
+	if forward, ok := strings.CutPrefix(name, "~"); ok {
+		return "~" + storedname.Resolve(forward)
+	}
+	return storedname.Resolve(name)
 }

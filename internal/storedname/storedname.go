@@ -40,8 +40,11 @@ func Name(stored string) string {
 }
 
 // Resolve returns the stored name for a name in a request of an operator, who can write either form. A name that a predicate can have
-// stands for itself, also if it is reserved.
+// stands for itself, also if it is reserved. A suffix stays.
 func Resolve(name string) string {
+	if base, ok := cutSuffix(name); ok {
+		return Resolve(base) + name[len(base):]
+	}
 	isInvalid := func(r rune) bool { return r != utf8.RuneError && refuses(r) }
 	if name == "uid" || !utf8.ValidString(name) || strings.ContainsFunc(name, isInvalid) {
 		return escape(name)
@@ -66,8 +69,11 @@ func Base(stored string) string {
 // Covers reports whether a list of an operator names a predicate, in its stored form or as Cypher shows it. A name without a suffix also
 // covers the predicates with one.
 func Covers(names []string, stored string) bool {
-	return slices.Contains(names, stored) ||
-		len(names) > 0 && strings.Contains(stored, "%") && (slices.Contains(names, Base(stored)) || slices.Contains(names, Name(stored)))
+	if isListed := slices.Contains(names, stored); isListed || len(names) == 0 || !strings.Contains(stored, "%") {
+		return isListed
+	}
+	base, shown := Base(stored), Name(stored)
+	return slices.Contains(names, base) || slices.Contains(names, shown) || slices.Contains(names, shown+stored[len(base):])
 }
 
 // Spellings returns the values of dgraph.type that Cypher shows as one label, which can be given in either form. There can be two, because

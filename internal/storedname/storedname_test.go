@@ -57,3 +57,10 @@ func TestNamesOfOperators(t *testing.T) {
 		}
 	}
 }
+
+func TestNameWithEscapeAndSuffix(t *testing.T) {
+	const given, stored = "first name%value", "first%20name%value"
+	if got := Resolve(given); got != stored || !Covers([]string{given}, stored) || Covers([]string{given}, "first%20name") {
+		t.Errorf("%s is resolved to %s, or covers other predicates", given, got)
+	}
+}
