@@ -51,7 +51,7 @@ func (e *expansion) step(ctx context.Context, remaining []Step) error {
 			return err
 		}
 	}
-	if err := e.mirrorFurther(); err != nil {
+	if err := e.mirrorFurther(ctx); err != nil {
 		return err
 	}
 	return e.deleteFurther(ctx)

@@ -2,7 +2,6 @@ package mutation
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -93,32 +92,6 @@ func (e *expansion) replacesEdge(x *graph.Edge) bool {
 		return false
 	}
 	return e.schema.Has(e.schema.Resolve(schema.FromName(x.Predicate.Name)))
-}
-
-// mirrorFurther adds the edge in the second companion for each further relationship that the present step sets in the first. The step's own
-// changes of the second companion are ignored, so that both always have the same relationships. An export lists them too, but a load may
-// write them in another transaction.
-func (e *expansion) mirrorFurther() error {
-	if !e.tracksFurther {
-		return nil
-	}
-	for _, x := range e.edges[e.stepStart:] {
-		name, ok := schema.Accompanied(x.Predicate.Name)
-		if !ok || x.Op != graph.Set {
-			continue
-		}
-		end := schema.UIDInFacets(x.Facets, schema.EndFacet)
-		if end == 0 {
-			return fmt.Errorf("the edge of predicate %s from %s to %s needs the facet %s, an int with the uid of the end of the relationship",
-				x.Predicate, x.Subject, x.Object, schema.EndFacet)
-		}
-		facets := []graph.Facet{schema.UIDFacet(schema.StartFacet, x.Subject)}
-		mirror := graph.Edge{Subject: end, Predicate: e.schema.Resolve(schema.ToName(name)), Op: graph.Set, Object: x.Object, Facets: facets}
-		if err := e.add(mirror); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // deleteFurther deletes the further relationships of the pairs whose edges the present step deletes or replaces. It also completes the

@@ -162,10 +162,17 @@ func TestCompanionsStayEqual(t *testing.T) {
 		mutate(t, d, true, &api.Mutation{SetNquads: []byte(c.set), DelNquads: []byte(c.deletion)})
 		t.Run(c.set+c.deletion, func(t *testing.T) { wantRelationships(t, d, c.want) })
 	}
-	request := &api.Request{CommitNow: true, Mutations: []*api.Mutation{{SetNquads: []byte("<0x1> <dgraph.from.PAID> <0x63> .")}}}
-	_, err := d.Executor().Execute(t.Context(), access.System(0), request, txn.Options{})
-	if err == nil || !strings.Contains(err.Error(), "needs the facet dgraph.end") {
-		t.Errorf("a relationship without an end: %v", err)
+	for set, want := range map[string]string{
+		"<0x1> <dgraph.from.PAID> <0x63> .":                   "needs the facet dgraph.end",
+		"<0x1> <dgraph.from.PAID> <0xb> (dgraph.end=3) .":     "already connects other nodes",
+		"<0x4> <dgraph.from.PAID> <0xb> (dgraph.end=2) .":     "already connects other nodes",
+		further(1, "PAID", 2, 99) + further(1, "PAID", 3, 99): "already connects other nodes",
+	} {
+		request := &api.Request{CommitNow: true, Mutations: []*api.Mutation{{SetNquads: []byte(set)}}}
+		_, err := d.Executor().Execute(t.Context(), access.System(0), request, txn.Options{})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", set, err)
+		}
 	}
 }
 
