@@ -17,7 +17,7 @@ import (
 
 // Bind returns the rule for the schema of its namespace.
 func (r Rule) Bind(s schema.Snapshot) (Rule, error) {
-	r.schema = s
+	r.schema, r.Filter = s, withSuffixes(r.Filter, s, false)
 	if r.text == nil || !slices.ContainsFunc(r.functions(), func(f *dql.Func) bool { return comparesAny(f, s) }) {
 		return r, nil
 	}
@@ -42,7 +42,7 @@ func (r Rule) Bind(s schema.Snapshot) (Rule, error) {
 			}
 		}
 	}
-	bound.schema = s
+	bound.schema, bound.Filter = s, withSuffixes(bound.Filter, s, false)
 	return bound, nil
 }
 

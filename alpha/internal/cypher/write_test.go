@@ -1,6 +1,7 @@
 package cypher_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -10,11 +11,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/dgraph-io/dgo/v250/protos/api"
+
 	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/alpha/internal/transaction"
+	"dragg/alpha/txn"
 	"dragg/protos/pb"
 	"dragg/systest/embedded"
 )
@@ -65,6 +69,7 @@ func TestTransactionsKnowDeletions(t *testing.T) {
 	t.Parallel()
 	expectWrites(t, serviceOf(embedded.ForTest(t)), access.System(0), `
 		CREATE (:A)-[:R]->(:B) =>
+		MATCH (a)-[r]->(b) DELETE r CREATE (a)-[:R]->(b) SET r.x = 1 => EntityNotFound
 		MATCH ()-[r]->() UNWIND [1, 2] AS i CALL (r) { SET r.x = 1 DELETE r } IN TRANSACTIONS OF 1 ROW => EntityNotFound
 		MATCH (a:A), (b:B) UNWIND [1, 2] AS i CALL (a, b) { CREATE (b)-[:R]->(a) DETACH DELETE a } IN TRANSACTIONS OF 1 ROW => EntityNotFound
 		MATCH (n) RETURN n, COUNT { (n)--() } => (:B) 0`)
@@ -87,8 +92,8 @@ func TestWritesNeedPermissions(t *testing.T) {
 	}
 	db := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password, Limits: transaction.Limits{ImportDir: t.TempDir()}})
 	data := `_:g <dgraph.xid> "staff" .` + "\n"
-	for name, permission := range map[string]int{"name": 6, "KNOWS": 6, "dgraph.type": 6, "fresh": 6, "age": 4, "blind": 2} {
-		data += fmt.Sprintf("_:g <dgraph.acl.rule> _:%s .\n_:%[1]s <dgraph.rule.predicate> %[1]q .\n_:%[1]s <dgraph.rule.permission> \"%d\" .\n",
+	for name, permission := range map[string]int{"name": 6, "KNOWS": 6, "dgraph.type": 6, "fresh": 6, "age": 4, "blind": 2, "~LIKES": 4} {
+		data += fmt.Sprintf("_:g <dgraph.acl.rule> _:%x .\n_:%[1]x <dgraph.rule.predicate> %[1]q .\n_:%[1]x <dgraph.rule.permission> \"%d\" .\n",
 			name, permission)
 	}
 	fill(t, db, "name: string @index(exact) .\nage: int .\nblind: int .\ntype Person {\nname\n}", data)
@@ -96,6 +101,7 @@ func TestWritesNeedPermissions(t *testing.T) {
 	for _, change := range []*pb.AccessChange{
 		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"staff"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
 		{SetNodeRule: &pb.NodeRule{Group: "staff", Type: "Person", Filter: `not eq(name, "Cy")`}},
+		{SetNodeRule: &pb.NodeRule{Group: "staff", Type: "Doc", Filter: "not has(secret)"}},
 	} {
 		if err := db.ChangeAccess(t.Context(), change); err != nil {
 			t.Fatal(err)
@@ -103,11 +109,21 @@ func TestWritesNeedPermissions(t *testing.T) {
 	}
 	s := serviceOf(db)
 	expectWrites(t, s, access.System(0), "CREATE (:Person {name: 'Cy'}), (:Person {name: 'Old', age: 9, hidden: 1}) =>")
-	expectWrites(t, s, access.System(0), "CREATE (:Doc {name: 'a', hidden: 1})-[:HIDDEN]->(:Doc {name: 'b'}) =>")
+	expectWrites(t, s, access.System(0), `
+		CREATE (:Doc {name: 'a', hidden: 1})-[:HIDDEN]->(:Doc {name: 'b'}) =>
+		MATCH (cy {name: 'Cy'}) CREATE (:Doc {name: 'c'})-[:KNOWS]->(cy), (:Doc {name: 'd'})-[:LIKES]->(:Doc {name: 'e'}) =>
+		CREATE (:Doc {name: 'f'})-[:secret]->(:Doc {name: 'g'}) =>
+		CREATE (:Doc {name: 'h', secret: true}) =>`)
+	reverse := &api.Request{Query: `{ q(func: eq(name, "e")) { ~LIKES { name } } }`, ReadOnly: true}
+	if r, err := db.Executor().Execute(t.Context(), access.Program("token"), reverse, txn.Options{}); !bytes.Contains(r.GetJson(), []byte(`"d"`)) {
+		t.Errorf("with a permission for only the reverse edges: %v, %v", r, err)
+	}
 	expectWrites(t, s, access.Program("token"), `
 		MATCH (n:Doc {name: 'a'}) DETACH DELETE n => Forbidden: a node cannot be deleted, because it has properties or relationships
-		MATCH (n:Doc {name: 'b'}) DELETE n => Forbidden: a node cannot be deleted`)
-	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 2")
+		MATCH (n:Doc {name: 'b'}) DELETE n => Forbidden: a node cannot be deleted
+		MATCH (n:Doc {name: 'c'}) DETACH DELETE n => Forbidden: a node cannot be deleted
+		MATCH (n:Doc) WHERE n.name >= 'f' RETURN collect(n.name) => ['g']`)
+	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 8")
 	expectWrites(t, s, access.Program("token"), `
 		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>
 		MATCH (n:Person)-[r]->() RETURN n.name, count(r) => 'Ann' 2
@@ -187,5 +203,17 @@ func TestConflictsWithoutKeysOfPredicates(t *testing.T) {
 		if earlier != nil || later == nil || !strings.Contains(later.Error(), "aborted") {
 			t.Errorf("%q: got %v and %v, want a commit and an abort", pair, earlier, later)
 		}
+	}
+}
+
+// A deletion includes the edges of a predicate that one with a suffix hides from Cypher.
+func TestDeletionIncludesShadowedEdges(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, "own: [uid] @reverse .\n<own%edge>: [uid] @reverse .", `<0x1> <dgraph.type> "A" .`+"\n<0x1> <own> <0x2> .\n<0x3> <own> <0x1> .")
+	expectWrites(t, serviceOf(d), access.System(0), "MATCH (a:A) DETACH DELETE a =>")
+	r, err := d.Executor().Execute(t.Context(), access.System(0), &api.Request{Query: "{ q(func: has(own)) { uid } }"}, txn.Options{})
+	if string(r.GetJson()) != `{"q":[]}` {
+		t.Errorf("got %v, %v", r, err)
 	}
 }

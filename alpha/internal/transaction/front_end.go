@@ -3,14 +3,12 @@ package transaction
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"dragg/alpha/access"
 	"dragg/graph"
 	"dragg/internal/fault"
 	"dragg/mutation"
-	"dragg/query/task"
 	"dragg/schema"
 )
 
@@ -84,32 +82,4 @@ func (t *Txn) RestartTimeout() {
 	if t.timeout != nil {
 		t.timeout.Reset(t.limits.Query.Timeout)
 	}
-}
-
-// HasUnreadableData reports whether one of some graph nodes has a value or edge in a predicate that the user may not read. Incoming edges
-// count if their predicate has @reverse. The graph nodes must be ascending, and the request must have called Reader.
-func (t *Txn) HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, error) {
-	visible := t.user.View(t.recordedSchema(), access.Read)
-	if !visible.IsLimited() {
-		return false, nil
-	}
-	var batch []task.Task
-	for _, p := range visible.In(&schema.View{Namespace: t.user.Namespace}).ListForRead() {
-		if visible.Shows(p.Name) || schema.IsReserved(p.Name.Name) && !schema.IsCompanion(p.Name.Name) {
-			continue
-		}
-		has := task.Task{Kind: task.Match, Predicate: p.Name, Frontier: nodes, Func: task.Func{Name: task.Has}}
-		if p.Lang {
-			has.Langs = []string{"."}
-		}
-		batch = append(batch, has)
-		if has.Reverse = p.Reverse && p.IndexReady(schema.BuildingReverse); has.Reverse {
-			batch = append(batch, has)
-		}
-	}
-	if len(batch) == 0 {
-		return false, nil
-	}
-	results, err := t.recorded().Run(ctx, t.start.Ts, batch)
-	return slices.ContainsFunc(results, func(r task.Result) bool { return !r.Set.IsEmpty() }), err
 }

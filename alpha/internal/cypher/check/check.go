@@ -27,7 +27,7 @@ type Info struct {
 	IsVolatile bool
 	// Writes reports that the statement can change the graph.
 	Writes bool
-	// DeletesLate reports that a DELETE can run after another clause that writes.
+	// DeletesLate reports that a DELETE can run after another clause that writes, or a SET after two.
 	DeletesLate bool
 }
 

@@ -24,7 +24,7 @@ func (c *checker) writingClause(clause syntax.Clause, followsWrite bool) {
 		clause.Scope = scope
 		c.merge(clause)
 	case *syntax.Set:
-		clause.Scope = scope
+		clause.Scope, c.DeletesLate = scope, c.DeletesLate || c.writes > 2 // after a deletion and a creation
 		c.changes(clause.Changes)
 	case *syntax.Delete:
 		clause.Scope, c.DeletesLate = scope, c.DeletesLate || c.writes > 1 || c.depth > 1

@@ -2,6 +2,7 @@ package procedure
 
 import (
 	"dragg/alpha/internal/cypher/value"
+	"dragg/internal/storedname"
 )
 
 func schemaProcedures() []*Procedure {
@@ -29,7 +30,7 @@ func predicatesInUse(isUID bool) func(*Context, []value.Value, Emit) error {
 		list, err := c.Graph.InUse()
 		for i := 0; i < len(list) && err == nil; i++ {
 			if list[i].IsUID() == isUID {
-				err = emit(value.OfString(list[i].Name.Name))
+				err = emit(value.OfString(storedname.Name(list[i].Name.Name)))
 			}
 		}
 		return err

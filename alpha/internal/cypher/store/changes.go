@@ -27,7 +27,7 @@ type Writer interface {
 	NewUIDs(ctx context.Context, n int) (graph.UID, error)
 	// CheckFinds returns an error if the user may not read some predicates.
 	CheckFinds(names []string) error
-	// HasUnreadableData reports whether one of some nodes has data in a predicate that the user may not read.
+	// HasUnreadableData reports whether one of some nodes has data that the user may not read.
 	HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, error)
 	// HasSites reports whether the cluster exchanges its changes with others.
 	HasSites() bool

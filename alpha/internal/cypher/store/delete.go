@@ -7,6 +7,7 @@ import (
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
 	"dragg/graph/mark"
+	"dragg/internal/storedname"
 	"dragg/mutation"
 	"dragg/mutation/nquad"
 	"dragg/query/task"
@@ -57,6 +58,9 @@ func (g *Graph) DeleteNodes(nodes []graph.UID, detaches bool) error {
 		}
 	}
 	if err := g.deleteOwned(nodes, detaches); err != nil {
+		return err
+	}
+	if err := g.deleteShadowed(nodes); err != nil {
 		return err
 	}
 	if err := g.DeleteRelationships(relationships); err != nil {
@@ -173,6 +177,26 @@ func (g *Graph) deleteOwned(nodes []graph.UID, detaches bool) error {
 	}
 	g.transposed = nil
 	return g.markDeleted(owned, nil)
+}
+
+// deleteShadowed deletes the edges of nodes in the predicates that Cypher does not show; see isShadowed.
+func (g *Graph) deleteShadowed(nodes []graph.UID) error {
+	var step mutation.Step
+	all := nquad.Node{Kind: nquad.Star}
+	for _, p := range g.Types(nil) {
+		name := storedname.Base(p.Name.Name)
+		if plain := g.predicate(name); name == p.Name.Name || plain == nil || !plain.IsUID() {
+			continue
+		}
+		for _, u := range nodes {
+			step.Delete = append(step.Delete,
+				nquad.Quad{Subject: named(u), Predicate: name, Object: all}, nquad.Quad{Subject: all, Predicate: name, Object: named(u)})
+		}
+	}
+	if step.Delete == nil {
+		return nil
+	}
+	return g.write([]mutation.Step{step}, nil)
 }
 
 // relationshipsOf returns relationships of nodes, which are ascending without duplicates. It returns those among them twice.

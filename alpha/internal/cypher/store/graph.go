@@ -35,7 +35,7 @@ type Config struct {
 	IsDistributed bool
 	// Writer is nil unless the statement writes.
 	Writer Writer
-	// DeletesLate reports that the statement may delete a relationship after it has created one.
+	// DeletesLate reports that the statement may delete or change a relationship after it has created one.
 	DeletesLate bool
 }
 

@@ -1,0 +1,68 @@
+package transaction
+
+import (
+	"context"
+	"slices"
+
+	"dragg/alpha/access"
+	"dragg/graph"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+// HasUnreadableData reports whether one of some graph nodes has a value or edge that the user may not read. Incoming edges count
+// if their predicate has @reverse. The graph nodes must be ascending, and the request must have called Reader.
+func (t *Txn) HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, error) {
+	visible := t.user.View(t.recordedSchema(), access.Read)
+	if has, err := t.hasEdgesToHidden(ctx, visible, nodes); has || err != nil || !visible.IsLimited() {
+		return has, err
+	}
+	var batch []task.Task
+	for _, p := range visible.In(&schema.View{Namespace: t.user.Namespace}).ListForRead() {
+		if visible.Shows(p.Name) || schema.IsReserved(p.Name.Name) && !schema.IsCompanion(p.Name.Name) {
+			continue
+		}
+		has := task.Task{Kind: task.Match, Predicate: p.Name, Frontier: nodes, Func: task.Func{Name: task.Has}}
+		if p.Lang {
+			has.Langs = []string{"."}
+		}
+		batch = append(batch, has)
+		if has.Reverse = p.Reverse && p.IndexReady(schema.BuildingReverse); has.Reverse {
+			batch = append(batch, has)
+		}
+	}
+	if len(batch) == 0 {
+		return false, nil
+	}
+	results, err := t.recorded().Run(ctx, t.start.Ts, batch)
+	return slices.ContainsFunc(results, func(r task.Result) bool { return !r.Set.IsEmpty() }), err
+}
+
+// hasEdgesToHidden reports whether an edge connects one of some graph nodes with one that a rule hides from the user.
+func (t *Txn) hasEdgesToHidden(ctx context.Context, visible schema.Snapshot, nodes []graph.UID) (bool, error) {
+	limited := t.visibleNodes()
+	if limited == nil {
+		return false, nil
+	}
+	var batch []task.Task
+	for _, p := range visible.ListForRead() {
+		if !p.IsUID() || schema.IsReserved(p.Name.Name) {
+			continue
+		}
+		edges := task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: nodes}
+		edges.Limits.Edges = task.Quota{Limit: t.limits.MutationEdges}
+		batch = append(batch, edges)
+		if edges.Reverse = p.Reverse && p.IndexReady(schema.BuildingReverse); edges.Reverse {
+			batch = append(batch, edges)
+		}
+	}
+	if len(batch) == 0 {
+		return false, nil
+	}
+	all, err := t.recorded().Run(ctx, t.start.Ts, slices.Clone(batch))
+	if err != nil {
+		return false, err
+	}
+	shown, err := limited.Run(ctx, t.start.Ts, batch)
+	return err == nil && !slices.EqualFunc(all, shown, func(a, b task.Result) bool { return len(a.Targets) == len(b.Targets) }), err
+}
