@@ -68,7 +68,7 @@ func (c *client) WriteQuads(ctx context.Context, quads []nquad.Quad) error {
 		return err
 	}
 	for {
-		b := mutation.Builder{Schema: c.node.Schema(), Resolver: resolver{}, MaxEdges: len(quads)}
+		b := mutation.Builder{Schema: c.node.Schema(), Resolver: resolver{}, MaxEdges: 2 * len(quads)} // a further relationship has two edges
 		built, err := b.Build(ctx, []mutation.Step{{Set: quads}})
 		if err != nil {
 			return fault.Wrap(fault.Invalid, err)
