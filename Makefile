@@ -74,7 +74,7 @@ proto-check: proto
 console: ## bundle the web console from console/src to console/dist
 	@rm -rf console/dist
 	cd console && $(GO) tool -modfile=../tools/go.mod esbuild src/app.tsx src/widgets/editor.ts src/widgets/charts.ts src/worker.ts src/widgets/importer.ts src/app.css src/index.html \
-	  --bundle --splitting --format=esm --target=es2022 --minify --line-limit=160 --loader:.html=copy '--external:./lib/*' --entry-names=[name] --chunk-names=[name] --outdir=dist --log-level=warning
+	  --bundle --splitting --format=esm --target=es2022 --minify --line-limit=320 --loader:.html=copy '--external:./lib/*' --entry-names=[name] --chunk-names=[name] --outdir=dist --log-level=warning
 
 console-check: console
 	@test -z "$$(git status --porcelain -- console/dist)" || { echo "console/dist is stale: commit what make console wrote"; exit 1; }
