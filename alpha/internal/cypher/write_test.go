@@ -175,6 +175,14 @@ func TestAddedLabelsGetFields(t *testing.T) {
 		CREATE (:Person {ssn: 1})-[:KNOWS]->(:Other {name: 'x'}) =>
 		MATCH (n:Person) SET n:Customer REMOVE n:Person =>
 		CREATE (n {code: 3}) WITH n SET n:New =>`)
+	var keys []string
+	for i := range 150 {
+		keys = append(keys, fmt.Sprintf("k%d: 1", i))
+	}
+	expectWrites(t, serviceOf(d), access.System(0), "CREATE (:Wide {"+strings.Join(keys, ", ")+"}) =>")
+	if got := d.Schema().FieldsOf("Wide"); len(got) != len(keys) {
+		t.Errorf("a label with %d keys has %d fields", len(keys), len(got))
+	}
 	for label, want := range map[string]string{"Customer": "[KNOWS ssn]", "New": "[code]"} {
 		if got := fmt.Sprint(d.Schema().FieldsOf(label)); got != want {
 			t.Errorf("%s has the fields %s, want %s", label, got, want)

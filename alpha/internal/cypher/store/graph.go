@@ -50,7 +50,7 @@ type Graph struct {
 	Notifications []status.Notification
 	Counters      Counters
 	// Fields contains what the statement has written for nodes with labels.
-	Fields []TypeField
+	Fields map[TypeField]bool
 
 	changes  changes
 	searched string // the predicate whose changes a search may ignore; see Find

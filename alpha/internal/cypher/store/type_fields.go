@@ -19,22 +19,25 @@ type TypeField struct {
 
 // NoteField adds a key or a type of relationships to g.Fields, for each of some labels.
 func (g *Graph) NoteField(labels []string, name string, isEdge bool) {
-	const maxFields = 100
+	if g.Fields == nil && len(labels) > 0 {
+		g.Fields = map[TypeField]bool{}
+	}
 	for _, label := range labels {
-		if f := (TypeField{label, name, isEdge}); len(g.Fields) < maxFields && !slices.Contains(g.Fields, f) {
-			g.Fields = append(g.Fields, f)
-		}
+		g.Fields[TypeField{label, name, isEdge}] = true
 	}
 }
 
 // FieldsByType returns the names of the predicates of g.Fields, by the names of their types.
 func (g *Graph) FieldsByType() map[string][]string {
 	byType := map[string][]string{}
-	for _, f := range g.Fields {
+	for f := range g.Fields {
 		if p := g.lookUp(f.Name, f.IsEdge); p != nil {
 			name := storedname.Of(f.Label)
 			byType[name] = append(byType[name], p.Name.Name)
 		}
+	}
+	for _, names := range byType {
+		slices.Sort(names)
 	}
 	return byType
 }
