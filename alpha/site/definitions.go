@@ -104,7 +104,7 @@ func checkKinds(own, theirs schema.Snapshot, edges []*pb.Edge) error {
 		if exists && !isSameKind(old, p) && slices.ContainsFunc(edges, func(e *pb.Edge) bool { return isOf(p, e) }) {
 			advice := "Change the schema of one site, so that both have the same type, both a list or a single one, and the same @crdt"
 			if old.IsUID() != p.IsUID() {
-				advice = "At one site, copy its data to a predicate with another name, delete it, and then use the definition of the other site"
+				advice += ". If both have data, first copy its data to a predicate with another name at that site, and delete it"
 			}
 			return fault.New(fault.Invalid, "predicate %s differs between the sites: it is %q here and %q there. %s",
 				p.Name, old.AppendText(nil), p.AppendText(nil), advice)
