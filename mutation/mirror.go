@@ -19,6 +19,7 @@ func (e *expansion) mirrorFurther(ctx context.Context) error {
 	if !e.tracksFurther {
 		return nil
 	}
+	written := len(e.edges)
 	for _, x := range e.edges[e.stepStart:] {
 		name, ok := schema.Accompanied(x.Predicate.Name)
 		if !ok || x.Op != graph.Set {
@@ -34,6 +35,9 @@ func (e *expansion) mirrorFurther(ctx context.Context) error {
 		if err := e.add(mirror); err != nil {
 			return err
 		}
+	}
+	if len(e.edges) == written {
+		return nil
 	}
 	return e.checkEnds(ctx)
 }

@@ -93,7 +93,7 @@ func (g *Graph) deleteStandIns(nodes []graph.UID) error {
 		if g.companion(p, false) == nil {
 			continue
 		}
-		t := task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: nodes, Facets: filtered(nil, noStandIn.Children[0])}
+		t := task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: nodes, Facets: &task.Facets{Filter: onlyStandIns}}
 		batch = append(batch, t)
 		if t.Reverse = g.hasReverse(p); t.Reverse {
 			batch = append(batch, t)

@@ -21,7 +21,10 @@ func (g *Graph) companion(p *schema.Predicate, isIncoming bool) *schema.Predicat
 	return c
 }
 
-var noStandIn = &task.FacetFilter{Op: task.Not, Children: []*task.FacetFilter{{Func: task.Eq, Key: schema.StandInFacet, Arg: "true"}}}
+var (
+	onlyStandIns = &task.FacetFilter{Func: task.Eq, Key: schema.StandInFacet, Arg: "true"}
+	noStandIn    = &task.FacetFilter{Op: task.Not, Children: []*task.FacetFilter{onlyStandIns}}
+)
 
 // filtered returns a selection of facets with one more condition. facets may be nil.
 func filtered(facets *task.Facets, condition *task.FacetFilter) *task.Facets {
