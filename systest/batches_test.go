@@ -172,8 +172,8 @@ func (b *batches) choose(rng *rand.Rand) (string, []string) {
 	return "", nil
 }
 
-// run starts n writers. stop stops them and waits for them. If onError is not nil, the writers call it for each error. After an
-// error a writer pauses briefly.
+// run starts n writers. If onError is not nil, the writers call it for each error. After an error a writer pauses briefly.
+// stop ends them, and waits for their requests. It cancels none, because a canceled request can still commit after verify has read.
 func (b *batches) run(d *Dragg, n int, onError func(error)) (stop func(), err error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
@@ -192,7 +192,10 @@ func (b *batches) run(d *Dragg, n int, onError func(error)) (stop func(), err er
 				if rng.IntN(10) == 0 {
 					do = b.remove
 				}
-				if err := do(ctx, c, rng); err != nil && ctx.Err() == nil {
+				request, release := context.WithTimeout(context.Background(), await.Limit)
+				err := do(request, c, rng)
+				release()
+				if err != nil && ctx.Err() == nil {
 					if onError != nil {
 						onError(err)
 					}
