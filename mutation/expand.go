@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"dragg/graph"
+	"dragg/graph/mark"
 	"dragg/graph/types"
 	"dragg/mutation/nquad"
 	"dragg/query/task"
@@ -305,7 +306,7 @@ func (e *expansion) deleteQuads(ctx context.Context, s Step) error {
 	return s.CheckImplied(&e.implied)
 }
 
-// deleteNodes deletes the fields of all types of the graph nodes, and the type predicate (docs/dql-facts.md, fact 100).
+// deleteNodes deletes the fields of all types of the graph nodes, and the type predicate (docs/dql-facts.md, fact 100). uids is ascending.
 func (e *expansion) deleteNodes(ctx context.Context, uids []graph.UID) error {
 	if len(uids) == 0 {
 		return nil
@@ -314,14 +315,47 @@ func (e *expansion) deleteNodes(ctx context.Context, uids []graph.UID) error {
 	if err != nil {
 		return err
 	}
+	properties, err := e.propertiesOf(ctx, uids)
+	if err != nil {
+		return err
+	}
 	for i, u := range uids {
-		for _, p := range e.fieldsOf(res[0].Values[res[0].Offsets[i]:res[0].Offsets[i+1]]) {
+		typeNames := rowOf(&res[0], i)
+		fields := e.fieldsOf(typeNames)
+		for _, p := range properties[u] {
+			if len(typeNames) > 0 && !slices.Contains(fields, p) {
+				fields = append(fields, p)
+			}
+		}
+		for _, p := range fields {
 			if err := e.add(graph.Edge{Subject: u, Predicate: p, Op: graph.DeleteAll}); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// propertiesOf returns the predicates of the type any in which deleted graph nodes have values, if the user may write them. They count as
+// fields of every type: Cypher cannot always add them to a definition, and no rule would protect a value that outlives the types of its
+// graph node. For the same reason, no concurrent transaction may add a value.
+func (e *expansion) propertiesOf(ctx context.Context, nodes []graph.UID) (map[graph.UID][]graph.Predicate, error) {
+	if !e.schema.ExpectsFurther() {
+		return nil, nil
+	}
+	predicates := e.predicatesWhere(func(p *schema.Predicate) bool {
+		return p.Type == types.Any && !schema.IsReserved(p.Name.Name) && !e.schema.Forbids(p.Name.Name)
+	})
+	if len(predicates) == 0 {
+		return nil, nil
+	}
+	e.b.sealer().SealOutgoing(mark.AnyField(e.namespace()), nodes)
+	fields, err := e.fieldsWithData(ctx, nodes, predicates)
+	byNode := map[graph.UID][]graph.Predicate{}
+	for _, f := range fields {
+		byNode[f.uid] = append(byNode[f.uid], f.predicate)
+	}
+	return byNode, err
 }
 
 // fieldsOf returns the type predicate, and the predicates that the types list, without reverse edges. Without types it returns

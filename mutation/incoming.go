@@ -51,6 +51,10 @@ func (e *expansion) predicatesWhere(condition func(*schema.Predicate) bool) []*s
 	})
 }
 
+func (e *expansion) allPredicates() []*schema.Predicate {
+	return e.predicatesWhere(func(*schema.Predicate) bool { return true })
+}
+
 func (e *expansion) namespace() graph.Namespace { return e.schema.Resolve("").Namespace }
 
 // deleteEdgesTo deletes the edges of the predicates that point to the graph nodes, which are in ascending order. These are the stored

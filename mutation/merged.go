@@ -105,7 +105,7 @@ func (m Merged) survivors(ctx context.Context) (found []Violation, err error) {
 	if err != nil || len(owned) == 0 {
 		return found, err
 	}
-	fields, err := e.fieldsWithData(ctx, owned)
+	fields, err := e.fieldsWithData(ctx, owned, e.allPredicates())
 	if err != nil {
 		return found, err
 	}

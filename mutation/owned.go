@@ -129,7 +129,7 @@ func (e *expansion) deleteOwned(ctx context.Context, owned []graph.UID) error {
 	if len(owned) == 0 {
 		return nil
 	}
-	fields, err := e.fieldsWithData(ctx, owned)
+	fields, err := e.fieldsWithData(ctx, owned, e.allPredicates())
 	if err != nil {
 		return err
 	}
@@ -172,10 +172,12 @@ func (e *expansion) sealFields(ctx context.Context, nodes []graph.UID) error {
 	return nil
 }
 
-// fieldsWithData returns the fields in which graph nodes have stored values or edges, or get some from an earlier step.
-func (e *expansion) fieldsWithData(ctx context.Context, nodes []graph.UID) (fields []nodeField, err error) {
+// fieldsWithData returns the fields of some predicates in which graph nodes have stored values or edges, or get some from an earlier step.
+func (e *expansion) fieldsWithData(ctx context.Context, nodes []graph.UID, predicates []*schema.Predicate) (fields []nodeField, err error) {
 	var all []task.Task
-	for _, p := range e.predicatesWhere(func(*schema.Predicate) bool { return true }) {
+	isWanted := map[graph.Predicate]bool{}
+	for _, p := range predicates {
+		isWanted[p.Name] = true
 		t := task.Task{Kind: task.Match, Predicate: p.Name, Frontier: nodes, Func: task.Func{Name: task.Has}}
 		if p.Lang {
 			t.Langs = []string{"."}
@@ -197,7 +199,7 @@ func (e *expansion) fieldsWithData(ctx context.Context, nodes []graph.UID) (fiel
 		}
 	}
 	for _, x := range e.edges {
-		if x.Op == graph.Set && contains(nodes, x.Subject) && !schema.IsCompanion(x.Predicate.Name) {
+		if x.Op == graph.Set && isWanted[x.Predicate] && contains(nodes, x.Subject) {
 			fields = append(fields, nodeField{x.Predicate, x.Subject})
 		}
 	}

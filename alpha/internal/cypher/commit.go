@@ -88,6 +88,7 @@ func (p *part) Run(ctx context.Context, t *transaction.Txn) error {
 	cfg, w := p.statement.graph.Config, newWriter(t)
 	cfg.Writer, cfg.ReadTs = w, t.StartTs()
 	p.graph = store.New(ctx, cfg)
+	p.graph.Rewrites = store.Rewrites{}
 	defer p.graph.Close()
 	cfg.Meter.ForgetEdges()
 	if err := p.graph.Refresh(); err != nil {
@@ -117,6 +118,7 @@ func (s *statement) transact(ctx context.Context, t *transaction.Txn, run func(*
 	s.commits++
 	s.summary.Counters.Add(p.graph.Counters)
 	s.addFields(ctx, p.graph)
+	s.graph.NoteCommit(p.graph.Rewrites)
 	return fmt.Sprint(outcome.StartTs), nil
 }
 

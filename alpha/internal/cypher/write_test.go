@@ -16,6 +16,7 @@ import (
 	"dragg/alpha"
 	"dragg/alpha/access"
 	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypher/procedure"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/alpha/internal/transaction"
 	"dragg/alpha/txn"
@@ -73,6 +74,32 @@ func TestTransactionsKnowDeletions(t *testing.T) {
 		MATCH ()-[r]->() UNWIND [1, 2] AS i CALL (r) { SET r.x = 1 DELETE r } IN TRANSACTIONS OF 1 ROW => EntityNotFound
 		MATCH (a:A), (b:B) UNWIND [1, 2] AS i CALL (a, b) { CREATE (b)-[:R]->(a) DETACH DELETE a } IN TRANSACTIONS OF 1 ROW => EntityNotFound
 		MATCH (n) RETURN n, COUNT { (n)--() } => (:B) 0`)
+}
+
+// A new first relationship has the id of a deleted one. IN TRANSACTIONS must not mistake it for the one that it has found.
+func TestTransactionsSpareReplacements(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	s := serviceOf(d)
+	replace := &procedure.Procedure{Name: "test.replace", Call: func(*procedure.Context, []value.Value, procedure.Emit) error {
+		expectWrites(t, s, access.System(0), "MATCH (a:B)-[r]->(b) DELETE r CREATE (a)-[:R {n: 3}]->(b) =>")
+		return nil
+	}}
+	interrupted := cypher.New(cypher.Config{Runner: d.Executor().Runner(), Procedures: []*procedure.Procedure{replace}})
+	for _, clauses := range []string{
+		"CALL (r) { DELETE r } IN TRANSACTIONS", "CALL (r) { SET r.n = 0 } IN TRANSACTIONS", "CALL () { CREATE () } IN TRANSACTIONS DELETE r",
+		"CALL () { CREATE () } IN TRANSACTIONS CALL (r) { SET r = {} } IN TRANSACTIONS",
+	} {
+		expectWrites(t, interrupted, access.System(0), `
+			MATCH (n) DETACH DELETE n =>
+			CREATE (:B)-[:R {n: 2}]->() =>
+			MATCH ()-[r:R]->() CALL test.replace() WITH r `+clauses+` => ExecutionFailed: another transaction has changed or replaced
+			MATCH (:B)-[r]->() RETURN r.n => 3`)
+	}
+	expectWrites(t, s, access.System(0), `
+		MATCH (:B)-[r]-() UNWIND [1, 2] AS i CALL (r) { SET r.n = r.n + 1 } IN TRANSACTIONS OF 1 ROW SET r.m = [r.n, 0.5] RETURN r.n => 5; 5
+		MATCH (b:B)-[r]->() CALL (b) { MATCH (b)-[q]->() SET q.n = 6 } IN TRANSACTIONS CALL (r) { SET r.n = r.n + 1 } IN TRANSACTIONS =>
+		MATCH (b:B)-[r]->(e) CALL (*) { DELETE r CREATE (b)-[q:R {n: 8}]->(e) RETURN q } IN TRANSACTIONS SET q.n = 9 RETURN q.n => 9`)
 }
 
 func TestLimitOfChanges(t *testing.T) {
@@ -167,14 +194,19 @@ func TestInterruptedCommitIsNotRepeated(t *testing.T) {
 	}
 }
 
-// A label gets the fields of the nodes that it is added to, so that DQL can delete them.
-func TestAddedLabelsGetFields(t *testing.T) {
+// A label gets the fields of its nodes, also if it is added later or the statement does not name it, so that DQL can delete them.
+func TestLabelsGetFields(t *testing.T) {
 	t.Parallel()
 	d := embedded.ForTest(t)
 	expectWrites(t, serviceOf(d), access.System(0), `
 		CREATE (:Person {ssn: 1})-[:KNOWS]->(:Other {name: 'x'}) =>
 		MATCH (n:Person) SET n:Customer REMOVE n:Person =>
-		CREATE (n {code: 3}) WITH n SET n:New =>`)
+		CREATE (n {code: 3}) WITH n SET n:New =>
+		CREATE (:Unnamed {id: 1}), (:First:Second {id: 2}) =>
+		MATCH (n {id: 1}) SET n.late = 1 CREATE (n)-[:HAS]->() =>
+		CREATE (a:Fresh) WITH collect(a) AS all UNWIND all AS n SET n.late = 1 =>
+		MATCH (n:First) SET n.late = 1 =>
+		MATCH (n:First) REMOVE n:First =>`)
 	var keys []string
 	for i := range 150 {
 		keys = append(keys, fmt.Sprintf("k%d: 1", i))
@@ -183,11 +215,31 @@ func TestAddedLabelsGetFields(t *testing.T) {
 	if got := d.Schema().FieldsOf("Wide"); len(got) != len(keys) {
 		t.Errorf("a label with %d keys has %d fields", len(keys), len(got))
 	}
-	for label, want := range map[string]string{"Customer": "[KNOWS ssn]", "New": "[code]"} {
+	for label, want := range map[string]string{
+		"Customer": "[KNOWS ssn]", "New": "[code]", "Unnamed": "[id HAS late]", "Fresh": "[late]", "Second": "[id late]",
+	} {
 		if got := fmt.Sprint(d.Schema().FieldsOf(label)); got != want {
 			t.Errorf("%s has the fields %s, want %s", label, got, want)
 		}
 	}
+}
+
+// S * * of DQL deletes the properties that no label lists. They would otherwise outlive the labels by which rules protect them.
+func TestStarDeletesAllProperties(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	s, deletion := serviceOf(d), &api.Mutation{DelNquads: []byte("<0x1> * * .\n<0x2> * * .")}
+	fill(t, d, "secret: any .\nlate: any .\nplain: int .", `<0x1> <dgraph.type> "Doc" .
+		<0x1> <secret> "a" .
+		<0x1> <plain> "1" .
+		<0x2> <secret> "without a type" .`)
+	open := mutate(t, d, false, deletion)
+	commit(t, d, `<0x1> <late> "b" .`)
+	if _, err := d.Executor().CommitOrAbort(t.Context(), access.System(0), open); err == nil {
+		t.Error("the deletion has committed, although its node has got a property")
+	}
+	mutate(t, d, true, deletion)
+	expectWrites(t, s, access.System(0), "MATCH (n) RETURN n => ({plain: 1}); ({secret: 'without a type'})")
 }
 
 // Writes of Cypher conflict also in predicates whose own conflict keys would let both commit.

@@ -25,10 +25,14 @@ func (o *Barrier) open(f *frame, out *outlet) (stage, error) {
 	return stage{push: func(b *batch) error { return rows.add(b, 0, b.n) }, finish: func() error {
 		all := rows.take()
 		if o.Advances {
+			found, err := f.Graph.Describe(entitiesIn(all, o.Slots))
+			if err != nil {
+				return err
+			}
 			if err := f.Advance(); err != nil {
 				return err
 			}
-			if err := f.Graph.Adopt(entitiesIn(all, o.Slots)); err != nil {
+			if err := f.Graph.Adopt(found); err != nil {
 				return err
 			}
 		}

@@ -162,12 +162,13 @@ func (x *Execution) createRelationships(b *batch, e *Element) (column, error) {
 		if lists[typ] == nil {
 			order = append(order, typ)
 		}
-		lists[typ] = append(lists[typ], store.NewRelationship{Start: start.UID(), End: end.UID(), Properties: properties.at(row)})
+		lists[typ] = append(lists[typ], store.NewRelationship{
+			Start: start.UID(), End: end.UID(), Properties: properties.at(row), StartLabels: e.StartLabels,
+		})
 		rows[typ] = append(rows[typ], row)
 	}
 	result := make(column, b.n)
 	for _, typ := range order {
-		x.Graph.NoteField(e.StartLabels, typ, true)
 		created, err := x.Graph.CreateRelationships(typ, lists[typ])
 		if err != nil {
 			return nil, err

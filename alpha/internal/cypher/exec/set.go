@@ -116,10 +116,8 @@ func (x *Execution) setProperties(b *batch, targets column, changes []*syntax.Ch
 }
 
 func (x *Execution) assign(list []store.Assignment, c *syntax.Change) error {
-	for i := 0; i < len(list) && c.TargetLabels != nil; i++ {
-		if a := &list[i]; a.Target.Kind() == value.Node && !a.Value.IsNull() {
-			x.Graph.NoteField(c.TargetLabels, a.Key, false)
-		}
+	for i := range list {
+		list[i].Labels = c.TargetLabels
 	}
 	return x.Graph.Assign(list)
 }

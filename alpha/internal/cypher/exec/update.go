@@ -164,11 +164,15 @@ func (o *Transactions) commit(x *Execution, b *batch, hasStopped *bool) (results
 		return b, nil
 	}
 	if isStarted {
-		outer, entities := x.Graph, entitiesIn(b, o.Scope)
+		outer := x.Graph
+		var found store.Found
+		if found, err = outer.Describe(entitiesIn(b, o.Scope)); err != nil {
+			return nil, err
+		}
 		id, err = x.Transact(func(g *store.Graph) (err error) {
 			x.Graph, x.Procedures.Graph = g, g
 			b.forgetFields()
-			if err = g.Adopt(entities); err == nil {
+			if err = g.Adopt(found); err == nil {
 				results, err = o.apply(x, b.view())
 			}
 			return err

@@ -149,10 +149,6 @@ func mergeNode(c *Context, args []value.Value, emit Emit) error {
 		return assignAndEmit(g, found, args[3], emit)
 	}
 	g.Claim(store.ElementHash(labels, identity))
-	keys, _ := args[2].Entries()
-	for _, key := range keys {
-		g.NoteField(labels, key, false)
-	}
 	return createNode(c, args, func(row ...value.Value) error { return assignAndEmit(g, row, args[2], emit) })
 }
 

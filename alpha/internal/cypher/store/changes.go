@@ -48,8 +48,14 @@ type changes struct {
 	remembered    int // bytes that are held for relationships
 	// mustBeBare contains the nodes that DELETE has deleted without DETACH, although they had relationships.
 	mustBeBare []graph.UID
-	unreadable []string                     // see noteUnreadable
-	labeled    ordered[string, []graph.UID] // the nodes that have got each label
+	unreadable []string                        // see noteUnreadable
+	labeled    ordered[string, []graph.UID]    // the nodes that have got each label
+	unlabeled  []graph.UID                     // the nodes that have lost a label
+	unnamed    ordered[TypeField, []graph.UID] // see noteWritten
+	// replaced contains the first relationships that another transaction may have replaced; see Adopt.
+	replaced     map[relationshipID]bool
+	committed    Rewrites // see NoteCommit
+	hasForgotten bool     // committed is incomplete; see maxRewrites
 	// failure is the error of a write. All further calls fail too, because a caller may ignore the error of a read, or repeat it.
 	failure error
 }

@@ -63,7 +63,7 @@ func (g *Graph) DeleteNodes(nodes []graph.UID, detaches bool) error {
 	if err := g.deleteShadowed(nodes); err != nil {
 		return err
 	}
-	if err := g.DeleteRelationships(relationships); err != nil {
+	if err := g.deleteRelationships(relationships); err != nil {
 		return err
 	}
 	if err := g.deleteStandIns(nodes); err != nil {

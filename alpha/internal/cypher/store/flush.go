@@ -57,6 +57,9 @@ func (g *Graph) Finish() ([]mutation.Step, []uint64, error) {
 	if err := g.checkBare(); err != nil {
 		return nil, nil, err
 	}
+	if err := g.noteFieldsOfUnnamed(); err != nil {
+		return nil, nil, err
+	}
 	if err := g.noteFieldsOfLabeled(); err != nil {
 		return nil, nil, err
 	}

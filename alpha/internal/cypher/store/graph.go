@@ -51,6 +51,8 @@ type Graph struct {
 	Counters      Counters
 	// Fields contains what the statement has written for nodes with labels.
 	Fields map[TypeField]bool
+	// Rewrites is filled for NoteCommit, unless it is nil.
+	Rewrites Rewrites
 
 	changes  changes
 	searched string // the predicate whose changes a search may ignore; see Find

@@ -52,21 +52,8 @@ func (g *Graph) edgeStates(p *schema.Predicate, pairs []edge) (map[edge]edgeStat
 		}
 	}
 	states, buffered := map[edge]edgeState{}, g.changes.edges[p.Name.Name]
-	var starts, ends []graph.UID
-	for _, e := range pairs {
-		if !g.changes.isFresh(e.start) && !g.changes.isFresh(e.end) {
-			starts, ends = append(starts, e.start), append(ends, e.end)
-		}
-	}
-	if starts != nil {
-		t := task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: sorted(starts), Within: uidset.FromUnsorted(ends), Facets: allFacets}
-		t.Limits.Bytes = g.Meter.limits().Bytes
-		g.Rounds++
-		results, err := g.Runner.Run(g.ctx, g.ReadTs, []task.Task{t})
-		if err != nil {
-			return nil, err
-		}
-		eachEdge(&t, &results[0], func(e edge, facets []graph.Facet) { states[e] = stateOf(facets) })
+	if err := g.readPairs(p, pairs, func(e edge, facets []graph.Facet) { states[e] = stateOf(facets) }); err != nil {
+		return nil, err
 	}
 	for i := 0; buffered != nil && i < len(pairs); i++ {
 		switch change, ok := buffered.get(pairs[i]); {
@@ -77,6 +64,27 @@ func (g *Graph) edgeStates(p *schema.Predicate, pairs []edge) (map[edge]edgeStat
 		}
 	}
 	return states, nil
+}
+
+// readPairs calls visit for the edges of some pairs, and possibly for others. It ignores the buffer.
+func (g *Graph) readPairs(p *schema.Predicate, pairs []edge, visit func(edge, []graph.Facet)) error {
+	var starts, ends []graph.UID
+	for _, e := range pairs {
+		if !g.changes.isFresh(e.start) && !g.changes.isFresh(e.end) {
+			starts, ends = append(starts, e.start), append(ends, e.end)
+		}
+	}
+	if starts == nil {
+		return nil
+	}
+	t := task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: sorted(starts), Within: uidset.FromUnsorted(ends), Facets: allFacets}
+	t.Limits.Bytes = g.Meter.limits().Bytes
+	g.Rounds++
+	results, err := g.Runner.Run(g.ctx, g.ReadTs, []task.Task{t})
+	if err == nil {
+		eachEdge(&t, &results[0], visit)
+	}
+	return err
 }
 
 func eachEdge(t *task.Task, res *task.Result, visit func(edge, []graph.Facet)) {
@@ -95,6 +103,8 @@ func eachEdge(t *task.Task, res *task.Result, visit func(edge, []graph.Facet)) {
 type NewRelationship struct {
 	Start, End graph.UID
 	Properties value.Value // a map, or null
+	// StartLabels contains the labels that the statement names for the start. It may be nil.
+	StartLabels []string
 }
 
 // CreateRelationships creates relationships of one type, and returns them.
@@ -108,6 +118,7 @@ func (g *Graph) CreateRelationships(typ string, list []NewRelationship) (created
 	pairs := make([]edge, len(list))
 	for i, r := range list {
 		pairs[i] = edge{r.Start, r.End}
+		g.noteWritten(r.Start, r.StartLabels, typ, true)
 		for _, u := range []graph.UID{r.Start, r.End} {
 			if g.changes.deletedNodes[u] {
 				return nil, deletedError(value.OfNode(u))
@@ -121,6 +132,7 @@ func (g *Graph) CreateRelationships(typ string, list []NewRelationship) (created
 	created = make([]value.Value, len(list))
 	for i := 0; i < len(list) && err == nil; i++ {
 		id := relationshipID{edge: pairs[i], typ: typ}
+		_, hasPredecessor := g.changes.relationships[id]
 		if id.further, err = g.place(p, id, states); err != nil {
 			break
 		}
@@ -129,6 +141,9 @@ func (g *Graph) CreateRelationships(typ string, list []NewRelationship) (created
 		g.Counters.RelationshipsCreated++
 		g.Counters.PropertiesSet += int64(len(keys))
 		properties, err = g.writeRelationship(p, id, properties)
+		if hasPredecessor {
+			g.noteRewrite(id, properties)
+		}
 		created[i] = value.OfFurther(typ, id.start, id.end, id.further, properties)
 	}
 	return created, err
@@ -168,6 +183,7 @@ func (g *Graph) place(p *schema.Predicate, first relationshipID, states map[edge
 	_, wasDeleted := g.changes.relationships[first]
 	if isFirst && (!p.List || !isContested && !(wasDeleted && g.DeletesLate)) {
 		delete(g.changes.relationships, first)
+		delete(g.changes.replaced, first)
 		states[pair] = firstRelationship
 		return 0, nil
 	}
@@ -278,12 +294,16 @@ func (g *Graph) assignFacets(r value.Value, list []Assignment) (err error) {
 	if g.Counters.PropertiesSet == before {
 		return nil
 	}
+	if err := g.checkNotReplaced(r); err != nil {
+		return err
+	}
 	if id.further == 0 && p.NoConflict {
 		g.claimPair(p, id.edge)
 	}
 	if properties, err = g.writeRelationship(p, id, value.OfSortedMap(keys, values)); err != nil {
 		return err
 	}
+	g.noteRewrite(id, properties)
 	if id.further != 0 && g.Writer.HasSites() { // an earlier deletion at another site must lose against both edges
 		if err := g.writeIncoming(p, id); err != nil {
 			return err
@@ -312,6 +332,15 @@ func (g *Graph) remember(id relationshipID, properties value.Value) error {
 
 // DeleteRelationships deletes relationships. It ignores those that are already deleted.
 func (g *Graph) DeleteRelationships(list []value.Value) error {
+	for _, r := range list {
+		if err := g.checkNotReplaced(r); err != nil {
+			return err
+		}
+	}
+	return g.deleteRelationships(list)
+}
+
+func (g *Graph) deleteRelationships(list []value.Value) error {
 	var byType ordered[string, []relationshipID]
 	for _, r := range list {
 		id := idOf(r)

@@ -3,9 +3,7 @@ package store
 import (
 	"slices"
 
-	"dragg/alpha/internal/cypher/syntax"
 	"dragg/alpha/internal/cypher/value"
-	"dragg/graph"
 )
 
 // Present is like Resolve, for values whose nodes and relationships the statement may have changed since it has found them. A deleted one
@@ -76,60 +74,4 @@ func EachEntity(v value.Value, visit func(value.Value)) {
 			}
 		}
 	}
-}
-
-// Adopt prepares the use of nodes and relationships that another transaction has found. They may have been changed or deleted since.
-func (g *Graph) Adopt(entities []value.Value) error {
-	var nodes, starts []graph.UID
-	selected := Relationships{Types: []string{}, Direction: syntax.Outgoing}
-	wanted := map[relationshipID]bool{}
-	for _, v := range entities {
-		if v.Kind() == value.Node {
-			nodes = append(nodes, v.UID())
-			continue
-		}
-		id := idOf(v)
-		nodes, starts, wanted[id] = append(nodes, id.start, id.end), append(starts, id.start), true
-		if !slices.Contains(selected.Types, id.typ) {
-			selected.Types = append(selected.Types, id.typ)
-		}
-	}
-	nodes = sorted(nodes)
-	existing, err := g.Existing(nodes, nil)
-	if err != nil {
-		return err
-	}
-	g.changes.deletedNodes = map[graph.UID]bool{}
-	for _, u := range nodes {
-		if !existing.Contains(u) {
-			g.changes.deletedNodes[u] = true
-		}
-	}
-	if len(wanted) == 0 {
-		return nil
-	}
-	return g.adoptRelationships(sorted(starts), &selected, wanted)
-}
-
-func (g *Graph) adoptRelationships(starts []graph.UID, selected *Relationships, wanted map[relationshipID]bool) error {
-	found, err := g.relationshipsOf(starts, selected)
-	if err != nil {
-		return err
-	}
-	resolved, err := g.Resolve(RelationshipProperties, slices.DeleteFunc(found, func(r value.Value) bool { return !wanted[idOf(r)] }))
-	if err != nil {
-		return err
-	}
-	for _, r := range resolved[0] {
-		delete(wanted, idOf(r))
-		if err := g.remember(idOf(r), r.Properties()); err != nil {
-			return err
-		}
-	}
-	for id := range wanted {
-		if err := g.remember(id, value.Value{}); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -17,14 +17,58 @@ type TypeField struct {
 	IsEdge      bool
 }
 
-// NoteField adds a key or a type of relationships to g.Fields, for each of some labels.
-func (g *Graph) NoteField(labels []string, name string, isEdge bool) {
+// noteField adds a key or a type of relationships to g.Fields, for each of some labels.
+func (g *Graph) noteField(labels []string, name string, isEdge bool) {
 	if g.Fields == nil && len(labels) > 0 {
 		g.Fields = map[TypeField]bool{}
 	}
 	for _, label := range labels {
 		g.Fields[TypeField{label, name, isEdge}] = true
 	}
+}
+
+// noteWritten records that a node has got a key or a type of relationships. labels contains those that the statement names for the node.
+func (g *Graph) noteWritten(u graph.UID, labels []string, name string, isEdge bool) {
+	if len(labels) > 0 {
+		g.noteField(labels, name, isEdge)
+		return
+	}
+	field := TypeField{Name: name, IsEdge: isEdge}
+	nodes, _ := g.changes.unnamed.get(field)
+	g.changes.unnamed.set(field, append(nodes, u))
+}
+
+// noteFieldsOfUnnamed reads the labels that the statement does not name. It adds what noteWritten has recorded to g.Fields. The remaining
+// labels of a node that has lost one count as new, because only the lost label may have the fields. It needs one round, and no flush.
+func (g *Graph) noteFieldsOfUnnamed() error {
+	c := &g.changes
+	nodes := sorted(slices.Concat(slices.Concat(c.unnamed.values...), c.unlabeled))
+	if len(nodes) == 0 || !g.ListsLabels() {
+		return nil
+	}
+	batch, _ := g.readLabels(nil, nodes)
+	results, err := g.runUnlessFresh(batch)
+	if err != nil {
+		return err
+	}
+	if len(c.types) > 0 {
+		patchRows(&batch[0], &results[0], c.patchTypes)
+	}
+	labelsOf := func(u graph.UID) []string {
+		i, _ := slices.BinarySearch(nodes, u)
+		return labelsIn(&results[0], i)
+	}
+	for i, field := range c.unnamed.keys {
+		for _, u := range c.unnamed.values[i] {
+			g.noteField(labelsOf(u), field.Name, field.IsEdge)
+		}
+	}
+	for _, u := range c.unlabeled {
+		for _, label := range labelsOf(u) {
+			g.noteLabeled(u, label)
+		}
+	}
+	return nil
 }
 
 // FieldsByType returns the names of the predicates of g.Fields, by the names of their types.
@@ -71,7 +115,7 @@ func (g *Graph) noteFieldsOfLabeled() error {
 		n := len(g.Predicates())
 		label, p := g.changes.labeled.keys[i/n], g.Predicates()[i%n]
 		if !results[i].Set.IsEmpty() || g.changes.sets(p, t.Frontier) {
-			g.NoteField([]string{label}, storedname.Name(p.Name.Name), p.IsUID())
+			g.noteField([]string{label}, storedname.Name(p.Name.Name), p.IsUID())
 		}
 	}
 	return nil

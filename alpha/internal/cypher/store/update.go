@@ -31,7 +31,7 @@ func (g *Graph) CreateNode(u graph.UID, labels []string, properties value.Value)
 		if v.IsNull() {
 			continue
 		}
-		g.NoteField(labels, keys[i], false)
+		g.noteField(labels, keys[i], false)
 		if err := g.setProperty(u, keys[i], v); err != nil {
 			return err
 		}
@@ -44,6 +44,8 @@ type Assignment struct {
 	Target value.Value
 	Key    string
 	Value  value.Value
+	// Labels contains the labels that the statement names for the target. It may be nil.
+	Labels []string
 }
 
 // Assign makes assignments in their order.
@@ -120,6 +122,7 @@ func (g *Graph) assign(a Assignment, exists map[nodeKey]bool) error {
 		exists[nodeKey{u, a.Key}] = !a.Value.IsNull()
 	}
 	if !a.Value.IsNull() {
+		g.noteWritten(u, a.Labels, a.Key, false)
 		return g.setProperty(u, a.Key, a.Value)
 	}
 	if !existed {
@@ -277,6 +280,7 @@ func (g *Graph) setLabel(u graph.UID, label string, adds bool) error {
 		return g.setType(u, storedname.Of(label), true)
 	}
 	g.Counters.LabelsRemoved++
+	g.changes.unlabeled = append(g.changes.unlabeled, u)
 	for _, name := range spellings([]string{label}) {
 		if err := g.setType(u, name, false); err != nil {
 			return err
