@@ -9,6 +9,9 @@ import (
 func (d *Deriver) deriveEdgeList(edges []graph.Edge) error {
 	subject := edges[0].Subject
 	key := d.dataKey(subject)
+	if err := d.markRevoked(key, edges); err != nil {
+		return err
+	}
 	for i := range edges {
 		switch e := &edges[i]; e.Op {
 		case graph.Delete:

@@ -105,7 +105,7 @@ func (s *Store) visitWrites(
 func replay(st *mvcc.State, uid graph.UID, commits []commit, visit func(ElementChange) error) error {
 	for i := len(commits) - 1; i >= 0; i-- {
 		c := &commits[i]
-		after := &committedList{state: st.Push(&c.Record, c.Ts, c.Ts), ts: c.Ts}
+		after := &committedList{state: st.Push(&c.Record, c.Ts, c.Ts), commit: c}
 		if err := eachElement(st, ElementChange{UID: uid, CommitTs: c.Ts, after: after}, c, visit); err != nil {
 			return err
 		}

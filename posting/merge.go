@@ -38,11 +38,12 @@ func (d *Deriver) merge(history *stampReader, edges []graph.Edge) error {
 	if err != nil {
 		return err
 	}
+	edges, derived := cutDerived(edges)
 	if edges, err = d.newestOfEach(edges); err != nil {
 		return err
 	}
 	if d.p.List {
-		return d.mergeList(history, key, recent, edges)
+		return d.mergeList(history, key, recent, edges, derived)
 	}
 	var won []graph.Edge
 	var overruled *graph.Edge // deletion of a value or edge that has lost, with the stamp of the winner

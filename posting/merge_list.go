@@ -21,7 +21,9 @@ func (w *ElementChange) Edges(p *schema.Predicate) ([]graph.Edge, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case !p.List || p.IsUID() || !w.Existed && (w.Exists || w.Element != record.Untagged):
+	case p.List && p.IsUID():
+		return w.withoutStandIn(e), nil
+	case !p.List || !w.Existed && (w.Exists || w.Element != record.Untagged):
 		return []graph.Edge{e}, nil
 	case !w.Existed:
 		return nil, nil // the deletion of a single value that did not exist
@@ -70,7 +72,7 @@ func deletedBy(p *schema.Predicate, v types.Value) []uint64 {
 // committedList is a list after a commit.
 type committedList struct {
 	state  *mvcc.State
-	ts     graph.Timestamp
+	commit *commit
 	former map[uint64]uint64 // ids of the values for which isFormer is true, by their identity; nil before the first call of find
 }
 
@@ -79,7 +81,7 @@ type committedList struct {
 func (l *committedList) find(p *schema.Predicate, identity uint64) (id uint64, payload []byte, err error) {
 	if l.former == nil {
 		l.former = map[uint64]uint64{}
-		l.state.Each(l.ts, func(e record.Element) bool {
+		l.state.Each(l.commit.Ts, func(e record.Element) bool {
 			var v record.Posting
 			if v, err = record.DecodePosting(e.ID, e.Payload); err == nil && v.Lang == "" && isFormer(p, &v) {
 				l.former[Identity(p, v.Value)] = e.ID
@@ -91,7 +93,7 @@ func (l *committedList) find(p *schema.Predicate, identity uint64) (id uint64, p
 	if !ok {
 		id = identity
 	}
-	if payload, ok = l.state.Find(id, l.ts); !ok || err != nil {
+	if payload, ok = l.state.Find(id, l.commit.Ts); !ok || err != nil {
 		return 0, nil, err
 	}
 	if v, err := record.DecodePosting(id, payload); err != nil || Identity(p, v.Value) != identity {
@@ -111,26 +113,31 @@ func idsOf(p *schema.Predicate, e *graph.Edge) []uint64 {
 	return deletedBy(p, e.Value)
 }
 
-// readListWrites returns the recent writes to a data key of the current predicate, in the form in which other sites receive them.
-func (d *Deriver) readListWrites(history *stampReader, key []byte, subject graph.UID, recent recentWrites) (listWrites, error) {
-	if len(recent) == 0 {
+// readListWrites returns the recent writes to a data key of the current predicate, in the form in which other sites receive them. Of a
+// list of edges, only the elements of merged are certain to be right.
+func (d *Deriver) readListWrites(history *stampReader, key []byte, merged []graph.Edge, recent recentWrites) (listWrites, error) {
+	if len(recent) == 0 || len(merged) == 0 {
 		return listWrites{}, nil
 	}
-	// The earlier content is needed only for values that were removed or replaced, and for replaced single edges.
+	// The earlier content is needed only for values that were removed or replaced, for replaced single edges, and for stand-ins.
 	removes := func(c commit) bool {
 		return c.Record.Complete || !d.p.IsUID() && (!c.Record.Deleted.IsEmpty() || c.stampOf(record.Untagged) >= 0)
 	}
+	since, needsState := history.since, slices.ContainsFunc(recent, removes)
+	if d.p.IsUID() && slices.ContainsFunc(recent, func(c commit) bool { return c.mayChangeStandIn(merged) }) {
+		since, needsState = recent[len(recent)-1].Ts-1, true // a tablet that has moved may lack the list as of history.since
+	}
 	st := mvcc.NewState(record.NewContent(nil), 0)
-	if slices.ContainsFunc(recent, removes) {
-		r := d.v.s.engine.ReaderAt(history.since)
+	if needsState {
+		r := d.v.s.engine.ReaderAt(since)
 		defer r.Close()
 		var err error
-		if st, err = d.v.s.stateAt(r, key, history.since); err != nil {
+		if st, err = d.v.s.stateAt(r, key, since); err != nil {
 			return nil, err
 		}
 	}
 	out := listWrites{}
-	return out, replay(st, subject, recent, func(w ElementChange) error {
+	return out, replay(st, merged[0].Subject, recent, func(w ElementChange) error {
 		if w.Stamp == (graph.Stamp{}) {
 			w.Stamp = graph.Stamp{Ts: w.CommitTs, Site: d.Site}
 		}
@@ -157,9 +164,9 @@ func (ws listWrites) last(p *schema.Predicate, e *graph.Edge) (last graph.Edge) 
 }
 
 // mergeList merges writes to a list predicate. It finds the last write of each element by replaying the recent commits, because they may
-// have been made under an earlier definition.
-func (d *Deriver) mergeList(history *stampReader, key []byte, recent recentWrites, edges []graph.Edge) error {
-	writes, err := d.readListWrites(history, key, edges[0].Subject, recent)
+// have been made under an earlier definition. derived contains results of StandInEdge.
+func (d *Deriver) mergeList(history *stampReader, key []byte, recent recentWrites, edges, derived []graph.Edge) error {
+	writes, err := d.readListWrites(history, key, edges, recent)
 	if err != nil {
 		return err
 	}
@@ -177,6 +184,11 @@ func (d *Deriver) mergeList(history *stampReader, key []byte, recent recentWrite
 			d.lost = append(d.lost, LostWrite{Edge: local, Won: e.Stamp})
 		}
 		won = append(won, e)
+	}
+	if len(derived) > 0 && d.p.IsUID() {
+		if won, err = d.withStandIns(key, won, derived); err != nil {
+			return err
+		}
 	}
 	switch {
 	case len(won) == 0:

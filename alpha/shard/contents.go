@@ -192,7 +192,7 @@ func writesOf(site graph.SiteID, p *schema.Predicate, w posting.ElementChange) (
 		return nil, err
 	}
 	var out []*pb.Change
-	needsStoredID := !w.Exists
+	needsStoredID := !w.Exists && !p.IsUID()
 	for _, e := range edges {
 		out = append(out, changeWithEdge(p, w.UID, w.CommitTs, e))
 		needsStoredID = needsStoredID && e.Op != graph.Set && uint64(e.Object) != w.Element

@@ -118,9 +118,13 @@ func isSameKind(a, b *schema.Predicate) bool {
 	return (a.Type == b.Type || a.Type.IsString() && b.Type.IsString()) && a.List == b.List && a.CRDT == b.CRDT
 }
 
-// isOf reports whether an edge has the given predicate, or its merge predicate.
+// isOf reports whether an edge has the given predicate, its merge predicate, or one of its companions.
 func isOf(p *schema.Predicate, e *pb.Edge) bool {
 	name := predicateOf(e)
+	if name == p.Name {
+		return true
+	}
+	name.Name, _ = schema.Accompanied(name.Name)
 	if of, ok := schema.MergedPredicate(name.Name); ok {
 		name.Name = of
 	}
@@ -187,20 +191,26 @@ func definitionOf(p *schema.Predicate) *pb.SchemaChange {
 	return &pb.SchemaChange{Namespace: uint64(p.Name.Namespace), Predicate: p.Name.Name, Definition: string(p.AppendText(nil))}
 }
 
-// definitionsOf returns the definitions of the predicates of edges.
+// definitionsOf returns the definitions of the predicates of edges, and of those to which companions belong.
 func definitionsOf(now schema.Snapshot, edges []*pb.Edge) (out []*pb.SchemaChange) {
 	seen := map[graph.Predicate]bool{}
+	add := func(name graph.Predicate) {
+		if seen[name] {
+			return
+		}
+		seen[name] = true
+		if p, ok := now.Predicate(name); ok {
+			out = append(out, definitionOf(p))
+		}
+	}
 	for _, e := range edges {
 		name := predicateOf(e)
 		if of, ok := schema.MergedPredicate(name.Name); ok { // its definition follows from that of the predicate with a CRDT
 			name.Name = of
 		}
-		if seen[name] {
-			continue
-		}
-		seen[name] = true
-		if p, ok := now.Predicate(name); ok {
-			out = append(out, definitionOf(p))
+		add(name)
+		if of, ok := schema.Accompanied(name.Name); ok {
+			add(graph.Predicate{Namespace: name.Namespace, Name: of})
 		}
 	}
 	return out

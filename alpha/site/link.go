@@ -253,6 +253,9 @@ const (
 	mergeTimeout     = 5 * time.Second
 )
 
+// maxSealedAttempts is the number of attempts after which a merge sets OmitsSeals. It is less than minMergeAttempts.
+const maxSealedAttempts = 4
+
 // merge merges the window that begins at after. If another transaction has written the same data in the meantime, it tries again.
 func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) error {
 	edges := make([]graph.Edge, 0, len(w.Edges)+1)
@@ -290,10 +293,11 @@ func (l *link) merge(ctx context.Context, w *pb.Window, after graph.Timestamp) e
 			written, startTs = out, ts
 			return out, err
 		}
-		options := txn.MergeOptions{Newest: newest, Claim: a.Failures > 0, SeenTs: graph.Timestamp(w.Has[uint32(l.id)])}
+		options := txn.MergeOptions{
+			Newest: newest, Claim: a.Failures > 0, OmitsSeals: a.Failures >= maxSealedAttempts, SeenTs: graph.Timestamp(w.Has[uint32(l.id)]),
+		}
 		lost, err := l.cfg.Txns.Merge(ctx, options, build)
 		if err == nil {
-			lost = l.restoreDisplaced(ctx, lost, options.SeenTs)
 			l.note(graph.Timestamp(w.Upto), max(len(written)-1, 0), len(lost))
 			l.conflicts.add(l.lg, l.own.Topology, lost)
 			l.requestResolution(l.own.Topology, lost)

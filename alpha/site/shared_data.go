@@ -152,7 +152,7 @@ func (d sharedData) groupDigest(ctx context.Context, r *pb.SiteDigestRequest) (*
 			}
 			_, isOmitted := slices.BinarySearch(r.Omitted, c.Uid)
 			h := hashOf(p, c.Uid, &e, r.Salt)
-			if isOmitted || values[h] || isOwnType(p, &e) {
+			if isOmitted || values[h] || isOwnType(p, &e) || schema.IsStandIn(e.Facets) { // each site derives its stand-ins
 				continue
 			}
 			if e.Object == 0 {

@@ -22,10 +22,7 @@ import (
 type cypherHistory struct {
 	relationships int               // number of relationships so far
 	ids           map[string]string // the elementId of each relationship, by its number
-	// contested has the edges of the pairs that have lost a relationship during a cut. Such an edge may be missing although the other side
-	// has added a relationship, or remain although the sides have together deleted all.
-	contested facts
-	lastJoin  time.Time // when the newest site has joined
+	lastJoin      time.Time         // when the newest site has joined
 }
 
 func inCypher(ctx context.Context) context.Context {
@@ -154,10 +151,6 @@ func (l *life) compareEdges(ctx context.Context, s *site, relationships facts) e
 	want := facts{}
 	for f := range relationships {
 		want[fact{f.uid, parallelPredicate, "", f.value}] = ""
-	}
-	for f := range l.contested {
-		delete(got, f)
-		delete(want, f)
 	}
 	if err := got.differ(want); err != nil {
 		return fmt.Errorf("the edges in DQL: %w", err)

@@ -227,9 +227,6 @@ func (l *life) claimRelationships(s *site, list []fact, deletes bool) bool {
 		if !l.claim(s, f.uid, parallelPredicate, false) || !l.claim(s, f.lang, parallelPredicate, deletes) {
 			return false
 		}
-		if deletes && l.cut != nil {
-			l.contested[fact{f.uid, parallelPredicate, "", f.value}] = ""
-		}
 	}
 	return true
 }
@@ -357,7 +354,6 @@ func (l *life) contend(a arguments) error {
 	if len(pair) == 0 || a.number(2) < 4 && a.number(3) < 4 {
 		return nil
 	}
-	l.contested[fact{start, parallelPredicate, "", end}] = ""
 	if err := l.check(); err != nil {
 		return err
 	}

@@ -79,7 +79,7 @@ func newLife(t *testing.T, dir string, isSecure bool) *life {
 
 // beginFirst starts the first site. launch is that of all simulations of this life.
 func (l *life) beginFirst(t *testing.T, launch func(*site)) {
-	l.cypherHistory = cypherHistory{ids: map[string]string{}, contested: facts{}}
+	l.cypherHistory = cypherHistory{ids: map[string]string{}}
 	l.simulation, l.model = &simulation{launch: launch}, &model{map[string]definition{}, facts{}}
 	if err := os.WriteFile(filepath.Join(l.baseDir, "password"), []byte(password), 0o600); err != nil {
 		t.Fatal(err)

@@ -26,7 +26,7 @@ func TestCypherAtDisconnectedSites(t *testing.T) {
 		w.cypher(w.a, "UNWIND range(1, 6) AS k CREATE (:N {k: k})")
 		w.awaitResult(`{ q(func: type(N)) { count(uid) } }`, `"count":6`, w.b)
 		w.checkStandInKeepsEdge()
-		w.checkStandInEndsWithNode()
+		w.checkStandInEndsWithPair()
 		w.checkEdgesAgainstValues()
 	})
 }
@@ -63,7 +63,7 @@ func (w twoSites) checkStandInKeepsEdge() {
 	w.net.heal()
 	w.awaitCell(all, "[5,6]")
 
-	w.net.setCut(w.a.id, w.b.id, true) // the stand-in of a later deletion wins
+	w.net.setCut(w.a.id, w.b.id, true) // a later deletion wins
 	w.cypher(w.b, "MATCH ()-[r:T {i: 5}]->() SET r.i = 4")
 	w.cypher(w.a, "MATCH ()-[r:T {i: 5}]->() DELETE r")
 	w.cypher(w.a, pair+"CREATE (a)-[:T {i: 7}]->(b)")
@@ -72,7 +72,7 @@ func (w twoSites) checkStandInKeepsEdge() {
 	w.awaitCell(all, "[6,7,8]")
 }
 
-func (w twoSites) checkStandInEndsWithNode() {
+func (w twoSites) checkStandInEndsWithPair() {
 	const count = "MATCH ()-[r:U]->() RETURN count(r)"
 	w.cypher(w.a, "MATCH (a {k: 3}), (b {k: 4}) CREATE (a)-[:U {i: 1}]->(b), (a)-[:U {i: 2}]->(b)")
 	w.awaitCell(count, "2")
@@ -81,7 +81,6 @@ func (w twoSites) checkStandInEndsWithNode() {
 	w.cypher(w.b, "MATCH ()-[r:U {i: 2}]->() DELETE r")
 	w.net.heal()
 	w.awaitCell(count, "0")
-	w.cypher(w.a, "MATCH (b {k: 4}) DELETE b")
 	w.awaitResult(`{ q(func: has(U)) { count(uid) } }`, `"count":0`, w.a, w.b)
 }
 

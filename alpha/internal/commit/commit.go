@@ -10,6 +10,7 @@ import (
 	"dragg/alpha/shard"
 	"dragg/cluster"
 	"dragg/graph"
+	"dragg/graph/mark"
 	"dragg/internal/fault"
 	"dragg/protos/pb"
 )
@@ -152,9 +153,16 @@ func (c *Committer) Async(startTs, leaseEnd graph.Timestamp, reads *pb.ReadSet) 
 	}
 }
 
-// CommitMerge commits writes that were committed before, at another site or in a backup. It returns the commit timestamp.
-func (c *Committer) CommitMerge(ctx context.Context, startTs graph.Timestamp, written peers.WriteSet) (graph.Timestamp, error) {
-	r := written.CommitRequest(startTs)
+// CommitMerge commits writes that were committed before, at another site or in a backup. It returns the commit timestamp. No
+// concurrent transaction can write the data of seals.
+func (c *Committer) CommitMerge(
+	ctx context.Context, startTs graph.Timestamp, written peers.WriteSet, seals mark.Set,
+) (graph.Timestamp, error) {
+	request := Request{StartTs: startTs}
+	if len(seals) > 0 {
+		request.Reads = &pb.ReadSet{StartTs: uint64(startTs), Seals: seals}
+	}
+	r := request.message(&written)
 	r.IgnoresSeals = true // frequent deletions could otherwise abort a large merge forever
 	reply, err := c.requestDecision(ctx, r)
 	if err != nil {

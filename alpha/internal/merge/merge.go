@@ -14,6 +14,7 @@ import (
 	"dragg/alpha/peers"
 	"dragg/alpha/shard"
 	"dragg/graph"
+	"dragg/graph/mark"
 	"dragg/internal/fault"
 	"dragg/internal/sleep"
 	"dragg/mutation"
@@ -41,6 +42,9 @@ type Options struct {
 	Newest graph.Timestamp // largest timestamp in the stamps of the edges
 	// Claim delays clients that write the same data, because the merge has conflicted with their writes before.
 	Claim bool
+	// OmitsSeals lets a merge that deletes relationships commit although clients keep writing others of the same start. A stand-in can
+	// then be missing or remain, until its pair is changed again.
+	OmitsSeals bool
 	// SeenTs is the timestamp up to which the sender of the edges has seen the commits of this site.
 	SeenTs graph.Timestamp
 }
@@ -79,8 +83,11 @@ func (m *Merger) Merge(ctx context.Context, o Options, build Edges) ([]posting.L
 		StartTs: start.Ts, MaxCommitTs: start.MaxCommitTs, Steps: [][]graph.Edge{edges}, Claim: o.Claim, SeenTs: o.SeenTs,
 	}
 	now, commitAll := m.Replica.Shard.State().Schema(), m.commitEdges
-	if slices.ContainsFunc(edges, func(e graph.Edge) bool { return crdt.MergedPredicate(now, e.Predicate) != nil }) {
-		commitAll = m.commitCRDTs
+	hasCRDTs := slices.ContainsFunc(edges, func(e graph.Edge) bool { return crdt.MergedPredicate(now, e.Predicate) != nil })
+	if paired := standInsOf(now, edges); hasCRDTs || len(paired) > 0 {
+		commitAll = func(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
+			return m.commitDerived(ctx, w, paired, o.OmitsSeals)
+		}
 	}
 	lost, commitTs, err := commitAll(ctx, w)
 	if err != nil {
@@ -118,27 +125,64 @@ func (m *Merger) CommitUniqueEdges(ctx context.Context, steps [][]graph.Edge) er
 	return err
 }
 
-// commitCRDTs commits edges of merge predicates, together with the changes that follow for the predicates with a CRDT.
-func (m *Merger) commitCRDTs(ctx context.Context, w shard.PrewriteRequest) ([]posting.LostWrite, graph.Timestamp, error) {
+// commitDerived commits edges together with the changes that follow from them for stand-ins, and for predicates with a CRDT.
+func (m *Merger) commitDerived(
+	ctx context.Context, w shard.PrewriteRequest, paired map[graph.Predicate]*standIns, omitsSeals bool,
+) ([]posting.LostWrite, graph.Timestamp, error) {
 	if err := m.Replica.Alterer.PermitValues(ctx, w.Steps); err != nil {
 		return nil, 0, err
 	}
-	written, err := writeInPieces(ctx, m.Replica.Peers, w)
-	var derived []graph.Edge
-	if err == nil {
-		if err = m.Replica.Peers.WaitReadIndex(ctx); err == nil { // the leader may have the changes earlier than this replica
-			reader := m.Replica.Peers.NewReader(w.MaxCommitTs, true, new(lookup.Scratch))
-			derived, err = crdt.Derive(ctx, m.Replica.Shard.State().Schema(), &reader, w.StartTs, w.Steps[0])
+	// A record loses its stamps if it is written twice, so the edges of a predicate with stand-ins wait for these.
+	var first, second []graph.Edge
+	for _, e := range w.Steps[0] {
+		if paired[e.Predicate] != nil {
+			second = append(second, e)
+		} else {
+			first = append(first, e)
 		}
 	}
-	if err == nil && len(derived) > 0 {
+	w.Steps = [][]graph.Edge{first}
+	written, err := writeInPieces(ctx, m.Replica.Peers, w)
+	var derived []graph.Edge
+	var seals mark.Set
+	if err == nil {
+		derived, seals, err = m.derive(ctx, w, paired)
+	}
+	if second = append(second, derived...); err == nil && len(second) > 0 {
+		slices.SortStableFunc(second, compareLists)
 		var more peers.WriteSet
-		w.Steps = [][]graph.Edge{derived}
+		w.Steps = [][]graph.Edge{second}
 		more, err = writeInPieces(ctx, m.Replica.Peers, w)
 		written.Add(more)
 		written.Lost = append(written.Lost, more.Lost...)
 	}
-	return m.decide(ctx, w.StartTs, written, err)
+	if omitsSeals {
+		seals = nil
+	}
+	return m.decide(ctx, w.StartTs, written, seals, err)
+}
+
+// derive returns the edges that follow from the pending changes of w, and the marks that must be sealed for them.
+func (m *Merger) derive(
+	ctx context.Context, w shard.PrewriteRequest, paired map[graph.Predicate]*standIns,
+) (edges []graph.Edge, seals mark.Set, err error) {
+	if err := m.Replica.Peers.WaitReadIndex(ctx); err != nil { // the leader may have the changes earlier than this replica
+		return nil, nil, err
+	}
+	before := m.Replica.Peers.NewReader(w.MaxCommitTs, false, new(lookup.Scratch))
+	after := m.Replica.Peers.NewReader(w.MaxCommitTs, true, new(lookup.Scratch))
+	if edges, err = crdt.Derive(ctx, m.Replica.Shard.State().Schema(), &after, w.StartTs, w.Steps[0]); err != nil {
+		return nil, nil, err
+	}
+	for _, s := range paired {
+		more, err := s.derive(ctx, w.StartTs, &before, &after, &seals)
+		if err != nil {
+			return nil, nil, err
+		}
+		edges = append(edges, more...)
+	}
+	seals.Compact()
+	return edges, seals, nil
 }
 
 // commitEdges commits edges as they are, without the checks and conversions of a mutation.
@@ -148,18 +192,18 @@ func (m *Merger) commitEdges(ctx context.Context, w shard.PrewriteRequest) ([]po
 	}
 	w.Final = true
 	written, err := writeInPieces(ctx, m.Replica.Peers, w)
-	return m.decide(ctx, w.StartTs, written, err)
+	return m.decide(ctx, w.StartTs, written, nil, err)
 }
 
 // decide commits a transaction, or aborts it if writing has failed with writeErr.
 func (m *Merger) decide(
-	ctx context.Context, startTs graph.Timestamp, written peers.WriteSet, writeErr error,
+	ctx context.Context, startTs graph.Timestamp, written peers.WriteSet, seals mark.Set, writeErr error,
 ) ([]posting.LostWrite, graph.Timestamp, error) {
 	if writeErr != nil {
 		m.Commits.AbortAfterFailure(startTs)
 		return nil, 0, writeErr
 	}
-	commitTs, err := m.Commits.CommitMerge(ctx, startTs, written)
+	commitTs, err := m.Commits.CommitMerge(ctx, startTs, written, seals)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -83,7 +83,7 @@ func (g *Graph) checkReadable(nodes []graph.UID) error {
 	return err
 }
 
-// deleteStandIns deletes the stand-ins at some nodes. One remains without a relationship if two sites have each deleted some of its pair.
+// deleteStandIns deletes the stand-ins at some nodes. One can remain without a relationship after a merge; see decision 29.
 func (g *Graph) deleteStandIns(nodes []graph.UID) error {
 	if !g.Writer.HasSites() {
 		return nil
