@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"dragg/alpha/alter"
+	"dragg/alpha/internal/cypher/index"
 	"dragg/cluster/wire"
 	"dragg/graph"
 	"dragg/graph/types"
@@ -78,7 +80,7 @@ func (x *Exchange) extendTypes(ctx context.Context, theirs []*schema.Type) error
 		return err
 	}
 	defer x.merging.Release(1)
-	for _, t := range theirs {
+	for _, t := range withWorkingIndexes(x.cfg.Shard.State().Schema(), theirs) {
 		err := x.cfg.Alterer.EditTypes(ctx, t.Namespace, func(now schema.Snapshot) (schema.Update, error) {
 			next := t.Clone()
 			if own, exists := now.Type(t.Name); exists {
@@ -95,6 +97,23 @@ func (x *Exchange) extendTypes(ctx context.Context, theirs []*schema.Type) error
 		}
 	}
 	return nil
+}
+
+// withWorkingIndexes returns the types of another site without the indexes of Cypher that would not work here. An existing predicate or
+// type receives no index of another site, so such a declaration would only keep users from creating the index.
+func withWorkingIndexes(own schema.Snapshot, theirs []*schema.Type) []*schema.Type {
+	out := make([]*schema.Type, len(theirs))
+	for i, t := range theirs {
+		out[i] = t.Clone()
+		out[i].Named = slices.DeleteFunc(out[i].Named, func(n schema.Named) bool {
+			state, _ := (&index.Index{Named: n, IsForRelationships: strings.HasSuffix(t.Name, storedname.EdgeSuffix)}).State(own)
+			return state == index.Failed || slices.ContainsFunc(theirs, func(other *schema.Type) bool {
+				old, exists := own.Type(other.Name)
+				return exists && slices.ContainsFunc(other.Named, n.Equal) && !slices.ContainsFunc(old.Named, n.Equal)
+			})
+		})
+	}
+	return out
 }
 
 // checkKinds returns an error if the predicate of an edge has another kind of data at the site that has sent it.

@@ -1,6 +1,7 @@
 package sitesim
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -28,6 +29,7 @@ func TestCypherAtDisconnectedSites(t *testing.T) {
 		w.checkStandInKeepsEdge()
 		w.checkStandInEndsWithPair()
 		w.checkEdgesAgainstValues()
+		w.checkIndexOfNewLabel()
 	})
 }
 
@@ -98,4 +100,23 @@ func (w twoSites) checkEdgesAgainstValues() {
 	w.cypher(w.a, "MATCH (a) WHERE a.owner IS NOT NULL SET a.ownerName = a.owner REMOVE a.owner")
 	w.define(w.a, "owner: [uid] @reverse .")
 	w.awaitCell("MATCH (a)-[:owner]->(b) RETURN [a.ownerName, b.k]", `["Ann",6]`)
+}
+
+// checkIndexOfNewLabel checks that an index arrives with a new type only if it works there. Otherwise that site can create it.
+func (w twoSites) checkIndexOfNewLabel() {
+	const words = "CREATE FULLTEXT INDEX words IF NOT EXISTS FOR (n:Note) ON EACH [n.body]"
+	w.cypher(w.a, "CREATE (:Memo {body: 'cats'})")
+	w.awaitPassed(w.a, w.b)
+	w.cypher(w.a, words)
+	w.cypher(w.a, "CREATE FULLTEXT INDEX both FOR (n:Memo|Letter) ON EACH [n.subject]")
+	w.cypher(w.a, "CREATE FULLTEXT INDEX titles FOR (n:Book|Film) ON EACH [n.title]")
+	w.cypher(w.a, "CREATE (:Note {body: 'dogs'}), (:Film {title: 'Birds'})")
+	w.awaitPassed(w.a, w.b)
+	rows, err := w.askCypher(w.Context(), w.b, "SHOW FULLTEXT INDEXES YIELD name, labelsOrTypes", nil)
+	if got := fmt.Sprint(rows); err != nil || got != `[["subject(term)" null] ["titles" ["Book","Film"]]]` {
+		w.Errorf("the other site has the indexes %s, %v", got, err)
+	}
+	w.cypher(w.b, words)
+	w.awaitCell("CALL db.index.fulltext.queryNodes('words', 'dogs') YIELD node RETURN node.body", `"dogs"`)
+	w.awaitCell("CALL db.index.fulltext.queryNodes('titles', 'birds') YIELD node RETURN node.title", `"Birds"`)
 }
