@@ -20,7 +20,15 @@ const fewCandidates = 32
 // It first reads only the beginning of each list of an index. One rare value, such as an address, thus saves the long list of a frequent
 // one, such as a tenant. Without a complete index, it returns all graph nodes of the type.
 func (r boundRule) search(ctx context.Context, from Reader, wanted [][]types.Value) (uidset.Set, error) {
-	found, rest, err := r.intersectLists(ctx, from, wanted, func(t tok.Tokenizer) bool { return !t.Lossy() }, fewCandidates+1)
+	isExact := func(t tok.Tokenizer) bool { return !t.Lossy() }
+	if p := r.defs[0]; len(r.defs) == 1 && len(wanted) > 0 && hasIndex(p, isExact) { // one task suffices, because nothing is intersected
+		t := eqTask(p.Name, wanted[0][0].Text())
+		for _, values := range wanted[1:] {
+			t.Func.Args = append(t.Func.Args, values[0].Text())
+		}
+		return readSet(ctx, from, t)
+	}
+	found, rest, err := r.intersectLists(ctx, from, wanted, isExact, fewCandidates+1)
 	if err != nil || len(rest) == 0 {
 		return found, err
 	}
@@ -28,11 +36,20 @@ func (r boundRule) search(ctx context.Context, from Reader, wanted [][]types.Val
 	if err != nil || len(rest) == 0 {
 		return uidset.Or(found, more), err
 	}
-	res, err := from.Read(ctx, []task.Task{r.members()})
+	return readSet(ctx, from, r.members())
+}
+
+func readSet(ctx context.Context, from Reader, t task.Task) (uidset.Set, error) {
+	res, err := from.Read(ctx, []task.Task{t})
 	if err != nil {
 		return uidset.Set{}, err
 	}
 	return res[0].Set, nil
+}
+
+// hasIndex reports whether a predicate has a complete index with an accepted tokenizer.
+func hasIndex(p *schema.Predicate, accepts func(tok.Tokenizer) bool) bool {
+	return slices.ContainsFunc(p.Index, func(t tok.Tokenizer) bool { return accepts(t) && p.IsBuilt(t) })
 }
 
 // intersectLists reads the first graph nodes with each value from the accepted indexes and from reverse edges; first is 0 for all. found
@@ -47,7 +64,7 @@ func (r boundRule) intersectLists(
 	var batch []task.Task
 	indexes := map[list]int{} // in batch
 	for k, p := range r.defs {
-		if !p.Reverse && !slices.ContainsFunc(p.Index, func(t tok.Tokenizer) bool { return accepts(t) && p.IsBuilt(t) }) {
+		if !p.Reverse && !hasIndex(p, accepts) {
 			continue
 		}
 		for _, values := range wanted {

@@ -18,7 +18,7 @@ func (d *Deriver) deriveEdgeList(edges []graph.Edge) error {
 			d.removeEdge(key, subject, e.Object)
 		case graph.DeleteAll:
 			// Delete the edges of the snapshot one by one, so that edges that a concurrent transaction adds remain.
-			l, err := d.v.List(key)
+			l, err := d.v.ListIfStored(key)
 			if err != nil {
 				return err
 			}
@@ -70,7 +70,7 @@ func (d *Deriver) deriveSingleEdge(edges []graph.Edge) error {
 	var old List
 	if readsOld {
 		var err error
-		if old, err = d.v.List(key); err != nil {
+		if old, err = d.v.ListIfStored(key); err != nil {
 			return err
 		}
 		for i := range edges {

@@ -50,7 +50,7 @@ func (d *Deriver) deriveScalar(edges []graph.Edge) error {
 	}
 	var old []record.Posting
 	if readsOld {
-		l, err := d.v.List(key)
+		l, err := d.v.ListIfStored(key)
 		if err != nil {
 			return err
 		}

@@ -61,7 +61,7 @@ type valueList struct {
 
 // readValueList reads the values of a data key of the current predicate.
 func (d *Deriver) readValueList(key []byte) (valueList, error) {
-	l, err := d.v.List(key)
+	l, err := d.v.ListIfStored(key)
 	if err != nil {
 		return valueList{}, err
 	}

@@ -18,6 +18,7 @@ type View struct {
 	hits       int
 	ready      func() error // function of DeferReads, which the first read of the store calls; nil if there is none
 	batch      *Batch       // reused by calls of Batch
+	absent     absentKeys
 }
 
 // View returns a view at readTs. Every commit at or below readTs must have been flushed. ownChanges may be nil.

@@ -51,7 +51,7 @@ func (p Tablet) index(accept func(tok.Tokenizer) bool) tok.Tokenizer {
 // indexList returns the graph nodes that have a value with the given token.
 func (r *runner) indexList(p Tablet, k tok.Tokenizer, lang, token string) (posting.List, error) {
 	r.key = keys.AppendIndex(r.key[:0], p.Incarnation, k.ID(), lang, token)
-	l, err := r.view.List(r.key)
+	l, err := r.view.ListIfStored(r.key)
 	if err != nil {
 		return posting.List{}, fmt.Errorf("read index %s of %s: %w", k.Name(), p.Name, err)
 	}

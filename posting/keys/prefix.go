@@ -59,6 +59,9 @@ func RangePrefix(key []byte) []byte {
 	return nil
 }
 
+// KindPrefixOf returns the common prefix of all keys with the same incarnation and kind as key. It shares the memory of the key.
+func KindPrefixOf(key []byte) []byte { return key[:headerLen] }
+
 // PrefixEnd returns the smallest key above all keys with the given prefix, so that [prefix, PrefixEnd(prefix)) is the range of
 // the prefix. It returns nil if there is no such key. Scans interpret nil as the end of the store.
 func PrefixEnd(prefix []byte) []byte {
