@@ -37,7 +37,8 @@ type Config struct {
 	Database Database
 	Mapping  *Mapping
 	Logger   *slog.Logger
-	// Progress receives the changes that the adapter will make to the database, and a line per second during the first copy.
+	// Progress receives the changes that the adapter will make to the database, and a line per second during the first copy. It also
+	// receives a line if a function waits for the running adapter. It may be nil.
 	Progress io.Writer
 	// Metrics registers the metrics of Run. It may be nil.
 	Metrics Registry
@@ -89,7 +90,7 @@ var (
 )
 
 // Run exchanges transactions until ctx ends. It returns an error if it cannot start, for example because the mapping does not fit the
-// database. After a temporary error, it tries again.
+// database. After a temporary error, it tries again. When ctx ends, it records the stop in the graph.
 func Run(ctx context.Context, c Config) error {
 	m := &meter{}
 	if c.Metrics != nil {
@@ -98,9 +99,18 @@ func Run(ctx context.Context, c Config) error {
 		}
 	}
 	hasRun, isCopying := false, false // rows have arrived, so an internal error does not come from wrong settings of the database
+	var prepared *Bridge              // the last one that had a node in the graph
+	defer func() {
+		if prepared != nil && ctx.Err() != nil {
+			prepared.stateStore.recordStop(ctx)
+		}
+	}()
 	for {
 		b := newBridge(c, m)
 		err := b.starter.start(ctx)
+		if b.state.isPrepared {
+			prepared = b
+		}
 		if err == nil {
 			if err = b.exchange(ctx); !errors.Is(err, errNewVersion) && !errors.Is(err, errOtherMark) {
 				return err

@@ -16,10 +16,12 @@ import (
 func Remove(ctx context.Context, c Config) (changes []string, err error) {
 	name := c.Mapping.Name
 	if c.Client != nil {
-		if _, err := call(ctx, c.Client, name, &request{}, 3*time.Second); err == nil {
-			return nil, fmt.Errorf("adapter %s is running: stop it first", name)
-		} else if !errors.Is(err, ErrNotRunning) {
+		adapter := newCaller(c)
+		adapter.timeout = 3 * time.Second
+		if isRunning, err := adapter.isRunning(ctx); err != nil {
 			return nil, err
+		} else if isRunning {
+			return nil, fmt.Errorf("adapter %s is running: stop it first", name)
 		}
 	}
 	if c.Client == nil {
@@ -55,7 +57,7 @@ func Remove(ctx context.Context, c Config) (changes []string, err error) {
 		}
 	}
 	if err := deleteValues(ctx, c.Client, []string{s.UID}, namePredicate, positionPredicate, timePredicate, writtenPredicate, errorPredicate,
-		ownPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate); err != nil {
+		ownPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate, stoppedPredicate); err != nil {
 		return changes, err
 	}
 	return append(changes, "delete the state of adapter "+name+" in the graph"), nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -120,9 +121,37 @@ var ErrNotRunning = errors.New("the adapter does not respond: start it with drag
 // stoppedAfter is the time without a write to the graph after which an adapter counts as stopped.
 const stoppedAfter = time.Minute
 
-// call sends a request to a running adapter, and returns its response. It gives up if the adapter neither responds nor writes for a time,
-// or shows an error.
-func call(ctx context.Context, client Client, name string, r *request, timeout time.Duration) (out response, err error) {
+// announceAfter is the time after which a caller reports that it waits. A running adapter looks for requests once per second.
+const announceAfter = 2 * time.Second
+
+// caller sends requests to a running adapter.
+type caller struct {
+	client   Client
+	name     string
+	timeout  time.Duration
+	progress io.Writer // nil if there is none, or if the caller has reported a wait
+}
+
+func newCaller(c Config) *caller {
+	return &caller{client: c.Client, name: c.Mapping.Name, timeout: callTimeout, progress: c.Progress}
+}
+
+// isRunning reports whether the adapter responds. It does not wait for an adapter that has recorded its stop.
+func (c *caller) isRunning(ctx context.Context) (bool, error) {
+	s, err := readState(ctx, c.client, c.name)
+	if err != nil || s.isStopped() {
+		return false, err
+	}
+	if _, err = c.call(ctx, &request{}); errors.Is(err, ErrNotRunning) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// call sends a request, and returns its response. It gives up if the adapter neither responds nor writes for a time, or shows an error.
+// It also waits for an adapter that has just stopped, because a script may have restarted it.
+func (c *caller) call(ctx context.Context, r *request) (out response, err error) {
+	client, name, timeout := c.client, c.name, c.timeout
 	s, err := readState(ctx, client, name)
 	if err != nil {
 		return out, err
@@ -161,6 +190,10 @@ func call(ctx context.Context, client Client, name string, r *request, timeout t
 		if len(found.S) > 0 && found.S[0].Error == "" && !found.S[0].Written.Equal(last) {
 			last, active = found.S[0].Written, time.Now()
 		}
+		if c.progress != nil && time.Since(active) >= announceAfter {
+			_, _ = fmt.Fprintf(c.progress, "Waiting up to %v for a response of adapter %s, which may have stopped.\n", timeout, name)
+			c.progress = nil
+		}
 		if err := sleep.For(ctx, workInterval); err != nil {
 			return out, err
 		}
@@ -189,6 +222,11 @@ func deleteValues(ctx context.Context, client Client, nodes []string, predicates
 
 // Retry makes a running adapter try again all rows that it has set aside.
 func Retry(ctx context.Context, client Client, name string) error {
-	_, err := call(ctx, client, name, &request{Retry: true}, callTimeout)
+	return RetryWith(ctx, Config{Client: client, Mapping: &Mapping{Name: name}})
+}
+
+// RetryWith is like Retry, but reports a wait to c.Progress.
+func RetryWith(ctx context.Context, c Config) error {
+	_, err := newCaller(c).call(ctx, &request{Retry: true})
 	return err
 }

@@ -108,6 +108,7 @@ func (m *Mapping) schemaText(present *graphSchema) string {
 	predicate(positionPredicate, "string", "")
 	predicate(timePredicate, "datetime", "")
 	predicate(writtenPredicate, "datetime", "")
+	predicate(stoppedPredicate, "datetime", "")
 	predicate(ownPredicate, "bool", "")
 	predicate(refusalOfPredicate, "string", "@index(exact)")
 	predicate(requestOfPredicate, "string", "@index(exact)")

@@ -125,6 +125,11 @@ func (sa *starter) start(ctx context.Context) error {
 	if err := sa.prepare(ctx); err != nil {
 		return err
 	}
+	if stored.isStopped() { // the next write may be far away
+		if err := sa.stateStore.commit(ctx, &mutation{}, 0); err != nil {
+			return err
+		}
+	}
 	versions, err := sa.versions(ctx)
 	if err != nil {
 		return err

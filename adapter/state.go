@@ -9,6 +9,7 @@ import (
 
 	"dragg/graph"
 	"dragg/internal/fault"
+	"dragg/internal/retry"
 	"dragg/internal/sleep"
 	"dragg/protos/pb"
 )
@@ -20,6 +21,9 @@ const (
 	timePredicate     = "adapter.time"     // time of the last of these transactions
 	writtenPredicate  = "adapter.written"  // written by each transaction of the adapter, which recognizes its transactions by this
 	errorPredicate    = "adapter.error"
+	// stoppedPredicate is the value of writtenPredicate at the last clean stop. Any later write thus ends the stop, also one of a release
+	// that does not know this predicate.
+	stoppedPredicate = "adapter.stopped"
 	// ownPredicate is "true" if the graph had no rows before the first copy. The adapter may then delete rows that are not in the database.
 	ownPredicate       = "adapter.own_rows"
 	echoedPredicate    = "adapter.echoed"  // mark of the adapter's last transaction in the database, up to the position
@@ -84,17 +88,21 @@ type partial struct {
 // storedState is the node of an adapter, as a query returns it.
 type storedState struct {
 	UID, Name, Position, Error      string
-	Time, Written                   time.Time
+	Time, Written, Stopped          time.Time
 	Own                             bool
 	Echoed, Partial, Doubts, Tables string
 }
+
+// isStopped reports whether the adapter has recorded a clean stop, and has not run since.
+func (s *storedState) isStopped() bool { return !s.Stopped.IsZero() && s.Stopped.Equal(s.Written) }
 
 // readStates returns the nodes of all adapters.
 func readStates(ctx context.Context, client Client) ([]storedState, error) {
 	var found struct{ Q []storedState }
 	err := (&reader{client: client}).query(ctx, fmt.Sprintf(`{ q(func: has(%s)) { uid name: %[1]s position: %s error: %s time: %s
-		written: %s own: %s echoed: %s partial: %s doubts: %s tables: %s } }`, namePredicate, positionPredicate, errorPredicate, timePredicate,
-		writtenPredicate, ownPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate), &found)
+		written: %s own: %s echoed: %s partial: %s doubts: %s tables: %s stopped: %s } }`, namePredicate, positionPredicate, errorPredicate,
+		timePredicate, writtenPredicate, ownPredicate, echoedPredicate, partialPredicate, toComparePredicate, tablesPredicate,
+		stoppedPredicate), &found)
 	return found.Q, err
 }
 
@@ -192,6 +200,23 @@ func (st *stateStore) showError(ctx context.Context, err error) {
 	}
 	if st.commitOnce(ctx, m, 0) == nil {
 		st.state.isFailing = err != nil
+	}
+}
+
+// recordStopTimeout is the time by which a graph that does not respond delays the stop of an adapter.
+const recordStopTimeout = 2 * time.Second
+
+// recordStop stores that the adapter has stopped. ctx may have ended.
+func (st *stateStore) recordStop(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordStopTimeout)
+	defer cancel()
+	policy := retry.Policy{Delay: time.Millisecond, If: retry.Classes(fault.Aborted)} // the interrupted transaction may still commit
+	if err := policy.Do(ctx, func(*retry.Attempt) error {
+		m := &mutation{}
+		m.value(st.state.uid, stoppedPredicate, st.addWritten(m))
+		return st.commitWritten(ctx, m, 0)
+	}); err != nil {
+		st.cfg.Logger.Warn("recording the stop in the graph failed", "err", err)
 	}
 }
 

@@ -17,6 +17,8 @@ type Status struct {
 	Time     time.Time `json:"time,omitzero"`      // of the last change that the graph has received
 	Written  time.Time `json:"written,omitzero"`   // when the adapter last wrote to the graph
 	Error    string    `json:"error,omitempty"`
+	// IsStopped is set if the adapter has recorded a clean stop. An adapter that was killed has not.
+	IsStopped bool `json:"stopped,omitempty"`
 	// SetAside contains the rows that one side has refused, the oldest first.
 	SetAside []Refusal `json:"set_aside,omitempty"`
 	// Reloading contains the tables whose rows the adapter is comparing and copying.
@@ -30,6 +32,8 @@ func (s *Status) State() string {
 	switch {
 	case s.Error != "":
 		return s.Error
+	case s.IsStopped:
+		return "stopped"
 	case s.Position == "":
 		return "copying"
 	case time.Since(s.Written) > stoppedAfter:
@@ -46,7 +50,7 @@ func Statuses(ctx context.Context, client Client) ([]Status, error) {
 	}
 	out := []Status{}
 	for _, s := range states {
-		is := Status{Name: s.Name, Position: s.Position, Time: s.Time, Written: s.Written, Error: s.Error}
+		is := Status{Name: s.Name, Position: s.Position, Time: s.Time, Written: s.Written, Error: s.Error, IsStopped: s.isStopped()}
 		var rowsToCompare storedComparisons
 		var tables map[string]*copiedTable
 		if err := errors.Join(decode(toComparePredicate, s.Doubts, &rowsToCompare), decode(tablesPredicate, s.Tables, &tables)); err != nil {

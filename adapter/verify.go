@@ -48,7 +48,7 @@ type Verification struct {
 // meantime, because the running adapter confirms each difference. With repair, it makes the graph equal to the database, and gives up the
 // changes of the graph that the database has refused. Verify changes no row of the database, which must be a Scanner.
 func Verify(ctx context.Context, c Config, repair bool, report func(Difference)) (Verification, error) {
-	v := &verifier{Bridge: newBridge(c, &meter{}), repair: repair, report: report}
+	v := &verifier{Bridge: newBridge(c, &meter{}), adapter: newCaller(c), repair: repair, report: report}
 	stored, _, err := v.starter.examine(ctx)
 	switch {
 	case err != nil:
@@ -58,8 +58,7 @@ func Verify(ctx context.Context, c Config, repair bool, report func(Difference))
 	case stored.Position == "":
 		return v.result, errors.New("the first copy is not complete: run dragg adapter run first")
 	}
-	_, err = call(ctx, c.Client, c.Mapping.Name, &request{}, callTimeout)
-	if v.result.IsStopped = errors.Is(err, ErrNotRunning); err != nil && (repair || !v.result.IsStopped) {
+	if err := v.findAdapter(ctx); err != nil {
 		return v.result, err
 	}
 	for _, name := range v.mapping.names() {
@@ -89,10 +88,23 @@ func Verify(ctx context.Context, c Config, repair bool, report func(Difference))
 // verifier has the state of Verify.
 type verifier struct {
 	*Bridge
+	adapter  *caller
 	repair   bool
 	report   func(Difference)
 	result   Verification
 	repaired []rowID
+}
+
+// findAdapter sets result.IsStopped. For a repair, a stopped adapter is an error.
+func (v *verifier) findAdapter(ctx context.Context) error {
+	if v.repair {
+		_, err := v.adapter.call(ctx, &request{})
+		v.result.IsStopped = errors.Is(err, ErrNotRunning)
+		return err
+	}
+	isRunning, err := v.adapter.isRunning(ctx)
+	v.result.IsStopped = err == nil && !isRunning
+	return err
 }
 
 // maxAttempts is the number of times that Verify compares a row that clients are changing.
@@ -104,7 +116,7 @@ func (v *verifier) compare(ctx context.Context, ids []rowID, repair bool) (found
 		if err := sleep.For(ctx, time.Duration(attempt)*workInterval); err != nil {
 			return nil, nil, err
 		}
-		r, err := call(ctx, v.cfg.Client, v.mapping.Name, &request{Rows: ids, Repair: repair}, callTimeout)
+		r, err := v.adapter.call(ctx, &request{Rows: ids, Repair: repair})
 		if err != nil {
 			return nil, nil, err
 		}

@@ -277,17 +277,29 @@ func (st *stateStore) commit(ctx context.Context, m *mutation, startTs uint64) e
 }
 
 func (st *stateStore) commitOnce(ctx context.Context, m *mutation, startTs uint64) error {
+	st.addWritten(m)
+	return st.commitWritten(ctx, m, startTs)
+}
+
+// addWritten adds the next value of writtenPredicate to a mutation, and returns that value.
+func (st *stateStore) addWritten(m *mutation) string {
 	s := st.state
 	now := time.Now().Round(0)
 	if s.written = s.written.Add(time.Nanosecond); now.After(s.written) {
 		s.written = now
 	}
-	m.value(s.uid, writtenPredicate, s.written.UTC().Format(time.RFC3339Nano))
+	text := s.written.UTC().Format(time.RFC3339Nano)
+	m.value(s.uid, writtenPredicate, text)
+	return text
+}
+
+// commitWritten commits a mutation that addWritten has completed.
+func (st *stateStore) commitWritten(ctx context.Context, m *mutation, startTs uint64) error {
 	resp, err := st.cfg.Client.Query(ctx, &api.Request{
 		StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true,
 	})
 	if err == nil {
-		s.committed = graph.Timestamp(resp.GetTxn().GetCommitTs())
+		st.state.committed = graph.Timestamp(resp.GetTxn().GetCommitTs())
 	}
 	return err
 }

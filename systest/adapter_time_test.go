@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -142,16 +143,21 @@ func newTimeTest(t *testing.T) *timeTest {
 	return &timeTest{T: t, connection: connection, client: graphClient{api.NewDgraphClient(connection)}}
 }
 
+// config returns the configuration of the adapter.
+func (t *timeTest) config() adapter.Config {
+	tables, _ := t.db.Tables(t.Context())
+	m, _ := adapter.Propose("notes", "test", tables)
+	return adapter.Config{
+		Client: t.client, Changes: pb.NewChangeStreamClient(t.connection), Database: &t.db, Mapping: m,
+		Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
+	}
+}
+
 // run runs the adapter for a time.
 func (t *timeTest) run(d time.Duration) {
 	ctx, stop := context.WithTimeout(t.Context(), d)
 	defer stop()
-	tables, _ := t.db.Tables(ctx)
-	m, _ := adapter.Propose("notes", "test", tables)
-	if err := adapter.Run(ctx, adapter.Config{
-		Client: t.client, Changes: pb.NewChangeStreamClient(t.connection), Database: &t.db, Mapping: m,
-		Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
-	}); err != nil && ctx.Err() == nil {
+	if err := adapter.Run(ctx, t.config()); err != nil && ctx.Err() == nil {
 		t.Error(err)
 	}
 }
@@ -177,6 +183,38 @@ func TestAdapterStoppedForLong(t *testing.T) {
 		time.Sleep(10 * time.Minute)
 		a.run(10 * time.Second)
 		a.db.wantRows(t, 1)
+	})
+}
+
+// The status shows a clean stop and the next start immediately. A command that needs the adapter reports that it waits, and another one
+// does not wait.
+func TestAdapterRecordsItsStop(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newTimeTest(t)
+		wantState := func(want string) {
+			t.Helper()
+			if all, err := adapter.Statuses(t.Context(), a.client); err != nil || len(all) != 1 || all[0].State() != want {
+				t.Errorf("got %+v, %v, want %s", all, err, want)
+			}
+		}
+		for range 2 {
+			var running sync.WaitGroup
+			running.Go(func() { a.run(2 * time.Second) })
+			time.Sleep(time.Second)
+			wantState("running")
+			running.Wait()
+			wantState("stopped")
+		}
+		var printed strings.Builder
+		c := a.config()
+		c.Progress = &printed
+		const want = "Waiting up to 25s for a response of adapter notes, which may have stopped.\n"
+		if err := adapter.RetryWith(t.Context(), c); !errors.Is(err, adapter.ErrNotRunning) || printed.String() != want {
+			t.Errorf("the retry returns %v, and prints %q", err, &printed)
+		}
+		if _, err := adapter.Remove(t.Context(), c); err != nil || printed.String() != want {
+			t.Errorf("the removal returns %v, and prints %q", err, &printed)
+		}
 	})
 }
 

@@ -105,11 +105,12 @@ func (p *Pair) Start() {
 			p.t.FailNow() // the cleanup reports the error
 		default:
 		}
-		return p.Status().Position != ""
+		s := p.Status()
+		return s.Position != "" && !s.IsStopped
 	})
 }
 
-// Stop interrupts the adapter wherever it is, as the end of its process would.
+// Stop interrupts the adapter wherever it is, as Ctrl-C would.
 func (p *Pair) Stop() {
 	if p.stop != nil {
 		p.stop()

@@ -122,6 +122,7 @@ func verifyAdapter() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAdapter(cmd.Context(), at, args[0], false, func(c adapter.Config) error {
 				out := cmd.OutOrStdout()
+				c.Progress = cmd.ErrOrStderr()
 				v, err := adapter.Verify(cmd.Context(), c, repair, func(d adapter.Difference) {
 					fmt.Fprintf(out, "table %s, row %.200q: %s\n", d.Table, d.Key, d)
 				})
@@ -165,6 +166,7 @@ func removeAdapter() *cobra.Command {
 			"changes the database.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			remove := func(c adapter.Config) error {
+				c.Progress = cmd.ErrOrStderr()
 				changes, err := adapter.Remove(cmd.Context(), c)
 				if err == nil || len(changes) > 0 {
 					printChanges(cmd, "Done:", "There is nothing to remove.", changes)

@@ -95,7 +95,8 @@ func retryAdapter() *cobra.Command {
 		Long: "Make the running adapter try again all rows that it has set aside, with their present values. The command fails if some remain.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAdapter(cmd.Context(), at, args[0], false, func(c adapter.Config) error {
-				if err := adapter.Retry(cmd.Context(), c.Client, c.Mapping.Name); err != nil {
+				c.Progress = cmd.ErrOrStderr()
+				if err := adapter.RetryWith(cmd.Context(), c); err != nil {
 					return err
 				}
 				s, err := adapterNamed(cmd.Context(), c.Client, c.Mapping.Name)
