@@ -38,7 +38,7 @@ type Config struct {
 	Mapping  *Mapping
 	Logger   *slog.Logger
 	// Progress receives the changes that the adapter will make to the database, and a line per second during the first copy. It also
-	// receives a line if a function waits for the running adapter. It may be nil.
+	// receives a line if a function waits for the running adapter, and the warnings of Remove. It may be nil.
 	Progress io.Writer
 	// Metrics registers the metrics of Run. It may be nil.
 	Metrics Registry

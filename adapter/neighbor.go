@@ -21,7 +21,7 @@ func (sd *sides) neighborOf(ctx context.Context, t *TableMapping) (string, error
 			return "", err
 		}
 		for _, other := range tables {
-			if other.hasKey(t.Key + t.Edge) {
+			if _, key := other.identity(); key == t.Key+t.Edge {
 				return s.Name, nil
 			}
 		}
@@ -29,15 +29,15 @@ func (sd *sides) neighborOf(ctx context.Context, t *TableMapping) (string, error
 	return "", nil
 }
 
-// hasKey reports whether a predicate identifies the rows of the table. See TableMapping.shape.
-func (t *copiedTable) hasKey(predicate string) bool {
+// identity returns the type of the table's nodes, and the predicate that identifies its rows. See TableMapping.shape.
+func (t *copiedTable) identity() (typ, key string) {
 	for _, shape := range t.Columns {
 		words := strings.Split(shape, " ") // type, list, predicate of the column, "key", type of the node, predicate of the key
-		if len(words) > 5 && words[3] == "key" && words[5] == predicate {
-			return true
+		if len(words) > 5 && words[3] == "key" {
+			return words[4], words[5]
 		}
 	}
-	return false
+	return "", ""
 }
 
 // mayDeleteUnnamed reports whether the adapter may delete nodes of a table whose keys the database has not named, as for TRUNCATE. If the

@@ -13,6 +13,8 @@ import (
 // Remove undoes the changes of a stopped adapter to the database, and deletes its state in the graph. Both sides keep their rows. It
 // leaves the database alone if an adapter of another graph has the same name there. If c.Client is nil, it leaves the graph alone, and
 // undoes the changes of any adapter with this name. It returns what it has changed, also together with an error.
+//
+// If the adapter has not passed on some changes, Remove prints a warning to c.Progress, and continues.
 func Remove(ctx context.Context, c Config) (changes []string, err error) {
 	name := c.Mapping.Name
 	if c.Client != nil {
@@ -35,7 +37,14 @@ func Remove(ctx context.Context, c Config) (changes []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if changes, err = removeFromDatabase(ctx, c.Database, owner{s.UID, cluster}.check); err != nil || s.UID == "" {
+	checkOwner := func(mark string) error {
+		foreign := owner{s.UID, cluster}.check(mark)
+		if foreign == nil && s.Position != "" && c.Progress != nil {
+			warnOfBacklog(ctx, c, mark)
+		}
+		return foreign
+	}
+	if changes, err = removeFromDatabase(ctx, c.Database, checkOwner); err != nil || s.UID == "" {
 		return changes, err
 	}
 	_, err = c.Changes.Confirm(ctx, &pb.ConfirmRequest{Follower: followerOf(name), Remove: true})

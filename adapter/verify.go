@@ -18,10 +18,15 @@ type Difference struct {
 	// Only is the side that has the row, "database" or "graph", or "" if both have it.
 	Only    string   `json:"only,omitempty"`
 	Columns []string `json:"columns,omitempty"` // that differ
+	// IsKeyless is set for a node that has the type of the table, but no key. Key is then its uid.
+	IsKeyless bool `json:"keyless,omitempty"`
 }
 
 // String describes the difference, without its table and key.
 func (d Difference) String() string {
+	if d.IsKeyless {
+		return "only in the graph, without a key"
+	}
 	if d.Only != "" {
 		return "only in the " + d.Only
 	}
@@ -40,6 +45,8 @@ type Verification struct {
 	Differences int `json:"differences"` // number of rows that differed
 	Remaining   int `json:"remaining"`   // number of those that still differ
 	Busy        int `json:"busy"`        // number of rows that clients changed during each attempt to compare them
+	// Keyless is the number of remaining differences that are nodes without a key. A repair keeps these nodes.
+	Keyless int `json:"keyless,omitempty"`
 	// IsStopped is set if the adapter did not respond. The differences then include the changes that wait for it.
 	IsStopped bool `json:"stopped,omitempty"`
 }
@@ -80,6 +87,11 @@ func Verify(ctx context.Context, c Config, repair bool, report func(Difference))
 	for part := range slices.Chunk(v.repaired, maxScanKeys) {
 		if err := v.checkRepaired(ctx, part); err != nil {
 			return v.result, err
+		}
+	}
+	for _, name := range v.mapping.names() { // last, because a repair can free a key
+		if err := v.verifyKeyless(ctx, v.mapping.Tables[name]); err != nil {
+			return v.result, fmt.Errorf("looking for nodes of table %s without a key: %w", name, err)
 		}
 	}
 	return v.result, nil

@@ -95,6 +95,59 @@ func TestAdapterCommands(t *testing.T) {
 	a.expect("run FILE --dry-run", false, "create the publication dragg_shop")
 }
 
+// interrupt stops the adapter with Ctrl-C.
+func (a *adapterTest) interrupt() {
+	a.Helper()
+	if err := errors.Join(a.adapter.Process.Signal(os.Interrupt), a.adapter.Wait()); err != nil {
+		a.Fatal(err)
+	}
+}
+
+// The commands verify and remove report the changes that an adapter has not passed on, also those of nodes without a key.
+func TestAdapterReportsUnsentChanges(t *testing.T) {
+	t.Parallel() // the test mostly waits
+	a := newAdapterTest(t, servers.StartPostgres(t), shop)
+	create := func(typ string) string {
+		return a.mutate(fmt.Sprintf("_:n <dgraph.type> %q .\n_:n <customer.name> \"Jo\" .", typ), "")["n"]
+	}
+	remove := func() string {
+		out, err := exec.Command(a.db.Bin, "adapter", "remove", a.mapping, "--port-offset", fmt.Sprint(a.db.offset)).CombinedOutput()
+		if err != nil || !strings.Contains(string(out), "drop the replication slot") {
+			t.Fatalf("%v\n%s", err, out)
+		}
+		return string(out)
+	}
+	a.expect("status", false, "running")
+	a.interrupt()
+	a.expect("verify FILE", true, "table customer, node "+create("customer")+": only in the graph, without a key", "Differences: 1.", "start it")
+
+	t.Log("the adapter passes the node on, and leaves nothing to warn of")
+	a.start()
+	a.wantRow("SELECT count(*) FROM customer", "3")
+	a.expect("verify FILE", false, "Differences: 0.")
+	a.interrupt()
+	if out := remove(); strings.Contains(out, "Warning") {
+		t.Error(out)
+	}
+
+	t.Log("a repair keeps a node for which the database has no key")
+	a.start()
+	a.expect("status", false, "running")
+	refused := a.mutate(`_:n <dgraph.type> "product" .`, "")["n"]
+	a.expect("verify FILE --repair", true, "table product, node "+refused, "Repaired: 0.", "give each node a key")
+	a.interrupt()
+	waiting := create("customer")
+	a.shop.Exec("UPDATE product SET title = 'Mug' WHERE sku = 'cup'")
+	want := fmt.Sprintf("(2):\n- table customer, node %s\n- table product, node %s\nMake these changes", waiting, refused)
+	if out := remove(); !strings.Contains(out, want) || !strings.Contains(out, "the graph has not received") {
+		t.Error(out)
+	}
+
+	t.Log("a new adapter does not pass the node on")
+	a.start()
+	a.expect("verify FILE", true, "table customer, node "+waiting, "give each node a key")
+}
+
 // An adapter continues with the mapping and the positions of the last release, and corrects what that one has copied wrongly.
 func TestAdapterUpgrade(t *testing.T) {
 	longOnly(t, "starts PostgreSQL and the last release")

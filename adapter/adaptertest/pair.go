@@ -189,7 +189,7 @@ func (p *Pair) Verify(repair bool) (differences []string) {
 	v, err := adapter.Verify(p.t.Context(), c, repair, func(d adapter.Difference) {
 		differences = append(differences, fmt.Sprintf("%s %s: %s", d.Table, d.Key, d))
 	})
-	if err != nil || repair && v.Remaining > 0 {
+	if err != nil || repair && v.Remaining > v.Keyless {
 		p.t.Fatalf("%v: %+v\n%q\n%+v", err, v, differences, p.Status())
 	}
 	slices.Sort(differences)

@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 
@@ -161,7 +163,10 @@ func (r *trial) checkVerify(c adapter.Config) {
 	}
 	await.Until(r.t, "equal rows after a repair", func() error {
 		r.pair.Verify(true)
-		if left := r.pair.Verify(false); len(left) > 0 { // a node without a key may have waited for one that the repair has deleted
+		left := slices.DeleteFunc(r.pair.Verify(false), func(text string) bool { // a repair keeps these nodes
+			return strings.HasSuffix(text, adapter.Difference{IsKeyless: true}.String())
+		})
+		if len(left) > 0 { // a node without a key may have waited for one that the repair has deleted
 			return fmt.Errorf("%q", left)
 		}
 		return r.compare(nil)

@@ -124,7 +124,11 @@ func verifyAdapter() *cobra.Command {
 				out := cmd.OutOrStdout()
 				c.Progress = cmd.ErrOrStderr()
 				v, err := adapter.Verify(cmd.Context(), c, repair, func(d adapter.Difference) {
-					fmt.Fprintf(out, "table %s, row %.200q: %s\n", d.Table, d.Key, d)
+					if d.IsKeyless {
+						fmt.Fprintf(out, "table %s, node %s: %s\n", d.Table, d.Key, d)
+					} else {
+						fmt.Fprintf(out, "table %s, row %.200q: %s\n", d.Table, d.Key, d)
+					}
 				})
 				if err != nil {
 					return err
@@ -144,6 +148,8 @@ func verifyAdapter() *cobra.Command {
 					return nil
 				case v.IsStopped:
 					return errors.New("both sides differ, but the adapter does not run: start it, and compare again")
+				case v.Remaining == v.Keyless:
+					return errors.New("some nodes have no key, and so no row: give each node a key, or delete it")
 				case repair:
 					return errors.New("some rows could not be repaired: dragg adapter status shows the reasons")
 				}
