@@ -47,7 +47,8 @@ func CheckChange(old, new *Predicate, hasData bool) error {
 		)
 	}
 	if old.Upsert && !old.Unique && new.Unique && new.impliedUpsert {
-		return fmt.Errorf("could not drop @upsert from [%s] predicate when @unique directive specified", name)
+		return fmt.Errorf(
+			"could not drop @upsert from [%s] predicate when @unique directive specified: write both, as in @upsert @unique", name)
 	}
 	return nil
 }
