@@ -3,12 +3,14 @@
 package systest
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"dragg/internal/await"
 	"dragg/internal/ports"
 )
 
@@ -69,12 +71,59 @@ func TestClientsPageInOtherLanguages(t *testing.T) {
 // checkProgram writes the program in a language of docs/clients.md to a file, and runs it twice. Only the first run may create the user.
 func (term *terminal) checkProgram(t *testing.T, language, file, prepare, run string) {
 	t.Helper()
-	program := regexp.MustCompile("(?ms)^```" + language + "\n(.*?)^```\n").FindStringSubmatch(readPage(t, "docs/clients.md"))
-	if program == nil {
-		t.Fatalf("docs/clients.md has no program in %s", language)
+	program, shown := readProgram(t, "docs/clients.md", "", language)
+	term.writeProgram(t, file, program)
+	term.check(t, prepare+"\n"+run, cmp.Or(shown, "created…")) // dgraph-js also prints that it has closed
+	term.check(t, run, "exists…")
+}
+
+// readProgram returns the first program in a language after a heading of a page, and the output that the page shows for it, or "".
+func readProgram(t *testing.T, page, heading, language string) (program, shown string) {
+	t.Helper()
+	_, text, _ := strings.Cut(readPage(t, page), heading)
+	m := regexp.MustCompile("(?ms)^```" + language + "\n(.*?)^```\n(?:```\n(.*?)^```\n)?").FindStringSubmatch(text)
+	if m == nil {
+		t.Fatalf("%s has no program in %s after %q", page, language, heading)
 	}
-	if err := os.WriteFile(filepath.Join(term.dir, file), []byte(term.localize(program[1])), 0o600); err != nil {
+	return m[1], m[2]
+}
+
+func (term *terminal) writeProgram(t *testing.T, file, program string) {
+	t.Helper()
+	if err := os.WriteFile(filepath.Join(term.dir, file), []byte(term.localize(program)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	term.check(t, prepare+"\n"+run+"\n"+run, "created\n…exists…") // dgraph-js also prints that it has closed
+}
+
+// The examples for Neo4j's drivers in docs/cypher.md print what the page says, with the drivers of testdata/bolt.
+func TestDriversOfCypherPage(t *testing.T) {
+	longOnly(t, "installs packages with pip, npm and Maven")
+	t.Parallel()
+	term := newTerminal(t, ports.Offset(t, 1), "")
+	if err := os.CopyFS(term.dir, os.DirFS(filepath.Join("testdata", "bolt"))); err != nil {
+		t.Fatal(err)
+	}
+	term.serve(t, "dragg up --data data", "")
+	read := func(language string) string {
+		program, _ := readProgram(t, "docs/cypher.md", "## Drivers", language)
+		return program
+	}
+	python, shown := readProgram(t, "docs/cypher.md", "## Drivers", "python")
+	options, _ := readProgram(t, "docs/cypher.md", "### Options of a transaction", "python")
+	term.writeProgram(t, "main.py", python)
+	term.check(t, "python3 -m venv env; env/bin/pip install -qq -r requirements.txt; env/bin/python main.py", shown)
+	term.writeProgram(t, "main.py", python+"    "+strings.ReplaceAll(options, "\n", "\n    "))
+	await.Until(t, "the best-effort read", func() error { return term.try(t, "env/bin/python main.py", "taken\ntaken\n1", false) })
+
+	term.writeProgram(t, "main.mjs", read("js"))
+	term.check(t, "npm install --silent --no-audit --ignore-scripts; node main.mjs", "Ann")
+	term.writeProgram(t, "Main.java", "import java.util.Map; import org.neo4j.driver.*;\n"+
+		"class Main { public static void main(String[] args) {\n"+read("java")+"} }")
+	term.check(t, "mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies -DoutputDirectory=lib >maven.log 2>&1\n"+
+		"java -cp 'lib/*' Main.java 2>/dev/null", "Ann")
+	term.writeProgram(t, "main.go", `package main
+		import ("context"; "fmt"; "github.com/neo4j/neo4j-go-driver/v5/neo4j")
+		func main() { if err := run(context.Background()); err != nil { panic(err) } }
+		func run(ctx context.Context) error {`+read("go")+"return nil }")
+	term.check(t, "go -C "+term.root+` build -o "$PWD/main" "$PWD/main.go"; ./main`, "Ann")
 }
