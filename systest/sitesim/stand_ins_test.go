@@ -91,7 +91,6 @@ func TestStandInsAtThreeSites(t *testing.T) {
 				}
 			}
 		}
-		w.checkOpenCreation(nodes[pairs][0].text(), nodes[0][0].text())
 		w.awaitEqual()
 		for _, s := range l.sites {
 			for _, other := range l.sites {
@@ -100,6 +99,7 @@ func TestStandInsAtThreeSites(t *testing.T) {
 				}
 			}
 		}
+		w.checkOpenCreation(nodes[pairs][0].text(), nodes[0][0].text())
 	})
 }
 
