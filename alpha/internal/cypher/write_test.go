@@ -111,6 +111,26 @@ func TestLimitOfChanges(t *testing.T) {
 		MATCH (n) RETURN count(n) => 51`)
 }
 
+func TestLoadWarnsOfMissingColumns(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	s := serviceOf(embedded.ForTestWith(t, alpha.Config{Limits: transaction.Limits{ImportDir: dir}}))
+	for file, want := range map[string]string{
+		"id,name\n1,Ann\n":          "",
+		"id,Name \n1,Ann\n":         `row.name is always null, because the first line of the file has no such column: its columns are ["Name " "id"]`,
+		"People,\nid,name\n1,Ann\n": "row.id is always null",
+	} {
+		if err := os.WriteFile(filepath.Join(dir, "a.csv"), []byte(file), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		text := "LOAD CSV WITH HEADERS FROM 'file:///a.csv' AS row CALL (row) { CREATE (:P {id: row.id, name: row.name}) } IN TRANSACTIONS"
+		failure, summary := answerOf(t, s, access.System(0), &cypher.Request{Text: text, Options: transaction.Options{Commits: true}})
+		if got := fmt.Sprint(summary.Notifications); failure != "" || !strings.Contains(got, want) || want == "" && got != "[]" {
+			t.Errorf("%q: got %s %s, want %s", file, failure, got, want)
+		}
+	}
+}
+
 func TestWritesNeedPermissions(t *testing.T) {
 	t.Parallel()
 	password := filepath.Join(t.TempDir(), "password")

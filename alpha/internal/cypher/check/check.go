@@ -38,6 +38,8 @@ type Slot struct {
 	Uses int
 	// HasPropertyReads reports that a dot and a key follow the variable somewhere.
 	HasPropertyReads bool
+	// Keys contains those keys, each as often as it occurs.
+	Keys []string
 	// Labels contains the labels that patterns and SET give the node.
 	Labels []string
 	typ    staticType

@@ -57,7 +57,8 @@ func (c *checker) expr(e *syntax.Expr) staticType {
 		return c.use(e)
 	case syntax.Property:
 		c.expect(e.Args[0], function.HasFields)
-		c.Slots[e.Args[0].Slot].HasPropertyReads = true
+		slot := &c.Slots[e.Args[0].Slot]
+		slot.HasPropertyReads, slot.Keys = true, append(slot.Keys, e.Name)
 		return anyType
 	case syntax.List:
 		return listOf(c.operands(e, value.Any))

@@ -81,6 +81,9 @@ func (r *Reader) checkSeparator(header []value.Value) error {
 	return nil
 }
 
+// Header returns the names of the columns in ascending order. The caller must not change the slice.
+func (r *Reader) Header() []string { return r.keys }
+
 // Next returns the next record as a map, or as a list if the file has no header. It returns io.EOF after the last one.
 func (r *Reader) Next() (value.Value, error) {
 	fields, err := r.fields()

@@ -2,7 +2,9 @@ package exec
 
 import (
 	"errors"
+	"fmt"
 	"io"
+	"slices"
 
 	"dragg/alpha/internal/cypher/csvfile"
 	"dragg/alpha/internal/cypher/function"
@@ -12,7 +14,11 @@ import (
 )
 
 // LoadCSV produces a row for each record of a file.
-type LoadCSV struct{ *syntax.LoadCSV }
+type LoadCSV struct {
+	*syntax.LoadCSV
+	// Keys contains the columns that the statement reads by their names.
+	Keys []string
+}
 
 func (o *LoadCSV) open(f *frame, out *outlet) (stage, error) {
 	return stage{push: func(b *batch) error {
@@ -35,6 +41,9 @@ func (o *LoadCSV) load(x *Execution, url value.Value, emit func(value.Value) err
 	}
 	defer func() { _ = file.Close() }() // it was only read
 	r, err := csvfile.NewReader(file, o.Separator, o.HasHeaders)
+	if err == nil && o.HasHeaders {
+		o.noteMissingColumns(x, r.Header())
+	}
 	for err == nil {
 		var record value.Value
 		if record, err = r.Next(); err == nil {
@@ -47,4 +56,14 @@ func (o *LoadCSV) load(x *Execution, url value.Value, emit func(value.Value) err
 		return x.ctx.Err()
 	}
 	return status.At(o.URL.Pos, status.ExternalResource, "%s: %v", csvfile.Shown(url.Str()), err)
+}
+
+// noteMissingColumns warns about the keys that a header lacks. A title above the header, or another spelling, would silently give nulls.
+func (o *LoadCSV) noteMissingColumns(x *Execution, header []string) {
+	for _, key := range o.Keys {
+		if _, ok := slices.BinarySearch(header, key); !ok {
+			x.Graph.Notify(status.UnknownProperty, "%s.%.100s is always null, because the first line of the file has no such column: "+
+				"its columns are %.300s", o.Variable.Name, key, fmt.Sprintf("%q", header))
+		}
+	}
 }

@@ -48,7 +48,7 @@ func (p *planner) part(q *syntax.Query, clauses []syntax.Clause, rows float64, i
 		switch c := clause.(type) {
 		case *syntax.LoadCSV:
 			line.rows *= csvRows
-			line.add(&exec.LoadCSV{LoadCSV: c}, "LoadCSV", c.Variable.String, c.URL)
+			line.add(&exec.LoadCSV{LoadCSV: c, Keys: p.Slots[c.Variable.Slot].Keys}, "LoadCSV", c.Variable.String, c.URL)
 			wasOrdered = true
 		case *syntax.Match:
 			line.optional(c.IsOptional, c.Defines, func(inner *pipeline) { inner.match(c, duplicatesAreIgnored(clauses[i+1:], ignoresDuplicates)) })

@@ -102,8 +102,16 @@ func (g *Graph) run(limits task.Limits, batch []task.Task) ([]task.Result, error
 // maxNotifications limits the notifications about the data of a statement.
 const maxNotifications = 20
 
+// notify adds a notification about the graph. A statement that writes gets none about unknown names, because it may create them.
 func (g *Graph) notify(code status.Code, format string, args ...any) {
-	if len(g.Notifications) == maxNotifications || g.Writer != nil && code != status.NoIndex { // it may create what is unknown
+	if g.Writer == nil || code == status.NoIndex {
+		g.Notify(code, format, args...)
+	}
+}
+
+// Notify adds a notification to the result of the statement, unless it already has the same one, or too many.
+func (g *Graph) Notify(code status.Code, format string, args ...any) {
+	if len(g.Notifications) == maxNotifications {
 		return
 	}
 	n := status.Notification{Code: code, Message: fmt.Sprintf(format, args...), Offset: status.NoOffset}
