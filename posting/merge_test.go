@@ -7,6 +7,8 @@ import (
 
 	"dragg/graph"
 	"dragg/graph/types"
+	"dragg/posting"
+	"dragg/posting/record"
 	"dragg/schema"
 )
 
@@ -97,5 +99,42 @@ func TestConflictsAreReported(t *testing.T) {
 		if len(w.lost) != 1 || w.lost[0].Edge.Value.Text() != "early" || w.lost[0].Edge.Stamp.Site != b.id || w.lost[0].Won.Site != a.id {
 			t.Errorf("the winner merges first: %v; lost: %+v", winnerFirst, w.lost)
 		}
+	}
+}
+
+// A merge that is too large for one request writes a list in several pieces. Each element must keep its stamp.
+func TestPiecesOfMergeKeepStamps(t *testing.T) {
+	w := newTestStore(t, "friend: [uid] .")
+	p, inc := w.pred("friend")
+	write := func(object graph.UID, op graph.EdgeOp, ts graph.Timestamp) graph.Edge {
+		return graph.Edge{Subject: 1, Predicate: p.Name, Object: object, Op: op, Stamp: graph.Stamp{Ts: ts, Site: 2}}
+	}
+	var all *posting.Pending
+	for _, piece := range [][]graph.Edge{
+		{write(4, graph.Set, 10), write(5, graph.Delete, 11), write(6, graph.Set, 12)},
+		{write(3, graph.Set, 13), write(6, graph.Delete, 14)},
+	} {
+		d := posting.NewDeriver(w.store.View(100, all), len(piece))
+		d.Site = 1
+		err := d.Add(p, inc, piece)
+		if err == nil {
+			all, err = all.Merge(d.Derived().Pending)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var got []graph.Timestamp
+	for _, rec := range all.All() {
+		_, stamps, err := record.DecodeWithStamps(rec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, s := range stamps {
+			got = append(got, s.Ts)
+		}
+	}
+	if want := []graph.Timestamp{13, 10, 11, 14}; !slices.Equal(got, want) { // 3 and 4 are set, 5 and 6 deleted
+		t.Errorf("got the stamps %v, want %v", got, want)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sort"
 
+	"dragg/graph"
 	"dragg/posting/keys"
 	"dragg/posting/mvcc"
 	"dragg/posting/record"
@@ -133,7 +134,7 @@ func (p *Pending) Only(keep func(keys.Kind, []byte) bool) *Pending {
 	return out
 }
 
-// mergeRecords returns a record with the effect of a followed by b.
+// mergeRecords returns a record with the effect of a followed by b. It has stamps if both have.
 func mergeRecords(a, b []byte) ([]byte, error) {
 	if record.IsComplete(b) {
 		return b, nil
@@ -155,7 +156,35 @@ func mergeRecords(a, b []byte) ([]byte, error) {
 	if !x.Complete {
 		dels = uidset.AndNot(uidset.Or(x.Deleted, y.Deleted), merged.Set())
 	}
-	return record.Append(nil, x.Complete, &merged, dels), nil
+	rec := record.Append(nil, x.Complete, &merged, dels)
+	if !record.HasStamps(a) || !record.HasStamps(b) {
+		return rec, nil
+	}
+	return withStampsOf(rec, a, b)
+}
+
+// withStampsOf gives each element of rec the stamp that it has in the last of some records. Without stamps, the writes of another site
+// would count as new ones of this site, and could replace later writes there.
+func withStampsOf(rec []byte, sources ...[]byte) ([]byte, error) {
+	var stamps []graph.Stamp
+	byElement := map[graph.UID]graph.Stamp{}
+	for _, source := range sources {
+		r, own, err := record.DecodeWithStamps(source)
+		if err != nil {
+			return nil, err
+		}
+		if r.Complete {
+			stamps, own = own[:1:1], own[1:]
+		}
+		for i, id := range slices.Concat(r.Added.Set().Slice(), r.Deleted.Slice()) {
+			byElement[id] = own[i]
+		}
+	}
+	r, err := record.Decode(rec)
+	for _, id := range slices.Concat(r.Added.Set().Slice(), r.Deleted.Slice()) {
+		stamps = append(stamps, byElement[id])
+	}
+	return record.AppendStamps(rec, stamps), err
 }
 
 // AppendBinary appends the binary form: | version (1) | keys uvarint | per key: length uvarint | key | length
