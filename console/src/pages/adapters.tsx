@@ -4,7 +4,7 @@ import { List, OperationsPage, useLive } from "../parts/operations.tsx";
 import { runOwnQuery } from "../server/query.ts";
 
 /** Adapter is the state that an adapter stores in the graph; see adapter/state.go. */
-type Adapter = { name: string; position?: string; error?: string; time?: string; written?: string };
+type Adapter = { name: string; position?: string; error?: string; time?: string; written?: string; stopped?: string };
 
 /** Refusal is a row that one side has refused. */
 type Refusal = { table: string; key: string; by: string; reason: string; since: string };
@@ -12,7 +12,7 @@ type Refusal = { table: string; key: string; by: string; reason: string; since: 
 const stoppedAfter = 60_000; // milliseconds without a write
 
 async function fetchAdapters(): Promise<{ adapters: Adapter[]; refusals: string[][] }> {
-  const fields = ["name", "position", "error", "time", "written"].map((name) => `${name}: adapter.${name}`).join(" ");
+  const fields = ["name", "position", "error", "time", "written", "stopped"].map((name) => `${name}: adapter.${name}`).join(" ");
   const { data } = await runOwnQuery(`{ adapters(func: has(adapter.name)) { ${fields} }
     refusals(func: has(adapter.refusal), first: 100) { of: adapter.refusal_of text: adapter.refusal } }`);
   const refusals = (data.refusals ?? []).map(({ of, text }) => {
@@ -22,8 +22,8 @@ async function fetchAdapters(): Promise<{ adapters: Adapter[]; refusals: string[
   return { adapters: (data.adapters ?? []) as Adapter[], refusals };
 }
 
-function stateOf({ error, position, written = "" }: Adapter) {
-  const problem = error || (position && !(Date.now() - Date.parse(written) < stoppedAfter) && "stopped");
+function stateOf({ error, position, written = "", stopped }: Adapter) {
+  const problem = error || ((stopped === written || (position && !(Date.now() - Date.parse(written) < stoppedAfter))) && "stopped");
   return problem ? <span class="bad">{problem}</span> : position ? "running" : "copying";
 }
 

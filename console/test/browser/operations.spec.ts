@@ -70,15 +70,17 @@ test("a dead node shows its last report, and is replaced; a lost majority is the
 
 test("queries are summed up by shape, and adapters show their state as text", async () => {
   const refusal = JSON.stringify({ table: "orders", key: "7", by: "database", reason: "<b>too long</b>", since: "2020-01-01T00:00:00Z" });
+  const now = new Date().toISOString();
   const set = [
     { "adapter.name": "shop", "adapter.position": "0/16B3748", "adapter.written": "2020-01-01T00:00:00Z" },
+    { "adapter.name": "stock", "adapter.position": "7", "adapter.written": now, "adapter.stopped": now },
     { "adapter.refusal_of": "shop", "adapter.refusal": refusal },
   ];
   await post("mutate?commitNow=true", "application/json", JSON.stringify({ set }));
   for (let i = 0; i < 10; i++) await post("query", "application/dql", `{ counted(func: eq(name@en, "secret ${i}")) { uid } }`);
   const visitor = await Visitor.open(browser, "#adapters");
   const { page } = visitor;
-  await page.getByRole("cell", { name: "stopped" }).waitFor();
+  await page.getByRole("cell", { name: "stopped" }).nth(1).waitFor();
   await page.getByRole("cell", { name: "database: <b>too long</b>" }).waitFor();
   await visitor.picture("adapters");
   await page.getByRole("link", { name: "Queries" }).click();
@@ -88,7 +90,7 @@ test("queries are summed up by shape, and adapters show their state as text", as
   assert.equal(await page.getByRole("cell", { name: /adapter\.name|^query console/ }).count(), 0);
   await visitor.check("queries");
   await visitor.close();
-  for (const name of set.flatMap(Object.keys)) await post("alter", "application/json", JSON.stringify({ dropAttr: name }));
+  for (const name of new Set(set.flatMap(Object.keys))) await post("alter", "application/json", JSON.stringify({ dropAttr: name }));
 });
 
 test("a guardian manages backups, feeds and users, and another user cannot", async (t) => {
