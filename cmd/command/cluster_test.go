@@ -97,7 +97,7 @@ func TestClusterCommands(t *testing.T) {
 		{"status", []string{
 			": 1 Zero, 2 groups of up to 2 voters, 3 Alphas, 2 tablets.", "GROUP  LEADER  VOTERS  LEARNERS  TABLETS  SIZE\n",
 			"0      1       1       -         0        0 B\n", "1      2       1,2     -         2        1.5 MiB or more\n",
-			"2      -       3       -         0        0 B\n", "! Group 1 has 2 voters", "! Node 3 of group 2 at a3:7080 is unresponsive.",
+			"2      -       3       -         0        0 B\n", "! Group 1 has 2 voters", "! Alpha 3 of group 2 at a3:7080 is unresponsive.",
 			"0 B\n\n! Group 2 has no leader. It has no majority, so its writes and strong reads fail. Start 1 of its unresponsive voters (3)",
 		}, false},
 		{"nodes", []string{"ID  KIND   GROUP  ADDRESS  ROLE      VERSION  NOTES\n", "1   zero   0      z:5080   leader    unknown  -\n", "3   alpha  2      a3:7080  follower  unknown  unresponsive\n"}, false},
@@ -110,7 +110,7 @@ func TestClusterCommands(t *testing.T) {
 		{"remove 1 --kind zero", []string{"!(invalid)"}, true},
 		{"remove 1 --kind one", []string{"!kind: must be alpha or zero"}, true},
 		{"remove x", []string{`!NODE: "x" is not a number`}, true},
-		{"remove 3", []string{"Node 3 at a3:7080 was removed from group 2.\n"}, false},
+		{"remove 3", []string{"Alpha 3 at a3:7080 was removed from group 2.\n"}, false},
 		{"nodes", []string{"3   alpha  2      a3:7080  removed   unknown  -\n"}, false},
 		{"transfer-leader 0 1", []string{"Node 1 leads group 0.\n"}, false},
 		{"transfer-leader 1 1", []string{"!(disabled)"}, true},

@@ -356,10 +356,18 @@ func problems(c admin.Cluster, groups admin.Groups, nodes admin.Nodes) (out []st
 	}
 	for _, n := range nodes.Nodes {
 		if n.Unresponsive {
-			out = append(out, fmt.Sprintf("Node %d of group %d at %s is unresponsive.", n.ID, n.Group, n.Address))
+			out = append(out, fmt.Sprintf("%s of group %d at %s is unresponsive.", nodeName(n), n.Group, n.Address))
 		}
 	}
 	return out
+}
+
+// nodeName returns a name such as "Alpha 1". The id alone is ambiguous, because Zeros and Alphas are numbered separately.
+func nodeName(n admin.Node) string {
+	if n.Group == 0 {
+		return fmt.Sprintf("Zero %d", n.ID)
+	}
+	return fmt.Sprintf("Alpha %d", n.ID)
 }
 
 func numberOf(what, text string) (uint64, error) {

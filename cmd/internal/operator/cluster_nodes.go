@@ -152,7 +152,7 @@ func removeNode() *cobra.Command {
 			if show, err := o.call(cmd.Context(), http.MethodDelete, path, nil, &n); !show {
 				return err
 			}
-			_, err = fmt.Fprintf(o.out, "Node %d at %s was removed from group %d.\n", n.ID, n.Address, n.Group)
+			_, err = fmt.Fprintf(o.out, "%s at %s was removed from group %d.\n", nodeName(n), n.Address, n.Group)
 			return err
 		},
 	}

@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"slices"
 	"testing"
 
 	"dragg/cluster/admin"
@@ -16,5 +17,16 @@ func TestDrainedGroupNeedsNoVoters(t *testing.T) {
 		if got := problems(admin.Cluster{Replicas: 3}, groups, nodes); len(got) != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
+	}
+}
+
+// The problems of a cluster distinguish a Zero from an Alpha with the same id.
+func TestProblemsNameKindOfNode(t *testing.T) {
+	got := problems(admin.Cluster{}, admin.Groups{}, admin.Nodes{Nodes: []admin.Node{
+		{ID: 1, Address: "z:5080", Unresponsive: true}, {ID: 1, Group: 1, Address: "a:7080", Unresponsive: true},
+	}})
+	want := []string{"Zero 1 of group 0 at z:5080 is unresponsive.", "Alpha 1 of group 1 at a:7080 is unresponsive."}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
