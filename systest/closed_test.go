@@ -43,6 +43,7 @@ func TestGuideClosesDatabase(t *testing.T) {
 		{`dragg schema 'email: string .'`, "…would break the rule of group staff…"},
 		{`dragg cluster drain 1 --token "$(dragg access add-program viewer --role viewer)"`, "…needs an operator with the role operator…"},
 		{`dragg audit show --zero http://localhost:8080`, "…write its address as https://localhost:8080"},
+		{`DRAGG_TOKEN= dragg debug list name 0x1`, "dragg: no accessJwt available: pass a new token from dragg login with --admin-token…"},
 		{`dragg cluster status --certs cluster-certs`, "…select one with --client-cert NAME"},
 	} {
 		if err := term.try(t, mistake.script, mistake.shown, true); err != nil {
@@ -54,6 +55,8 @@ func TestGuideClosesDatabase(t *testing.T) {
 			"there is no predicate departmnet.…")
 	term.check(t, `dragg audit show; dragg audit show --zero https://localhost:8080; dragg debug zero | head -c 200`,
 		`…"what":"add program token"…"what":"login"…clusterId…`)
+	term.check(t, `dragg debug list name "$(dragg query --csv '{ q(func: has(name)) { uid } }' | tail -1)"`, `…"Ann"…`)
+	term.check(t, `DRAGG_TOKEN= dragg debug bundle`, "…/heap.pprof: no accessJwt available: pass a new token…")
 	term.follow(t, rest, 6)
 }
 

@@ -25,6 +25,8 @@ func TestOldFlags(t *testing.T) {
 		{"up", "--limit-request=256MiB", "", "", "limit-request-size", "256MiB", "--limit-request"},
 		{"up", "", "DRAGG_ZEROS=3", "", "zeros", "3", "DRAGG_ZEROS"},
 		{"up", "", "DRAGG_ZEROS=z1:5080", "", "zeros", "1", ""},
+		{"debug list", "", "DRAGG_TOKEN=exact:Ann", "", "token", "exact:Ann", "DRAGG_TOKEN"},
+		{"debug list", "", "DRAGG_TOKEN=of.a.login", "", "token", "", ""},
 		{"live", "--skipped=x", "", "", "skipped-file", "x", "--skipped"},
 		{"cluster rebalance policy", "--least-gain=25", "", "", "min-gain", "2.5 %", "--least-gain"},
 		{"cluster rebalance policy", "", "DRAGG_LEAST_BYTES=1GiB", "", "min-bytes", "1GiB", "DRAGG_LEAST_BYTES"},

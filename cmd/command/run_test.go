@@ -118,12 +118,17 @@ func TestWrongAddress(t *testing.T) {
 	}
 }
 
-// An environment variable sets flags of the same type in all commands.
+// An environment variable sets flags of the same type in all commands, and at most one flag of each command.
 func TestEnvironmentVariablesAreConsistent(t *testing.T) {
 	kinds := map[string][]string{}
 	var visit func(cmd *cobra.Command)
 	visit = func(cmd *cobra.Command) {
+		flagOf := map[string]string{}
 		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			if other, ok := flagOf[cli.FlagVariable(f)]; ok {
+				t.Errorf("%s sets --%s and --%s of %s", cli.FlagVariable(f), other, f.Name, cmd.CommandPath())
+			}
+			flagOf[cli.FlagVariable(f)] = f.Name
 			if kind := f.Value.Type(); !slices.Contains(kinds[cli.FlagVariable(f)], kind) {
 				kinds[cli.FlagVariable(f)] = append(kinds[cli.FlagVariable(f)], kind)
 			}

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -35,6 +36,7 @@ type oldVariable struct {
 
 // oldVariables contains earlier environment variables by their current name.
 var oldVariables = map[string]oldVariable{
+	"DRAGG_DEBUG_TOKEN": {"DRAGG_TOKEN", isIndexKey},
 	"DRAGG_LOCAL_ZEROS": {"DRAGG_ZEROS", isNumber},
 }
 
@@ -50,6 +52,9 @@ func isNumber(value string) bool {
 	_, err := strconv.Atoi(value)
 	return err == nil
 }
+
+// isIndexKey reports whether value has the form TOKENIZER:VALUE. The token of a login has no colon.
+func isIndexKey(value string) bool { return strings.Contains(value, ":") }
 
 // WithOldName gives a command an earlier name and hides it. The command warns before it runs. An alias of cobra would appear in
 // the help.

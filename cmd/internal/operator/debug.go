@@ -1,7 +1,10 @@
 package operator
 
 import (
+	"bufio"
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -22,6 +25,7 @@ import (
 	"dragg/cmd/internal/serve"
 	"dragg/fsck"
 	"dragg/graph"
+	"dragg/internal/fault"
 	"dragg/storage"
 	"dragg/storage/keyring"
 )
@@ -121,12 +125,17 @@ func (s *debugSource) request(ctx context.Context, out io.Writer, params url.Val
 		return fmt.Errorf("no node responds: check that it runs, and give its address with --http; for a stopped node, use --data: %w", err)
 	}
 	defer func() { err = errors.Join(err, resp.Body.Close()) }()
-	if resp.StatusCode == http.StatusOK {
-		_, err = io.Copy(out, resp.Body)
+	body := bufio.NewReader(resp.Body)
+	start, _ := body.Peek(len(refusalPrefix)) // a shorter response is no refusal
+	if resp.StatusCode == http.StatusOK && string(start) != refusalPrefix {
+		_, err = io.Copy(out, body)
 		return err
 	}
-	text, err := io.ReadAll(resp.Body)
+	text, err := io.ReadAll(body)
 	if err != nil {
+		return err
+	}
+	if err := checkRefusal(text, "--admin-token"); err != nil {
 		return err
 	}
 	reason := strings.TrimSpace(string(text))
@@ -134,6 +143,30 @@ func (s *debugSource) request(ctx context.Context, out io.Writer, params url.Val
 		return fmt.Errorf("the node at %s does not have this data: give the address of another kind of node with --http", at.Host)
 	}
 	return errors.New(reason)
+}
+
+// refusalPrefix begins the response with which an Alpha refuses a request. Its status is 200, as in Dgraph's API.
+const refusalPrefix = `{"errors":[`
+
+// checkRefusal returns the error in a response of an Alpha, or nil if it has none. tokenFlag is the command's flag for a login.
+func checkRefusal(response []byte, tokenFlag string) error {
+	var refusal struct {
+		Errors []struct {
+			Message    string
+			Extensions struct{ Class string }
+		}
+	}
+	if !bytes.HasPrefix(response, []byte(refusalPrefix)) {
+		return nil
+	}
+	if err := json.Unmarshal(response, &refusal); err != nil || len(refusal.Errors) == 0 {
+		return fmt.Errorf("unexpected response: %s", response)
+	}
+	first := refusal.Errors[0]
+	if first.Extensions.Class == fault.Unauthenticated.String() {
+		return fmt.Errorf("%s: pass a new token from dragg login with %s or DRAGG_TOKEN", first.Message, tokenFlag)
+	}
+	return errors.New(first.Message)
 }
 
 func debugList() *cobra.Command {
@@ -173,6 +206,7 @@ func debugList() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&token, "token", "", "index key of a value, as TOKENIZER:VALUE")
+	f.Lookup("token").Annotations = map[string][]string{cli.EnvKey: {"debug-token"}} // DRAGG_TOKEN is the token of a login
 	f.StringVar(&lang, "lang", "", "language tag of the value of --token")
 	f.BoolVar(&reverse, "reverse", false, "reverse edges of UID, or with --count the number of reverse edges")
 	f.StringVar(&count, "count", "", "count key: the graph nodes with this number of values or edges")

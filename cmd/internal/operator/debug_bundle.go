@@ -117,8 +117,11 @@ func (o *Operation) readFromNode(ctx context.Context, address, path string) ([]b
 		scheme = "https://"
 	}
 	resp, content, err := o.exchange(ctx, http.MethodGet, scheme+address+path, nil)
-	if err == nil && resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusServiceUnavailable {
-		err = fmt.Errorf("status %s", resp.Status)
+	if err != nil {
+		return nil, err
 	}
-	return content, err
+	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusServiceUnavailable {
+		return nil, fmt.Errorf("status %s", resp.Status)
+	}
+	return content, checkRefusal(content, "--token")
 }
