@@ -4,6 +4,7 @@ package systest
 
 import (
 	"bytes"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -138,6 +140,26 @@ func TestEncryptionAtRest(t *testing.T) {
 			t.Errorf("after a stop, only %v contain the word, want a table", stopped)
 		}
 	})
+}
+
+// A backup or schedule without a key warns if the database is encrypted, and only then.
+func TestPlainBackupOfEncryptedDataWarns(t *testing.T) {
+	t.Parallel()
+	key := newKeyFile(t)
+	encrypted, plain := start(t, "--encryption-key", key), start(t)
+	for _, c := range []struct {
+		d     *Dragg
+		key   string
+		warns bool
+	}{{encrypted, "", true}, {encrypted, key, false}, {plain, "", false}} {
+		for _, command := range []string{"backup", "backup schedule add nightly"} {
+			args := append(strings.Fields(command), "-o", strconv.Itoa(c.d.offset), "--encryption-key", c.key, "--to", c.d.Data+"-"+rand.Text())
+			out, err := exec.CommandContext(t.Context(), c.d.Bin, args...).CombinedOutput()
+			if err != nil || strings.Contains(string(out), "the database is encrypted, but") != c.warns {
+				t.Errorf("%v: %v, want a warning: %v\n%s", args, err, c.warns, out)
+			}
+		}
+	}
 }
 
 // searchFiles writes data to a server. It returns the kinds of files that contain secretWord after the server was killed, and after

@@ -42,6 +42,8 @@ func (s *Server) Routes() []admin.Route {
 	a := s.authorizer
 	api := &httpAPI{server: s, authorizer: a, auditor: admin.Auditor{Log: s.cfg.Audit, Logger: s.lg}, lg: s.lg}
 	zeros := admin.LeadingZero{Zero: s.leader, Pool: s.cfg.Pool, Monitor: s, Tasks: lookup.Checker{}, AlphaPool: s.cfg.AlphaPool}
+	v1 := admin.NewV1(zeros, a, api.auditor, nil)
+	v1.EncryptsData = s.keys != nil
 	return append([]admin.Route{
 		{Pattern: "GET /health", Handler: http.HandlerFunc(api.health)},
 		{Pattern: "GET /ready", Handler: admin.ReadyHandler(s.Readiness)},
@@ -54,7 +56,7 @@ func (s *Server) Routes() []admin.Route {
 		{Pattern: "/assign", Handler: http.HandlerFunc(api.assign)},
 		{Pattern: "/removeNode", Handler: api.changing(api.removeNode)},
 		{Pattern: "/moveTablet", Handler: api.changing(api.moveTablet)},
-	}, admin.NewV1(zeros, a, api.auditor, nil).Routes()...)
+	}, v1.Routes()...)
 }
 
 // httpAPI serves the administrative requests of Dgraph's HTTP API.

@@ -123,6 +123,7 @@ func New(c Config) *Server {
 		Backups: s.cfg.Backups, Jobs: c.Jobs, Pool: c.Pool, ShutDown: c.ShutDown, HasAdminToken: c.AdminToken != "",
 	}
 	s.v1 = admin.NewV1(zeros, authorizer, s.auditor, &operator{exampleLoader{loader: s.Loader(), runCtx: c.Context}, c.Executor, c.Access})
+	s.v1.EncryptsData = s.cfg.Backups.IsEncrypted
 	return s
 }
 

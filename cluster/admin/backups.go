@@ -20,6 +20,7 @@ type BackupSchedule struct {
 	Position      uint64    `json:"position,omitempty"`       // commit timestamp at the end of the last backup
 	Time          time.Time `json:"time,omitzero"`            // time of the position
 	Error         string    `json:"error,omitempty"`          // error of the last attempt
+	Warning       string    `json:"warning,omitempty"`        // only in the response of PUT: a probable mistake in the schedule
 }
 
 // BackupSchedules is the response of GET /v1/backups.
@@ -79,7 +80,12 @@ func (v *V1) setBackup(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return scheduleOf(f), nil
+	out := scheduleOf(f)
+	if v.EncryptsData && in.EncryptionKey == "" {
+		out.Warning = "the database is encrypted, but these backups are not; " +
+			"to encrypt them, add the schedule again with --encryption-key and a new destination"
+	}
+	return out, nil
 }
 
 // removeBackup removes a schedule. Its backups are not deleted.

@@ -56,6 +56,9 @@ const maxBodyBytes = 64 << 10
 
 // V1 is the REST API for operators. Its paths begin with /v1.
 type V1 struct {
+	// EncryptsData reports whether the node that serves the API encrypts its files. Set it before the first request.
+	EncryptsData bool
+
 	zeros      Operator
 	authorizer *Authorizer
 	auditor    Auditor

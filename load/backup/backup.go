@@ -228,6 +228,10 @@ func (w *writer) write(ctx context.Context, part *pb.BackupPart) error {
 		if err := w.m.checkCluster(b.Cluster); err != nil {
 			return err
 		}
+		if b.EncryptsData && w.cfg.KeyFile == "" {
+			w.cfg.Logger.Warn("the database is encrypted, but this backup is not; to encrypt it, add --encryption-key and choose a new destination")
+		}
+		b.EncryptsData = false // describes the source, not the backup
 		if b.Upto <= b.After || w.m.IsFull() && b.Upto == w.lastFull {
 			return errUnchanged
 		}

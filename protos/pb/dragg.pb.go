@@ -8928,16 +8928,17 @@ func (x *RestoreStep) GetStage() uint64 {
 
 type BackupBegin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`                              // id of the cluster
-	After         uint64                 `protobuf:"varint,2,opt,name=after,proto3" json:"after,omitempty"`                                 // end of the previous backup; 0 if this backup contains all data
-	Upto          uint64                 `protobuf:"varint,3,opt,name=upto,proto3" json:"upto,omitempty"`                                   // end of the backup, which contains all commits up to this timestamp
-	UidBound      uint64                 `protobuf:"varint,4,opt,name=uid_bound,json=uidBound,proto3" json:"uid_bound,omitempty"`           // end of the uids that the cluster has leased, exclusive
-	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                             // only for Write: the parts contain only some predicates of a namespace, which must not exist yet
-	Namespace     uint64                 `protobuf:"varint,6,opt,name=namespace,proto3" json:"namespace,omitempty"`                         // only if partial
-	Predicates    []string               `protobuf:"bytes,7,rep,name=predicates,proto3" json:"predicates,omitempty"`                        // only if partial; empty for all predicates of clients
-	UidBounds     []uint64               `protobuf:"varint,8,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"` // further uids in use, as in ZeroState; for Write also those of the data
-	JobsFormat    uint32                 `protobuf:"varint,9,opt,name=jobs_format,json=jobsFormat,proto3" json:"jobs_format,omitempty"`     // format of jobs, now 1; 0 if they are unknown
-	Jobs          []*Follower            `protobuf:"bytes,10,rep,name=jobs,proto3" json:"jobs,omitempty"`                                   // feeds and schedules of backups, which a restore only lists
+	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`                                 // id of the cluster
+	After         uint64                 `protobuf:"varint,2,opt,name=after,proto3" json:"after,omitempty"`                                    // end of the previous backup; 0 if this backup contains all data
+	Upto          uint64                 `protobuf:"varint,3,opt,name=upto,proto3" json:"upto,omitempty"`                                      // end of the backup, which contains all commits up to this timestamp
+	UidBound      uint64                 `protobuf:"varint,4,opt,name=uid_bound,json=uidBound,proto3" json:"uid_bound,omitempty"`              // end of the uids that the cluster has leased, exclusive
+	Partial       bool                   `protobuf:"varint,5,opt,name=partial,proto3" json:"partial,omitempty"`                                // only for Write: the parts contain only some predicates of a namespace, which must not exist yet
+	Namespace     uint64                 `protobuf:"varint,6,opt,name=namespace,proto3" json:"namespace,omitempty"`                            // only if partial
+	Predicates    []string               `protobuf:"bytes,7,rep,name=predicates,proto3" json:"predicates,omitempty"`                           // only if partial; empty for all predicates of clients
+	UidBounds     []uint64               `protobuf:"varint,8,rep,packed,name=uid_bounds,json=uidBounds,proto3" json:"uid_bounds,omitempty"`    // further uids in use, as in ZeroState; for Write also those of the data
+	JobsFormat    uint32                 `protobuf:"varint,9,opt,name=jobs_format,json=jobsFormat,proto3" json:"jobs_format,omitempty"`        // format of jobs, now 1; 0 if they are unknown
+	Jobs          []*Follower            `protobuf:"bytes,10,rep,name=jobs,proto3" json:"jobs,omitempty"`                                      // feeds and schedules of backups, which a restore only lists
+	EncryptsData  bool                   `protobuf:"varint,12,opt,name=encrypts_data,json=encryptsData,proto3" json:"encrypts_data,omitempty"` // only from Read: the Alpha encrypts its own files; not stored in a backup
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9040,6 +9041,13 @@ func (x *BackupBegin) GetJobs() []*Follower {
 		return x.Jobs
 	}
 	return nil
+}
+
+func (x *BackupBegin) GetEncryptsData() bool {
+	if x != nil {
+		return x.EncryptsData
+	}
+	return false
 }
 
 // BackupFile is the content of one file in a backup.
@@ -13705,7 +13713,7 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\x06moment\x18\x02 \x01(\x04R\x06moment\x12\x16\n" +
 	"\x06digest\x18\x03 \x01(\x06R\x06digest\x12\x10\n" +
 	"\x03run\x18\x04 \x01(\x06R\x03run\x12\x14\n" +
-	"\x05stage\x18\x05 \x01(\x04R\x05stage\"\xab\x02\n" +
+	"\x05stage\x18\x05 \x01(\x04R\x05stage\"\xd0\x02\n" +
 	"\vBackupBegin\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\x04R\x05after\x12\x12\n" +
@@ -13721,7 +13729,8 @@ const file_protos_pb_dragg_proto_rawDesc = "" +
 	"\vjobs_format\x18\t \x01(\rR\n" +
 	"jobsFormat\x12#\n" +
 	"\x04jobs\x18\n" +
-	" \x03(\v2\x0f.dragg.FollowerR\x04jobs\"5\n" +
+	" \x03(\v2\x0f.dragg.FollowerR\x04jobs\x12#\n" +
+	"\rencrypts_data\x18\f \x01(\bR\fencryptsData\"5\n" +
 	"\n" +
 	"BackupFile\x12'\n" +
 	"\x05parts\x18\x01 \x03(\v2\x11.dragg.BackupPartR\x05parts\"z\n" +

@@ -143,6 +143,7 @@ func (s *Service) beginBackup(ctx context.Context, r *pb.BackupRequest, event au
 		}
 		first = s.Changes.BeginBackup(s.ID.Cluster, graph.Timestamp(r.After))
 		r.Upto = first.Begin.Upto
+		first.Begin.EncryptsData = s.IsEncrypted
 		st, err := s.Zero.State(ctx)
 		if err != nil {
 			return nil, err

@@ -30,7 +30,8 @@ func keyRotate() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "rotate", Short: "Replace the key of a node, which may be running", Args: cobra.NoArgs,
 		Long: "rotate encrypts the file \"keys\" in the data directory with a new key. The data itself does not change, because this file\n" +
-			"contains its keys. The node can run: it needs the new key when it starts the next time.",
+			"contains its keys. The node can run: it needs the new key when it starts the next time.\n\n" +
+			"Backups keep their key. To replace it too, run the command with their directory as --data.",
 		Example: "  openssl rand -hex 32 > new.key\n  dragg key rotate --data ./data --encryption-key old.key --new-key new.key",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if oldFile == "" || newFile == "" {
@@ -40,7 +41,7 @@ func keyRotate() *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringVarP(&dir, "data", "d", "data", "data directory of a server")
+	f.StringVarP(&dir, "data", "d", "data", "data directory of a server, or directory of backups")
 	cli.AddKeyFile(f, &oldFile)
 	f.StringVar(&newFile, "new-key", "", "file with the new key")
 	return cli.Configurable(cmd)
@@ -67,6 +68,8 @@ func rotateKeys(dir, oldFile, newFile string, out io.Writer) error {
 		text := "%s needs the key %s from the next start on\n"
 		if !changed {
 			text = "%s already needs the key %s\n"
+		} else if !serve.Contains(d, "wal") && hasBackups(d) {
+			text = "%s needs the key %s from now on\n"
 		}
 		if _, err := fmt.Fprintf(out, text, d, newFile); err != nil {
 			return err

@@ -42,6 +42,9 @@ func addSchedule() *cobra.Command {
 			if err != nil || !show {
 				return err
 			}
+			if out.Warning != "" {
+				fmt.Fprintln(cmd.ErrOrStderr(), "warning:", out.Warning)
+			}
 			_, err = fmt.Fprintf(o.out, "The cluster makes a backup to %s every %s. Check it with dragg backup schedule list.\n", out.To, every)
 			return err
 		},
