@@ -349,6 +349,9 @@ func (n *Node) becomeReady(ctx context.Context) error {
 // Logger returns the node's logger. Each line has the node's id, group and term.
 func (n *Node) Logger() *slog.Logger { return n.lg }
 
+// Group returns the group of the node.
+func (n *Node) Group() graph.GroupID { return n.group }
+
 // TabletCopy returns a predicate that this node serves, with the copy of its tablet.
 func (n *Node) TabletCopy(p graph.Predicate) (*schema.Predicate, graph.Incarnation, error) {
 	return n.shard.State().Copy(p)

@@ -95,3 +95,17 @@ func TestLocalCluster(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// If the directory of a member is missing, dragg up fails with advice, instead of starting an Alpha that forms another group. After the
+// advice is followed, the cluster starts.
+func TestLocalClusterWithoutDirectory(t *testing.T) {
+	t.Parallel()
+	const up, summary = "dragg up --groups 2 --data data\n", "1 Zero and 2 groups of 1 Alpha are running:\n…"
+	term := newTerminal(t, ports.Offset(t, 2), "")
+	term.serve(t, up, summary)
+	term.press(t, "")
+	if err := term.try(t, "mv data/alpha2 replacement; "+up, "dragg: alpha2 has no data…move its directory to …/data/alpha2,…", true); err != nil {
+		t.Fatal(err)
+	}
+	term.serve(t, "mv replacement data/alpha2\n"+up, summary)
+}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"path/filepath"
 	"slices"
@@ -80,14 +81,15 @@ func (l *localFlags) nodes(f *serve.Flags) (zeros, alphas []*localNode) {
 	all := strings.Join(addresses, ",")
 	for i, address := range addresses {
 		name := fmt.Sprintf("zero%d", i+1)
-		zeros = append(zeros, &localNode{name: name, addresses: on(i, cli.ZeroNodePort, cli.ZeroHTTPPort), args: append([]string{
+		ports := on(i, cli.ZeroNodePort, cli.ZeroHTTPPort)
+		zeros = append(zeros, &localNode{name: name, dir: filepath.Join(f.Data, name), addresses: ports, args: append([]string{
 			"zero", "--idx", strconv.Itoa(i + 1), "--zeros", all, "--my", address, "--replicas", strconv.Itoa(l.replicas),
 		}, f.NodeArgs(name, i, memory)...)})
 	}
 	for i := range l.groups * l.replicas {
 		name := fmt.Sprintf("alpha%d", i+1)
 		ports := on(i, cli.AlphaGRPCPort, cli.AlphaHTTPPort, cli.AlphaNodePort)
-		alphas = append(alphas, &localNode{name: name, addresses: ports, args: append([]string{
+		alphas = append(alphas, &localNode{name: name, dir: filepath.Join(f.Data, name), addresses: ports, args: append([]string{
 			"alpha", "--zero", all, "--my", reach(cli.AlphaNodePort, i),
 		}, append(f.NodeArgs(name, i, memory), l.alphaFlags...)...)})
 	}
@@ -97,9 +99,6 @@ func (l *localFlags) nodes(f *serve.Flags) (zeros, alphas []*localNode) {
 // runLocal runs a local cluster until ctx ends. If a node ends before it is ready, runLocal stops the others and returns an
 // error with the last output line of that node. If a node ends later, the others continue.
 func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr io.Writer) error {
-	if err := l.checkClusterDir(f.Data); err != nil {
-		return err
-	}
 	lg, err := f.Log.Logger(stderr)
 	if err != nil {
 		return err
@@ -113,6 +112,13 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 		}
 	}
 	zeros, alphas := l.nodes(f)
+	// The members are checked first, because checkClusterDir mistakes the directory of a replacement for that of a larger cluster.
+	if err := checkMembers(storedState(zeros, f.KeyFile, lg), zeros, alphas); err != nil {
+		return err
+	}
+	if err := l.checkClusterDir(f.Data); err != nil {
+		return err
+	}
 	nodes := append(slices.Clone(zeros), alphas...)
 	for _, n := range nodes {
 		if err := serve.CheckPortsFree(n.addresses...); err != nil {
@@ -130,8 +136,7 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 	out := &lineMux{to: stderr}
 	err = startLocal(ctx, zeros, alphas, out)
 	if err == nil {
-		fmt.Fprintf(stdout, "%s and %s of %s are running:\n",
-			english.Plural(l.zeros, "Zero", "Zeros"), english.Plural(l.groups, "group", ""), english.Plural(l.replicas, "Alpha", ""))
+		fmt.Fprintf(stdout, "%s and %s are running:\n", english.Plural(l.zeros, "Zero", "Zeros"), describeGroups(alphas))
 		for i, n := range alphas {
 			fmt.Fprintf(stdout, "  %-8s pid %-7d gRPC %s  HTTP %s%s\n",
 				n.name, n.cmd.Process.Pid, f.LocalAddress(cli.AlphaGRPCPort+i), f.LocalAddress(cli.AlphaHTTPPort+i), n.boltColumn())
@@ -146,6 +151,19 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 		err = nil
 	}
 	return errors.Join(err, stopNodes(alphas), stopNodes(zeros)) // the Zeros last, because stopping Alphas need them
+}
+
+// describeGroups describes the groups that Alphas have joined. These can differ from the flags, because an Alpha keeps its group.
+func describeGroups(alphas []*localNode) string {
+	sizes := map[string]int{}
+	for _, n := range alphas {
+		sizes[n.group]++
+	}
+	groups, largest := english.Plural(len(sizes), "group", ""), slices.Max(slices.Collect(maps.Values(sizes)))
+	if largest*len(sizes) != len(alphas) {
+		return fmt.Sprintf("%d Alphas in %s of different sizes", len(alphas), groups)
+	}
+	return groups + " of " + english.Plural(largest, "Alpha", "")
 }
 
 // startLocal starts the nodes and returns when all are ready. It starts each Alpha after the previous one has joined, so that

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"dragg/cmd/internal/serve"
+	"dragg/protos/pb"
 )
 
 // If a node ends while the cluster starts, the error contains the node's last output line.
@@ -81,6 +82,56 @@ func TestUpChecksDataDir(t *testing.T) {
 	} {
 		if c.want == "" && c.err != nil || c.want != "" && (c.err == nil || !strings.Contains(c.err.Error(), c.want)) {
 			t.Errorf("directory with %s: error %v, want %q", c.what, c.err, c.want)
+		}
+	}
+}
+
+// dragg up refuses a cluster in which a node was lost or replaced, unless a new Alpha has a place. It accepts one that is new or grows.
+func TestUpChecksMembers(t *testing.T) {
+	zero := func(id uint64) *pb.Member { return &pb.Member{Id: id, Started: true} }
+	voter, learner := &pb.Member{Group: 1}, &pb.Member{Group: 1, Learner: true}
+	members := func(m ...*pb.Member) *pb.ZeroState { return &pb.ZeroState{Members: m} }
+	const all = "zero1/wal zero2/wal zero3/wal alpha1/wal"
+	for _, c := range []struct {
+		name, dirs string
+		state      *pb.ZeroState
+		want       string // beginning of the error; "" for none
+	}{
+		{"new", "", nil, ""},
+		{"unchanged", all + " alpha2/wal", members(zero(1), zero(2), zero(3), voter, voter), ""},
+		{"extended by hand", all + " alpha2/wal", members(voter, voter, voter), ""},
+		{"growing, or Alpha removed", all, members(voter, learner), ""},
+		{"interrupted join", all + " alpha2/join", members(voter, voter), ""},
+		{"Zero that never ran", "zero1/wal zero2/wal", members(zero(1), zero(2), &pb.Member{Id: 3}), ""},
+		{"Alpha lost or replaced", all + " alpha2/audit", members(voter, voter), "alpha2 has no data"},
+		{"Zero lost", "zero1/wal zero3/wal", members(zero(1), zero(2), zero(3)), "zero2 was removed"},
+		{"Zero removed", all, &pb.ZeroState{Removed: []*pb.Member{zero(1)}}, "zero1 was removed"},
+	} {
+		f := &serve.Flags{Data: t.TempDir()}
+		for dir := range strings.FieldsSeq(c.dirs) {
+			if err := os.MkdirAll(filepath.Join(f.Data, dir), 0o700); err != nil {
+				t.Fatal(err)
+			}
+		}
+		zeros, alphas := (&localFlags{zeros: 3, groups: 2, replicas: 1}).nodes(f)
+		err := checkMembers(c.state, zeros, alphas)
+		if (err != nil) != (c.want != "") || err != nil && !strings.HasPrefix(err.Error(), c.want) {
+			t.Errorf("%s: error %v, want %q", c.name, err, c.want)
+		}
+	}
+}
+
+// The summary describes the groups that the Alphas are in.
+func TestDescribeGroups(t *testing.T) {
+	for groups, want := range map[string]string{
+		"1": "1 group of 1 Alpha", "1 1 1 2 2 2": "2 groups of 3 Alphas", "1 1 3 2 2 2": "6 Alphas in 3 groups of different sizes",
+	} {
+		var alphas []*localNode
+		for g := range strings.FieldsSeq(groups) {
+			alphas = append(alphas, &localNode{group: g})
+		}
+		if got := describeGroups(alphas); got != want {
+			t.Errorf("groups %s: got %q, want %q", groups, got, want)
 		}
 	}
 }

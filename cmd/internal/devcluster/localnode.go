@@ -23,6 +23,7 @@ import (
 // localNode is one process of a local cluster.
 type localNode struct {
 	name      string
+	dir       string // data directory; only set for the nodes of a cluster
 	args      []string
 	addresses []string // addresses of the node's ports
 	env       []string // additional environment variables
@@ -31,6 +32,7 @@ type localNode struct {
 	cmd    *exec.Cmd
 	output *prefixWriter
 	joined chan struct{} // closed when the node has joined the cluster
+	group  string        // number of an Alpha's group; set before joined is closed
 	ready  chan struct{} // closed when the node serves on its ports
 	done   chan struct{} // closed when the process has ended
 	err    error         // error of the ended process; set before done is closed
@@ -81,8 +83,9 @@ func (n *localNode) start(out *lineMux) error {
 func (n *localNode) listen(reports *os.File) {
 	defer func() { _ = reports.Close() }() // an error does not matter, because the file is only read
 	for s := bufio.NewScanner(reports); s.Scan(); {
-		switch s.Text() {
+		switch report, group, _ := strings.Cut(s.Text(), " "); report {
 		case serve.ReportJoined:
+			n.group = group
 			close(n.joined)
 		case serve.ReportReady:
 			close(n.ready)
@@ -105,7 +108,11 @@ func (n *localNode) await(ctx context.Context, reported <-chan struct{}) error {
 
 // command returns the shell command that starts the node again.
 func (n *localNode) command() string {
-	words := append(slices.Clone(n.env), shellQuote(n.cmd.Path))
+	self, err := os.Executable()
+	if err != nil {
+		self = "dragg"
+	}
+	words := append(slices.Clone(n.env), shellQuote(self))
 	for _, a := range n.args {
 		words = append(words, shellQuote(a))
 	}

@@ -3,6 +3,7 @@ package serve
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 
@@ -97,7 +98,7 @@ func serveAlpha(
 	if err != nil {
 		return err
 	}
-	f.Parent.report(ReportJoined)
+	f.Parent.report(fmt.Sprintf("%s %d", ReportJoined, n.Group()))
 	l := &listeners{lg: n.Logger()}
 	eg, ctx := errgroup.WithContext(ctx)
 	eg.Go(func() error { return n.Run(ctx) })

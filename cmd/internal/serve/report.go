@@ -39,20 +39,20 @@ func (r *reporter) Add(flags *pflag.FlagSet) {
 	flags.Lookup("report-fd").Hidden = true
 }
 
-// report sends a word to the parent process. It ignores errors, because the node must continue even if its parent no longer
+// report sends a line to the parent process. It ignores errors, because the node must continue even if its parent no longer
 // reads.
-func (r *reporter) report(word string) {
+func (r *reporter) report(line string) {
 	if r.fd == 0 {
 		return
 	}
 	if r.file == nil {
 		r.file = os.NewFile(uintptr(r.fd), "parent")
 	}
-	_, _ = fmt.Fprintln(r.file, word)
+	_, _ = fmt.Fprintln(r.file, line)
 }
 
 // Reports with which a node informs its parent process about its start.
 const (
-	ReportJoined = "joined"
+	ReportJoined = "joined" // followed by a space and the group of the Alpha
 	ReportReady  = "ready"
 )
