@@ -6,6 +6,8 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 
 	"dragg/internal/ports"
@@ -36,6 +38,17 @@ func TestGuides(t *testing.T) {
 			newTerminal(t, ports.Offset(t, guide.nodes), "").follow(t, readPage(t, "docs/"+guide.name+".md"), guide.minBlocks)
 		})
 	}
+}
+
+// The steps of docs/backup.md that undo a deletion also undo the drop of a predicate, even if an ordinary update came before it.
+func TestGuideUndoesDrop(t *testing.T) {
+	t.Parallel()
+	page, _, _ := strings.Cut(readPage(t, "docs/backup.md"), "\n## Check and schedule backups\n")
+	deletion, found := regexp.MustCompile(`(?m)^dragg mutate 'upsert .*`), regexp.MustCompile(`(?m)^\{"commit_ts".*`)
+	page = deletion.ReplaceAllLiteralString(page, `dragg mutate 'upsert { query { v as var(func: has(city)) @filter(eq(name, "Bob")) }
+		mutation { set { uid(v) <city> "Bern" . } } }' >/dev/null; curl -s localhost:8080/alter -d '{"drop_attr": "city"}'`)
+	page = strings.Replace(found.ReplaceAllLiteralString(page, `…"before"…"dropped":true…`), "Bob,Rome", "Bob,Bern", 1)
+	newTerminal(t, ports.Offset(t, 1), "").follow(t, page, 6)
 }
 
 // The commands of docs/adapters.md work in their order with a PostgreSQL server, and print what the page shows.

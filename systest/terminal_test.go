@@ -27,6 +27,9 @@ var shellBlock = regexp.MustCompile("(?ms)^```sh ?(\\w*)\n(.*?)^```\n(?:```(?:js
 // keystroke matches a sentence that tells the reader to stop the newest server, or to type a line in its terminal.
 var keystroke = regexp.MustCompile("[Ss]top\\s[^.]*with\\sCtrl-C|[Ee]nter\\s`(\\w+)`")
 
+// killing matches a sentence that tells the reader to kill two nodes of the dragg up that was started first.
+var killing = regexp.MustCompile("[Kk]ill\\s`(\\w+)`\\sand\\s`(\\w+)`\\swith\\s`kill -9`")
+
 // block is a block of commands in a page.
 type block struct {
 	text         string // between the previous block and this one
@@ -103,6 +106,10 @@ func (term *terminal) follow(t *testing.T, page string, minBlocks int) {
 	for _, b := range blocks {
 		for _, m := range keystroke.FindAllStringSubmatch(b.text, -1) {
 			term.press(t, m[1])
+		}
+		if m := killing.FindStringSubmatch(b.text); m != nil {
+			term.kill(t, m[1])
+			term.kill(t, m[2])
 		}
 		switch b.mode {
 		case "":
@@ -244,6 +251,16 @@ func (term *terminal) press(t *testing.T, line string) {
 	if s.err != nil {
 		t.Fatalf("%s\nhas ended with %v\n%s", s.cmd, s.err, s.output())
 	}
+}
+
+// kill kills a node in the summary of the oldest server.
+func (term *terminal) kill(t *testing.T, node string) {
+	t.Helper()
+	m := regexp.MustCompile(`(?m)^ +` + node + ` +pid (\d+)`).FindStringSubmatch(term.servers[0].output())
+	if m == nil {
+		t.Fatalf("dragg up has not printed the pid of %s", node)
+	}
+	term.check(t, "kill -9 "+m[1], "")
 }
 
 var (
