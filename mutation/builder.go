@@ -22,6 +22,8 @@ type Step struct {
 	DeletesOwned bool
 	// KeepsFurther keeps the further relationships of the pairs whose edges the step deletes. Its author maintains the companions.
 	KeepsFurther bool
+	// DeletesRest promises that the transaction also deletes the data that S * * leaves.
+	DeletesRest bool
 	// CheckImplied receives the implied deletions of the request, and may refuse them. It may be nil.
 	CheckImplied func(*Implied) error
 }
@@ -70,6 +72,8 @@ type Builder struct {
 	HidesNodes bool
 	// MayRead reports whether the user may read a predicate. Errors do not show which value of another one is a duplicate. It may be nil.
 	MayRead func(predicate string) bool
+	// HasRules reports whether a type has rules for graph nodes. It may be nil.
+	HasRules func(typeName string) bool
 
 	assigned map[string]graph.UID // uids of blank nodes and of variables without matches, by their key in the response
 }
@@ -147,6 +151,9 @@ func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 			return nil, err
 		}
 		built.Steps = append(built.Steps, e.edges[from:len(e.edges):len(e.edges)])
+	}
+	if err := e.checkProtected(ctx); err != nil {
+		return nil, err
 	}
 	built.Edges, built.Bytes, built.Implied, built.Warnings = len(e.edges), e.bytes, e.implied, e.warnings
 	built.schema, built.edges, built.secrets = all, e.edges, e.secrets

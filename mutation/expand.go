@@ -34,7 +34,8 @@ type expansion struct {
 	// tracksFurther reports that the expansion, and not the author of the present step, maintains the companions.
 	tracksFurther bool
 	// lost contains the pairs of the present step that deleteFurther has to process.
-	lost map[graph.Predicate]*lostPairs
+	lost      map[graph.Predicate]*lostPairs
+	protected []graph.UID // see noteProtected
 }
 
 // step adds the edges of the first of the remaining steps.
@@ -327,6 +328,7 @@ func (e *expansion) deleteNodes(ctx context.Context, uids []graph.UID) error {
 				fields = append(fields, p)
 			}
 		}
+		e.noteProtected(u, typeNames, fields)
 		for _, p := range fields {
 			if err := e.add(graph.Edge{Subject: u, Predicate: p, Op: graph.DeleteAll}); err != nil {
 				return err

@@ -44,3 +44,10 @@ func nodeRulesFor(state *pb.Access, ns graph.Namespace, user string, groups []st
 	}
 	return all, nil
 }
+
+// HasNodeRules reports whether a type in the namespace of a user has rules, also if they do not apply to this user.
+func (c *Control) HasNodeRules(u *User, typeName string) bool {
+	return u != nil && slices.ContainsFunc(c.cfg.State().GetNodeRules(), func(r *pb.NodeRule) bool {
+		return r.Namespace == uint64(u.Namespace) && storedname.Resolve(r.Type) == typeName
+	})
+}

@@ -82,18 +82,21 @@ func TestTransactionsSpareReplacements(t *testing.T) {
 	d := embedded.ForTest(t)
 	s := serviceOf(d)
 	replace := &procedure.Procedure{Name: "test.replace", Call: func(*procedure.Context, []value.Value, procedure.Emit) error {
-		expectWrites(t, s, access.System(0), "MATCH (a:B)-[r]->(b) DELETE r CREATE (a)-[:R {n: 3}]->(b) =>")
+		expectWrites(t, s, access.System(0), "MATCH (a:B), (b:End) OPTIONAL MATCH (a)-[r]->(b) DELETE r CREATE (a)-[:R {n: 3}]->(b) =>")
 		return nil
 	}}
 	interrupted := cypher.New(cypher.Config{Runner: d.Executor().Runner(), Procedures: []*procedure.Procedure{replace}})
+	const other = " CALL test.replace() WITH r "
 	for _, clauses := range []string{
-		"CALL (r) { DELETE r } IN TRANSACTIONS", "CALL (r) { SET r.n = 0 } IN TRANSACTIONS", "CALL () { CREATE () } IN TRANSACTIONS DELETE r",
-		"CALL () { CREATE () } IN TRANSACTIONS CALL (r) { SET r = {} } IN TRANSACTIONS",
+		other + "CALL (r) { DELETE r } IN TRANSACTIONS", other + "CALL (r) { SET r.n = 0 } IN TRANSACTIONS",
+		other + "CALL () { CREATE () } IN TRANSACTIONS DELETE r",
+		other + "CALL () { CREATE () } IN TRANSACTIONS CALL (r) { SET r = {} } IN TRANSACTIONS",
+		"CALL (r) { DELETE r } IN TRANSACTIONS" + other + "CALL (r) { DELETE r } IN TRANSACTIONS",
 	} {
 		expectWrites(t, interrupted, access.System(0), `
 			MATCH (n) DETACH DELETE n =>
-			CREATE (:B)-[:R {n: 2}]->() =>
-			MATCH ()-[r:R]->() CALL test.replace() WITH r `+clauses+` => ExecutionFailed: another transaction has changed or replaced
+			CREATE (:B)-[:R {n: 2}]->(:End) =>
+			MATCH ()-[r:R]->() `+clauses+` => ExecutionFailed: another transaction has changed or replaced
 			MATCH (:B)-[r]->() RETURN r.n => 3`)
 	}
 	expectWrites(t, s, access.System(0), `
@@ -139,7 +142,10 @@ func TestWritesNeedPermissions(t *testing.T) {
 	}
 	db := embedded.ForTestWith(t, alpha.Config{Access: true, RootPasswordFile: password, Limits: transaction.Limits{ImportDir: t.TempDir()}})
 	data := `_:g <dgraph.xid> "staff" .` + "\n"
-	for name, permission := range map[string]int{"name": 6, "KNOWS": 6, "dgraph.type": 6, "fresh": 6, "age": 4, "blind": 2, "~LIKES": 4} {
+	for name, permission := range map[string]int{
+		"name": 6, "KNOWS": 6, "dgraph.type": 6, "fresh": 6, "age": 4, "blind": 2, "~LIKES": 4,
+		"UNLISTED": 6,
+	} {
 		data += fmt.Sprintf("_:g <dgraph.acl.rule> _:%x .\n_:%[1]x <dgraph.rule.predicate> %[1]q .\n_:%[1]x <dgraph.rule.permission> \"%d\" .\n",
 			name, permission)
 	}
@@ -170,6 +176,22 @@ func TestWritesNeedPermissions(t *testing.T) {
 		MATCH (n:Doc {name: 'b'}) DELETE n => Forbidden: a node cannot be deleted
 		MATCH (n:Doc {name: 'c'}) DETACH DELETE n => Forbidden: a node cannot be deleted
 		MATCH (n:Doc) WHERE n.name >= 'f' RETURN collect(n.name) => ['g']`)
+	expectWrites(t, s, access.Program("token"), "MATCH (f:Doc {name: 'd'}), (e:Doc {name: 'e'}) CREATE (e)-[:UNLISTED]->(f) =>")
+	for _, c := range []struct {
+		sender           access.Identity
+		name, more, want string
+	}{
+		{access.Program("token"), "a", "", "it has data that you may not read or change"},
+		{access.System(0), "e", "", "it would keep its data in UNLISTED"},
+		{access.System(0), "e", "uid(v) <UNLISTED> * .", "<nil>"},
+	} {
+		resp, err := db.Executor().Execute(t.Context(), c.sender, &api.Request{
+			Query: `{ v as var(func: eq(name, "` + c.name + `")) }`, Mutations: []*api.Mutation{{DelNquads: []byte("uid(v) * * .\n" + c.more)}},
+		}, txn.Options{})
+		if !strings.Contains(fmt.Sprint(err), c.want) {
+			t.Errorf("S * * of %s: got %v, %v; want %s", c.name, resp, err, c.want)
+		}
+	}
 	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 8")
 	expectWrites(t, s, access.Program("token"), `
 		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>

@@ -16,6 +16,7 @@ func (t *Txn) newBuilder(m *Mutations) mutation.Builder {
 	return mutation.Builder{
 		Resolver: builderSource{t}, MaxEdges: t.limits.MutationEdges, MaxBytes: t.limits.MutationBytes,
 		Vars: m.Vars, Skipped: m.Skipped, Sealer: &t.reads, HidesNodes: m.HidesNodes, MayRead: t.user.MayRead,
+		HasRules: func(typeName string) bool { return t.runner.gate.Access.HasNodeRules(t.user, typeName) },
 		Reserve: func(bytes int) error {
 			if total := reserved + int64(bytes); bytes > admission.SmallRequest && total > memory.Bytes() {
 				return memory.GrowTo(total)

@@ -22,6 +22,9 @@ type Found struct {
 	hashes   map[relationshipID]uint64 // of the properties that the first relationships should have
 }
 
+// noHash stands for the properties of a relationship that is known to be gone, so that any with its id counts as a replacement.
+const noHash = 0
+
 // Rewrites has a hash of the properties of each first relationship that has got new ones, by a hash of its id.
 type Rewrites map[uint64]uint64
 
@@ -68,9 +71,11 @@ func (g *Graph) Describe(entities []value.Value) (Found, error) {
 		id := idOf(entities[i])
 		switch hash, isRewritten := g.changes.committed[id.hash()]; {
 		case g.changes.replaced[id]:
-			found.hashes[id] = 0
+			found.hashes[id] = noHash
 		case isRewritten:
 			found.hashes[id] = hash
+		case g.isDeleted(id):
+			found.hashes[id] = noHash
 		default:
 			pairs, _ := byType.get(id.typ)
 			byType.set(id.typ, append(pairs, id.edge))

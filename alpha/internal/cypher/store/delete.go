@@ -165,7 +165,7 @@ func (g *Graph) deleteOwned(nodes []graph.UID, detaches bool) error {
 	}
 	var owned []graph.UID
 	all := nquad.Node{Kind: nquad.Star}
-	step := mutation.Step{CheckImplied: func(implied *mutation.Implied) error {
+	step := mutation.Step{DeletesRest: true, CheckImplied: func(implied *mutation.Implied) error {
 		owned = implied.Owned
 		return nil
 	}}

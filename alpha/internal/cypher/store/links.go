@@ -330,6 +330,11 @@ func (g *Graph) remember(id relationshipID, properties value.Value) error {
 	return nil
 }
 
+func (g *Graph) isDeleted(id relationshipID) bool {
+	properties, ok := g.changes.relationships[id]
+	return ok && properties.IsNull()
+}
+
 // DeleteRelationships deletes relationships. It ignores those that are already deleted.
 func (g *Graph) DeleteRelationships(list []value.Value) error {
 	for _, r := range list {
@@ -344,7 +349,7 @@ func (g *Graph) deleteRelationships(list []value.Value) error {
 	var byType ordered[string, []relationshipID]
 	for _, r := range list {
 		id := idOf(r)
-		if properties, ok := g.changes.relationships[id]; ok && properties.IsNull() {
+		if g.isDeleted(id) {
 			continue
 		}
 		if err := g.remember(id, value.Value{}); err != nil {
@@ -438,7 +443,7 @@ func (g *Graph) pairsWithFurther(p *schema.Predicate, typ string, pairs *ordered
 	found := map[edge]bool{}
 	eachEdge(&t, &results[0], func(e edge, facets []graph.Facet) {
 		id := relationshipID{edge{e.start, schema.UIDInFacets(facets, schema.EndFacet)}, typ, e.end}
-		if properties, ok := g.changes.relationships[id]; !ok || !properties.IsNull() {
+		if !g.isDeleted(id) {
 			found[id.edge] = true
 		}
 	})

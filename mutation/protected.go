@@ -1,0 +1,59 @@
+package mutation
+
+import (
+	"context"
+	"slices"
+
+	"dragg/graph"
+	"dragg/graph/mark"
+	"dragg/graph/types"
+	"dragg/internal/fault"
+	"dragg/schema"
+)
+
+// Rules for graph nodes depend on types, and S * * deletes the types. So the data that it leaves would become visible. Users of DQL choose
+// the fields of their types, but Cypher also writes predicates that no type lists. A database with its forms refuses such a deletion.
+
+// noteProtected records a graph node that S * * deletes, if it loses a type with rules. fields contains the deleted predicates.
+func (e *expansion) noteProtected(u graph.UID, typeNames []types.Value, fields []graph.Predicate) {
+	losesTypes := len(fields) > 0 && fields[0].Name == schema.TypePredicate
+	if losesTypes && e.schema.ExpectsFurther() && !e.remaining[0].DeletesRest && slices.ContainsFunc(typeNames, e.b.hasRules) {
+		e.protected = append(e.protected, u)
+	}
+}
+
+func (b *Builder) hasRules(typeName types.Value) bool {
+	return b.HasRules != nil && b.HasRules(typeName.Text())
+}
+
+// checkProtected returns an error if a graph node of noteProtected keeps a value or an edge, and gets no new type with rules.
+func (e *expansion) checkProtected(ctx context.Context) error {
+	if len(e.protected) == 0 {
+		return nil
+	}
+	isCleared, isProtected := map[nodeField]bool{}, map[graph.UID]bool{}
+	for i := range e.edges {
+		switch x := &e.edges[i]; {
+		case x.Op == graph.DeleteAll && x.Lang == "":
+			isCleared[nodeField{x.Predicate, x.Subject}] = true
+			isProtected[x.Subject] = isProtected[x.Subject] && x.Predicate.Name != schema.TypePredicate
+		case x.Op == graph.Set && x.Predicate.Name == schema.TypePredicate && e.b.hasRules(x.Value):
+			isProtected[x.Subject] = true
+		}
+	}
+	nodes := distinct(e.protected)
+	e.b.sealer().SealOutgoing(mark.AnyField(e.namespace()), nodes)
+	fields, err := e.fieldsWithData(ctx, nodes, e.predicatesWhere(func(p *schema.Predicate) bool { return !schema.IsReserved(p.Name.Name) }))
+	for _, f := range fields {
+		switch name := f.predicate.Name; {
+		case isCleared[f] || isProtected[f.uid]:
+		case e.b.hides(name) || e.schema.Forbids(name):
+			return fault.New(fault.Denied, "a node cannot be deleted, because it has data that you may not read or change, and that no rule "+
+				"would protect afterwards: ask a user with these permissions to delete it")
+		default:
+			return fault.New(fault.Invalid, "node %s cannot be deleted, because it would keep its data in %s, which no rule would protect "+
+				"afterwards: add this predicate to its type, or also delete <%[1]s> <%[2]s> *", f.uid, name)
+		}
+	}
+	return err
+}
