@@ -67,6 +67,7 @@ func (s *Service) Run(ctx context.Context, sender access.Identity, req *Request,
 		return Summary{}, status.Locate(err, req.Text)
 	}
 	if st.summary.Writes {
+		s.statistics.CountChanges(&st.summary.Counters)
 		st.addFields(ctx, st.graph)
 	}
 	st.summary.Outcome = outcome

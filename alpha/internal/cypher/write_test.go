@@ -65,6 +65,15 @@ func TestWritesToPredicatesWithTypes(t *testing.T) {
 		MATCH (n) RETURN n => (); (:New)`)
 }
 
+// The load estimates that the label Order has no nodes. With that estimate, the next plan would start at the orders, and divide by 0.
+func TestPlanAfterLoad(t *testing.T) {
+	t.Parallel()
+	expectWrites(t, serviceOf(embedded.ForTest(t)), access.System(0), `
+		UNWIND range(1, 20) AS i CREATE (:Product {id: i})<-[:ORDERS]-(:Draft) =>
+		UNWIND range(0, 999) AS i MERGE (:Order {id: i}) =>
+		MATCH (p:Product)-[:ORDERS]->(o:Order) WHERE 1 / o.id > 0 RETURN p =>`)
+}
+
 // A later transaction of IN TRANSACTIONS must not bring back what an earlier one has deleted.
 func TestTransactionsKnowDeletions(t *testing.T) {
 	t.Parallel()

@@ -1,7 +1,9 @@
 package store
 
 import (
+	"math"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"dragg/alpha/internal/cypher/syntax"
@@ -14,8 +16,18 @@ import (
 
 // Statistics keeps the estimates of an Alpha for a short time. It is safe for concurrent use, and its zero value is empty.
 type Statistics struct {
+	changes atomic.Int64 // sum of the counters that CountChanges has received
+
 	mu        sync.Mutex
 	estimates map[subject]estimate // guarded by mu
+}
+
+// CountChanges records the writes of a statement. An estimate from few nodes ends after more changes than it had nodes. Otherwise the
+// statement after a load would be planned for the empty labels that the load has seen.
+func (s *Statistics) CountChanges(c *Counters) {
+	for _, n := range c.All() {
+		s.changes.Add(n)
+	}
 }
 
 // subject names an estimate.
@@ -41,7 +53,9 @@ var assumed = [...]float64{nodeCount: ManyNodes / 10, meanDegree: 10, nodesPerVa
 type estimate struct {
 	number float64
 	sample []graph.UID // for nodeCount, some of the nodes
-	end    time.Time
+	// The estimate is used until the time end, or until Statistics.changes exceeds maxChanges.
+	end        time.Time
+	maxChanges int64
 }
 
 const (
@@ -68,11 +82,12 @@ func (e Estimator) cached(s subject, compute func() (estimate, int, error)) esti
 		return estimate{number: assumed[s.measure]}
 	}
 	s.namespace = e.Schema.Resolve("").Namespace
-	now, all := time.Now(), e.Statistics
+	all := e.Statistics
+	now, changes := time.Now(), all.changes.Load()
 	all.mu.Lock()
 	known := all.estimates[s]
 	all.mu.Unlock()
-	if now.Before(known.end) {
+	if now.Before(known.end) && changes <= known.maxChanges {
 		return known
 	}
 	mark := e.Meter.Mark()
@@ -81,9 +96,9 @@ func (e Estimator) cached(s subject, compute func() (estimate, int, error)) esti
 	if err != nil {
 		return estimate{number: sampleSize}
 	}
-	fresh.end = now.Add(shortLife)
+	fresh.end, fresh.maxChanges = now.Add(shortLife), changes+int64(nodes)
 	if nodes >= sampleSize {
-		fresh.end = now.Add(longLife)
+		fresh.end, fresh.maxChanges = now.Add(longLife), math.MaxInt64
 	}
 	all.mu.Lock()
 	defer all.mu.Unlock()
