@@ -40,15 +40,40 @@ func TestGuides(t *testing.T) {
 	}
 }
 
-// The steps of docs/backup.md that undo a deletion also undo the drop of a predicate, even if an ordinary update came before it.
-func TestGuideUndoesDrop(t *testing.T) {
+// The steps of docs/backup.md that undo a deletion of values also undo other mistakes, and keep the schema and later updates.
+func TestGuideUndoesOtherMistakes(t *testing.T) {
 	t.Parallel()
-	page, _, _ := strings.Cut(readPage(t, "docs/backup.md"), "\n## Check and schedule backups\n")
-	deletion, found := regexp.MustCompile(`(?m)^dragg mutate 'upsert .*`), regexp.MustCompile(`(?m)^\{"commit_ts".*`)
-	page = deletion.ReplaceAllLiteralString(page, `dragg mutate 'upsert { query { v as var(func: has(city)) @filter(eq(name, "Bob")) }
-		mutation { set { uid(v) <city> "Bern" . } } }' >/dev/null; curl -s localhost:8080/alter -d '{"drop_attr": "city"}'`)
-	page = strings.Replace(found.ReplaceAllLiteralString(page, `…"before"…"dropped":true…`), "Bob,Rome", "Bob,Bern", 1)
-	newTerminal(t, ports.Offset(t, 1), "").follow(t, page, 6)
+	const before = `dragg cypher 'CREATE INDEX FOR (p:P) ON p.city; CREATE CONSTRAINT FOR (p:P) REQUIRE p.name IS UNIQUE;
+		MATCH (a {name: "Ann"}), (b {name: "Bob"}) SET a:P, b:P CREATE (a)-[:PAID {n: 1}]->(b), (a)-[:PAID {n: 2}]->(b)'
+		dragg schema > schema; `
+	const after = "```sh\n" + `dragg schema | diff schema -
+		dragg cypher --csv 'MATCH (:P {city: "Oslo"})-[r]->(:P) RETURN sum(r.n) AS paid'` + "\n```\n```\npaid\n3\n```\n"
+	const define = `dragg schema "$(grep '^city:' undo/before/export.schema)"`
+	for _, c := range []struct{ name, mistake, beforeLoad string }{
+		{"drop", `curl -s localhost:8080/alter -d '{"drop_attr": "city"}'`, define},
+		{"node", `dragg cypher 'MATCH (a {name: "Ann"}) DETACH DELETE a'`, ""},
+		{"first relationship", `dragg cypher 'MATCH (a)-[r {n: 1}]->() DELETE r REMOVE a.city'`, ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			page, _, _ := strings.Cut(readPage(t, "docs/backup.md"), "\n## Check and schedule backups\n")
+			for _, edit := range [][2]string{
+				{`(?m)^dragg mutate 'upsert .*`, before + c.mistake},
+				{`(?m)^\{"commit_ts".*`, "…"},
+				{`names='city'`, `dragg cypher 'MATCH (b {name: "Bob"}) SET b.city = "Bern"'; names='name|city|PAID|dgraph.type'`},
+				{`(?s)==> undo/lost.*"Lima" \.\n`, ""},
+				{`dragg live -f undo/lost`, c.beforeLoad + "\ndragg live -f undo/lost"},
+				{`Bob,Rome`, "Bob,Bern"},
+			} {
+				pattern := regexp.MustCompile(edit[0])
+				if !pattern.MatchString(page) {
+					t.Fatalf("the page lacks %s", pattern)
+				}
+				page = pattern.ReplaceAllLiteralString(page, edit[1])
+			}
+			newTerminal(t, ports.Offset(t, 1), "").follow(t, page+after, 8)
+		})
+	}
 }
 
 // The commands of docs/adapters.md work in their order with a PostgreSQL server, and print what the page shows.
