@@ -112,6 +112,14 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 		}
 	}
 	zeros, alphas := l.nodes(f)
+	for i, n := range alphas {
+		if n.bolt, err = l.bolt.LocalAddress(f, i); err != nil {
+			return fmt.Errorf("%s: %w", n.name, err)
+		}
+		if n.bolt != "" && !f.BindsAll() { // otherwise, the name under which clients reach this machine is unknown
+			n.args = append(n.args, "--bolt-advertise", n.bolt)
+		}
+	}
 	// The members are checked first, because checkClusterDir mistakes the directory of a replacement for that of a larger cluster.
 	if err := checkMembers(storedState(zeros, f.KeyFile, lg), zeros, alphas); err != nil {
 		return err
@@ -123,14 +131,6 @@ func runLocal(ctx context.Context, f *serve.Flags, l *localFlags, stdout, stderr
 	for _, n := range nodes {
 		if err := serve.CheckPortsFree(n.addresses...); err != nil {
 			return fmt.Errorf("%s: %w", n.name, err)
-		}
-	}
-	for i, n := range alphas {
-		if n.bolt, err = l.bolt.LocalAddress(f, i); err != nil {
-			return fmt.Errorf("%s: %w", n.name, err)
-		}
-		if n.bolt != "" && !f.BindsAll() { // otherwise, the name under which clients reach this machine is unknown
-			n.args = append(n.args, "--bolt-advertise", n.bolt)
 		}
 	}
 	out := &lineMux{to: stderr}
