@@ -11,10 +11,13 @@ endif
 # random-seed is a command that sets SEED to a random number, unless the caller has chosen one.
 random-seed = export SEED=$(or $(filter-out 0,$(SEED)),$$((RANDOM * 32768 + RANDOM + 1))); echo "SEED=$$SEED"
 
-# left-out is a command that names the servers whose tests did not run.
+# data-tests is a command that prints the tests that need a public data set.
+data-tests = git grep -hp 'dataset\.Require(' -- '*_test.go' | sed -nE 's/^func (Test[[:alnum:]_]+).*/\1/p' | xargs
+
+# left-out is a command that names the servers whose tests did not run, and the tests that lacked their data.
 left-out = missing=$$(tools/install-servers --missing | xargs); test -z "$$missing" || \
   echo "== left out, unless the system has a version of its own: the tests against $$missing; see tools/install-servers"; \
-  test -n "$(TEST_DATA)" || echo "== left out: the tests with public data sets, because TEST_DATA is not set; see docs/test-data.md"
+  test -n "$(TEST_DATA)" || echo "== left out, because TEST_DATA is not set: $$($(data-tests)); see docs/test-data.md"
 
 # run-stages makes the targets $(1) one after the other, so that none takes the processors from another. After a failure, it stops,
 # or goes on if $(2) is -k.

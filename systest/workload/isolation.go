@@ -45,7 +45,7 @@ func (i isolation) begin(c *Client) *transaction {
 		r.level, r.isRoaming, r.repeatsLevel = depgraph.Serializable, c.RNG.IntN(2) == 0, c.RNG.IntN(2) == 0
 	}
 	//lint:ignore SA1019 no other constructor accepts an api.DgraphClient
-	return &transaction{Txn: dgo.NewDgraphClient(r).NewTxn(), route: r} //nolint:staticcheck // see above
+	return &transaction{Txn: dgo.NewDgraphClient(r).NewTxn(), route: r}
 }
 
 // Writers returns the numbers of committed and of failed transactions that tried to write.

@@ -68,7 +68,7 @@ func typedHeader(names []string) (out []string, isAPOC bool) {
 	if has("~id") || has("~from") && has("~to") {
 		return gremlinHeader(names, has("~from")), false
 	}
-	if !(has("_id") && has("_labels")) && !(has("_start") && has("_end") && has("_type")) { //nolint:staticcheck // clearer than its inverse
+	if !(has("_id") && has("_labels")) && !(has("_start") && has("_end") && has("_type")) {
 		return names, false
 	}
 	for _, name := range names {
