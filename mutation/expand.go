@@ -53,6 +53,9 @@ func (e *expansion) step(ctx context.Context, remaining []Step) error {
 			return err
 		}
 	}
+	if err := e.checkStandIns(ctx); err != nil {
+		return err
+	}
 	if err := e.mirrorFurther(ctx); err != nil {
 		return err
 	}

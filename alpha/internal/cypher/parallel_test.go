@@ -243,6 +243,32 @@ func TestLoadKeepsStandIns(t *testing.T) {
 	}
 }
 
+// A stand-in from DQL replaces no relationship, hides no facets, and does not outlive its node.
+func TestStandInsOfDQL(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, paymentSchema, payments()+"<0x4> <PAID> <0x5> .")
+	commit(t, d, `<0x1> <PAID> <0x2> (dgraph.standin=true) .
+		<0x3> <PAID> <0x4> (n=34) .
+		<0x3> <PAID> <0x4> (dgraph.standin=true) .`)
+	commit(t, d, "<0x4> <PAID> <0x5> (dgraph.standin=true) .")
+	wantRelationships(t, d, "[10, 11, 12, 13, 21, 30, 31, 34, 40]")
+	wantAnswer(t, d, access.System(0), "MATCH ()-[r]->() WHERE r.n IS NULL RETURN count(r)", "1")
+
+	mutate(t, d, true, &api.Mutation{DelNquads: []byte("<0x3> <PAID> * ."), SetNquads: []byte("<0x3> <PAID> <0x4> (dgraph.standin=true) .")})
+	wantRelationships(t, d, "[10, 11, 12, 13, 21, 30, 31, 40]")
+
+	noted := []*api.Mutation{{SetNquads: []byte(`<0x1> <PAID> <0x3> (dgraph.standin=true, note="x") .`)}}
+	_, err := d.Executor().Execute(t.Context(), access.System(0), &api.Request{CommitNow: true, Mutations: noted}, txn.Options{})
+	if err == nil || !strings.Contains(err.Error(), "cannot have other facets") {
+		t.Errorf("a stand-in with a facet: got %v, want a refusal", err)
+	}
+
+	mutate(t, d, true, &api.Mutation{DelNquads: []byte("<0x1> <dgraph.from.PAID> * .")})
+	wantAnswer(t, d, access.System(0), "MATCH (n) WHERE id(n) = 3 DETACH DELETE n", "")
+	wantAnswer(t, d, access.System(0), "MATCH (n) WHERE id(n) = 3 RETURN count(n)", "0")
+}
+
 // A vector has at least one component. An export with an empty one would not load.
 func TestEmptyListIsNoVector(t *testing.T) {
 	t.Parallel()

@@ -83,11 +83,9 @@ func (g *Graph) checkReadable(nodes []graph.UID) error {
 	return err
 }
 
-// deleteStandIns deletes the stand-ins at some nodes. One can remain without a relationship after a merge; see decision 29.
+// deleteStandIns deletes the stand-ins at some nodes. A stand-in can remain without a relationship after a merge (decision 29), or
+// after DQL has deleted from a companion.
 func (g *Graph) deleteStandIns(nodes []graph.UID) error {
-	if !g.Writer.HasSites() {
-		return nil
-	}
 	var batch []task.Task
 	for _, p := range g.Types(nil) {
 		if g.companion(p, false) == nil {

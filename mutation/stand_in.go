@@ -1,0 +1,96 @@
+package mutation
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"dragg/graph"
+	"dragg/posting/uidset"
+	"dragg/query/task"
+	"dragg/schema"
+)
+
+// A stand-in is an edge that is no relationship (decision 29). Loads of exports write stand-ins, and so do clients that write back what they
+// have read. Neither may lose data by that.
+
+func setsStandIn(x *graph.Edge) bool {
+	return x.Op == graph.Set && x.Object != 0 && schema.IsStandIn(x.Facets) && !schema.IsCompanion(x.Predicate.Name)
+}
+
+// checkStandIns keeps the stand-ins of the present step from replacing relationships: if the pair has an edge, the step writes that edge
+// again. It refuses a stand-in with other facets, because neither Cypher nor other sites would see these.
+func (e *expansion) checkStandIns(ctx context.Context) error {
+	if !e.tracksFurther {
+		return nil
+	}
+	starts, ends := map[graph.Predicate][]graph.UID{}, []graph.UID(nil)
+	for i := e.stepStart; i < len(e.edges); i++ {
+		x := &e.edges[i]
+		if !setsStandIn(x) {
+			continue
+		}
+		if len(x.Facets) > 1 {
+			return fmt.Errorf("the edge of predicate %s from %s to %s only stands for parallel relationships, and cannot have other facets: "+
+				"change these relationships in Cypher, or omit the facet %s to add a relationship",
+				x.Predicate, x.Subject, x.Object, schema.StandInFacet)
+		}
+		starts[x.Predicate], ends = append(starts[x.Predicate], x.Subject), append(ends, x.Object)
+	}
+	if len(ends) == 0 {
+		return nil
+	}
+	edges, err := e.readFacets(ctx, starts, uidset.FromUnsorted(ends))
+	if err != nil {
+		return err
+	}
+	for i := range e.edges {
+		x := &e.edges[i]
+		facetsOf := edges[nodeField{x.Predicate, x.Subject}]
+		switch facets, exists := facetsOf[x.Object]; {
+		case facetsOf == nil:
+		case x.Op == graph.DeleteAll:
+			clear(facetsOf)
+		case x.Op == graph.Delete:
+			delete(facetsOf, x.Object)
+		case exists && i >= e.stepStart && setsStandIn(x):
+			x.Facets = facets
+		default:
+			facetsOf[x.Object] = x.Facets
+		}
+	}
+	return nil
+}
+
+// facetsByEnd contains the facets of the edges of one graph node in one predicate.
+type facetsByEnd map[graph.UID][]graph.Facet
+
+// readFacets returns the stored edges from some starts to some ends. Each start has an entry.
+func (e *expansion) readFacets(
+	ctx context.Context, starts map[graph.Predicate][]graph.UID, ends uidset.Set,
+) (map[nodeField]facetsByEnd, error) {
+	all := map[nodeField]facetsByEnd{}
+	var batch []task.Task
+	for _, p := range slices.SortedFunc(maps.Keys(starts), graph.Predicate.Compare) {
+		nodes := distinct(starts[p])
+		for _, u := range nodes {
+			all[nodeField{p, u}] = facetsByEnd{}
+		}
+		if e.b.Schema.Has(p) {
+			batch = append(batch, task.Task{Kind: task.Edges, Predicate: p, Frontier: nodes, Within: ends, Facets: &task.Facets{All: true}})
+		}
+	}
+	results, err := read(ctx, e.b.Resolver, batch)
+	for i, res := range results {
+		if res.Facets == nil {
+			res.Facets = make([][]graph.Facet, len(res.Targets))
+		}
+		for k := 0; k < len(batch[i].Frontier) && len(res.Targets) > 0; k++ {
+			for j := res.Offsets[k]; j < res.Offsets[k+1]; j++ {
+				all[nodeField{batch[i].Predicate, batch[i].Frontier[k]}][res.Targets[j]] = res.Facets[j]
+			}
+		}
+	}
+	return all, err
+}
