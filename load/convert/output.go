@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"dragg/graph/types"
+	"dragg/internal/textfile"
 	"dragg/load/internal/record"
 	"dragg/load/internal/survey"
 	"dragg/mutation/nquad"
@@ -26,6 +27,7 @@ type Output struct {
 	// read, it counts one value per predicate.
 	Omitted map[string]int
 	// Notices describes the indexes and directives that Dgraph left out of the schema, because a load would otherwise refuse a value.
+	// It also names the records that are too large for a load.
 	Notices []string
 	// JSON makes Dgraph write an array of JSON objects instead of N-Quads. Quads then counts the objects.
 	JSON bool
@@ -88,6 +90,10 @@ func (o *Output) object(text []byte) error {
 func (o *Output) add(text []byte) error {
 	if o.Quads++; o.Quads%progressQuads == 0 {
 		o.Progress()
+	}
+	if len(text) > textfile.MaxRecordBytes {
+		o.Notices = append(o.Notices, fmt.Sprintf("a load will refuse the record that begins with %q, because it has more than %d MiB; "+
+			"shorten its values, or copy the database with dragg backup", text[:80], textfile.MaxRecordBytes>>20))
 	}
 	_, err := o.w.Write(text)
 	return err

@@ -3,11 +3,16 @@ package convert_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+
+	"dragg/load/convert"
+	"dragg/load/live"
+	"dragg/systest/embedded"
 )
 
 // Values and names that responses or N-Quads cannot show plainly are the same after an export and a load, in both formats.
@@ -87,5 +92,38 @@ func TestValuesThatTheSchemaRefuses(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// Tables keep predicates and facets whose names have a meaning in the headers of Neo4j, and a text with millions of lines.
+func TestUnusualTables(t *testing.T) {
+	d := embedded.ForTest(t)
+	for name, data := range map[string]string{
+		"id":    `<0x1> <personId:ID> "1" .` + "\n<0x1> <r> <0x2> .\n",
+		"label": `<0x1> <:LABEL> "Admin" .` + "\n" + `<0x1> <x:IGNORE> "x" .` + "\n",
+		"node":  `<0x1> <_id> "a" .` + "\n" + `<0x1> <_labels> "x" .` + "\n",
+		"edge":  `<0x1> <r> <0x2> (_end="2", _start="1", _type="Q") .` + "\n",
+		"type":  `<0x1> <r> <0x2> (<:TYPE>="Q") .` + "\n",
+		"lines": `<0x1> <text> "a` + strings.Repeat(`\n`, 4<<20) + `z" .` + "\n",
+	} {
+		want, defs := read(t, load(t, "r: [uid] .", &api.Mutation{SetNquads: []byte(data)}), false)
+		for _, format := range []string{"csv", "parquet"} {
+			client, dir := d.Server().Loader(), t.TempDir()
+			writeTables(t, want, convert.TablesConfig{Schema: defs, Dir: dir, Format: format})
+			err := errors.Join(client.Alter(t.Context(), &api.Operation{DropAll: true}), client.Alter(t.Context(), &api.Operation{Schema: defs}))
+			if err == nil {
+				_, err = live.Run(t.Context(), live.Config{Paths: []string{dir}}, client)
+			}
+			if err != nil {
+				t.Fatalf("%s in %s: %v", name, format, err)
+			}
+			got, _ := read(t, func(ctx context.Context, text string, _ int) ([]byte, error) {
+				resp, err := client.Query(ctx, &api.Request{Query: text, ReadOnly: true})
+				return resp.GetJson(), err
+			}, false)
+			if got != want {
+				t.Errorf("%s in %s: got\n%.300s\nwant\n%.300s", name, format, got, want)
+			}
+		}
 	}
 }

@@ -182,9 +182,15 @@ func (e *tableExport) eachQuad(ctx context.Context, fn func(q *nquad.Quad, line 
 	return errors.Join(eachQuad(ctx, file, fn), file.Close())
 }
 
+// maxCellLines is the maximum number of line breaks in a cell of CSV. A load counts the memory of each line towards the size of its row.
+const maxCellLines = 1 << 20
+
 // fitsText reports whether a cell can have a text. An empty cell is no value, and only Parquet has all control characters.
 func (e *tableExport) fitsText(text string) bool {
 	isControl := func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' || r == 0xfffe || r == 0xffff }
+	if e.Format == "csv" && strings.Count(text, "\n") > maxCellLines {
+		return false
+	}
 	return text != "" && (e.Format == "parquet" || !strings.ContainsFunc(strings.ReplaceAll(text, "\r\n", ""), isControl))
 }
 

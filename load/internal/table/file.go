@@ -83,8 +83,11 @@ func (f *File) describe(ctx context.Context) error {
 	if len(f.names) > maxColumns {
 		return fmt.Errorf("the table has more columns than the limit of %d", maxColumns)
 	}
-	names, isAPOC := typedHeader(f.names)
-	f.isAPOC, f.isNeo4j = isAPOC, isNeo4jHeader(names)
+	names := f.names
+	if !t.IsExport { // in an export, a name such as :LABEL is an ordinary predicate
+		names, f.isAPOC = typedHeader(names)
+		f.isNeo4j = isNeo4jHeader(names)
+	}
 	f.types = []string{record.Name(cmp.Or(t.Type, f.defaultName()))}
 	if err := f.addColumns(names); err != nil {
 		return err
@@ -122,7 +125,7 @@ func (f *File) describe(ctx context.Context) error {
 		return err
 	}
 	for _, c := range f.columns {
-		if c.role == asValue && (f.start == nil || isAPOC) {
+		if c.role == asValue && (f.start == nil || f.isAPOC) {
 			f.releaseStrings(c)
 			f.group.requireType(c)
 		}
