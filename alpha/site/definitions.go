@@ -100,20 +100,30 @@ func (x *Exchange) extendTypes(ctx context.Context, theirs []*schema.Type) error
 }
 
 // withWorkingIndexes returns the types of another site without the indexes of Cypher that would not work here. An existing predicate or
-// type receives no index of another site, so such a declaration would only keep users from creating the index.
+// type receives no index of another site, so such a declaration would only keep users from creating the index. Nor does a name
+// arrive that an index of other labels has here; a uniqueness constraint then holds without its name.
 func withWorkingIndexes(own schema.Snapshot, theirs []*schema.Type) []*schema.Type {
 	out := make([]*schema.Type, len(theirs))
 	for i, t := range theirs {
 		out[i] = t.Clone()
 		out[i].Named = slices.DeleteFunc(out[i].Named, func(n schema.Named) bool {
 			state, _ := (&index.Index{Named: n, IsForRelationships: strings.HasSuffix(t.Name, storedname.EdgeSuffix)}).State(own)
-			return state == index.Failed || slices.ContainsFunc(theirs, func(other *schema.Type) bool {
+			return state == index.Failed || isNameTaken(own, t.Namespace, n) || slices.ContainsFunc(theirs, func(other *schema.Type) bool {
 				old, exists := own.Type(other.Name)
 				return exists && slices.ContainsFunc(other.Named, n.Equal) && !slices.ContainsFunc(old.Named, n.Equal)
 			})
 		})
 	}
 	return out
+}
+
+// isNameTaken reports whether n would be a second index with its name. Equal full-text indexes of several labels are one index.
+func isNameTaken(own schema.Snapshot, ns graph.Namespace, n schema.Named) bool {
+	return slices.ContainsFunc(own.Types(), func(t *schema.Type) bool {
+		return t.Namespace == ns && slices.ContainsFunc(t.Named, func(old schema.Named) bool {
+			return old.Name == n.Name && (n.Kind != schema.NamedFullText || !old.Equal(n))
+		})
+	})
 }
 
 // checkKinds returns an error if the predicate of an edge has another kind of data at the site that has sent it.

@@ -119,4 +119,10 @@ func (w twoSites) checkIndexOfNewLabel() {
 	w.cypher(w.b, words)
 	w.awaitCell("CALL db.index.fulltext.queryNodes('words', 'dogs') YIELD node RETURN node.body", `"dogs"`)
 	w.awaitCell("CALL db.index.fulltext.queryNodes('titles', 'birds') YIELD node RETURN node.title", `"Birds"`)
+
+	w.cypher(w.b, "CREATE INDEX taken FOR (n:Memo) ON n.body")
+	w.cypher(w.a, "CREATE INDEX taken FOR (n:Song) ON n.length")
+	w.cypher(w.a, "CREATE (:Song {length: 1})")
+	w.awaitPassed(w.a, w.b)
+	w.awaitCell("SHOW INDEXES YIELD name WHERE name = 'taken' RETURN count(*)", "1")
 }
