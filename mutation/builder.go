@@ -150,10 +150,15 @@ func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 		if err := e.step(ctx, steps[i:]); err != nil {
 			return nil, err
 		}
-		built.Steps = append(built.Steps, e.edges[from:len(e.edges):len(e.edges)])
+		built.Steps = append(built.Steps, e.edges[from:])
 	}
 	if err := e.checkProtected(ctx); err != nil {
 		return nil, err
+	}
+	// A later step may have moved e.edges to a larger array. All steps must share the last array, in which HashPasswords works.
+	rest := e.edges
+	for i, step := range built.Steps {
+		built.Steps[i], rest = slices.Clip(rest[:len(step)]), rest[len(step):]
 	}
 	built.Edges, built.Bytes, built.Implied, built.Warnings = len(e.edges), e.bytes, e.implied, e.warnings
 	built.schema, built.edges, built.secrets = all, e.edges, e.secrets

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"dragg/graph/types"
 	"dragg/schema"
 )
 
@@ -50,5 +51,20 @@ func TestHashingStops(t *testing.T) {
 	b.Schema = b.Schema.With(schema.Update{Predicates: built.NewPredicates})
 	if _, err := b.Build(ctx, []Step{{Set: quads(t, passwords(1))}}); !errors.Is(err, context.Canceled) {
 		t.Errorf("disconnected client: %v", err)
+	}
+}
+
+// A password is hashed even if a later step has more edges than statements.
+func TestPasswordBeforeLargerStep(t *testing.T) {
+	b, _ := newBuilder(t)
+	built, err := b.Build(t.Context(), []Step{{Set: quads(t, passwords(1))}, {Delete: quads(t, `<2> * * .`)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(built.Steps[1]) < 2 {
+		t.Fatalf("the wildcard has %d edges, want several", len(built.Steps[1]))
+	}
+	if stored := built.Steps[0][0].Value; !types.CheckPassword(stored, "secret") {
+		t.Errorf("got the value %q, want the hash of the password", stored.Str())
 	}
 }
