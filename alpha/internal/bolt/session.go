@@ -120,6 +120,8 @@ func (s *session) handle(ctx context.Context, in *input) bool {
 		s.hasFailed = false
 	case s.hasFailed && m.Tag == tagLogoff:
 		return false // a driver does not wait for the response, and would use the connection for another user than it expects
+	case ctx.Err() != nil:
+		return false // the server has ended the connection. A driver would wait forever for the FAILURE that explains an IGNORED
 	case s.hasFailed || in.ctx.Err() != nil && m.Tag != tagLogoff:
 		s.send(endMessage(beginMessage(s.out.AvailableBuffer(), tagIgnored, 0), 0))
 		return true
@@ -130,9 +132,10 @@ func (s *session) handle(ctx context.Context, in *input) bool {
 		s.send(s.reply.appendMessage(s.out.AvailableBuffer(), tagSuccess))
 		return true
 	}
-	if ctx.Err() == nil {
-		s.fail(err)
+	if ctx.Err() != nil {
+		return false
 	}
+	s.fail(err)
 	if s.login == nil {
 		_ = s.out.Flush() // the connection ends anyway
 	}

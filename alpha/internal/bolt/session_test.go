@@ -230,7 +230,7 @@ func TestQueuedRequestsAreCounted(t *testing.T) {
 func TestStop(t *testing.T) {
 	f := newFixture(t)
 	idle, busy := f.dial().greet(), f.dial().greet()
-	busy.send(run("wait", 0))
+	busy.send(run("wait", 0), pull(-1))
 	f.awaitRunning(1)
 	f.stop()
 	idle.expect("closed")
