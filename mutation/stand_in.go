@@ -12,7 +12,7 @@ import (
 	"dragg/schema"
 )
 
-// A stand-in is an edge that is no relationship (decision 29). Loads of exports write stand-ins, and so do clients that write back what they
+// A stand-in is an edge that is no relationship (decision 29). Loads write stand-ins, and so do clients that write back what they
 // have read. Neither may lose data by that.
 
 func setsStandIn(x *graph.Edge) bool {

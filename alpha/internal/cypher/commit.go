@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"time"
 
 	"dragg/alpha/access"
@@ -122,11 +123,16 @@ func (s *statement) transact(ctx context.Context, t *transaction.Txn, run func(*
 	return fmt.Sprint(outcome.StartTs), nil
 }
 
-// afterCommits returns the error of a statement of which some transactions have committed. A driver must not repeat it.
+// afterCommits returns the error of a statement of which some transactions have committed. No client may repeat it. So the error loses the
+// codes, classes and phrases after which drivers and Dgraph's clients repeat a request, with or without a new login.
 func afterCommits(err error, commits int) error {
 	e := *status.Of(err)
-	e.Message += fmt.Sprintf(" (transactions committed: %d)", commits)
-	if e.Code.IsTransient() {
+	phrases := strings.NewReplacer(". Please retry with a new one", "", ". Please retry", "", "Token is expired", "the login has ended")
+	e.Message = fmt.Sprintf("%s (transactions committed: %d)", phrases.Replace(e.Message), commits)
+	switch {
+	case e.Code == status.CommitFailed:
+		return fault.New(fault.Unknown, "%w", &e)
+	case e.Code.IsTransient(), e.Code == status.Unauthorized, e.Code == status.Terminated:
 		return status.At(e.Offset, status.ExecutionFailed, "%s", e.Message)
 	}
 	return &e

@@ -300,6 +300,7 @@ func TestConflictsWithoutKeysOfPredicates(t *testing.T) {
 	fill(t, d, "tags: [string] .\nR: [uid] @noconflict .", `_:a <dgraph.type> "A" .`+"\n_:a <R> _:b .")
 	s := serviceOf(d)
 	for _, pair := range [][2]string{
+		{"MATCH (a:A) SET a = {x: 1}", "MATCH (a:A) SET a = {y: 1}"},
 		{"MATCH (a:A) SET a.tags = ['x']", "MATCH (a:A) SET a.tags = ['y']"},
 		{"MATCH ()-[r:R]->() DELETE r", "MATCH ()-[r:R]->() SET r.x = 1"},
 		{"MERGE (:P {p: point({x: 0.0, y: 1})})", "MERGE (:P {p: point({x: -0.0, y: 1})})"},

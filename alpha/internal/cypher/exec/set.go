@@ -153,6 +153,9 @@ func (x *Execution) setMap(b *batch, targets column, c *syntax.Change) error {
 		if c.Op != syntax.ReplaceProperties {
 			continue
 		}
+		if target.Kind() == value.Node {
+			x.Graph.ClaimProperties(target.UID())
+		}
 		old, _ := columns[1].at(row).Properties().Entries()
 		for _, key := range old {
 			if _, isKept := m.Get(key); !isKept {

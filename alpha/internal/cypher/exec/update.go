@@ -2,13 +2,11 @@ package exec
 
 import (
 	"cmp"
-	"errors"
 
 	"dragg/alpha/internal/cypher/status"
 	"dragg/alpha/internal/cypher/store"
 	"dragg/alpha/internal/cypher/syntax"
 	"dragg/alpha/internal/cypher/value"
-	"dragg/internal/fault"
 )
 
 // Update runs a plan that writes for each row. Each run sees the changes of the earlier ones.
@@ -180,12 +178,15 @@ func (o *Transactions) commit(x *Execution, b *batch, hasStopped *bool) (results
 		x.Graph, x.Procedures.Graph = outer, outer
 		b.forgetFields()
 	}
-	if err != nil && (o.OnError == syntax.Fail || x.ctx.Err() != nil || isUnknownOutcome(err)) {
+	if err != nil && (o.OnError == syntax.Fail || x.ctx.Err() != nil || !status.Of(err).IsOfRows()) {
 		return nil, err
 	}
 	var message, transaction value.Value
 	if err != nil {
 		message, *hasStopped = value.OfString(status.Of(err).Message), o.OnError == syntax.Break
+	}
+	if err != nil && o.Status == 0 {
+		x.Graph.Notify(status.RowsSkipped, "ON ERROR has skipped rows, which REPORT STATUS would show: %s", message.Str())
 	}
 	if isStarted {
 		transaction = value.OfString(id)
@@ -201,9 +202,4 @@ func (o *Transactions) commit(x *Execution, b *batch, hasStopped *bool) (results
 			[]value.Value{value.OfBool(isStarted && err == nil), message, value.OfBool(isStarted), transaction})})
 	}
 	return results, nil
-}
-
-func isUnknownOutcome(err error) bool {
-	e, ok := errors.AsType[*status.Error](err)
-	return ok && e.Code == status.CommitFailed || fault.ClassOf(err) == fault.Unknown
 }

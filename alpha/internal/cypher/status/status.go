@@ -54,6 +54,7 @@ const (
 	AlreadyExists   Code = "Neo.ClientNotification.Schema.IndexOrConstraintAlreadyExists"
 	DoesNotExist    Code = "Neo.ClientNotification.Schema.IndexOrConstraintDoesNotExist"
 	NoIndex         Code = "Neo.ClientNotification.Statement.NoApplicableIndex"
+	RowsSkipped     Code = "Neo.ClientNotification.Statement.RowsSkipped"
 )
 
 // IsTransient reports whether drivers repeat a transaction after an error with the code.
@@ -102,6 +103,18 @@ func (e *Error) Error() string {
 		return e.Message
 	}
 	return fmt.Sprintf("%s (line %d, column %d (offset: %d))\n%s", e.Message, e.Line, e.Column, e.characters, e.excerpt)
+}
+
+// IsOfRows reports whether the rows of a transaction have caused e, so that other rows may succeed. Other errors concern the server, the
+// login, or the whole statement.
+func (e *Error) IsOfRows() bool {
+	switch e.Code {
+	case Unauthorized, Forbidden, TimedOut, Terminated, CommitFailed:
+		return false
+	case ExecutionFailed:
+		return e.cause == nil
+	}
+	return !e.Code.IsTransient()
 }
 
 // Position returns the line and column of the error, or zeros.

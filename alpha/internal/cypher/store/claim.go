@@ -7,6 +7,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"dragg/alpha/internal/cypher/value"
+	"dragg/graph"
 	"dragg/schema"
 )
 
@@ -14,6 +15,13 @@ import (
 // compared between Alphas, so the functions in this file must not change.
 func (g *Graph) Claim(hash uint64) {
 	g.changes.keys = append(g.changes.keys, Combine(uint64(g.Schema.Resolve("").Namespace), hash))
+}
+
+// ClaimProperties makes two transactions conflict that replace all properties of a node. Otherwise, the node could get the keys of both.
+func (g *Graph) ClaimProperties(u graph.UID) {
+	if !g.changes.isFresh(u) {
+		g.Claim(Hash(value.OfNode(u)))
+	}
 }
 
 // claimPair protects the edge of a pair in a predicate whose edges have no conflict keys.

@@ -1,0 +1,60 @@
+package cypher_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"dragg/alpha/access"
+	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypher/procedure"
+	"dragg/alpha/internal/cypher/status"
+	"dragg/alpha/internal/cypher/value"
+	"dragg/alpha/peers"
+	"dragg/internal/fault"
+	"dragg/systest/embedded"
+)
+
+// A failure of the server or of the login ends IN TRANSACTIONS despite ON ERROR, with an error that no client repeats.
+func TestTransactionsEndAfterFailures(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	for _, failure := range []error{
+		peers.ErrNotReady, context.Canceled, fault.New(fault.Exhausted, "the disk is full"), fault.New(fault.Unauthenticated, "Token is expired"),
+	} {
+		for _, onError := range []string{"FAIL", "CONTINUE", "BREAK"} {
+			calls := 0
+			fail := &procedure.Procedure{Name: "test.fail", Call: func(*procedure.Context, []value.Value, procedure.Emit) error {
+				if calls++; calls > 2 {
+					return failure
+				}
+				return nil
+			}}
+			s := cypher.New(cypher.Config{Runner: d.Executor().Runner(), Procedures: []*procedure.Procedure{fail}})
+			text := "UNWIND range(1, 5) AS i CALL () { CALL test.fail() CREATE (:A) } IN TRANSACTIONS OF 1 ROW ON ERROR " + onError
+			_, err := s.Run(t.Context(), access.System(0), &cypher.Request{Text: text, CommitsWrites: true}, &textRows{})
+			switch message := fmt.Sprint(err); {
+			case !strings.Contains(message, "(transactions committed: 2)"):
+				t.Errorf("%v with %s: got %v, want an error that counts the commits", failure, onError, err)
+			case status.Of(err).Code != status.ExecutionFailed || fault.ClassOf(err) != fault.Internal:
+				t.Errorf("%v with %s: got the code %s and the class %s", failure, onError, status.Of(err).Code, fault.ClassOf(err))
+			case strings.Contains(message, "Please retry") || strings.Contains(message, "Token is expired"):
+				t.Errorf("clients repeat a request after %q", message)
+			}
+		}
+	}
+}
+
+func TestSkippedRowsGiveWarning(t *testing.T) {
+	t.Parallel()
+	s := serviceOf(embedded.ForTest(t))
+	text := "UNWIND [1, 0, 2] AS i CALL (i) { CREATE (:A {x: 2 / i}) } IN TRANSACTIONS OF 1 ROW ON ERROR CONTINUE"
+	failure, summary := answerOf(t, s, access.System(0), &cypher.Request{Text: text, CommitsWrites: true})
+	if failure != "" || summary.Counters.NodesCreated != 2 {
+		t.Errorf("got %d nodes and the error %q, want 2 nodes", summary.Counters.NodesCreated, failure)
+	}
+	if got := fmt.Sprint(summary.Notifications); !strings.Contains(got, "has skipped rows") || !strings.Contains(got, "/ by zero") {
+		t.Errorf("got the notifications %s, want one with the cause", got)
+	}
+}
