@@ -134,9 +134,11 @@ export class Layout {
           points.map(([x, y]) => [(x * c - y * s) * mirror, x * s + y * c] as const),
           width / height,
         );
-        const eye = fitTo(boundsOf(turned), width, height);
+        const box = boundsOf(turned);
+        const eye = fitTo(box, width, height);
         const covered = turned.filter(([x, y]) => panels.some((p) => isWithin(p, x * eye.scale + eye.x, y * eye.scale + eye.y))).length;
-        const cost = covered * 0.15 - eye.scale;
+        // A small graph has the largest scale at any angle. The flattest one then wins, because names are read along the edges.
+        const cost = covered * 0.15 - eye.scale + (box.bottom - box.top) / 1e5;
         if (cost < best.cost) best = { cost, places: turned };
       }
     }
@@ -172,7 +174,7 @@ function fitTo(box: Box, width: number, height: number): Eye {
   if (box.left === Infinity) return { scale: 1, x: width / 2, y: height / 2 };
   const margin = { side: Math.min(64, width / 8), top: 32, bottom: 56 };
   const scale = Math.min(
-    1.5,
+    3,
     (width - 2 * margin.side) / (box.right - box.left + 1),
     (height - margin.top - margin.bottom) / (box.bottom - box.top + 1),
   );
