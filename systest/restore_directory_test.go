@@ -93,7 +93,8 @@ func TestRestoreOfHistoryIntoDirectory(t *testing.T) {
 	}
 	_, restored = openBackups(t, restoreIntoDirectory(t, cfg, all[0].Upto))
 	got, _ := contentsAt(t.Context(), t, restored, 0)
-	if text := fmt.Sprint(got); !strings.Contains(text, "young") || strings.Contains(text, "Cy") {
+	const laterName = "\x02Cy" // with its length, because the random hash of a password can contain the letters
+	if text := fmt.Sprint(got); !strings.Contains(text, "young") || strings.Contains(text, laterName) {
 		t.Errorf("the data as of the full backup is %q", text)
 	}
 }
