@@ -35,7 +35,7 @@ func TestRecords(t *testing.T) {
 	}{
 		{text: "a,,\"\", b \n\n1", want: "['a', null, '', ' b '] ['1']"},
 		{text: `"a,""b""","c\"d","e\f\\",g"h`, want: `['a,"b"', 'c"d', 'e\\f\\', 'g"h']`},
-		{text: "\"a\r\nb\",c\r\n", want: "['a\nb', 'c']"},
+		{text: "\"a\r\nb\",c\r\n", want: "['a\r\nb', 'c']"},
 		{text: "\ufeffb,a,\n1\n1,2,3,4", hasHeader: true, want: "{a: null, b: '1'} {a: '2', b: '1'}"},
 		{text: "\xff\xfea\x00\n\x00\xe4\x00", hasHeader: true, want: "{a: 'ä'}"},
 		{text: "", hasHeader: true},

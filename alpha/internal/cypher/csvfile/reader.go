@@ -5,6 +5,7 @@
 package csvfile
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ type Reader struct {
 	text      *textfile.Reader
 	separator string
 	line      int // number of the last line that was read
+	returns   int // number of the CRs at the end of that line
 
 	// keys are the names in the header in ascending order, and positions their fields. keys is nil without a header.
 	keys      []string
@@ -100,8 +102,9 @@ func (r *Reader) Next() (value.Value, error) {
 }
 
 func (r *Reader) nextLine() (string, error) {
-	line, err := r.text.Line()
-	r.line++
+	whole, err := r.text.LineWithCR()
+	line := bytes.TrimRight(whole, "\r")
+	r.line, r.returns = r.line+1, len(whole)-len(line)
 	if err == nil {
 		err = checkUTF8(line)
 	}
@@ -164,7 +167,7 @@ func (r *Reader) quoted(line string) (text, rest string, err error) {
 		i := strings.IndexAny(line, `"\`)
 		switch {
 		case i < 0:
-			field.WriteString(line + "\n")
+			field.WriteString(line + strings.Repeat("\r", r.returns) + "\n")
 			if line, err = r.nextLine(); errors.Is(err, io.EOF) {
 				return "", "", fmt.Errorf(`line %d: the quote of a field is never closed: write a quote inside as "", and a final \ as \\`, firstLine)
 			} else if err != nil {
