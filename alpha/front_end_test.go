@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"dragg/alpha/access"
+	"dragg/alpha/internal/cypher"
+	"dragg/alpha/internal/cypherjson"
 	"dragg/alpha/internal/transaction"
 	"dragg/alpha/txn"
 	"dragg/graph"
@@ -142,6 +144,11 @@ func TestReaderPassesAllGuards(t *testing.T) {
 	if fault.ClassOf(err) != fault.Aborted {
 		t.Errorf("read set: got %v after a concurrent change, want an abort", err)
 	}
+	inParts := &cypher.Request{Text: "CALL () { MATCH (n) WHERE n.title IS NOT NULL RETURN n.title AS title } IN TRANSACTIONS FINISH", CommitsWrites: true}
+	statements := cypher.New(cypher.Config{Runner: n.txns.Runner()})
+	if _, err := statements.Run(t.Context(), access.Program("token"), inParts, &cypherjson.Encoder{MaxBytes: 1 << 20}); err != nil {
+		t.Fatal(err)
+	}
 	n.kill()
 	if err := log.Close(); err != nil {
 		t.Fatal(err)
@@ -149,6 +156,9 @@ func TestReaderPassesAllGuards(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join(dir, "audit-000000000001.jsonl"))
 	if err != nil || !strings.Contains(string(text), `"note salary title"`) {
 		t.Errorf("audit log: got %s, %v, want the predicates of the request", text, err)
+	}
+	if !strings.Contains(string(text), `"on":"title"`) {
+		t.Errorf("audit log: got %s, want the predicates inside of IN TRANSACTIONS", text)
 	}
 }
 

@@ -1,6 +1,7 @@
 package cypher
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -70,6 +71,7 @@ func ofCommit(err error) error {
 // part is one of the transactions of IN TRANSACTIONS. It implements committer.
 type part struct {
 	statement *statement
+	outer     *transaction.Txn // the transaction of the statement
 	run       func(*store.Graph) error
 
 	graph            *store.Graph
@@ -102,18 +104,33 @@ func (p *part) Run(ctx context.Context, t *transaction.Txn) error {
 	if err != nil {
 		return err
 	}
+	if err := p.checkStatement(); err != nil {
+		return err
+	}
 	p.mayHaveCommitted = true
 	return w.write(ctx, transaction.Mutations{Steps: steps, Keys: keys, IsLast: true})
+}
+
+// checkStatement makes the checks that other statements make at their end, where it would be too late for this commit.
+func (p *part) checkStatement() error {
+	s := p.statement
+	for _, n := range p.graph.Notifications {
+		s.graph.Notify(n.Code, "%s", n.Message)
+	}
+	return cmp.Or(s.graph.CheckNames(), s.warn(p.outer))
 }
 
 // transact implements exec.Execution.Transact. t is the transaction of the statement.
 func (s *statement) transact(ctx context.Context, t *transaction.Txn, run func(*store.Graph) error) (string, error) {
 	o := s.req.Options
-	o.Writes, o.Commits, o.IsNested, o.Memory = true, true, true, t.Memory()
-	p := &part{statement: s, run: run}
+	o.Writes, o.Commits, o.IsNested, o.Outer, o.Memory = true, true, true, t, t.Memory()
+	p := &part{statement: s, outer: t, run: run}
 	outcome, err := s.service.do(ctx, s.sender, o, p)
 	t.RestartTimeout()
 	if err != nil {
+		if status.Of(err).Code == status.CommitFailed {
+			s.unknownOutcome = err
+		}
 		return "", err
 	}
 	s.commits++

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"dragg/alpha/access"
 	"dragg/alpha/internal/cypher"
@@ -56,5 +57,25 @@ func TestSkippedRowsGiveWarning(t *testing.T) {
 	}
 	if got := fmt.Sprint(summary.Notifications); !strings.Contains(got, "has skipped rows") || !strings.Contains(got, "/ by zero") {
 		t.Errorf("got the notifications %s, want one with the cause", got)
+	}
+}
+
+// Wherever a timeout interrupts IN TRANSACTIONS, its error has the right number of commits, or says that an outcome is unknown.
+func TestTimeoutHidesNoCommit(t *testing.T) {
+	t.Parallel()
+	s := serviceOf(embedded.ForTest(t))
+	expectWrites(t, s, access.System(0), "CREATE (:A {round: -1}) =>")
+	for round := range 100 {
+		req := &cypher.Request{CommitsWrites: true}
+		req.Text = fmt.Sprintf("UNWIND range(1, 3) AS i CALL () { CREATE (:A {round: %d}) } IN TRANSACTIONS OF 1 ROW", round)
+		req.Options.Limits.Timeout = time.Duration(1+round) * 10 * time.Microsecond
+		failure, _ := answerOf(t, s, access.System(0), req)
+		count, _ := answerOf(t, s, access.System(0), readOnly(fmt.Sprintf("MATCH (n:A {round: %d}) RETURN count(n)", round)))
+		if failure == "" || strings.HasPrefix(failure, "TransactionCommitFailed") || count == "0" {
+			continue
+		}
+		if !strings.Contains(failure, "(transactions committed: "+count+")") {
+			t.Errorf("%s transactions have committed, but the error is %s", count, failure)
+		}
 	}
 }

@@ -60,6 +60,7 @@ func (s *Service) Run(ctx context.Context, sender access.Identity, req *Request,
 	if err == nil && st.command != nil {
 		err = st.changeSchema(ctx)
 	}
+	err = cmp.Or(st.unknownOutcome, err) // a timeout or a cancellation must not hide it
 	if err != nil && st.commits > 0 {
 		err = afterCommits(err, st.commits)
 	}

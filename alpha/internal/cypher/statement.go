@@ -31,6 +31,8 @@ type statement struct {
 	startTime time.Time
 	commits   int            // number of the transactions that IN TRANSACTIONS has committed
 	command   *schemaCommand // nil unless the statement changes the schema
+	// unknownOutcome is the error of a transaction of IN TRANSACTIONS that may have committed, or nil.
+	unknownOutcome error
 
 	attempt
 }
@@ -61,7 +63,7 @@ func (s *statement) isExplain() bool { return s.effects.mode == syntax.Explain |
 
 // Prepare implements transaction.Request.
 func (s *statement) Prepare(t *transaction.Txn) error {
-	if s.commits > 0 {
+	if s.commits > 0 || s.unknownOutcome != nil {
 		return fault.New(fault.Aborted, "a move or a change of the schema has interrupted the statement")
 	}
 	if limit := t.Limits().Query.TextBytes; len(s.req.Text) > limit {
@@ -151,14 +153,23 @@ func (s *statement) Execute(ctx context.Context, t *transaction.Txn) error {
 	if err != nil {
 		return err
 	}
-	s.summary.Notifications, s.summary.IsProfile = slices.Concat(c.notifications, g.Notifications), isProfile && !s.isExplain()
+	s.summary.IsProfile = isProfile && !s.isExplain()
+	if err := s.warn(t); err != nil {
+		return err
+	}
+	if s.isExplain() || isProfile {
+		s.summary.Plan = explain(c, s.costs, reader.User.HasNodeRules())
+	}
+	return nil
+}
+
+// warn reports the notifications so far. It returns an error instead if the request is strict.
+func (s *statement) warn(t *transaction.Txn) error {
+	s.summary.Notifications = slices.Concat(s.compiled.notifications, s.graph.Notifications)
 	for _, n := range s.summary.Notifications {
 		if err := t.Warn(n.Message); err != nil {
 			return status.At(n.Offset, status.Semantic, "%v", err)
 		}
-	}
-	if s.isExplain() || isProfile {
-		s.summary.Plan = explain(c, s.costs, reader.User.HasNodeRules())
 	}
 	return nil
 }

@@ -140,6 +140,10 @@ func TestLoadWarnsOfMissingColumns(t *testing.T) {
 		if got := fmt.Sprint(summary.Notifications); failure != "" || !strings.Contains(got, want) || want == "" && got != "[]" {
 			t.Errorf("%q: got %s %s, want %s", file, failure, got, want)
 		}
+		failure, _ = answerOf(t, s, access.System(0), &cypher.Request{Text: text, Options: transaction.Options{Commits: true, Strict: true}})
+		if !strings.Contains(failure, want) || strings.Contains(failure, "transactions committed") {
+			t.Errorf("%q with strict: got %q, want %q before any commit", file, failure, want)
+		}
 	}
 }
 
@@ -153,12 +157,12 @@ func TestWritesNeedPermissions(t *testing.T) {
 	data := `_:g <dgraph.xid> "staff" .` + "\n"
 	for name, permission := range map[string]int{
 		"name": 6, "KNOWS": 6, "dgraph.type": 6, "fresh": 6, "age": 4, "blind": 2, "~LIKES": 4,
-		"UNLISTED": 6,
+		"UNLISTED": 6, "boss": 6, "parts": 6,
 	} {
 		data += fmt.Sprintf("_:g <dgraph.acl.rule> _:%x .\n_:%[1]x <dgraph.rule.predicate> %[1]q .\n_:%[1]x <dgraph.rule.permission> \"%d\" .\n",
 			name, permission)
 	}
-	fill(t, db, "name: string @index(exact) .\nage: int .\nblind: int .\ntype Person {\nname\n}", data)
+	fill(t, db, "name: string @index(exact) .\nage: int .\nblind: int .\nboss: uid .\nparts: [uid] @owns .\ntype Person {\nname\n}", data)
 	hash := sha256.Sum256([]byte("token"))
 	for _, change := range []*pb.AccessChange{
 		{AddProgram: &pb.ProgramToken{Name: "app", Hash: hash[:], Groups: []string{"staff"}, EndMs: time.Now().Add(time.Hour).UnixMilli()}},
@@ -201,7 +205,11 @@ func TestWritesNeedPermissions(t *testing.T) {
 			t.Errorf("S * * of %s: got %v, %v; want %s", c.name, resp, err, c.want)
 		}
 	}
-	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 8")
+	expectWrites(t, s, access.System(0), "MATCH (cy {name: 'Cy'}) CREATE (:Doc {name: 'i'})-[:parts]->(:Doc {name: 'j'})-[:boss]->(cy) =>")
+	expectWrites(t, s, access.Program("token"), `
+		MATCH (n:Doc {name: 'j'}) CREATE (n)-[:boss]->(n) => ConstraintValidationFailed
+		MATCH (n:Doc {name: 'i'}) DETACH DELETE n => Forbidden: a node cannot be deleted`)
+	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 10")
 	expectWrites(t, s, access.Program("token"), `
 		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>
 		MATCH (n:Person)-[r]->() RETURN n.name, count(r) => 'Ann' 2
@@ -210,6 +218,11 @@ func TestWritesNeedPermissions(t *testing.T) {
 		CREATE (:Person {name: 'Di', blind: 1}) => Forbidden
 		MATCH (n:Person) WHERE n.hidden IS NULL SET n.name = 'Wrong' => Forbidden: unauthorized to read following predicates: hidden
 		MATCH (n:Person) WHERE NOT (n)-[:HIDDEN]->() DETACH DELETE n => Forbidden
+		MATCH (n:Person) WHERE n['hid' + 'den'] IS NULL SET n.name = 'Wrong' => Forbidden: unauthorized to read
+		MATCH (n:Person) WHERE apoc.any.property(n, 'hidden') IS NULL SET n.name = 'Wrong' => Forbidden: unauthorized to read
+		MATCH (n:Person) WHERE n.hidden IS NULL CALL (n) { SET n.name = 'Wrong' } IN TRANSACTIONS RETURN count(*) => Forbidden
+		MATCH (n:Person) WHERE n.hidden = 1 CALL (n) { SET n.name = 'Wrong' } IN TRANSACTIONS RETURN count(*) => Forbidden
+		MATCH (n:Person) CALL (n) { WITH n WHERE NOT (n)-[:HIDDEN]->() SET n.name = 'Wrong' } IN TRANSACTIONS ON ERROR CONTINUE => Forbidden
 		MATCH (n:Person {name: 'Old'}) DETACH DELETE n => Forbidden
 		MATCH (n:Person {name: 'Ann'}) SET n.name = 'Cy' => Forbidden
 		LOAD CSV FROM 'file:///a.csv' AS row RETURN row => Forbidden

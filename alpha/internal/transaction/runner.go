@@ -87,6 +87,9 @@ type Options struct {
 	HasSteps bool
 	// IsNested reports that the node makes the request as a part of another one, which the gate has admitted.
 	IsNested bool
+	// Outer is the running transaction of that other request, or nil. Both then count as one request for the limits of their user, and
+	// share their entry in the audit log.
+	Outer *Txn
 
 	// Limits are the limits that the client has set. They cannot exceed the server's limits.
 	Limits QueryLimits
@@ -123,6 +126,9 @@ type Outcome struct {
 // the transaction can continue.
 func (r *Runner) Do(ctx context.Context, sender access.Identity, opts Options, req Request) (Outcome, error) {
 	c := call{opts: opts, startTime: time.Now()}
+	if opts.Outer != nil {
+		c.predicates = opts.Outer.predicates
+	}
 	if opts.IsNested {
 		return r.retry(ctx, sender, &c, req)
 	}

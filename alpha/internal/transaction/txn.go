@@ -86,12 +86,14 @@ func (t *Txn) attempt(ctx context.Context, req Request) error {
 	if err := t.begin(ctx); err != nil {
 		return err
 	}
-	if t.user != nil {
+	if t.user != nil && t.opts.Outer == nil {
 		end, err := t.runner.usage.Begin(t.user)
 		if err != nil {
 			return err
 		}
 		defer end()
+	}
+	if t.user != nil {
 		t.limits.Query = t.limits.Query.cappedBy(QueryLimits{Timeout: t.user.Limits.QueryTimeout, Edges: t.user.Limits.QueryEdges})
 	}
 	err := t.awaitEarlierWrites(ctx)

@@ -38,6 +38,13 @@ func (t *Txn) HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, e
 	return slices.ContainsFunc(results, func(r task.Result) bool { return !r.Set.IsEmpty() }), err
 }
 
+// HasEdges reports whether one of some graph nodes has an edge in a predicate, even to a node that a rule hides. The graph nodes must be
+// ascending, and the request must have called Reader.
+func (t *Txn) HasEdges(ctx context.Context, p graph.Predicate, nodes []graph.UID) (bool, error) {
+	results, err := t.recorded().Run(ctx, t.start.Ts, []task.Task{{Kind: task.Edges, Predicate: p, Frontier: nodes}})
+	return err == nil && len(results[0].Targets) > 0, err
+}
+
 // hasEdgesToHidden reports whether an edge connects one of some graph nodes with one that a rule hides from the user.
 func (t *Txn) hasEdgesToHidden(ctx context.Context, visible schema.Snapshot, nodes []graph.UID) (bool, error) {
 	limited := t.visibleNodes()

@@ -93,6 +93,7 @@ func (x *Execution) combine(b *batch, e *syntax.Expr, args []column) (column, er
 	case syntax.MapProjection:
 		return x.mapProjection(e, args)
 	case syntax.Index:
+		x.noteKeys(args[0], args[1])
 		if err := x.resolve(store.Everything&^store.Nested, args[:1]); err != nil {
 			return nil, err
 		}
@@ -165,6 +166,9 @@ func (x *Execution) call(b *batch, f *function.Function, args []column) (_ colum
 	case function.Labels:
 		err = x.resolve(store.NodeLabels, args)
 	case function.Properties:
+		if len(args) == 2 { // as in apoc.any.property(n, key)
+			x.noteKeys(args[0], args[1])
+		}
 		err = x.resolve(store.Everything&^store.Nested, args)
 	}
 	if err != nil {
@@ -175,6 +179,15 @@ func (x *Execution) call(b *batch, f *function.Function, args []column) (_ colum
 		return x.eachOf(b.n, args, apply)
 	}
 	return x.eachRow(args, apply)
+}
+
+// noteKeys tells the graph the keys that an expression looks up in nodes; see store.Graph.CheckNames.
+func (x *Execution) noteKeys(holders, keys column) {
+	for row := 0; row < max(len(holders), len(keys)) && min(len(holders), len(keys)) > 0; row++ {
+		if key := keys.at(row); key.Kind() == value.String && holders.at(row).Kind() == value.Node {
+			x.Graph.NoteKey(key.Str())
+		}
+	}
 }
 
 // resolve replaces each column by one whose nodes and relationships are resolved.

@@ -29,6 +29,8 @@ type Writer interface {
 	CheckFinds(names []string) error
 	// HasUnreadableData reports whether one of some nodes has data that the user may not read.
 	HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, error)
+	// HasEdges reports whether one of some nodes has an edge in a predicate, even to a hidden node.
+	HasEdges(ctx context.Context, p graph.Predicate, nodes []graph.UID) (bool, error)
 	// HasSites reports whether the cluster exchanges its changes with others.
 	HasSites() bool
 	// MaxChanges returns the maximum number of values and edges that a statement may change.

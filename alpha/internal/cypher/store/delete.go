@@ -165,6 +165,11 @@ func (g *Graph) deleteOwned(nodes []graph.UID, detaches bool) error {
 	all := nquad.Node{Kind: nquad.Star}
 	step := mutation.Step{DeletesRest: true, CheckImplied: func(implied *mutation.Implied) error {
 		owned = implied.Owned
+		for some := range slices.Chunk(sorted(slices.Clone(owned)), deletionNodes) {
+			if err := g.checkReadable(some); err != nil {
+				return err
+			}
+		}
 		return nil
 	}}
 	for _, u := range nodes {

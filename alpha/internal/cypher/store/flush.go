@@ -21,6 +21,9 @@ func (g *Graph) Refresh() (err error) {
 
 // Advance makes a graph without changes read the new snapshot of its transaction.
 func (g *Graph) Advance(readTs graph.Timestamp) error {
+	if err := g.CheckNames(); err != nil {
+		return err
+	}
 	g.Close()
 	g.ReadTs, g.transposed = readTs, nil
 	return g.Refresh()
@@ -67,7 +70,7 @@ func (g *Graph) Finish() ([]mutation.Step, []uint64, error) {
 }
 
 func (g *Graph) takeChanges() ([]mutation.Step, []uint64, error) {
-	if err := cmp.Or(g.changes.failure, g.Writer.CheckFinds(g.changes.unreadable)); err != nil || g.changes.isEmpty() {
+	if err := cmp.Or(g.changes.failure, g.CheckNames()); err != nil || g.changes.isEmpty() {
 		return nil, nil, err
 	}
 	b := g.changes.buffer

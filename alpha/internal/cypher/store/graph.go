@@ -20,7 +20,6 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
-	"dragg/internal/storedname"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -109,9 +108,11 @@ func (g *Graph) notify(code status.Code, format string, args ...any) {
 	}
 }
 
-// Notify adds a notification to the result of the statement, unless it already has the same one, or too many.
+// Notify adds a notification to the result of the statement, unless it already has the same one, or too many. The first
+// notification with each code is always added.
 func (g *Graph) Notify(code status.Code, format string, args ...any) {
-	if len(g.Notifications) == maxNotifications {
+	hasCode := func(n status.Notification) bool { return n.Code == code }
+	if len(g.Notifications) >= maxNotifications && slices.ContainsFunc(g.Notifications, hasCode) {
 		return
 	}
 	n := status.Notification{Code: code, Message: fmt.Sprintf(format, args...), Offset: status.NoOffset}
@@ -196,14 +197,14 @@ func (g *Graph) explain(failure error, batch []task.Task) error {
 // NoteUnknownType adds a notification if no relationship can have a type.
 func (g *Graph) NoteUnknownType(name string) {
 	if g.lookUp(name, true) == nil {
-		g.noteUnreadable(storedname.Of(name))
+		g.noteUnreadable(g.NewName(name, true))
 		g.notify(status.UnknownType, "no relationship has the type %.100s%s", name, g.otherCase(name))
 	}
 }
 
 // noteUnknownKey adds a notification about a key that Property does not know.
 func (g *Graph) noteUnknownKey(key string) {
-	g.noteUnreadable(storedname.Of(key))
+	g.noteUnreadable(g.NewName(key, false))
 	if g.lookUp(key, true) != nil {
 		g.notify(status.UnknownProperty, "%.100s is a type of relationships, and not a property: write (a)-[:%.100s]->(b)", key, key)
 		return

@@ -162,8 +162,9 @@ func (g *Graph) checkRoom(p *schema.Predicate, pairs []edge) error {
 	if err := g.flush(); err != nil { // the deletion of such an edge must not share a step with its replacement
 		return err
 	}
-	results, err := g.Run(task.Task{Kind: task.Edges, Predicate: p.Name, Frontier: starts})
-	if err == nil && (len(starts) < len(pairs) || len(results[0].Targets) > 0) {
+	g.Rounds++
+	isTaken, err := g.Writer.HasEdges(g.ctx, p.Name, starts)
+	if err == nil && (len(starts) < len(pairs) || isTaken) {
 		return status.New(status.Constraint, "a node can have only one relationship of the type %.100s, because its predicate has the type uid: "+
 			"delete the other one, or change the type to [uid]", p.Name.Name)
 	}

@@ -76,7 +76,7 @@ func (g *Graph) create(defs ...*schema.Predicate) error {
 	for _, def := range defs {
 		g.noteUnreadable(def.Name.Name)
 	}
-	if err := g.Writer.CheckFinds(g.changes.unreadable); err != nil {
+	if err := g.CheckNames(); err != nil {
 		return err
 	}
 	if err := g.Writer.Define(g.ctx, defs); err != nil {
@@ -91,6 +91,20 @@ func (g *Graph) noteUnreadable(stored string) {
 		g.changes.unreadable = append(g.changes.unreadable, stored)
 	}
 }
+
+// NoteKey records that the statement looks for a computed key among the properties of a node.
+func (g *Graph) NoteKey(key string) {
+	if g.Writer == nil || !g.Schema.IsLimited() {
+		return
+	}
+	if _, ok := g.Property(key); !ok {
+		g.noteUnreadable(g.NewName(key, false))
+	}
+}
+
+// CheckNames returns an error if a statement that writes has named a predicate that its user may not read. The statement has taken that
+// data for absent, so it could change the wrong nodes.
+func (g *Graph) CheckNames() error { return g.Writer.CheckFinds(g.changes.unreadable) }
 
 // spellings returns the values of dgraph.type that stand for some labels. DQL can store a type without its escapes.
 func spellings(labels []string) []string {
