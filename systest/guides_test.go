@@ -49,10 +49,11 @@ func TestGuideUndoesOtherMistakes(t *testing.T) {
 	const after = "```sh\n" + `dragg schema | diff schema -
 		dragg cypher --csv 'MATCH (:P {city: "Oslo"})-[r]->(:P) RETURN sum(r.n) AS paid'` + "\n```\n```\npaid\n3\n```\n"
 	const define = `dragg schema "$(grep '^city:' undo/before/export.schema)"`
-	for _, c := range []struct{ name, mistake, beforeLoad string }{
+	for _, c := range []struct{ name, mistake, beforeUndo string }{
 		{"drop", `curl -s localhost:8080/alter -d '{"drop_attr": "city"}'`, define},
 		{"node", `dragg cypher 'MATCH (a {name: "Ann"}) DETACH DELETE a'`, ""},
 		{"first relationship", `dragg cypher 'MATCH (a)-[r {n: 1}]->() DELETE r REMOVE a.city'`, ""},
+		{"wrong values", `dragg cypher 'MATCH (a)-[r]->(b) SET r.n = 9, a.city = "x", a.name = "Bob", b.name = "Ann" CREATE (a)-[:PAID {n: 9}]->(a)'`, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -60,9 +61,9 @@ func TestGuideUndoesOtherMistakes(t *testing.T) {
 			for _, edit := range [][2]string{
 				{`(?m)^dragg mutate 'upsert .*`, before + c.mistake},
 				{`(?m)^\{"commit_ts".*`, "…"},
-				{`names='city'`, `dragg cypher 'MATCH (b {name: "Bob"}) SET b.city = "Bern"'; names='name|city|PAID|dgraph.type'`},
-				{`(?s)==> undo/lost.*"Lima" \.\n`, ""},
-				{`dragg live -f undo/lost`, c.beforeLoad + "\ndragg live -f undo/lost"},
+				{`mkdir undo`, `dragg cypher 'MATCH (b:P) WITH b ORDER BY id(b) DESC LIMIT 1 SET b.city = "Bern"'; mkdir undo`},
+				{`(?s)==> undo/lost.*wrong.rdf <==`, "…"},
+				{`\{ echo '\{ delete`, c.beforeUndo + " >/dev/null 2>&1\n{ echo '{ delete"},
 				{`Bob,Rome`, "Bob,Bern"},
 			} {
 				pattern := regexp.MustCompile(edit[0])
