@@ -150,3 +150,23 @@ func TestGraphQLDuplicateCallsNoServer(t *testing.T) {
 		}
 	}
 }
+
+// A deletion in GraphQL removes the type by which a rule protects a node. So it must not leave the data that Cypher has added.
+func TestGraphQLDeletionExposesNothing(t *testing.T) {
+	n := startWithRule(t, &testConfig{})
+	w, root := &httpClient{n: n, h: n.server.Handler()}, "X-Dgraph-AccessToken: "+rootToken(t, n)
+	read(t, w.send("POST", "/admin/schema", `type Doc { id: ID! title: String @dgraph(pred: "title") }`, root))
+	n.alter(t, "secret: any .\nCITES: [uid] .")
+	n.set(t, `<0x902> <secret> "a" .
+		<0x903> <dgraph.type> "Doc" .
+		<0x903> <secret> "b" .
+		<0x903> <CITES> <0x901> (page=1) .`)
+	for id, want := range map[string]string{"0x902": `"numUids":1`, "0x903": "would keep its data in CITES"} {
+		if got := w.mutateGraphQL(`deleteDoc(filter: {id: ["`+id+`"]}) { numUids }`, root); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", id, got, want)
+		}
+	}
+	if got, want := n.query(t, "{ q(func: has(secret)) { secret dgraph.type } }"), `{"q":[{"secret":"b","dgraph.type":["Doc"]}]}`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

@@ -35,7 +35,8 @@ type expansion struct {
 	tracksFurther bool
 	// lost contains the pairs of the present step that deleteFurther has to process.
 	lost      map[graph.Predicate]*lostPairs
-	protected []graph.UID // see noteProtected
+	protected []graph.UID        // see noteProtected
+	removed   map[nodeField]bool // the fields from which deletions in GraphQL delete
 }
 
 // step adds the edges of the first of the remaining steps.
@@ -300,6 +301,9 @@ func (e *expansion) deleteQuads(ctx context.Context, s Step) error {
 				return err
 			}
 		}
+	}
+	if err := e.completeRemoval(ctx); err != nil {
+		return err
 	}
 	if err := e.deleteOwned(ctx, owned); err != nil {
 		return err

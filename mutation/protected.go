@@ -2,12 +2,14 @@ package mutation
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"dragg/graph"
 	"dragg/graph/mark"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/query/task"
 	"dragg/schema"
 )
 
@@ -20,6 +22,46 @@ func (e *expansion) noteProtected(u graph.UID, typeNames []types.Value, fields [
 	if losesTypes && e.schema.ExpectsFurther() && !e.remaining[0].DeletesRest && slices.ContainsFunc(typeNames, e.b.hasRules) {
 		e.protected = append(e.protected, u)
 	}
+}
+
+// completeRemoval is like noteProtected for a deletion in GraphQL, which names the types and fields of its graph nodes one by one.
+// A node that loses all its types also loses its values of the type any, as after S * *.
+func (e *expansion) completeRemoval(ctx context.Context) error {
+	if !e.remaining[0].DeletesOwned || !e.schema.ExpectsFurther() {
+		return nil
+	}
+	if e.removed == nil {
+		e.removed = map[nodeField]bool{}
+	}
+	lost := map[graph.UID][]string{}
+	for _, x := range e.edges[e.stepStart:] {
+		e.removed[nodeField{x.Predicate, x.Subject}] = true
+		if x.Op == graph.Delete && x.Predicate.Name == schema.TypePredicate {
+			lost[x.Subject] = append(lost[x.Subject], x.Value.Text())
+		}
+	}
+	if len(lost) == 0 {
+		return nil
+	}
+	nodes := slices.Sorted(maps.Keys(lost))
+	res, err := e.b.Resolver.Read(ctx, []task.Task{{Kind: task.Values, Predicate: e.schema.Resolve(schema.TypePredicate), Frontier: nodes}})
+	if err != nil {
+		return err
+	}
+	properties, err := e.propertiesOf(ctx, nodes)
+	for i, u := range nodes {
+		all := rowOf(&res[0], i)
+		kept := slices.DeleteFunc(slices.Clone(all), func(t types.Value) bool {
+			return t.Text() == schema.UnlabeledType || slices.Contains(lost[u], t.Text())
+		})
+		if slices.ContainsFunc(all, e.b.hasRules) && !slices.ContainsFunc(kept, e.b.hasRules) {
+			e.protected = append(e.protected, u)
+		}
+		for k := 0; k < len(properties[u]) && len(kept) == 0 && err == nil; k++ {
+			err = e.add(graph.Edge{Subject: u, Predicate: properties[u][k], Op: graph.DeleteAll})
+		}
+	}
+	return err
 }
 
 func (b *Builder) hasRules(typeName types.Value) bool {
@@ -46,7 +88,7 @@ func (e *expansion) checkProtected(ctx context.Context) error {
 	fields, err := e.fieldsWithData(ctx, nodes, e.predicatesWhere(func(p *schema.Predicate) bool { return !schema.IsReserved(p.Name.Name) }))
 	for _, f := range fields {
 		switch name := f.predicate.Name; {
-		case isCleared[f] || isProtected[f.uid]:
+		case isCleared[f] || e.removed[f] || isProtected[f.uid]:
 		case e.b.hides(name) || e.schema.Forbids(name):
 			return fault.New(fault.Denied, "a node cannot be deleted, because it has data that you may not read or change, and that no rule "+
 				"would protect afterwards: ask a user with these permissions to delete it")

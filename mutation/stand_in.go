@@ -45,17 +45,40 @@ func (e *expansion) checkStandIns(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	return e.placeStandIns(edges)
+}
+
+// placeStandIns applies the edges of the request to the stored edges, and gives each new stand-in the facets of the edge in its place.
+func (e *expansion) placeStandIns(edges map[nodeField]facetsByEnd) error {
+	type pair struct {
+		nodeField
+		end graph.UID
+	}
+	isDeleted, getsFurther := map[pair]bool{}, map[pair]bool{}
+	for _, x := range e.edges[e.stepStart:] {
+		if name, ok := schema.Accompanied(x.Predicate.Name); ok && x.Op == graph.Set {
+			getsFurther[pair{nodeField{e.schema.Resolve(name), x.Subject}, schema.UIDInFacets(x.Facets, schema.EndFacet)}] = true
+		}
+	}
 	for i := range e.edges {
 		x := &e.edges[i]
-		facetsOf := edges[nodeField{x.Predicate, x.Subject}]
+		at, isNew := pair{nodeField{x.Predicate, x.Subject}, x.Object}, i >= e.stepStart && setsStandIn(x)
+		facetsOf := edges[at.nodeField]
 		switch facets, exists := facetsOf[x.Object]; {
 		case facetsOf == nil:
 		case x.Op == graph.DeleteAll:
+			for end := range facetsOf {
+				isDeleted[pair{at.nodeField, end}] = true
+			}
 			clear(facetsOf)
 		case x.Op == graph.Delete:
+			isDeleted[at] = true
 			delete(facetsOf, x.Object)
-		case exists && i >= e.stepStart && setsStandIn(x):
+		case isNew && exists:
 			x.Facets = facets
+		case isNew && isDeleted[at] && !getsFurther[at]:
+			return fmt.Errorf("the edge of predicate %s from %s to %s only stands for parallel relationships, which the request deletes: "+
+				"delete only the edges that you do not set again", x.Predicate, x.Subject, x.Object)
 		default:
 			facetsOf[x.Object] = x.Facets
 		}

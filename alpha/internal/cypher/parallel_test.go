@@ -255,13 +255,19 @@ func TestStandInsOfDQL(t *testing.T) {
 	wantRelationships(t, d, "[10, 11, 12, 13, 21, 30, 31, 34, 40]")
 	wantAnswer(t, d, access.System(0), "MATCH ()-[r]->() WHERE r.n IS NULL RETURN count(r)", "1")
 
-	mutate(t, d, true, &api.Mutation{DelNquads: []byte("<0x3> <PAID> * ."), SetNquads: []byte("<0x3> <PAID> <0x4> (dgraph.standin=true) .")})
-	wantRelationships(t, d, "[10, 11, 12, 13, 21, 30, 31, 40]")
+	mutate(t, d, true, &api.Mutation{
+		DelNquads: []byte("<0x3> <PAID> * ."), SetNquads: []byte(further(3, "PAID", 4, 35) + "<0x3> <PAID> <0x4> (dgraph.standin=true) ."),
+	})
+	wantRelationships(t, d, "[10, 11, 12, 13, 21, 30, 31, 35, 40]")
 
-	noted := []*api.Mutation{{SetNquads: []byte(`<0x1> <PAID> <0x3> (dgraph.standin=true, note="x") .`)}}
-	_, err := d.Executor().Execute(t.Context(), access.System(0), &api.Request{CommitNow: true, Mutations: noted}, txn.Options{})
-	if err == nil || !strings.Contains(err.Error(), "cannot have other facets") {
-		t.Errorf("a stand-in with a facet: got %v, want a refusal", err)
+	for want, m := range map[string]*api.Mutation{
+		"cannot have other facets":  {SetNquads: []byte(`<0x1> <PAID> <0x3> (dgraph.standin=true, note="x") .`)},
+		"which the request deletes": {SetNquads: []byte("<0x1> <PAID> <0x3> (dgraph.standin=true) ."), DelNquads: []byte("<0x1> <PAID> * .")},
+	} {
+		_, err := d.Executor().Execute(t.Context(), access.System(0), &api.Request{CommitNow: true, Mutations: []*api.Mutation{m}}, txn.Options{})
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
 	}
 
 	mutate(t, d, true, &api.Mutation{DelNquads: []byte("<0x1> <dgraph.from.PAID> * .")})
