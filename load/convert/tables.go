@@ -207,6 +207,8 @@ func (e *tableExport) fits(q *nquad.Quad) bool {
 			return nquad.IsPlainFacet(q.Value) && e.fitsText(q.Value.Text())
 		}
 		return typ != types.Password && !isNaN && e.fitsText(q.Value.Text())
+	case e.Format == "graphml" && schema.IsStandIn(q.Facets): // GraphML has no rest.rdf, and would lack the pair
+		return true
 	default:
 		for _, f := range q.Facets {
 			if !isName(f.Key) || !nquad.IsPlainFacet(f.Value) || !e.fitsText(f.Value.Text()) {

@@ -110,3 +110,11 @@ func TestOtherProgramsReadTables(t *testing.T) {
 		t.Errorf("%v\n%s", err, out)
 	}
 }
+
+// GraphML has the edges that DQL sees, also for a pair with only further relationships.
+func TestStandInInGraphML(t *testing.T) {
+	cfg := convert.TablesConfig{Schema: "PAID: [uid] .", Dir: t.TempDir(), Format: "graphml"}
+	if got := writeTables(t, "<0x1> <PAID> <0x2> (dgraph.standin=true) .\n", cfg); got.Edges != 1 {
+		t.Errorf("got %+v, want one edge", got)
+	}
+}

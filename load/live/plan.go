@@ -119,6 +119,9 @@ func (l *loader) planPart(ctx context.Context, p *part, out *Plan) (err error) {
 	p.known.TempDir, p.known.InMemory = l.cfg.TempDir, l.cfg.ReserveMemory != nil // statementBytes includes the hashes
 	p.known.FindsDuplicates = l.cfg.DryRun && l.cfg.UpsertPredicate == ""         // a load leaves them to the server, which names the record
 	p.known.ParallelEdges = l.cfg.ParallelEdges
+	if l.cfg.ParallelEdges && l.cfg.UpsertPredicate != "" && l.cfg.XIDDir == "" {
+		l.files.Notes.Add("--parallel-edges adds every edge, even if an earlier load has added it; --xidmap in both loads prevents that")
+	}
 	p.survey = survey.New(p.known)
 	defer func() { err = errors.Join(err, p.survey.Close()) }()
 	blanks := map[string]*datafile.File{}
