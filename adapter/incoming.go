@@ -120,6 +120,8 @@ type mutation struct {
 	former   map[rowID]string // uids of the rows, by their keys before the transaction
 	// incomplete contains the rows that the mutation cannot write completely, because a node or a value is missing.
 	incomplete []rowID
+	bare       []bareEdge        // see addBareEdges
+	deleted    map[bareEdge]bool // see noteDeletion
 }
 
 func nodeNamed(name string) nquad.Node {
@@ -140,6 +142,7 @@ func (m *mutation) deleteAll(subject, predicate string) {
 
 func (m *mutation) deleteEdge(from, predicate, to string) {
 	m.del = fmt.Appendf(m.del, "<%s> <%s> <%s> .\n", from, predicate, to)
+	m.noteDeletion(bareEdge{from, predicate, to})
 }
 
 func (m *mutation) edge(subject, predicate, target string, facets []graph.Facet) {
@@ -152,6 +155,7 @@ func (m *mutation) addNode(c *rowChange, isNew bool) {
 	subject := c.node
 	if (c.deleted || c.reset) && !isNew {
 		m.del = fmt.Appendf(m.del, "<%s> * * .\n", subject)
+		m.noteDeletion(bareEdge{from: subject})
 	}
 	if c.deleted {
 		return
@@ -205,12 +209,15 @@ func (m *mutation) addReferences(c *rowChange, isNew bool) {
 
 // addEdge adds the change of a row that is an edge.
 func (m *mutation) addEdge(c *rowChange) {
+	ends := c.table.endpoints(c.newKey)
+	from, to := m.uids[ends[0]], m.uids[ends[1]]
 	if c.deleted || c.isRenamed() {
-		ends := c.table.endpoints(c.key)
-		if from, to := m.former[ends[0]], m.former[ends[1]]; from != "" && to != "" {
-			m.deleteEdge(from, c.table.Edge, to)
-		} else {
+		old := c.table.endpoints(c.key)
+		switch oldFrom, oldTo := m.former[old[0]], m.former[old[1]]; {
+		case oldFrom == "" || oldTo == "":
 			m.incomplete = append(m.incomplete, c.rowID)
+		case c.deleted || oldFrom != from || oldTo != to: // if only the key of a node has changed, the further relationships must stay
+			m.deleteEdge(oldFrom, c.table.Edge, oldTo)
 		}
 	}
 	if c.deleted {
@@ -226,11 +233,13 @@ func (m *mutation) addEdge(c *rowChange) {
 		}
 	}
 	slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
-	ends := c.table.endpoints(c.newKey)
-	if from, to := m.uids[ends[0]], m.uids[ends[1]]; from != "" && to != "" {
-		m.edge(from, c.table.Edge, to, facets)
-	} else {
+	switch {
+	case from == "" || to == "":
 		m.incomplete = append(m.incomplete, c.newID())
+	case len(facets) == 0:
+		m.bare = append(m.bare, bareEdge{from, c.table.Edge, to})
+	default:
+		m.edge(from, c.table.Edge, to, facets)
 	}
 }
 

@@ -62,6 +62,7 @@ type graphChange struct {
 	Predicates []string         `json:"predicates,omitempty"`
 	Leaves     []graph.UID      `json:"leaves,omitempty"` // former targets of the changed edges of a node
 	Facets     map[string]Value `json:"facets,omitempty"` // by column
+	IsStandIn  bool             `json:"stand_in,omitempty"`
 
 	hasTypeChange, hasKeyChange bool
 }
@@ -140,11 +141,15 @@ func (c *graphChange) changeValue(of *pb.Change, t *TableMapping) {
 func (c *graphChange) setEdge(of *pb.Change, t *TableMapping) {
 	c.IsNew = c.IsNew || of.Before == nil && !c.IsRemoved
 	c.IsRemoved, c.Facets = false, map[string]Value{}
+	c.IsStandIn = false
+	for _, f := range of.After.Facets {
+		c.IsStandIn = c.IsStandIn || f.Key == schema.StandInFacet
+	}
 	for column, key := range t.Facets {
 		c.Facets[column] = Value{Null: true}
 		for _, f := range of.After.Facets {
 			if f.Key == key {
-				c.Facets[column] = Value{Text: f.Text}
+				c.Facets[column] = Value{Text: withoutZoneName(f.Text, t.column(column).Type)}
 			}
 		}
 	}
@@ -259,6 +264,7 @@ func (x *translation) addEarlierEdges(t *TableMapping, uid graph.UID, f fields) 
 				continue
 			}
 			c := &graphChange{nodeID: id, IsNew: true, Time: x.byID[nodeID{t.table.Name, uid, 0}].Time, Facets: l.from.facetsOf(other)}
+			c.IsStandIn = other["s"] != nil
 			x.byID[id], x.changes = c, append(x.changes, c)
 			if at := (nodeID{l.other.table.Name, end.uid, 0}); x.states[at] == nil {
 				x.states[at] = &nodeState{nodeRef: end, isRow: slices.Contains(listOf(other["t"]), l.other.Type)}
@@ -401,6 +407,9 @@ func (x *translation) edgeRow(c *graphChange) *outRow {
 	if c.IsRemoved {
 		r.Op, r.Values = Delete, nil
 		return r
+	}
+	if c.IsStandIn && len(t.Facets) > 0 {
+		r.problem = errStandIn
 	}
 	maps.Copy(r.Values, c.Facets)
 	if !c.IsNew {

@@ -241,7 +241,7 @@ func (t *TableMapping) facetSelection() string {
 	if len(list) == 0 {
 		return ""
 	}
-	return "@facets(" + strings.Join(list, ", ") + ")"
+	return "@facets(" + strings.Join(list, ", ") + ", s: <" + schema.StandInFacet + ">)"
 }
 
 // facetsOf returns the columns of a join table from the target of an edge in the result of a query.
@@ -249,10 +249,18 @@ func (t *TableMapping) facetsOf(f fields) map[string]Value {
 	out := map[string]Value{}
 	for i, c := range t.table.Columns {
 		if raw := f["f"+strconv.Itoa(i)]; t.Facets[c.Name] != "" {
-			out[c.Name] = Value{Text: textOf(raw), Null: raw == nil}
+			out[c.Name] = Value{Text: withoutZoneName(textOf(raw), c.Type), Null: raw == nil}
 		}
 	}
 	return out
+}
+
+// withoutZoneName returns the text of a facet for a column of a type. Databases do not understand the [Europe/Oslo] after a datetime.
+func withoutZoneName(text, typ string) string {
+	if typ == "datetime" {
+		text, _, _ = strings.Cut(text, "[")
+	}
+	return text
 }
 
 // nested returns the nodes in a field.

@@ -3,6 +3,9 @@ package adapter
 import (
 	"encoding/json"
 	"testing"
+
+	"dragg/internal/storedname"
+	"dragg/schema"
 )
 
 // A type that gets a further field keeps the directives that a user has added.
@@ -36,6 +39,18 @@ func TestRedefinitionKeepsUnique(t *testing.T) {
 	for typ, want := range map[string]string{"string": "@index(exact) @unique", "[int]": "@index(int) @unique", "float": "@unique"} {
 		if got, other := s.uniqueDirectives("p", typ), s.uniqueDirectives("q", typ); got != want || other != "" {
 			t.Errorf("%s: got %q and %q, want %q for p only", typ, got, other, want)
+		}
+	}
+}
+
+func TestStateIsHiddenFromCypher(t *testing.T) {
+	defs, err := schema.Parse(new(Mapping).schemaText(&graphSchema{}))
+	if err != nil || len(defs.Predicates) == 0 {
+		t.Fatalf("got %d predicates, %v", len(defs.Predicates), err)
+	}
+	for _, p := range defs.Predicates {
+		if !storedname.IsAdapterState(p.Name.Name) {
+			t.Errorf("storedname.IsAdapterState lacks %s", p.Name.Name)
 		}
 	}
 }

@@ -157,6 +157,9 @@ func (gw *graphWriter) write(ctx context.Context, rows []Row, end *checkpoint) e
 		}
 		gw.toCompare.compareEffects(c)
 	}
+	if err := m.addBareEdges(ctx, r); err != nil {
+		return err
+	}
 	gw.toCompare.compareSteps(gw.mapping, rows, former)
 	gw.toCompare.add(m.incomplete...)
 	if end == nil {

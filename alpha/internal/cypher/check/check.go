@@ -27,7 +27,7 @@ type Info struct {
 	IsVolatile bool
 	// Writes reports that the statement can change the graph.
 	Writes bool
-	// DeletesLate reports that a DELETE can run after another clause that writes, or a SET after two.
+	// DeletesLate reports that a DELETE can run after another clause that writes, or that a SET after two may change what was deleted.
 	DeletesLate bool
 }
 
@@ -69,8 +69,9 @@ type checker struct {
 	items            int // of all projections so far
 	// writes is the number of writing clauses so far, and committedWrites their number at the end of the last IN TRANSACTIONS.
 	writes, committedWrites int
-	depth                   int  // number of the queries that are being checked
-	isUnion                 bool // the statement is a UNION
+	created                 []int // the slots that CREATE has defined since the last DELETE
+	depth                   int   // number of the queries that are being checked
+	isUnion                 bool  // the statement is a UNION
 	err                     error
 }
 

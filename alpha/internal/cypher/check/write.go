@@ -20,14 +20,17 @@ func (c *checker) writingClause(clause syntax.Clause, followsWrite bool) {
 	case *syntax.Create:
 		clause.Scope = scope
 		c.create(clause)
+		c.created = append(c.created, clause.Defines...)
 	case *syntax.Merge:
 		clause.Scope = scope
 		c.merge(clause)
 	case *syntax.Set:
-		clause.Scope, c.DeletesLate = scope, c.DeletesLate || c.writes > 2 // after a deletion and a creation
 		c.changes(clause.Changes)
+		mayBeDeleted := slices.ContainsFunc(clause.Changes, func(x *syntax.Change) bool { return !slices.Contains(c.created, x.Target.Slot) })
+		clause.Scope, c.DeletesLate = scope, c.DeletesLate || c.writes > 2 && mayBeDeleted // after a deletion and a creation
 	case *syntax.Delete:
 		clause.Scope, c.DeletesLate = scope, c.DeletesLate || c.writes > 1 || c.depth > 1
+		c.created = nil
 		for _, e := range clause.Targets {
 			c.expect(e, value.Entities|value.Paths)
 		}

@@ -20,6 +20,7 @@ import (
 	"dragg/graph"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/internal/storedname"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -122,7 +123,8 @@ func (g *Graph) Notify(code status.Code, format string, args ...any) {
 }
 
 func isVisible(p *schema.Predicate) bool {
-	return !schema.IsReserved(p.Name.Name) && p.Type != types.Password
+	isState := p.Type != types.Any && storedname.IsAdapterState(p.Name.Name)
+	return !schema.IsReserved(p.Name.Name) && p.Type != types.Password && !isState
 }
 
 // predicate returns the definition of a visible predicate, or nil. A permission for only the reverse edges does not suffice, because the
