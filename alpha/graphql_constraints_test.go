@@ -156,17 +156,25 @@ func TestGraphQLDeletionExposesNothing(t *testing.T) {
 	n := startWithRule(t, &testConfig{})
 	w, root := &httpClient{n: n, h: n.server.Handler()}, "X-Dgraph-AccessToken: "+rootToken(t, n)
 	read(t, w.send("POST", "/admin/schema", `type Doc { id: ID! title: String @dgraph(pred: "title") }`, root))
-	n.alter(t, "secret: any .\nCITES: [uid] .")
+	n.alter(t, "secret: any .\nCITES: [uid] .\ntype Item {\nnote\n}")
+	rule := &pb.AccessChange{SetNodeRule: &pb.NodeRule{Group: "staff", Type: "Item", Filter: "has(note)"}}
+	if err := n.alterer.ChangeAccess(t.Context(), rule); err != nil {
+		t.Fatal(err)
+	}
 	n.set(t, `<0x902> <secret> "a" .
+		<0x902> <dgraph.type> "dgraph.node" .
+		<0x904> <dgraph.type> "Doc" .
+		<0x904> <dgraph.type> "Item" .
+		<0x904> <note> "c" .
 		<0x903> <dgraph.type> "Doc" .
 		<0x903> <secret> "b" .
 		<0x903> <CITES> <0x901> (page=1) .`)
-	for id, want := range map[string]string{"0x902": `"numUids":1`, "0x903": "would keep its data in CITES"} {
+	for id, want := range map[string]string{"0x902": `"numUids":1`, "0x903": "would keep its data in CITES", "0x904": "would keep its data in note"} {
 		if got := w.mutateGraphQL(`deleteDoc(filter: {id: ["`+id+`"]}) { numUids }`, root); !strings.Contains(got, want) {
 			t.Errorf("%s: got %s, want %s", id, got, want)
 		}
 	}
-	if got, want := n.query(t, "{ q(func: has(secret)) { secret dgraph.type } }"), `{"q":[{"secret":"b","dgraph.type":["Doc"]}]}`; got != want {
+	if got, want := n.query(t, "{ q(func: uid(0x902, 0x903)) { secret dgraph.type } }"), `{"q":[{"secret":"b","dgraph.type":["Doc"]}]}`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -54,11 +54,12 @@ func (e *expansion) completeRemoval(ctx context.Context) error {
 		kept := slices.DeleteFunc(slices.Clone(all), func(t types.Value) bool {
 			return t.Text() == schema.UnlabeledType || slices.Contains(lost[u], t.Text())
 		})
-		if slices.ContainsFunc(all, e.b.hasRules) && !slices.ContainsFunc(kept, e.b.hasRules) {
+		if slices.ContainsFunc(all, func(t types.Value) bool { return e.b.hasRules(t) && slices.Contains(lost[u], t.Text()) }) {
 			e.protected = append(e.protected, u)
 		}
-		for k := 0; k < len(properties[u]) && len(kept) == 0 && err == nil; k++ {
-			err = e.add(graph.Edge{Subject: u, Predicate: properties[u][k], Op: graph.DeleteAll})
+		rest := append(slices.Clip(properties[u]), e.schema.Resolve(schema.TypePredicate)) // which may still have schema.UnlabeledType
+		for k := 0; k < len(rest) && len(kept) == 0 && err == nil; k++ {
+			err = e.add(graph.Edge{Subject: u, Predicate: rest[k], Op: graph.DeleteAll})
 		}
 	}
 	return err
