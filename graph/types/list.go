@@ -25,6 +25,9 @@ func NewList(elements []Value) (Value, error) {
 		if e.typ == Default {
 			e.typ = String
 		}
+		if e.typ == Float && math.IsNaN(e.Float()) { // lists are compared by their bytes, and the text NaN has only one form
+			e = OfFloat(math.NaN())
+		}
 		if !e.typ.fitsList() {
 			return Value{}, fmt.Errorf("a list cannot contain a value of type %s", e.typ)
 		}

@@ -275,6 +275,16 @@ func TestStandInsOfDQL(t *testing.T) {
 	wantAnswer(t, d, access.System(0), "MATCH (n) WHERE id(n) = 3 RETURN count(n)", "0")
 }
 
+// DQL can delete the exported form of a list with NaN, whatever bits the NaN of Cypher has had.
+func TestListWithNaNEqualsItsExport(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	wantAnswer(t, d, access.System(0), "CREATE (:D {e: [0.0 / 0.0]})", "")
+	data, _ := export(t, d, false)
+	mutate(t, d, true, &api.Mutation{DelNquads: []byte(data)})
+	wantAnswer(t, d, access.System(0), "MATCH (n) RETURN count(n)", "0")
+}
+
 // A vector has at least one component. An export with an empty one would not load.
 func TestEmptyListIsNoVector(t *testing.T) {
 	t.Parallel()
