@@ -10,6 +10,7 @@ import (
 	"math"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -197,6 +198,10 @@ func TestCypherValuesSurviveCopies(t *testing.T) {
 		if out := mustRunDragg(t, "export", "--alpha", source.GRPC(), "--to", in(format), "--format", format); strings.Contains(out, "correct") {
 			t.Error(out)
 		}
+	}
+	old := exec.CommandContext(t.Context(), BinaryOf("08dd9995", builtProgram(t)), "export", "--alpha", source.GRPC(), "--to", in("old"))
+	if out, err := old.CombinedOutput(); err == nil || !strings.Contains(string(out), "use the version of the server") {
+		t.Errorf("the export of a release without Cypher: got %v: %s, want a refusal", err, out)
 	}
 	mustRunDragg(t, "backup", "--alpha", source.GRPC(), "--to", in("backup"))
 	mustRunDragg(t, "backup", "--alpha", source.GRPC(), "--to", in("fast"), "--fast")

@@ -91,6 +91,10 @@ func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 	}
 	opts.Debug, opts.FloatFacets = first("debug") == "true", first(txn.FloatFacetsWord) == "true"
 	opts.PasswordHashes = first(txn.PasswordHashesWord) == "true" && s.checkAdminMetadata(ctx) == nil // as for a backup
+	isOldExporter := opts.FloatFacets && first(txn.PasswordHashesWord) == "true" && first(txn.TypedValuesWord) != "true"
+	if isOldExporter && s.shard.State().Schema().ExpectsFurther() {
+		return opts, fault.New(fault.Invalid, "this version of dragg would change or omit the data of Cypher: use the version of the server")
+	}
 	opts.Strict = first(txn.StrictWord) == "true"
 	opts.Explain, opts.Profile = first(txn.ExplainWord) == "true", first(txn.ProfileWord) == "true"
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {

@@ -41,6 +41,9 @@ type Options struct {
 // FloatFacetsWord is the name of the gRPC metadata for Options.FloatFacets.
 const FloatFacetsWord = "float-facets"
 
+// TypedValuesWord is the name of the gRPC metadata by which an exporter states that it knows the stored forms of Cypher.
+const TypedValuesWord = "typed-values"
+
 // PasswordHashesWord is the name of the gRPC metadata for Options.PasswordHashes.
 const PasswordHashesWord = "password-hashes"
 

@@ -88,7 +88,7 @@ func (c *Client) Query(ctx context.Context, r *api.Request) (*api.Response, erro
 func (c *Client) Snapshot() convert.QueryFunc {
 	at := uint64(0)
 	return func(ctx context.Context, text string, maxBytes int) ([]byte, error) {
-		ctx = metadata.AppendToOutgoingContext(ctx, txn.FloatFacetsWord, "true", txn.PasswordHashesWord, "true")
+		ctx = metadata.AppendToOutgoingContext(ctx, txn.FloatFacetsWord, "true", txn.PasswordHashesWord, "true", txn.TypedValuesWord, "true")
 		if maxBytes > 0 {
 			ctx = metadata.AppendToOutgoingContext(ctx, "response-size", strconv.Itoa(maxBytes))
 		}
