@@ -16,6 +16,7 @@ import (
 
 	"dragg/alpha"
 	"dragg/graph"
+	"dragg/internal/await"
 	"dragg/internal/fault"
 	"dragg/internal/seed"
 	"dragg/load/backup"
@@ -275,4 +276,21 @@ func TestRestoreListsJobs(t *testing.T) {
 	if !strings.HasSuffix(all, want) || !strings.Contains(all, "All files are intact") {
 		t.Errorf("got\n%s\nwant at its end\n%s", all, want)
 	}
+}
+
+// A new schedule reports immediately, and not after its interval, that its destination has the backups of another cluster.
+func TestScheduleIntoForeignDestination(t *testing.T) {
+	dir := t.TempDir()
+	if out, err := runDragg(t, "backup", "--to", dir, "--alpha", serveTCP(t, embedded.ForTest(t))); err != nil {
+		t.Fatal(out, err)
+	}
+	d := embedded.ForTest(t)
+	f := &pb.Follower{Name: "nightly", Error: "the first backup is not complete", Backup: &pb.BackupSchedule{To: dir, EveryMs: 3600_000}}
+	if _, err := d.Zero().SetFollower(t.Context(), &pb.FollowerChange{Follower: f}); err != nil {
+		t.Fatal(err)
+	}
+	await.Until(t, "the error of the schedule", func() bool {
+		state, err := d.Zero().State(t.Context())
+		return err == nil && strings.Contains(fmt.Sprint(state.Followers), "the destination has backups of cluster")
+	})
 }

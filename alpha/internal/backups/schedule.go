@@ -27,7 +27,8 @@ func RunSchedule(
 	}
 	every := time.Duration(s.EveryMs) * time.Millisecond
 	next := time.Now()
-	if n := len(complete); n > 0 {
+	// A new schedule has an error until its first backup. It must not wait, because the destination may belong to another cluster.
+	if n := len(complete); n > 0 && f.Error == "" {
 		next = complete[n-1].Upto.Time().Add(every)
 	}
 	cfg := backup.Config{
