@@ -18,6 +18,9 @@ func (b *Builder) infer(steps []Step) ([]*schema.Predicate, error) {
 			if of, ok := schema.Accompanied(q.Predicate); ok && !b.Schema.Has(b.Schema.Resolve(schema.ToName(of))) {
 				usages[schema.ToName(of)] = &usage{subjects: map[nquad.Node]bool{}} // see mirrorFurther
 			}
+			for _, name := range b.missingCompanions(q) {
+				usages[name] = &usage{subjects: map[nquad.Node]bool{}}
+			}
 			if _, known := b.Schema.Predicate(b.Schema.Resolve(q.Predicate)); known {
 				continue
 			}

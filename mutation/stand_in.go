@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"dragg/graph"
+	"dragg/mutation/nquad"
 	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
@@ -17,6 +18,16 @@ import (
 
 func setsStandIn(x *graph.Edge) bool {
 	return x.Op == graph.Set && x.Object != 0 && schema.IsStandIn(x.Facets) && !schema.IsCompanion(x.Predicate.Name)
+}
+
+// missingCompanions returns the names of the companions that must be defined if q sets a stand-in. Cypher looks for stand-ins only in a
+// predicate with companions.
+func (b *Builder) missingCompanions(q *nquad.Quad) []string {
+	if !schema.IsStandIn(q.Facets) || q.HasValue() || schema.IsReserved(q.Predicate) || !b.Schema.ExpectsFurther() {
+		return nil
+	}
+	names := []string{schema.FromName(q.Predicate), schema.ToName(q.Predicate)}
+	return slices.DeleteFunc(names, func(name string) bool { return b.Schema.Has(b.Schema.Resolve(name)) })
 }
 
 // checkStandIns keeps the stand-ins of the present step from replacing relationships: if the pair has an edge, the step writes that edge

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/dgraph-io/dgo/v250/protos/api"
+
 	"dragg/alpha/access"
 	"dragg/alpha/internal/cypher"
 	"dragg/alpha/internal/cypher/procedure"
@@ -78,4 +80,18 @@ func TestTimeoutHidesNoCommit(t *testing.T) {
 			t.Errorf("%s transactions have committed, but the error is %s", count, failure)
 		}
 	}
+}
+
+// S * * of DQL leaves the edges to its node. A later transaction of IN TRANSACTIONS must still know that the node is deleted.
+func TestTransactionsKnowDeletionsOfDQL(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, "R: [uid] @reverse .\ntitle: any .", `<0x1> <dgraph.type> "Doc" .`+"\n<0x2> <R> <0x1> .")
+	remove := &procedure.Procedure{Name: "test.delete", Call: func(*procedure.Context, []value.Value, procedure.Emit) error {
+		mutate(t, d, true, &api.Mutation{DelNquads: []byte("<0x1> * * .")})
+		return nil
+	}}
+	expectWrites(t, cypher.New(cypher.Config{Runner: d.Executor().Runner(), Procedures: []*procedure.Procedure{remove}}), access.System(0), `
+		MATCH (n:Doc) CALL test.delete() CALL (n) { SET n.title = 'secret' } IN TRANSACTIONS => EntityNotFound
+		MATCH (n)-[:R]->() CALL (n) { SET n.title = 'never had a type' } IN TRANSACTIONS RETURN n.title => 'never had a type'`)
 }

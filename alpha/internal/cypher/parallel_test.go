@@ -252,6 +252,7 @@ func TestStandInsOfDQL(t *testing.T) {
 		<0x3> <PAID> <0x4> (n=34) .
 		<0x3> <PAID> <0x4> (dgraph.standin=true) .`)
 	commit(t, d, "<0x4> <PAID> <0x5> (dgraph.standin=true) .")
+	commit(t, d, "<0x4> <NEW> <0x5> (dgraph.standin=true) .")
 	wantRelationships(t, d, "[10, 11, 12, 13, 21, 30, 31, 34, 40]")
 	wantAnswer(t, d, access.System(0), "MATCH ()-[r]->() WHERE r.n IS NULL RETURN count(r)", "1")
 

@@ -48,6 +48,7 @@ func TestWritesToPredicatesWithTypes(t *testing.T) {
 		MATCH (a:A) SET a.tags = 'x' => TypeError
 		MERGE (:M {tags: ['b', 'a']}) => TypeError: MERGE cannot compare the property tags
 		MERGE (:M {tags: ['a', 'a']}) => TypeError: MERGE cannot compare
+		CALL apoc.merge.node(['M'], {tags: ['b', 'a']}) YIELD node RETURN node => TypeError: MERGE cannot compare
 		MERGE (:M {tags: []}) => TypeError: MERGE cannot compare
 		MERGE (:M {taste: [0.1, 0.2]}) => TypeError: MERGE cannot compare
 		MERGE (:M {height: 9007199254740993}) => TypeError: MERGE cannot compare
@@ -100,6 +101,8 @@ func TestTransactionsSpareReplacements(t *testing.T) {
 		other + "CALL (r) { DELETE r } IN TRANSACTIONS", other + "CALL (r) { SET r.n = 0 } IN TRANSACTIONS",
 		other + "CALL () { CREATE () } IN TRANSACTIONS DELETE r",
 		other + "CALL () { CREATE () } IN TRANSACTIONS CALL (r) { SET r = {} } IN TRANSACTIONS",
+		"WITH endNode(r) AS e CALL (e) { MATCH (b:B) DETACH DELETE b CREATE (:B)-[r:R]->(e) RETURN r } IN TRANSACTIONS" + other +
+			"CALL (r) { DELETE r } IN TRANSACTIONS",
 		"CALL (r) { DELETE r } IN TRANSACTIONS" + other + "CALL (r) { DELETE r } IN TRANSACTIONS",
 	} {
 		expectWrites(t, interrupted, access.System(0), `
@@ -231,6 +234,19 @@ func TestWritesNeedPermissions(t *testing.T) {
 		MATCH (n) RETURN n.name => 'Cy'; 'Old'
 		MATCH (n) DETACH DELETE n =>`)
 	expectWrites(t, s, access.Program("token"), "CREATE (n {name: 'still permitted'}) RETURN n.name => 'still permitted'")
+
+	t.Log("the user may write labels, but not read them")
+	if _, err := db.Executor().Execute(t.Context(), access.System(0), &api.Request{
+		Query: `{ v as var(func: eq(dgraph.rule.predicate, "dgraph.type")) }`, CommitNow: true,
+		Mutations: []*api.Mutation{{SetNquads: []byte(`uid(v) <dgraph.rule.permission> "2" .`)}},
+	}, txn.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	expectWrites(t, s, access.Program("token"), `
+		CREATE (:Bare) =>
+		MATCH (n:Bare) WHERE labels(n) = [] DELETE n => Forbidden
+		MATCH (n:Bare) CALL (n) { DELETE n } IN TRANSACTIONS =>
+		MATCH (n:Bare) RETURN count(n) => 0`)
 }
 
 // cancelingRows is an Output that ends the request when it has received its last row.

@@ -6,6 +6,7 @@ import (
 
 	"dragg/alpha/access"
 	"dragg/graph"
+	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -43,6 +44,20 @@ func (t *Txn) HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, e
 func (t *Txn) HasEdges(ctx context.Context, p graph.Predicate, nodes []graph.UID) (bool, error) {
 	results, err := t.recorded().Run(ctx, t.start.Ts, []task.Task{{Kind: task.Edges, Predicate: p, Frontier: nodes}})
 	return err == nil && len(results[0].Targets) > 0, err
+}
+
+// WithTypes returns the graph nodes in an ascending list that have a type, even if the user may not read types. typePredicate is
+// dgraph.type in the user's namespace. ts must not be above the start of the transaction, and the request must have called Reader.
+func (t *Txn) WithTypes(ctx context.Context, ts graph.Timestamp, typePredicate graph.Predicate, nodes []graph.UID) (uidset.Set, error) {
+	if len(nodes) == 0 {
+		return uidset.Set{}, nil
+	}
+	has := task.Task{Kind: task.Match, Predicate: typePredicate, Frontier: nodes, Func: task.Func{Name: task.Has}}
+	results, err := t.recorded().Run(ctx, ts, []task.Task{has})
+	if err != nil {
+		return uidset.Set{}, err
+	}
+	return results[0].Set, nil
 }
 
 // hasEdgesToHidden reports whether an edge connects one of some graph nodes with one that a rule hides from the user.

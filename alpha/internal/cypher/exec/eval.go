@@ -164,6 +164,7 @@ func (x *Execution) eachOf(n int, args []column, compute func([]value.Value) (va
 func (x *Execution) call(b *batch, f *function.Function, args []column) (_ column, err error) {
 	switch f.Needs {
 	case function.Labels:
+		x.Graph.NoteLabels()
 		err = x.resolve(store.NodeLabels, args)
 	case function.Properties:
 		if len(args) == 2 { // as in apoc.any.property(n, key)

@@ -173,7 +173,10 @@ func (o *Transactions) commit(x *Execution, b *batch, hasStopped *bool) (results
 			if err = g.Adopt(found); err == nil {
 				results, err = o.apply(x, b.view())
 			}
-			return err
+			if err != nil {
+				return err
+			}
+			return g.NoteReturned(entitiesIn(results, o.Slots))
 		})
 		x.Graph, x.Procedures.Graph = outer, outer
 		b.forgetFields()

@@ -135,6 +135,9 @@ func mergeNode(c *Context, args []value.Value, emit Emit) error {
 	if err == nil {
 		err = checkIdentity(identity)
 	}
+	if err == nil {
+		err = g.CheckFindable(identity)
+	}
 	if keys, _ := identity.Entries(); err == nil && len(keys) == 0 {
 		err = status.New(status.ProcedureFailed, "apoc.merge.node needs at least one property that identifies the node")
 	}

@@ -8,6 +8,7 @@ import (
 	"dragg/alpha/internal/cypher/syntax"
 	"dragg/alpha/internal/cypher/value"
 	"dragg/graph"
+	"dragg/posting/uidset"
 )
 
 // This file passes nodes and relationships from one transaction of a statement to a later one, as IN TRANSACTIONS needs.
@@ -18,6 +19,7 @@ import (
 
 // Found contains nodes and relationships for Adopt.
 type Found struct {
+	readTs   graph.Timestamp // of the snapshot in which they were found
 	entities []value.Value
 	hashes   map[relationshipID]uint64 // of the properties that the first relationships should have
 }
@@ -46,6 +48,24 @@ func (g *Graph) noteRewrite(id relationshipID, properties value.Value) {
 	}
 }
 
+// NoteReturned records the properties of the relationships that a transaction returns to its statement, whose snapshot may lack them.
+func (g *Graph) NoteReturned(entities []value.Value) error {
+	entities = slices.DeleteFunc(entities, func(v value.Value) bool {
+		return v.Kind() != value.Relationship || g.changes.replaced[idOf(v)] || g.isDeleted(idOf(v))
+	})
+	if len(entities) == 0 {
+		return nil
+	}
+	present, err := g.Present(RelationshipProperties, entities)
+	if err != nil {
+		return err
+	}
+	for _, r := range present[0] {
+		g.noteRewrite(idOf(r), r.Properties())
+	}
+	return nil
+}
+
 // NoteCommit records the changes of a transaction that the snapshot of g lacks.
 func (g *Graph) NoteCommit(rewrites Rewrites) {
 	c := &g.changes
@@ -62,7 +82,7 @@ func (g *Graph) NoteCommit(rewrites Rewrites) {
 
 // Describe prepares nodes and relationships of g for a later transaction.
 func (g *Graph) Describe(entities []value.Value) (Found, error) {
-	found := Found{entities: entities, hashes: map[relationshipID]uint64{}}
+	found := Found{readTs: g.ReadTs, entities: entities, hashes: map[relationshipID]uint64{}}
 	var byType ordered[string, []edge]
 	for i := 0; i < len(entities) && !g.changes.hasForgotten; i++ {
 		if entities[i].Kind() != value.Relationship || entities[i].Further() != 0 {
@@ -117,7 +137,7 @@ func (g *Graph) Adopt(found Found) error {
 		}
 	}
 	nodes = sorted(nodes)
-	existing, err := g.Existing(nodes, nil)
+	existing, err := g.stillExisting(nodes, found.readTs)
 	if err != nil {
 		return err
 	}
@@ -131,6 +151,25 @@ func (g *Graph) Adopt(found Found) error {
 		return nil
 	}
 	return g.adoptRelationships(sorted(starts), &selected, wanted, found.hashes)
+}
+
+// stillExisting returns the nodes of a list that were not deleted after foundTs. A node that has lost all its types counts as deleted,
+// because S * * of DQL leaves its incoming edges. No rule would protect what the statement writes to such a node.
+func (g *Graph) stillExisting(nodes []graph.UID, foundTs graph.Timestamp) (uidset.Set, error) {
+	existing, err := g.Existing(nodes, nil)
+	if err != nil {
+		return existing, err
+	}
+	typePredicate := g.labelTask().Predicate
+	typed, err := g.Writer.WithTypes(g.ctx, g.ReadTs, typePredicate, nodes)
+	if err != nil {
+		return existing, err
+	}
+	if !g.ListsLabels() { // Existing misses the nodes that have only labels
+		existing = uidset.Or(existing, typed)
+	}
+	stripped, err := g.Writer.WithTypes(g.ctx, foundTs, typePredicate, uidset.AndNot(existing, typed).Slice())
+	return uidset.AndNot(existing, stripped), err
 }
 
 func (g *Graph) adoptRelationships(

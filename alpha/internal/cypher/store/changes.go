@@ -10,6 +10,7 @@ import (
 	"dragg/graph/types"
 	"dragg/internal/fault"
 	"dragg/mutation"
+	"dragg/posting/uidset"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -31,6 +32,8 @@ type Writer interface {
 	HasUnreadableData(ctx context.Context, nodes []graph.UID) (bool, error)
 	// HasEdges reports whether one of some nodes has an edge in a predicate, even to a hidden node.
 	HasEdges(ctx context.Context, p graph.Predicate, nodes []graph.UID) (bool, error)
+	// WithTypes returns the nodes of a list that have a type at a timestamp, even if the user may not read types.
+	WithTypes(ctx context.Context, ts graph.Timestamp, typePredicate graph.Predicate, nodes []graph.UID) (uidset.Set, error)
 	// HasSites reports whether the cluster exchanges its changes with others.
 	HasSites() bool
 	// MaxChanges returns the maximum number of values and edges that a statement may change.

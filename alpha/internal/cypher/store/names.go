@@ -102,6 +102,9 @@ func (g *Graph) NoteKey(key string) {
 	}
 }
 
+// NoteLabels records that the statement computes with all labels of a node.
+func (g *Graph) NoteLabels() { g.noteUnreadable(schema.TypePredicate) }
+
 // CheckNames returns an error if a statement that writes has named a predicate that its user may not read. The statement has taken that
 // data for absent, so it could change the wrong nodes.
 func (g *Graph) CheckNames() error { return g.Writer.CheckFinds(g.changes.unreadable) }
