@@ -48,7 +48,7 @@ func TestGuideUndoesOtherMistakes(t *testing.T) {
 		dragg schema > schema; `
 	const after = "```sh\n" + `dragg schema | diff schema -
 		dragg cypher --csv 'MATCH (:P {city: "Oslo"})-[r]->(:P) RETURN sum(r.n) AS paid'` + "\n```\n```\npaid\n3\n```\n"
-	const define = `dragg schema "$(grep '^city:' undo/before/export.schema)"`
+	const define = `dragg schema --file undo/before/export.schema`
 	for _, c := range []struct{ name, mistake, beforeUndo string }{
 		{"drop", `curl -s localhost:8080/alter -d '{"drop_attr": "city"}'`, define},
 		{"node", `dragg cypher 'MATCH (a {name: "Ann"}) DETACH DELETE a'`, ""},
@@ -61,7 +61,7 @@ func TestGuideUndoesOtherMistakes(t *testing.T) {
 			for _, edit := range [][2]string{
 				{`(?m)^dragg mutate 'upsert .*`, before + c.mistake},
 				{`(?m)^\{"commit_ts".*`, "…"},
-				{`mkdir undo`, `dragg cypher 'MATCH (b:P) WITH b ORDER BY id(b) DESC LIMIT 1 SET b.city = "Bern"'; mkdir undo`},
+				{`mkdir`, `dragg cypher 'MATCH (b:P) WITH b ORDER BY id(b) DESC LIMIT 1 SET b.city = "Bern"'; mkdir`},
 				{`(?s)==> undo/lost.*wrong.rdf <==`, "…"},
 				{`\{ echo '\{ delete`, c.beforeUndo + " >/dev/null 2>&1\n{ echo '{ delete"},
 				{`Bob,Rome`, "Bob,Bern"},
