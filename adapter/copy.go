@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/dgraph-io/dgo/v250/protos/api"
 	"golang.org/x/sync/errgroup"
 
 	"dragg/graph"
@@ -24,8 +23,9 @@ const (
 // copier writes the rows of the first copy to the graph. It keeps the uids of all rows in memory.
 type copier struct {
 	*starter
-	flags map[rowID]copyFlags
-	began time.Time
+	hasKnown bool // some row has the flag wasKnown
+	flags    map[rowID]copyFlags
+	began    time.Time
 
 	mu       sync.Mutex // guards the following fields
 	rows     int
@@ -50,7 +50,7 @@ func (c *copier) loadKeys(ctx context.Context) error {
 		if err := c.reader(0).pages(ctx, "has(<"+t.Key+">)", "k: <"+t.Key+">", func(nodes []fields) error {
 			for _, f := range nodes {
 				id := rowID{name, f.ref().key}
-				c.graphWriter.copied[id], c.flags[id] = f.ref().uid, wasKnown
+				c.graphWriter.copied[id], c.flags[id], c.hasKnown = f.ref().uid, wasKnown, true
 			}
 			return nil
 		}); err != nil {
@@ -60,9 +60,27 @@ func (c *copier) loadKeys(ctx context.Context) error {
 	return nil
 }
 
-// prepare returns the N-Quads for some rows.
-func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, err error) {
+// knownUID returns the uid of a row that the graph had before the copy, or 0.
+func (c *copier) knownUID(id rowID) graph.UID {
+	if c.flags[id]&wasKnown == 0 {
+		return 0
+	}
+	return c.graphWriter.copied[id]
+}
+
+// prepare returns the N-Quads for some rows. If they depend on stored edges, startTs is the transaction that has read these edges.
+func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, startTs uint64, err error) {
 	m = &mutation{uids: make(map[rowID]string, len(rows))}
+	changes := c.mapping.combine(rows)
+	if c.hasKnown {
+		err = copyRetries.Do(ctx, func(*retry.Attempt) error {
+			r := c.reader(0)
+			r.isWriter = true
+			err := m.readStored(ctx, r, changes, c.knownUID)
+			startTs = r.startTs
+			return err
+		})
+	}
 	name := func(id rowID) {
 		uid, ok := c.graphWriter.copied[id]
 		if !ok && err == nil {
@@ -72,7 +90,7 @@ func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, err erro
 		}
 		m.uids[id] = uid.String()
 	}
-	for _, r := range c.mapping.combine(rows) {
+	for _, r := range changes {
 		r.table.references(r.values, func(id rowID, _ []string) {
 			if name(id); r.table.table.Inferred {
 				c.flags[id] |= isReferenced
@@ -89,7 +107,7 @@ func (c *copier) prepare(ctx context.Context, rows []Row) (m *mutation, err erro
 		}
 		m.addNode(r, flags&wasKnown == 0)
 	}
-	return m, err
+	return m, startTs, err
 }
 
 // finish handles the rows that are not in the database. If a row of an inferred table refers to such a row, the graph keeps a node with
@@ -151,11 +169,11 @@ func (sa *starter) copyAll(ctx context.Context) (position string, err error) {
 	write := func() error {
 		rows := waiting
 		waiting, bytes = make([]Row, 0, copyRows), 0
-		m, err := c.prepare(writing, rows)
+		m, startTs, err := c.prepare(writing, rows)
 		if err != nil || len(rows) == 0 {
 			return err
 		}
-		writers.Go(func() error { return c.writeRows(writing, m, rows) })
+		writers.Go(func() error { return c.writeRows(writing, m, startTs, rows) })
 		return c.storeRefused(writing)
 	}
 	err = sa.cfg.Database.Read(writing, sa.mapping.names(), "", func(t *Transaction) error {
@@ -199,11 +217,15 @@ func (sa *starter) copyAll(ctx context.Context) (position string, err error) {
 }
 
 // writeRows commits the N-Quads of some rows, and prints the progress at most once per second.
-func (c *copier) writeRows(ctx context.Context, m *mutation, rows []Row) error {
-	err := c.writeCopied(ctx, m)
+func (c *copier) writeRows(ctx context.Context, m *mutation, startTs uint64, rows []Row) (err error) {
+	if startTs == 0 {
+		err = c.writeCopied(ctx, m)
+	} else { // another attempt must read again, which storeRefused does
+		_, err = c.cfg.Client.Query(ctx, m.request(startTs))
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if class := fault.ClassOf(err); class == fault.Invalid || class == fault.Exhausted {
+	if class := fault.ClassOf(err); class == fault.Invalid || class == fault.Exhausted || err != nil && startTs != 0 {
 		c.refused = append(c.refused, rows)
 	} else if err != nil {
 		return err
@@ -231,11 +253,12 @@ func (c *copier) storeRefused(ctx context.Context) error {
 	return ctx.Err()
 }
 
+var copyRetries = retry.Policy{Delay: retryDelay / 10, If: retry.Classes(fault.Aborted, fault.Unavailable, fault.Unknown)}
+
 // writeCopied commits N-Quads. It repeats the transaction until it succeeds, or until the error is permanent.
 func (c *copier) writeCopied(ctx context.Context, m *mutation) error {
-	policy := retry.Policy{Delay: retryDelay / 10, If: retry.Classes(fault.Aborted, fault.Unavailable, fault.Unknown)}
-	return policy.Do(ctx, func(*retry.Attempt) error {
-		_, err := c.cfg.Client.Query(ctx, &api.Request{Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true})
+	return copyRetries.Do(ctx, func(*retry.Attempt) error {
+		_, err := c.cfg.Client.Query(ctx, m.request(0))
 		return err
 	})
 }

@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -120,8 +121,7 @@ type mutation struct {
 	former   map[rowID]string // uids of the rows, by their keys before the transaction
 	// incomplete contains the rows that the mutation cannot write completely, because a node or a value is missing.
 	incomplete []rowID
-	bare       []bareEdge        // see addBareEdges
-	deleted    map[bareEdge]bool // see noteDeletion
+	stored     map[pair]relationship // the relationships that the mutation writes again; see readStored
 }
 
 func nodeNamed(name string) nquad.Node {
@@ -142,7 +142,6 @@ func (m *mutation) deleteAll(subject, predicate string) {
 
 func (m *mutation) deleteEdge(from, predicate, to string) {
 	m.del = fmt.Appendf(m.del, "<%s> <%s> <%s> .\n", from, predicate, to)
-	m.noteDeletion(bareEdge{from, predicate, to})
 }
 
 func (m *mutation) edge(subject, predicate, target string, facets []graph.Facet) {
@@ -150,12 +149,53 @@ func (m *mutation) edge(subject, predicate, target string, facets []graph.Facet)
 	m.set = q.Append(m.set)
 }
 
+// readStored reads the relationships that some changes write again. existing returns the uid of a row, or 0 if its node is new.
+func (m *mutation) readStored(ctx context.Context, r *reader, changes []*rowChange, existing func(rowID) graph.UID) (err error) {
+	var pairs []pair
+	add := func(predicate string, from, to rowID) {
+		if p := (pair{predicate, existing(from), existing(to)}); p.from != 0 && p.to != 0 {
+			pairs = append(pairs, p)
+		}
+	}
+	for _, c := range changes {
+		if c.table.Edge != "" && !c.deleted {
+			ends := c.table.endpoints(c.newKey)
+			add(c.table.Edge, ends[0], ends[1])
+		}
+		for _, e := range c.table.Edges {
+			if key, isSet := keyIn(c.values, e.Columns); isSet && !c.reset && slices.ContainsFunc(e.Columns, c.hasChanged) {
+				add(e.Predicate, c.newID(), rowID{e.Table, key})
+			}
+		}
+	}
+	m.stored, err = r.relationships(ctx, pairs)
+	return err
+}
+
+// relate writes the relationship of a row. keys contains the keys of the mapped facets, by column. Other stored facets stay.
+func (m *mutation) relate(from, predicate, to string, facets []graph.Facet, keys map[string]string) {
+	var stored relationship
+	if len(m.stored) > 0 {
+		stored = m.stored[pair{predicate, parseUID(from), parseUID(to)}]
+	}
+	others := slices.Clone(stored.facets)
+	for _, key := range keys {
+		others = slices.DeleteFunc(others, func(f graph.Facet) bool { return f.Key == key })
+	}
+	facets = append(facets, others...)
+	slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
+	if stored.further != 0 {
+		m.edge(from, predicate, to, schema.StandIn()) // another change of the mutation may delete the edge
+		predicate, to = schema.FromName(predicate), stored.further.String()
+	}
+	m.edge(from, predicate, to, facets)
+}
+
 // addNode adds the change of a row that is a graph node.
 func (m *mutation) addNode(c *rowChange, isNew bool) {
 	subject := c.node
 	if (c.deleted || c.reset) && !isNew {
 		m.del = fmt.Appendf(m.del, "<%s> * * .\n", subject)
-		m.noteDeletion(bareEdge{from: subject})
 	}
 	if c.deleted {
 		return
@@ -195,7 +235,7 @@ func (m *mutation) addReferences(c *rowChange, isNew bool) {
 		}
 		key, isSet := keyIn(c.values, e.Columns)
 		if target := m.uids[rowID{e.Table, key}]; isSet && target != "" {
-			m.edge(c.node, e.Predicate, target, nil)
+			m.relate(c.node, e.Predicate, target, nil, nil)
 			continue
 		}
 		if !isNew {
@@ -232,14 +272,10 @@ func (m *mutation) addEdge(c *rowChange) {
 			m.incomplete = append(m.incomplete, c.newID())
 		}
 	}
-	slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
-	switch {
-	case from == "" || to == "":
+	if from != "" && to != "" {
+		m.relate(from, c.table.Edge, to, facets, c.table.Facets)
+	} else {
 		m.incomplete = append(m.incomplete, c.newID())
-	case len(facets) == 0:
-		m.bare = append(m.bare, bareEdge{from, c.table.Edge, to})
-	default:
-		m.edge(from, c.table.Edge, to, facets)
 	}
 }
 

@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -62,15 +63,19 @@ type graphChange struct {
 	Predicates []string         `json:"predicates,omitempty"`
 	Leaves     []graph.UID      `json:"leaves,omitempty"` // former targets of the changed edges of a node
 	Facets     map[string]Value `json:"facets,omitempty"` // by column
-	IsStandIn  bool             `json:"stand_in,omitempty"`
 
-	hasTypeChange, hasKeyChange bool
+	hasTypeChange, hasKeyChange, hasEdgeChange bool
+	isStandIn                                  bool
+	further                                    graph.UID // the lowest uid of the pair's changed further relationships, or 0
 }
 
 // follow adds an earlier change that the database has not received.
 func (c *graphChange) follow(earlier *graphChange) {
 	if c.To != 0 {
 		c.OldKey, c.IsNew = earlier.OldKey, earlier.IsNew
+		if !c.hasEdgeChange { // only further relationships have changed, so the earlier change is still due
+			c.IsRemoved, c.Facets, c.hasEdgeChange = earlier.IsRemoved, earlier.Facets, true
+		}
 		return
 	}
 	c.IsNew, c.IsRemoved = earlier.IsNew, c.IsRemoved || earlier.IsRemoved
@@ -103,11 +108,17 @@ func (sd *sides) changesOf(txns []*pb.Transaction) (out []*graphChange) {
 						touch(nodeID{name, uid, 0}).changeType(c)
 					}
 				}
+			case schema.IsCompanion(c.Predicate):
+				if id, further, ok := sd.rowOfFurther(c); ok {
+					row := touch(id)
+					row.further = min(cmp.Or(row.further, further), further)
+				}
 			case !isMapped || c.Lang != "":
 			case to.columns != nil:
 				touch(nodeID{to.table, uid, 0}).changeValue(c, sd.mapping.Tables[to.table])
 			case c.After == nil:
-				touch(nodeID{to.table, uid, parseUID(c.Before.GetText())}).IsRemoved = true
+				row := touch(nodeID{to.table, uid, parseUID(c.Before.GetText())})
+				row.IsRemoved, row.hasEdgeChange = true, true
 			default:
 				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(c, sd.mapping.Tables[to.table])
 			}
@@ -141,9 +152,9 @@ func (c *graphChange) changeValue(of *pb.Change, t *TableMapping) {
 func (c *graphChange) setEdge(of *pb.Change, t *TableMapping) {
 	c.IsNew = c.IsNew || of.Before == nil && !c.IsRemoved
 	c.IsRemoved, c.Facets = false, map[string]Value{}
-	c.IsStandIn = false
+	c.hasEdgeChange, c.isStandIn = true, false
 	for _, f := range of.After.Facets {
-		c.IsStandIn = c.IsStandIn || f.Key == schema.StandInFacet
+		c.isStandIn = c.isStandIn || f.Key == schema.StandInFacet
 	}
 	for column, key := range t.Facets {
 		c.Facets[column] = Value{Null: true}
@@ -189,6 +200,9 @@ func (se *sender) rowsOf(ctx context.Context, changes []*graphChange, at graph.T
 		x.byID[c.nodeID] = c
 	}
 	if err := x.readNodes(ctx, at); err != nil {
+		return nil, err
+	}
+	if err := x.readRelationships(ctx, at); err != nil {
 		return nil, err
 	}
 	if err := x.completeKeys(ctx, at, mayWrite); err != nil {
@@ -260,11 +274,12 @@ func (x *translation) addEarlierEdges(t *TableMapping, uid graph.UID, f fields) 
 			if l.isReverse() {
 				id.Node, id.To = id.To, id.Node
 			}
-			if x.byID[id] != nil {
+			if c := x.byID[id]; c != nil {
+				c.hasEdgeChange = true // the row is new, even if only a further relationship has changed
 				continue
 			}
 			c := &graphChange{nodeID: id, IsNew: true, Time: x.byID[nodeID{t.table.Name, uid, 0}].Time, Facets: l.from.facetsOf(other)}
-			c.IsStandIn = other["s"] != nil
+			c.hasEdgeChange, c.isStandIn = true, other["s"] != nil
 			x.byID[id], x.changes = c, append(x.changes, c)
 			if at := (nodeID{l.other.table.Name, end.uid, 0}); x.states[at] == nil {
 				x.states[at] = &nodeState{nodeRef: end, isRow: slices.Contains(listOf(other["t"]), l.other.Type)}
@@ -407,9 +422,6 @@ func (x *translation) edgeRow(c *graphChange) *outRow {
 	if c.IsRemoved {
 		r.Op, r.Values = Delete, nil
 		return r
-	}
-	if c.IsStandIn && len(t.Facets) > 0 {
-		r.problem = errStandIn
 	}
 	maps.Copy(r.Values, c.Facets)
 	if !c.IsNew {

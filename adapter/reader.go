@@ -285,7 +285,10 @@ func (r *reader) rows(ctx context.Context, ids []rowID) (map[rowID]*nodeState, e
 		}
 	}
 	found, err := readBlocks[fields](ctx, r, blocks)
-	out := map[rowID]*nodeState{}
+	if err != nil {
+		return nil, err
+	}
+	out, standIns := map[rowID]*nodeState{}, map[pair]rowID{}
 	for i, nodes := range found {
 		t := r.mapping.Tables[tables[i]]
 		for _, f := range nodes {
@@ -293,11 +296,19 @@ func (r *reader) rows(ctx context.Context, ids []rowID) (map[rowID]*nodeState, e
 				for _, to := range f.nested("e") {
 					row := t.joinRow(f.ref().key, to.ref().key)
 					out[row.id()] = &nodeState{isRow: true, columns: t.facetsOf(to)}
+					if to["s"] != nil {
+						standIns[pair{t.Edge, f.ref().uid, to.ref().uid}] = row.id()
+					}
 				}
 			} else if s := t.stateOf(f); s.isRow {
 				out[rowID{tables[i], s.key}] = s
 			}
 		}
+	}
+	further, err := r.relationships(ctx, slices.Collect(maps.Keys(standIns)))
+	for p, rel := range further {
+		id := standIns[p]
+		out[id].columns = rel.columns(r.mapping.Tables[id.table])
 	}
 	return out, err
 }
@@ -315,7 +326,7 @@ func (r *reader) joinBlock(ctx context.Context, t *TableMapping, keys []string) 
 		return block{}, err
 	}
 	source, target := r.mapping.Tables[t.From.Table], r.mapping.Tables[t.To.Table]
-	return byKey(source, from, fmt.Sprintf("k: <%s> e: <%s> @filter(uid(%s)) %s { uid k: <%s> }",
+	return byKey(source, from, fmt.Sprintf("uid k: <%s> e: <%s> @filter(uid(%s)) %s { uid k: <%s> }",
 		source.Key, t.Edge, strings.Join(slices.Sorted(maps.Values(uids)), ","), t.facetSelection(), target.Key)), err
 }
 

@@ -142,6 +142,9 @@ func (gw *graphWriter) write(ctx context.Context, rows []Row, end *checkpoint) e
 	}
 	m := &mutation{former: former}
 	m.nameNodes(changes)
+	if err := m.readStored(ctx, r, changes, func(id rowID) graph.UID { return parseUID(m.uids[id]) }); err != nil {
+		return err
+	}
 	for _, c := range changes {
 		// A database with a schema checks foreign keys. But in a part of a transaction, a row can refer to one in a later part.
 		if c.table.table.Inferred || gw.scanner == nil && (end == nil || gw.state.partial.Rows > 0) {
@@ -156,9 +159,6 @@ func (gw *graphWriter) write(ctx context.Context, rows []Row, end *checkpoint) e
 			m.addNode(c, strings.HasPrefix(c.node, "_:"))
 		}
 		gw.toCompare.compareEffects(c)
-	}
-	if err := m.addBareEdges(ctx, r); err != nil {
-		return err
 	}
 	gw.toCompare.compareSteps(gw.mapping, rows, former)
 	gw.toCompare.add(m.incomplete...)
@@ -298,11 +298,14 @@ func (st *stateStore) addWritten(m *mutation) string {
 
 // commitWritten commits a mutation that addWritten has completed.
 func (st *stateStore) commitWritten(ctx context.Context, m *mutation, startTs uint64) error {
-	resp, err := st.cfg.Client.Query(ctx, &api.Request{
-		StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true,
-	})
+	resp, err := st.cfg.Client.Query(ctx, m.request(startTs))
 	if err == nil {
 		st.state.committed = graph.Timestamp(resp.GetTxn().GetCommitTs())
 	}
 	return err
+}
+
+// request returns the request that commits the mutation. startTs is 0 for a new transaction.
+func (m *mutation) request(startTs uint64) *api.Request {
+	return &api.Request{StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true}
 }

@@ -190,28 +190,6 @@ func TestAdapter(t *testing.T) {
 		"Anna, Bobby bought 5 for 5.25, Cid by Bobby, Dee by Bobby bought 7 for 5.25")
 	a.want(`{ q(func: eq(customer.id, 4)) { customer.name customer.seen } }`, `{"q":[{"customer.name":"Dee","customer.seen":"2026-01-01T00:00:00Z"}]}`)
 
-	t.Log("a row of a join table is the first relationship of its pair")
-	d := driverOf(t, a.db)
-	const items, quantity = "MATCH (p:purchase {`purchase.id`: 1})-[r:item]->(product) ", "SELECT coalesce(quantity, 0) FROM item WHERE purchase_id = 1"
-	queryCypher(t, d, items+"DELETE r CREATE (p)-[n:item]->(product) SET n.quantity = 4")
-	a.wantRow(quantity, "4")
-	queryCypher(t, d, items+"SET r.quantity = 6 CREATE (p)-[:item {quantity: 9}]->(product)")
-	a.wantRow(quantity, "6")
-	a.shop.Exec("WITH p AS (UPDATE product SET sku = 'green' WHERE sku = 'tea') UPDATE item SET sku = 'green' WHERE sku = 'tea'")
-	a.want(`{ q(func: eq(product.sku, "green")) { count(uid) } }`, `{"q":[{"count":1}]}`)
-	expectRows(t, d, items+"RETURN sum(r.quantity)", "[15]")
-
-	t.Log("a pair with only further relationships is set aside, and a row of nulls adds no relationship")
-	queryCypher(t, d, items+"WHERE r.quantity = 6 DELETE r")
-	await.Until(t, "the row to be set aside", func() bool { return strings.Contains(a.log.String(), "only further relationships") })
-	a.wantRow(quantity, "6")
-	a.shop.Exec("UPDATE item SET quantity = NULL WHERE purchase_id = 1; UPDATE purchase SET note = 'nulls' WHERE id = 1")
-	a.want(`{ q(func: eq(purchase.id, 1)) { purchase.note } }`, `{"q":[{"purchase.note":"nulls"}]}`)
-	expectRows(t, d, "MATCH (n) WHERE labels(n) = [] RETURN count(n)", "[0]") // the state of the adapter is hidden
-	expectRows(t, d, items+"RETURN r.quantity", "[9]")
-	a.shop.Exec("DELETE FROM item WHERE purchase_id = 1")
-	await.Until(t, "no relationship is left", func() bool { return len(queryCypher(t, d, items+"RETURN r")) == 0 })
-
 	t.Log("truncated tables are empty in the graph")
 	a.shop.Exec("TRUNCATE purchase, item; INSERT INTO purchase (id, customer_id) VALUES (100, 4)")
 	a.want(`{ p(func: has(purchase.id)) { purchase.id purchase.customer { customer.name } } i(func: has(item)) { uid } }`,

@@ -365,7 +365,7 @@ func dgraphFacets(
 				continue
 			}
 		}
-		v, err := responseFacet(raw)
+		v, err := types.ParseFacetJSON(raw)
 		if err != nil {
 			return nil, err
 		}

@@ -26,37 +26,3 @@ func responseValue(raw json.RawMessage, typ types.ID) (types.Value, error) {
 	}
 	return types.OfDefault(text), nil
 }
-
-// responseFacet returns the value of a facet.
-func responseFacet(raw json.RawMessage) (types.Value, error) {
-	if isTyped(raw) {
-		return types.ParseTypedJSON(raw)
-	}
-	text, typ, err := scalar(raw)
-	if err != nil {
-		return types.Value{}, err
-	}
-	v, err := types.Parse(text, typ)
-	// Responses contain datetimes only in the format of Text. Dragg also escapes the first character of a text that looks like one.
-	if err == nil && typ == types.DateTime && (v.Text() != text || raw[1] == '\\') {
-		v = types.OfString(text)
-	}
-	return v, err
-}
-
-// scalar returns the text and type of a facet in a response: a number, boolean, string or time.
-func scalar(raw json.RawMessage) (text string, typ types.ID, err error) {
-	switch {
-	case raw[0] == 't' || raw[0] == 'f':
-		return string(raw), types.Bool, nil
-	case raw[0] == '"':
-		err = json.Unmarshal(raw, &text)
-		if _, notTime := types.Parse(text, types.DateTime); notTime == nil && len(text) >= len("2006-01-02") {
-			return text, types.DateTime, err
-		}
-		return text, types.String, err
-	case bytes.ContainsAny(raw, ".eE"):
-		return string(raw), types.Float, nil
-	}
-	return string(raw), types.Int, nil
-}
