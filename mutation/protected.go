@@ -87,15 +87,65 @@ func (e *expansion) checkProtected(ctx context.Context) error {
 	nodes := distinct(e.protected)
 	e.b.sealer().SealOutgoing(mark.AnyField(e.namespace()), nodes)
 	fields, err := e.fieldsWithData(ctx, nodes, e.predicatesWhere(func(p *schema.Predicate) bool { return !schema.IsReserved(p.Name.Name) }))
+	if err != nil {
+		return err
+	}
 	for _, f := range fields {
 		switch name := f.predicate.Name; {
 		case isCleared[f] || e.removed[f] || isProtected[f.uid]:
 		case e.b.hides(name) || e.schema.Forbids(name):
-			return fault.New(fault.Denied, "a node cannot be deleted, because it has data that you may not read or change, and that no rule "+
-				"would protect afterwards: ask a user with these permissions to delete it")
+			return errHiddenRest
 		default:
 			return fault.New(fault.Invalid, "node %s cannot be deleted, because it would keep its data in %s, which no rule would protect "+
 				"afterwards: add this predicate to its type, or also delete <%[1]s> <%[2]s> *", f.uid, name)
+		}
+	}
+	return e.checkIncoming(ctx, slices.DeleteFunc(nodes, func(u graph.UID) bool { return isProtected[u] }), isCleared)
+}
+
+var errHiddenRest = fault.New(fault.Denied, "a node cannot be deleted, because it has data that you may not read or change, and that no "+
+	"rule would protect afterwards: ask a user with these permissions to delete it")
+
+// checkIncoming returns an error if an edge with facets still points to one of some graph nodes after the request. It checks the
+// predicates with @reverse, which include all that Cypher defines. isCleared contains the fields that the request empties.
+func (e *expansion) checkIncoming(ctx context.Context, nodes []graph.UID, isCleared map[nodeField]bool) error {
+	if len(nodes) == 0 {
+		return nil
+	}
+	e.b.sealer().SealIncoming(e.namespace(), nodes)
+	var batch []task.Task
+	for _, p := range e.predicatesWhere(func(p *schema.Predicate) bool { return p.Reverse && e.b.Schema.Has(p.Name) }) {
+		edges := task.Task{Kind: task.Edges, Predicate: p.Name, Reverse: true, Optional: true, Frontier: nodes}
+		edges.Facets, edges.Limits = &task.Facets{All: true}, e.limits()
+		batch = append(batch, edges)
+		if to := e.schema.Resolve(schema.ToName(p.Name.Name)); e.b.Schema.Has(to) { // the first relationship of a pair may have no facets
+			batch = append(batch, task.Task{Kind: task.Edges, Predicate: to, Frontier: nodes, Facets: edges.Facets, Limits: edges.Limits})
+		}
+	}
+	isDeleted := map[pairEdge]bool{}
+	for _, x := range e.edges {
+		if x.Op == graph.Delete && x.Object != 0 {
+			isDeleted[pairEdge{nodeField{x.Predicate, x.Subject}, x.Object}] = true
+		}
+	}
+	results, err := read(ctx, e.b.Resolver, batch)
+	for i, res := range results {
+		name, isFurther := schema.Accompanied(batch[i].Predicate.Name)
+		for k := 0; k < len(nodes) && res.Facets != nil; k++ {
+			for j := res.Offsets[k]; j < res.Offsets[k+1]; j++ {
+				edge := pairEdge{nodeField{e.schema.Resolve(name), res.Targets[j]}, nodes[k]}
+				if isFurther {
+					edge.uid = schema.UIDInFacets(res.Facets[j], schema.StartFacet)
+				}
+				switch {
+				case len(res.Facets[j]) == 0 || isCleared[edge.nodeField] || isDeleted[edge]:
+				case e.b.hides(name) || e.schema.Forbids(name):
+					return errHiddenRest
+				default:
+					return fault.New(fault.Invalid, "node %s cannot be deleted, because an edge of %s with facets would still point to it, which "+
+						"no rule would protect afterwards: also delete * * <%[1]s>, or use detach: true in GraphQL", edge.end, name)
+				}
+			}
 		}
 	}
 	return err

@@ -47,6 +47,13 @@ func (e *expansion) checkStandIns(ctx context.Context) error {
 				"change these relationships in Cypher, or omit the facet %s to add a relationship",
 				x.Predicate, x.Subject, x.Object, schema.StandInFacet)
 		}
+		switch def, _ := e.schema.Predicate(x.Predicate); {
+		case !def.List: // the stand-in would replace an edge to another node
+			return fmt.Errorf("the edge of predicate %s from %s to %s stands for parallel relationships, which need the type [uid]: "+
+				"change the type of the predicate", x.Predicate, x.Subject, x.Object)
+		case def.NoConflict: // the edge that is written again must not undo a concurrent change
+			e.b.sealer().SealOutgoing(x.Predicate, []graph.UID{x.Subject})
+		}
 		starts[x.Predicate], ends = append(starts[x.Predicate], x.Subject), append(ends, x.Object)
 	}
 	if len(ends) == 0 {
@@ -59,27 +66,29 @@ func (e *expansion) checkStandIns(ctx context.Context) error {
 	return e.placeStandIns(edges)
 }
 
+// pairEdge identifies an edge by its predicate, its start and its end.
+type pairEdge struct {
+	nodeField
+	end graph.UID
+}
+
 // placeStandIns applies the edges of the request to the stored edges, and gives each new stand-in the facets of the edge in its place.
 func (e *expansion) placeStandIns(edges map[nodeField]facetsByEnd) error {
-	type pair struct {
-		nodeField
-		end graph.UID
-	}
-	isDeleted, getsFurther := map[pair]bool{}, map[pair]bool{}
+	isDeleted, getsFurther := map[pairEdge]bool{}, map[pairEdge]bool{}
 	for _, x := range e.edges[e.stepStart:] {
 		if name, ok := schema.Accompanied(x.Predicate.Name); ok && x.Op == graph.Set {
-			getsFurther[pair{nodeField{e.schema.Resolve(name), x.Subject}, schema.UIDInFacets(x.Facets, schema.EndFacet)}] = true
+			getsFurther[pairEdge{nodeField{e.schema.Resolve(name), x.Subject}, schema.UIDInFacets(x.Facets, schema.EndFacet)}] = true
 		}
 	}
 	for i := range e.edges {
 		x := &e.edges[i]
-		at, isNew := pair{nodeField{x.Predicate, x.Subject}, x.Object}, i >= e.stepStart && setsStandIn(x)
+		at, isNew := pairEdge{nodeField{x.Predicate, x.Subject}, x.Object}, i >= e.stepStart && setsStandIn(x)
 		facetsOf := edges[at.nodeField]
 		switch facets, exists := facetsOf[x.Object]; {
 		case facetsOf == nil:
 		case x.Op == graph.DeleteAll:
 			for end := range facetsOf {
-				isDeleted[pair{at.nodeField, end}] = true
+				isDeleted[pairEdge{at.nodeField, end}] = true
 			}
 			clear(facetsOf)
 		case x.Op == graph.Delete:

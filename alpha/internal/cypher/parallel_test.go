@@ -286,6 +286,24 @@ func TestListWithNaNEqualsItsExport(t *testing.T) {
 	wantAnswer(t, d, access.System(0), "MATCH (n) RETURN count(n)", "0")
 }
 
+// A stand-in from DQL replaces neither the only edge of a node, nor a concurrent change in a predicate without conflicts.
+func TestStandInsReplaceNothing(t *testing.T) {
+	t.Parallel()
+	d := embedded.ForTest(t)
+	fill(t, d, "n: any .\nONE: uid .\nFREE: [uid] @noconflict .", "<0x1> <ONE> <0x2> .\n<0x1> <FREE> <0x2> (n=1) .")
+	other := []*api.Mutation{{SetNquads: []byte("<0x1> <ONE> <0x3> (dgraph.standin=true) .")}}
+	_, err := d.Executor().Execute(t.Context(), access.System(0), &api.Request{CommitNow: true, Mutations: other}, txn.Options{})
+	if err == nil || !strings.Contains(err.Error(), "need the type [uid]") {
+		t.Errorf("a stand-in in a predicate of the type uid: got %v, want a refusal", err)
+	}
+	open := mutate(t, d, false, &api.Mutation{SetNquads: []byte("<0x1> <FREE> <0x2> (dgraph.standin=true) .")})
+	wantAnswer(t, d, access.System(0), "MATCH ()-[r:FREE]->() SET r.n = 2", "")
+	if _, err := d.Executor().CommitOrAbort(t.Context(), access.System(0), open); err == nil {
+		t.Error("the stand-in has committed after a change of its edge")
+	}
+	wantAnswer(t, d, access.System(0), "MATCH ()-[r:FREE]->() RETURN r.n", "2")
+}
+
 // A vector has at least one component. An export with an empty one would not load.
 func TestEmptyListIsNoVector(t *testing.T) {
 	t.Parallel()

@@ -193,6 +193,8 @@ func TestWritesNeedPermissions(t *testing.T) {
 		MATCH (n:Doc {name: 'c'}) DETACH DELETE n => Forbidden: a node cannot be deleted
 		MATCH (n:Doc) WHERE n.name >= 'f' RETURN collect(n.name) => ['g']`)
 	expectWrites(t, s, access.Program("token"), "MATCH (f:Doc {name: 'd'}), (e:Doc {name: 'e'}) CREATE (e)-[:UNLISTED]->(f) =>")
+	expectWrites(t, s, access.System(0), `
+		CREATE (x:Doc)-[:CITES {n: 1}]->(:Doc {name: 'k'}), (x)-[:CITES]->(l:Doc {name: 'l'}), (x)-[:CITES {n: 2}]->(l), (x)-[:CITES]->(:Doc {name: 'm'}) =>`)
 	for _, c := range []struct {
 		sender           access.Identity
 		name, more, want string
@@ -200,6 +202,11 @@ func TestWritesNeedPermissions(t *testing.T) {
 		{access.Program("token"), "a", "", "it has data that you may not read or change"},
 		{access.System(0), "e", "", "it would keep its data in UNLISTED"},
 		{access.System(0), "e", "uid(v) <UNLISTED> * .", "<nil>"},
+		{access.System(0), "k", "", "an edge of CITES with facets would still point to it"},
+		{access.System(0), "k", "* * uid(v) .", "<nil>"},
+		{access.System(0), "l", "", "an edge of CITES with facets would still point to it"},
+		{access.System(0), "l", "* * uid(v) .", "<nil>"},
+		{access.System(0), "m", "", "<nil>"},
 	} {
 		resp, err := db.Executor().Execute(t.Context(), c.sender, &api.Request{
 			Query: `{ v as var(func: eq(name, "` + c.name + `")) }`, Mutations: []*api.Mutation{{DelNquads: []byte("uid(v) * * .\n" + c.more)}},
@@ -212,7 +219,7 @@ func TestWritesNeedPermissions(t *testing.T) {
 	expectWrites(t, s, access.Program("token"), `
 		MATCH (n:Doc {name: 'j'}) CREATE (n)-[:boss]->(n) => ConstraintValidationFailed
 		MATCH (n:Doc {name: 'i'}) DETACH DELETE n => Forbidden: a node cannot be deleted`)
-	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 10")
+	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 14")
 	expectWrites(t, s, access.Program("token"), `
 		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>
 		MATCH (n:Person)-[r]->() RETURN n.name, count(r) => 'Ann' 2
