@@ -300,6 +300,8 @@ func TestCypherValuesInOtherLanguages(t *testing.T) {
 	}
 	expectRows(t, d, "MATCH (n:Loaded) RETURN n.size", "[[3 1 3]]")
 	expect("is one ordered list", "schema", "tags: [string] .")
+	queryCypher(t, d, "CREATE (:Town {zip: '00501'})")
+	expect("would become 501", "schema", "zip: int .")
 
 	graphQL := func(path, body string) string {
 		t.Helper()

@@ -37,7 +37,7 @@ func (c *lossCheck) add(node graph.UID, p record.Posting) error {
 		return fault.New(fault.Invalid, "predicate %s cannot become [%s]: the value %.100s of node %s is one ordered list, and would become "+
 			"one element. Use a new predicate, and copy the data with Cypher", c.def.Name, c.def.Type, p.Value.Text(), node)
 	}
-	if converted, err := types.Convert(p.Value, c.def.Type); err == nil && !types.IsLossless(p.Value, converted) {
+	if converted, err := types.Convert(p.Value, c.def.Type); err == nil && !c.keeps(p.Value, converted) {
 		return fault.New(fault.Invalid, "predicate %s cannot become %s: the value %.100s of node %s would become %.100s. "+
 			"Change or delete this value first", c.def.Name, c.def.Type, p.Value.Text(), node, converted.Text())
 	}
@@ -54,4 +54,14 @@ func (c *lossCheck) add(node graph.UID, p record.Posting) error {
 	}
 	c.seen[identity] = p.Value
 	return nil
+}
+
+// keeps reports whether a conversion loses nothing. A text in another predicate is often just the spelling of a number, because N-Quads need
+// no types. In a predicate of the type any, the writer has chosen a text, so the zeros of "00501" count.
+func (c *lossCheck) keeps(v, converted types.Value) bool {
+	isNumber := c.def.Type == types.Int || c.def.Type == types.Float || c.def.Type == types.BigFloat
+	if c.old.Type == types.Any && v.Type().IsString() && isNumber && converted.Text() != v.Text() {
+		return false
+	}
+	return types.IsLossless(v, converted)
 }
