@@ -24,6 +24,9 @@ type Step struct {
 	KeepsFurther bool
 	// DeletesRest promises that the transaction also deletes the data that S * * leaves.
 	DeletesRest bool
+	// DeletesExposed makes the request delete the data that S * * would leave without the protection of a rule, instead of failing.
+	// Result.Steps then has one more step. It has no effect for a user with limited permissions.
+	DeletesExposed bool
 	// CheckImplied receives the implied deletions of the request, and may refuse them. It may be nil.
 	CheckImplied func(*Implied) error
 }
@@ -154,6 +157,13 @@ func (b *Builder) Expand(ctx context.Context, steps []Step) (*Result, error) {
 	}
 	if err := e.checkProtected(ctx); err != nil {
 		return nil, err
+	}
+	if len(e.exposed.Delete) > 0 {
+		from := len(e.edges)
+		if err := e.step(ctx, []Step{e.exposed}); err != nil {
+			return nil, err
+		}
+		built.Steps = append(built.Steps, e.edges[from:])
 	}
 	// A later step may have moved e.edges to a larger array. All steps must share the last array, in which HashPasswords works.
 	rest := e.edges

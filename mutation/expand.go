@@ -36,6 +36,7 @@ type expansion struct {
 	// lost contains the pairs of the present step that deleteFurther has to process.
 	lost      map[graph.Predicate]*lostPairs
 	protected []graph.UID        // see noteProtected
+	exposed   Step               // deletes the data that checkProtected has found; see Step.DeletesExposed
 	removed   map[nodeField]bool // the fields from which deletions in GraphQL delete
 }
 

@@ -9,6 +9,7 @@ import (
 	"dragg/graph/mark"
 	"dragg/graph/types"
 	"dragg/internal/fault"
+	"dragg/mutation/nquad"
 	"dragg/query/task"
 	"dragg/schema"
 )
@@ -95,6 +96,8 @@ func (e *expansion) checkProtected(ctx context.Context) error {
 		case isCleared[f] || e.removed[f] || isProtected[f.uid]:
 		case e.b.hides(name) || e.schema.Forbids(name):
 			return errHiddenRest
+		case e.deletesExposed():
+			e.exposed.Delete = append(e.exposed.Delete, nquad.Quad{Subject: namedNode(f.uid), Predicate: name, Object: nquad.Node{Kind: nquad.Star}})
 		default:
 			return fault.New(fault.Invalid, "node %s cannot be deleted, because it would keep its data in %s, which no rule would protect "+
 				"afterwards: add this predicate to its type, or also delete <%[1]s> <%[2]s> *", f.uid, name)
@@ -124,8 +127,14 @@ func (e *expansion) checkIncoming(ctx context.Context, nodes []graph.UID, isClea
 	}
 	isDeleted := map[pairEdge]bool{}
 	for _, x := range e.edges {
-		if x.Op == graph.Delete && x.Object != 0 {
-			isDeleted[pairEdge{nodeField{x.Predicate, x.Subject}, x.Object}] = true
+		if x.Object == 0 {
+			continue
+		}
+		field := nodeField{x.Predicate, x.Subject}
+		if x.Op == graph.Delete {
+			isDeleted[pairEdge{field, x.Object}] = true
+		} else if def, _ := e.schema.Predicate(x.Predicate); !def.List && !contains(nodes, x.Object) { // it replaces the stored edge
+			isCleared[field] = true
 		}
 	}
 	results, err := read(ctx, e.b.Resolver, batch)
@@ -141,6 +150,9 @@ func (e *expansion) checkIncoming(ctx context.Context, nodes []graph.UID, isClea
 				case len(res.Facets[j]) == 0 || isCleared[edge.nodeField] || isDeleted[edge]:
 				case e.b.hides(name) || e.schema.Forbids(name):
 					return errHiddenRest
+				case e.deletesExposed():
+					isDeleted[edge] = true
+					e.deleteExposedEdge(edge)
 				default:
 					return fault.New(fault.Invalid, "node %s cannot be deleted, because an edge of %s with facets would still point to it, which "+
 						"no rule would protect afterwards: also delete * * <%[1]s>, or use detach: true in GraphQL", edge.end, name)
@@ -150,3 +162,19 @@ func (e *expansion) checkIncoming(ctx context.Context, nodes []graph.UID, isClea
 	}
 	return err
 }
+
+func (e *expansion) deletesExposed() bool {
+	return e.remaining[0].DeletesExposed && !e.b.HidesNodes && !e.schema.IsLimited()
+}
+
+// deleteExposedEdge adds the deletion of an incoming edge to e.exposed. In a predicate of the type uid, the edge only loses its facets,
+// because an adapter follows it to the rows that a foreign key has changed.
+func (e *expansion) deleteExposedEdge(edge pairEdge) {
+	q := nquad.Quad{Subject: namedNode(edge.uid), Predicate: edge.predicate.Name, Object: namedNode(edge.end)}
+	e.exposed.Delete = append(e.exposed.Delete, q)
+	if def, _ := e.schema.Predicate(edge.predicate); !def.List {
+		e.exposed.Set = append(e.exposed.Set, q)
+	}
+}
+
+func namedNode(u graph.UID) nquad.Node { return nquad.Node{Kind: nquad.Named, Name: u.String()} }

@@ -95,7 +95,7 @@ func (s *Server) optionsOf(ctx context.Context) (opts txn.Options, err error) {
 	if isOldExporter && s.shard.State().Schema().ExpectsFurther() {
 		return opts, fault.New(fault.Invalid, "this version of dragg would change or omit the data of Cypher: use the version of the server")
 	}
-	opts.Strict = first(txn.StrictWord) == "true"
+	opts.Strict, opts.DeletesExposed = first(txn.StrictWord) == "true", first(txn.DeleteExposedWord) == "true"
 	opts.Explain, opts.Profile = first(txn.ExplainWord) == "true", first(txn.ProfileWord) == "true"
 	if opts.AsOf, err = txn.ReadAsOf(first); err != nil {
 		return opts, fault.Wrap(fault.Invalid, err)

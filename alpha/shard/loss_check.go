@@ -56,8 +56,8 @@ func (c *lossCheck) add(node graph.UID, p record.Posting) error {
 	return nil
 }
 
-// keeps reports whether a conversion loses nothing. A text in another predicate is often just the spelling of a number, because N-Quads need
-// no types. In a predicate of the type any, the writer has chosen a text, so the zeros of "00501" count.
+// keeps reports whether a conversion loses nothing. A text in another predicate is often just the spelling of a number, because N-Quads
+// need no types. In a predicate of the type any, the writer has chosen a text, so the zeros of "00501" count.
 func (c *lossCheck) keeps(v, converted types.Value) bool {
 	isNumber := c.def.Type == types.Int || c.def.Type == types.Float || c.def.Type == types.BigFloat
 	if c.old.Type == types.Any && v.Type().IsString() && isNumber && converted.Text() != v.Text() {

@@ -26,6 +26,8 @@ type Options struct {
 	Isolation Isolation
 	// Strict turns warnings into errors; see WarningsKey.
 	Strict bool
+	// DeletesExposed makes S * * also delete the data that would lose the protection of a rule for graph nodes, instead of failing.
+	DeletesExposed bool
 	// Limits are the limits that the client has set. They cannot exceed the server's limits.
 	Limits QueryLimits
 	// ReturnPredicates adds the written predicates to the response of a commit.
@@ -46,6 +48,9 @@ const TypedValuesWord = "typed-values"
 
 // PasswordHashesWord is the name of the gRPC metadata for Options.PasswordHashes.
 const PasswordHashesWord = "password-hashes"
+
+// DeleteExposedWord is the name of the gRPC metadata for Options.DeletesExposed.
+const DeleteExposedWord = "delete-exposed"
 
 // StrictWord is the name of the request parameter for Options.Strict.
 const StrictWord = "strict"

@@ -151,6 +151,7 @@ func (r *request) mutations() (transaction.Mutations, error) {
 			return m, err
 		}
 		if holds {
+			q.DeletesExposed = r.opts.DeletesExposed
 			m.Steps = append(m.Steps, q.Step)
 		} else {
 			m.Skipped = append(m.Skipped, q.Step)

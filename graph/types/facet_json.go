@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 )
 
-// ParseFacetJSON returns the value of a facet in a JSON response. The value has its stored type if the request had the metadata float-facets.
+// ParseFacetJSON returns the value of a facet in a JSON response. It has its stored type if the request had the metadata float-facets.
 func ParseFacetJSON(raw []byte) (Value, error) {
 	switch {
 	case len(raw) == 0 || raw[0] == '{':

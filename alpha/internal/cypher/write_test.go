@@ -215,11 +215,19 @@ func TestWritesNeedPermissions(t *testing.T) {
 			t.Errorf("S * * of %s: got %v, %v; want %s", c.name, resp, err, c.want)
 		}
 	}
+	alter(t, db, &api.Operation{Schema: "ONE: uid @reverse ."})
+	expectWrites(t, s, access.System(0), "MATCH (x)-->(l {name: 'l'}) WITH DISTINCT x, l CREATE (l)-[:UNLISTED]->(x)-[:ONE {n: 3}]->(l) =>")
+	if _, err := db.Executor().Execute(t.Context(), access.System(0), &api.Request{ // as an adapter deletes a row
+		Query: `{ v as var(func: eq(name, "l")) }`, Mutations: []*api.Mutation{{DelNquads: []byte("uid(v) * * .")}}, CommitNow: true,
+	}, txn.Options{DeletesExposed: true}); err != nil {
+		t.Fatal(err)
+	}
+	expectWrites(t, s, access.System(0), "MATCH ({name: 'k'})<--()-[r]-(n) WHERE n.name IS NULL RETURN type(r), keys(r) => 'ONE' []")
 	expectWrites(t, s, access.System(0), "MATCH (cy {name: 'Cy'}) CREATE (:Doc {name: 'i'})-[:parts]->(:Doc {name: 'j'})-[:boss]->(cy) =>")
 	expectWrites(t, s, access.Program("token"), `
 		MATCH (n:Doc {name: 'j'}) CREATE (n)-[:boss]->(n) => ConstraintValidationFailed
 		MATCH (n:Doc {name: 'i'}) DETACH DELETE n => Forbidden: a node cannot be deleted`)
-	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 14")
+	expectWrites(t, s, access.System(0), "MATCH (n:Doc) DETACH DELETE n RETURN count(*) => 13")
 	expectWrites(t, s, access.Program("token"), `
 		CREATE (a:Person {name: 'Ann', fresh: 1})-[:KNOWS]->(b:Person {name: 'Bob'}), (a)-[:KNOWS]->(b) =>
 		MATCH (n:Person)-[r]->() RETURN n.name, count(r) => 'Ann' 2
