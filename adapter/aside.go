@@ -133,19 +133,19 @@ func (a *asideRows) contains(r *outRow) bool {
 	return r.change != nil && a.changeOf(r.change.nodeID) == r.change
 }
 
-// refusedColumns returns the columns of a node whose values the database has refused.
-func (a *asideRows) refusedColumns(targets map[string]target, table string, uid graph.UID) map[string]bool {
-	c := a.changeOf(nodeID{table, uid, 0})
+// refusedColumns returns the columns of a row whose values the database has refused, and graphChange.Was. uid is 0 for an edge.
+func (a *asideRows) refusedColumns(targets map[string]target, id rowID, uid graph.UID) (columns []string, was map[string]Value) {
+	c := a.changeOf(nodeID{id.table, uid, 0})
+	if held := a.held[id]; uid == 0 && len(held) > 0 {
+		c = held[0].Change
+	}
 	if c == nil {
-		return nil
+		return nil, nil
 	}
-	out := map[string]bool{}
 	for _, p := range c.Predicates {
-		for _, name := range targets[p].columns {
-			out[name] = true
-		}
+		columns = append(columns, targets[p].columns...)
 	}
-	return out
+	return append(columns, c.Columns...), c.Was
 }
 
 // leavers returns, by uid, a refused change that removes a reference to the node. It omits those that are among rows.

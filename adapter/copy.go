@@ -221,7 +221,7 @@ func (c *copier) writeRows(ctx context.Context, m *mutation, startTs uint64, row
 	if startTs == 0 {
 		err = c.writeCopied(ctx, m)
 	} else { // another attempt must read again, which storeRefused does
-		_, err = c.cfg.Client.Query(ctx, m.request(startTs))
+		_, err = m.commit(ctx, c.cfg.Client, startTs)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -258,7 +258,7 @@ var copyRetries = retry.Policy{Delay: retryDelay / 10, If: retry.Classes(fault.A
 // writeCopied commits N-Quads. It repeats the transaction until it succeeds, or until the error is permanent.
 func (c *copier) writeCopied(ctx context.Context, m *mutation) error {
 	return copyRetries.Do(ctx, func(*retry.Attempt) error {
-		_, err := c.cfg.Client.Query(ctx, m.request(0))
+		_, err := m.commit(ctx, c.cfg.Client, 0)
 		return err
 	})
 }

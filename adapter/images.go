@@ -3,6 +3,8 @@ package adapter
 import (
 	"context"
 	"hash/maphash"
+	"maps"
+	"slices"
 
 	"dragg/graph"
 	"dragg/internal/fault"
@@ -78,7 +80,7 @@ func (re *receiver) narrow(ctx context.Context, pieces []*piece) error {
 		m.older, m.newer = m.newer, map[rowID]image{}
 		m.forgotten, m.aged = max(m.forgotten, m.aged), re.state.committed
 	}
-	isVague := func(r *Row) bool { return r.Op == Update && r.Changed == nil && re.mapping.Tables[r.Table].Edge == "" }
+	isVague := func(r *Row) bool { return r.Op == Update && r.Changed == nil }
 	var cold []rowID
 	for _, p := range pieces {
 		for i := range p.Rows {
@@ -92,16 +94,8 @@ func (re *receiver) narrow(ctx context.Context, pieces []*piece) error {
 		}
 	}
 	at := timestampOf(re.state.echoed)
-	var states map[rowID]*nodeState
-	if err := re.stateStore.retry(ctx, func() (err error) {
-		if at != 0 {
-			states, err = re.reader(at).rows(ctx, cold)
-		}
-		if class := fault.ClassOf(err); class == fault.Aborted || class == fault.Invalid { // the graph no longer has this version
-			return nil
-		}
-		return err
-	}); err != nil {
+	states, err := re.stateStore.formerRows(ctx, at, cold)
+	if err != nil {
 		return err
 	}
 	for _, p := range pieces {
@@ -134,14 +128,53 @@ func (re *receiver) changedColumns(r *Row, s *nodeState, at graph.Timestamp) []s
 	if s == nil {
 		return nil
 	}
-	refused := re.aside.refusedColumns(re.targets, r.Table, s.uid)
+	refused, was := re.aside.refusedColumns(re.targets, r.oldID(), s.uid)
 	if at < re.images.forgotten || len(refused) > 0 {
 		re.toCompare.add(r.id())
 	}
 	for _, name := range t.differences(s, r.Values, re.toCompare.isAlias) {
-		if !refused[name] {
+		if old, isKnown := was[name]; !slices.Contains(refused, name) || isKnown && !t.column(name).same(old, r.Values[name]) {
 			changed = append(changed, name)
 		}
 	}
 	return changed
+}
+
+// noteFormerValues stores the values that refused updates have replaced in the graph, which had them at the timestamp before. Otherwise
+// changedColumns could not recognize a later write of the database to such a column, and a retry would overwrite it.
+func (se *sender) noteFormerValues(ctx context.Context, rows []*outRow, before graph.Timestamp) error {
+	if se.scanner == nil || len(se.aside.byDatabase) == 0 {
+		return nil
+	}
+	refused := map[rowID]*outRow{}
+	for _, r := range rows {
+		if r.problem != nil && r.Changed != nil && se.aside.contains(r) {
+			refused[r.oldID()] = r
+		}
+	}
+	states, err := se.stateStore.formerRows(ctx, before, slices.Collect(maps.Keys(refused)))
+	for id, r := range refused {
+		if states[id] == nil {
+			continue
+		}
+		was := se.mapping.Tables[id.table].values(states[id], &graphChange{})
+		maps.DeleteFunc(was, func(name string, v Value) bool { return !r.hasChanged(name) || v.size() > maxKeptBytes })
+		maps.Copy(was, r.change.Was)
+		r.change.Was, se.aside.unsaved[se.aside.byDatabase[r.change.nodeID]] = was, true
+	}
+	return err
+}
+
+// formerRows returns the states of some rows at a timestamp. It returns none if that is 0, or if the graph no longer has this version.
+func (st *stateStore) formerRows(ctx context.Context, at graph.Timestamp, ids []rowID) (states map[rowID]*nodeState, _ error) {
+	err := st.retry(ctx, func() (err error) {
+		if at != 0 {
+			states, err = st.reader(at).rows(ctx, ids)
+		}
+		if class := fault.ClassOf(err); class == fault.Aborted || class == fault.Invalid {
+			return nil
+		}
+		return err
+	})
+	return states, err
 }

@@ -1,7 +1,6 @@
 package adapter
 
 import (
-	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -149,48 +148,6 @@ func (m *mutation) edge(subject, predicate, target string, facets []graph.Facet)
 	m.set = q.Append(m.set)
 }
 
-// readStored reads the relationships that some changes write again. existing returns the uid of a row, or 0 if its node is new.
-func (m *mutation) readStored(ctx context.Context, r *reader, changes []*rowChange, existing func(rowID) graph.UID) (err error) {
-	var pairs []pair
-	add := func(predicate string, from, to rowID) {
-		if p := (pair{predicate, existing(from), existing(to)}); p.from != 0 && p.to != 0 {
-			pairs = append(pairs, p)
-		}
-	}
-	for _, c := range changes {
-		if c.table.Edge != "" && !c.deleted {
-			ends := c.table.endpoints(c.newKey)
-			add(c.table.Edge, ends[0], ends[1])
-		}
-		for _, e := range c.table.Edges {
-			if key, isSet := keyIn(c.values, e.Columns); isSet && !c.reset && slices.ContainsFunc(e.Columns, c.hasChanged) {
-				add(e.Predicate, c.newID(), rowID{e.Table, key})
-			}
-		}
-	}
-	m.stored, err = r.relationships(ctx, pairs)
-	return err
-}
-
-// relate writes the relationship of a row. keys contains the keys of the mapped facets, by column. Other stored facets stay.
-func (m *mutation) relate(from, predicate, to string, facets []graph.Facet, keys map[string]string) {
-	var stored relationship
-	if len(m.stored) > 0 {
-		stored = m.stored[pair{predicate, parseUID(from), parseUID(to)}]
-	}
-	others := slices.Clone(stored.facets)
-	for _, key := range keys {
-		others = slices.DeleteFunc(others, func(f graph.Facet) bool { return f.Key == key })
-	}
-	facets = append(facets, others...)
-	slices.SortFunc(facets, func(a, b graph.Facet) int { return strings.Compare(a.Key, b.Key) })
-	if stored.further != 0 {
-		m.edge(from, predicate, to, schema.StandIn()) // another change of the mutation may delete the edge
-		predicate, to = schema.FromName(predicate), stored.further.String()
-	}
-	m.edge(from, predicate, to, facets)
-}
-
 // addNode adds the change of a row that is a graph node.
 func (m *mutation) addNode(c *rowChange, isNew bool) {
 	subject := c.node
@@ -235,7 +192,7 @@ func (m *mutation) addReferences(c *rowChange, isNew bool) {
 		}
 		key, isSet := keyIn(c.values, e.Columns)
 		if target := m.uids[rowID{e.Table, key}]; isSet && target != "" {
-			m.relate(c.node, e.Predicate, target, nil, nil)
+			m.relate(c, c.node, e.Predicate, target)
 			continue
 		}
 		if !isNew {
@@ -245,46 +202,6 @@ func (m *mutation) addReferences(c *rowChange, isNew bool) {
 			m.incomplete = append(m.incomplete, c.newID())
 		}
 	}
-}
-
-// addEdge adds the change of a row that is an edge.
-func (m *mutation) addEdge(c *rowChange) {
-	ends := c.table.endpoints(c.newKey)
-	from, to := m.uids[ends[0]], m.uids[ends[1]]
-	if c.deleted || c.isRenamed() {
-		old := c.table.endpoints(c.key)
-		switch oldFrom, oldTo := m.former[old[0]], m.former[old[1]]; {
-		case oldFrom == "" || oldTo == "":
-			m.incomplete = append(m.incomplete, c.rowID)
-		case c.deleted || oldFrom != from || oldTo != to: // if only the key of a node has changed, the further relationships must stay
-			m.deleteEdge(oldFrom, c.table.Edge, oldTo)
-		}
-	}
-	if c.deleted {
-		return
-	}
-	var facets []graph.Facet
-	for name, key := range c.table.Facets {
-		v, ok := c.values[name]
-		if ok && !v.Null {
-			facets = append(facets, graph.Facet{Key: key, Value: facetValue(v.Text, c.table.column(name).Type)})
-		} else if !ok && !c.insert {
-			m.incomplete = append(m.incomplete, c.newID())
-		}
-	}
-	if from != "" && to != "" {
-		m.relate(from, c.table.Edge, to, facets, c.table.Facets)
-	} else {
-		m.incomplete = append(m.incomplete, c.newID())
-	}
-}
-
-func facetValue(text, typ string) types.Value {
-	id, ok := types.ParseID(typ)
-	if v, err := types.Parse(text, id); ok && err == nil && id != types.BigFloat && id != types.Default {
-		return v
-	}
-	return types.OfString(text)
 }
 
 // nameNodes sets the graph nodes of the changed rows, from m.former. It uses blank nodes for new rows.

@@ -1,7 +1,6 @@
 package adapter
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -63,19 +62,26 @@ type graphChange struct {
 	Predicates []string         `json:"predicates,omitempty"`
 	Leaves     []graph.UID      `json:"leaves,omitempty"` // former targets of the changed edges of a node
 	Facets     map[string]Value `json:"facets,omitempty"` // by column
+	// IsUpdate reports that the edge was neither created nor removed. Only the columns in Columns have changed then.
+	IsUpdate bool     `json:"update,omitempty"`
+	Columns  []string `json:"columns,omitempty"`
+	// Was contains the values that the database still has, by column, if it has refused the change; see noteFormerValues.
+	Was map[string]Value `json:"was,omitempty"`
 
-	hasTypeChange, hasKeyChange, hasEdgeChange bool
-	isStandIn                                  bool
-	further                                    graph.UID // the lowest uid of the pair's changed further relationships, or 0
+	hasTypeChange, hasKeyChange bool
+	// before is the timestamp before the first change of a stand-in or a further relationship of the pair, or 0.
+	before    graph.Timestamp
+	isStandIn bool // set for an edge that is older than its row
 }
 
 // follow adds an earlier change that the database has not received.
 func (c *graphChange) follow(earlier *graphChange) {
+	c.Was = maps.Clone(earlier.Was)
 	if c.To != 0 {
 		c.OldKey, c.IsNew = earlier.OldKey, earlier.IsNew
-		if !c.hasEdgeChange { // only further relationships have changed, so the earlier change is still due
-			c.IsRemoved, c.Facets, c.hasEdgeChange = earlier.IsRemoved, earlier.Facets, true
-		}
+		c.IsRemoved = c.IsRemoved || c.IsUpdate && c.Facets == nil && earlier.IsRemoved
+		c.IsUpdate = c.IsUpdate && earlier.IsUpdate
+		c.Columns = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Columns, earlier.Columns))))
 		return
 	}
 	c.IsNew, c.IsRemoved = earlier.IsNew, c.IsRemoved || earlier.IsRemoved
@@ -92,7 +98,7 @@ func (sd *sides) changesOf(txns []*pb.Transaction) (out []*graphChange) {
 	for _, txn := range txns {
 		touch := func(id nodeID) *graphChange {
 			if byID[id] == nil {
-				byID[id] = &graphChange{nodeID: id}
+				byID[id] = &graphChange{nodeID: id, IsUpdate: id.To != 0}
 				out = append(out, byID[id])
 			}
 			byID[id].Time = graph.Timestamp(txn.CommitTs).Time()
@@ -109,18 +115,17 @@ func (sd *sides) changesOf(txns []*pb.Transaction) (out []*graphChange) {
 					}
 				}
 			case schema.IsCompanion(c.Predicate):
-				if id, further, ok := sd.rowOfFurther(c); ok {
-					row := touch(id)
-					row.further = min(cmp.Or(row.further, further), further)
+				if id, ok := sd.rowOfFurther(c); ok {
+					touch(id).noteFurther(txn)
 				}
 			case !isMapped || c.Lang != "":
 			case to.columns != nil:
 				touch(nodeID{to.table, uid, 0}).changeValue(c, sd.mapping.Tables[to.table])
 			case c.After == nil:
 				row := touch(nodeID{to.table, uid, parseUID(c.Before.GetText())})
-				row.IsRemoved, row.hasEdgeChange = true, true
+				row.IsRemoved, row.IsUpdate = true, false
 			default:
-				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(c, sd.mapping.Tables[to.table])
+				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(txn, c, sd.mapping.Tables[to.table])
 			}
 		}
 	}
@@ -146,23 +151,6 @@ func (c *graphChange) changeValue(of *pb.Change, t *TableMapping) {
 		c.IsNew = true
 	} else {
 		c.OldKey = &of.Before.Text
-	}
-}
-
-func (c *graphChange) setEdge(of *pb.Change, t *TableMapping) {
-	c.IsNew = c.IsNew || of.Before == nil && !c.IsRemoved
-	c.IsRemoved, c.Facets = false, map[string]Value{}
-	c.hasEdgeChange, c.isStandIn = true, false
-	for _, f := range of.After.Facets {
-		c.isStandIn = c.isStandIn || f.Key == schema.StandInFacet
-	}
-	for column, key := range t.Facets {
-		c.Facets[column] = Value{Null: true}
-		for _, f := range of.After.Facets {
-			if f.Key == key {
-				c.Facets[column] = Value{Text: withoutZoneName(f.Text, t.column(column).Type)}
-			}
-		}
 	}
 }
 
@@ -275,11 +263,11 @@ func (x *translation) addEarlierEdges(t *TableMapping, uid graph.UID, f fields) 
 				id.Node, id.To = id.To, id.Node
 			}
 			if c := x.byID[id]; c != nil {
-				c.hasEdgeChange = true // the row is new, even if only a further relationship has changed
+				c.IsUpdate = false // the row is new
 				continue
 			}
 			c := &graphChange{nodeID: id, IsNew: true, Time: x.byID[nodeID{t.table.Name, uid, 0}].Time, Facets: l.from.facetsOf(other)}
-			c.hasEdgeChange, c.isStandIn = true, other["s"] != nil
+			c.isStandIn = other["s"] != nil
 			x.byID[id], x.changes = c, append(x.changes, c)
 			if at := (nodeID{l.other.table.Name, end.uid, 0}); x.states[at] == nil {
 				x.states[at] = &nodeState{nodeRef: end, isRow: slices.Contains(listOf(other["t"]), l.other.Type)}
@@ -424,7 +412,12 @@ func (x *translation) edgeRow(c *graphChange) *outRow {
 		return r
 	}
 	maps.Copy(r.Values, c.Facets)
-	if !c.IsNew {
+	switch {
+	case c.IsUpdate && len(c.Columns) == 0: // only data without a column has changed
+		return nil
+	case c.IsUpdate:
+		r.Row = r.only(c.Columns)
+	case !c.IsNew:
 		r.Changed = slices.Sorted(maps.Keys(r.Values)) // an existing row loses the facets that the edge lacks
 	}
 	return r

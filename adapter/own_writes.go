@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// cell is the value of a column, or the whole row of a join table.
+// cell is the value of a column. With the column "", it is the whole row of a join table, whose insertions and deletions conflict with all
+// its other changes.
 type cell struct {
 	rowID
 	column string
@@ -48,14 +49,26 @@ func newOwnWrites() *ownWrites {
 	return &ownWrites{cells: map[cell]ownWrite{}, rows: map[rowID]ownRow{}, truncated: map[string]string{}}
 }
 
-// changedCells calls visit for each changed cell of a row.
-func (m *Mapping) changedCells(r *Row, visit func(c cell)) {
+// isEdgeUpdate reports whether a change only sets columns of a join table. The graph sends such a change as an insertion with Changed.
+func (m *Mapping) isEdgeUpdate(r *Row) bool {
+	t := m.Tables[r.Table]
+	return t != nil && t.Edge != "" && r.OldKey == nil && (r.Op == Update || r.Op == Insert && r.Changed != nil)
+}
+
+// changedCells calls visit for each changed cell of a row. With isWhole, the row is one cell.
+func (m *Mapping) changedCells(r *Row, isWhole bool, visit func(c cell)) {
 	t, id := m.Tables[r.Table], r.id()
 	switch {
 	case t == nil, r.Op == Truncate, r.Op == Reload:
-	case t.Edge != "":
+	case isWhole:
 		visit(cell{id, ""})
 	case r.Op == Delete:
+	case t.Edge != "":
+		for name := range t.Facets {
+			if _, ok := r.Values[name]; ok && r.hasChanged(name) {
+				visit(cell{id, name})
+			}
+		}
 	default:
 		for name, v := range r.Values {
 			// The database may replace null by a default value, so null in a new row is not a write.
@@ -78,16 +91,20 @@ func (o *ownWrites) add(m *Mapping, r *Row, mark string, at time.Time) {
 	t := o.order[len(o.order)-1]
 	id := r.id()
 	own := o.rows[id]
-	if own.mark = mark; r.Op == Insert || r.Op == Delete || r.OldKey != nil {
+	if own.mark = mark; r.Op == Insert && !m.isEdgeUpdate(r) || r.Op == Delete || r.OldKey != nil {
 		own.existence, own.isCreated = mark, r.Op == Insert && !at.IsZero()
 	}
 	o.rows[id], t.rows = own, append(t.rows, id)
 	if r.OldKey != nil {
 		o.rows[r.oldID()], t.rows = ownRow{mark: mark, existence: mark}, append(t.rows, r.oldID())
 	}
-	m.changedCells(r, func(c cell) {
+	record := func(c cell) {
 		o.cells[c], t.cells = ownWrite{Write{r.Values[c.column], at}, mark}, append(t.cells, c)
-	})
+	}
+	m.changedCells(r, false, record)
+	if table := m.Tables[r.Table]; table != nil && table.Edge != "" {
+		m.changedCells(r, true, record)
+	}
 }
 
 // seen removes the writes of a transaction that the change stream has returned, and those of older ones.
@@ -133,12 +150,13 @@ func (o *ownWrites) touches(r *Row) bool {
 // adapter has replaced them on the client's side, so it must write them there again.
 func (o *ownWrites) unknown(m *Mapping, r *Row, isValid func(column string, own Write) (bool, error)) (out, again *Row, err error) {
 	isJoin := m.Tables[r.Table].Edge != ""
+	isWhole := isJoin && (!m.isEdgeUpdate(r) || o.rows[r.id()].existence != "")
 	if r.Op == Delete && !isJoin && o.rows[r.id()].isCreated { // the deleted row is an earlier one
 		return nil, nil, nil
 	}
 	var keep, repeat []string
 	n := 0
-	m.changedCells(r, func(c cell) {
+	m.changedCells(r, isWhole, func(c cell) {
 		n++
 		own, ok := o.cells[c]
 		if !ok {
@@ -153,7 +171,7 @@ func (o *ownWrites) unknown(m *Mapping, r *Row, isValid func(column string, own 
 	})
 	if len(repeat) > 0 {
 		again = new(*r)
-		if again.OldKey = nil; !isJoin {
+		if again.OldKey = nil; !isWhole {
 			again.Op, again.Changed = Update, repeat
 		} else if r.Op == Update {
 			again.Op, again.Changed = Insert, nil

@@ -52,10 +52,10 @@ func (rel relationship) columns(t *TableMapping) map[string]Value {
 // pairsPerQuery limits the text of a query, because readBlocks does not divide the filter with the ends.
 const pairsPerQuery = 1000
 
-// relationships returns the relationships of some pairs. It omits the pairs that have none, and reorders its argument.
+// relationships returns the relationships of some pairs. It omits the pairs that have none.
 func (r *reader) relationships(ctx context.Context, pairs []pair) (map[pair]relationship, error) {
 	ctx = metadata.AppendToOutgoingContext(ctx, "float-facets", "true") // the response then shows the types of facets
-	slices.SortFunc(pairs, pair.compare)
+	pairs = slices.SortedFunc(slices.Values(pairs), pair.compare)
 	out := map[pair]relationship{}
 	for some := range slices.Chunk(slices.Compact(pairs), pairsPerQuery) {
 		standIns, err := r.readFirst(ctx, some, out)
@@ -71,21 +71,21 @@ func (r *reader) relationships(ctx context.Context, pairs []pair) (map[pair]rela
 
 // readFirst adds the edges of some ascending pairs to out. It returns the stand-ins instead of adding them, in ascending order.
 func (r *reader) readFirst(ctx context.Context, pairs []pair, out map[pair]relationship) (standIns []pair, _ error) {
-	groups := groupPairs(pairs, func(p pair) pair { return pair{predicate: p.predicate} })
+	groups := groupByStart(pairs)
 	blocks := make([]block, len(groups))
 	for i, group := range groups {
-		starts, ends := make([]graph.UID, len(group)), make([]string, len(group))
+		ends := make([]string, len(group))
 		for k, p := range group {
-			starts[k], ends[k] = p.from, p.to.String()
+			ends[k] = p.to.String()
 		}
-		blocks[i] = byUID(starts, fmt.Sprintf("uid e: <%s> @filter(uid(%s)) @facets { uid }", group[0].predicate, strings.Join(ends, ",")))
+		body := fmt.Sprintf("uid e: <%s> @filter(uid(%s)) @facets { uid }", group[0].predicate, strings.Join(ends, ","))
+		blocks[i] = byUID([]graph.UID{group[0].from}, body)
 	}
 	err := r.readEdges(ctx, blocks, func(i int, from, to graph.UID, facets []graph.Facet) {
-		switch p := (pair{groups[i][0].predicate, from, to}); {
-		case !containsPair(pairs, p):
-		case schema.IsStandIn(facets):
+		p := pair{groups[i][0].predicate, from, to}
+		if schema.IsStandIn(facets) {
 			standIns = append(standIns, p)
-		default:
+		} else {
 			out[p] = relationship{facets: facets}
 		}
 	})
@@ -95,7 +95,7 @@ func (r *reader) readFirst(ctx context.Context, pairs []pair, out map[pair]relat
 
 // readFurther adds the further relationship with the lowest uid to out, for each of some ascending pairs.
 func (r *reader) readFurther(ctx context.Context, pairs []pair, out map[pair]relationship) error {
-	groups := groupPairs(pairs, func(p pair) pair { return pair{predicate: p.predicate, from: p.from} })
+	groups := groupByStart(pairs)
 	blocks := make([]block, len(groups))
 	for i, group := range groups {
 		ends := make([]int64, len(group)) // as in schema.UIDFacet
@@ -113,10 +113,10 @@ func (r *reader) readFurther(ctx context.Context, pairs []pair, out map[pair]rel
 	})
 }
 
-// groupPairs divides pairs into runs with equal keys.
-func groupPairs(pairs []pair, key func(pair) pair) (groups [][]pair) {
+// groupByStart divides ascending pairs by their predicate and start. A block for several starts would return their edges to all ends.
+func groupByStart(pairs []pair) (groups [][]pair) {
 	for i, p := range pairs {
-		if i == 0 || key(p) != key(pairs[i-1]) {
+		if i == 0 || p.predicate != pairs[i-1].predicate || p.from != pairs[i-1].from {
 			groups = append(groups, nil)
 		}
 		groups[len(groups)-1] = append(groups[len(groups)-1], p)

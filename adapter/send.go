@@ -140,6 +140,11 @@ func (se *sender) sendChanges(ctx context.Context, changes []*graphChange, upto 
 	} else if err := se.databaseWriter.deliver(ctx, rows, upto); err != nil {
 		return err
 	}
+	if upto > se.state.sent { // a retry has no new values
+		if err := se.noteFormerValues(ctx, rows, se.state.sent); err != nil {
+			return err
+		}
+	}
 	se.state.sent = upto
 	se.aside.settle(changes, rows)
 	return se.graphWriter.flush(ctx, w, false)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
+	"google.golang.org/grpc/metadata"
 
 	"dragg/graph"
 	"dragg/internal/fault"
@@ -298,14 +299,17 @@ func (st *stateStore) addWritten(m *mutation) string {
 
 // commitWritten commits a mutation that addWritten has completed.
 func (st *stateStore) commitWritten(ctx context.Context, m *mutation, startTs uint64) error {
-	resp, err := st.cfg.Client.Query(ctx, m.request(startTs))
+	resp, err := m.commit(ctx, st.cfg.Client, startTs)
 	if err == nil {
 		st.state.committed = graph.Timestamp(resp.GetTxn().GetCommitTs())
 	}
 	return err
 }
 
-// request returns the request that commits the mutation. startTs is 0 for a new transaction.
-func (m *mutation) request(startTs uint64) *api.Request {
-	return &api.Request{StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true}
+// commit commits the mutation. startTs is 0 for a new transaction.
+func (m *mutation) commit(ctx context.Context, client Client, startTs uint64) (*api.Response, error) {
+	if len(m.del) > 0 { // the database has already deleted its rows, so the graph must not refuse to delete their nodes
+		ctx = metadata.AppendToOutgoingContext(ctx, "delete-exposed", "true")
+	}
+	return client.Query(ctx, &api.Request{StartTs: startTs, Mutations: []*api.Mutation{{SetNquads: m.set, DelNquads: m.del}}, CommitNow: true})
 }

@@ -122,6 +122,8 @@ func TestCases(t *testing.T) {
 			{name: "generated", tables: generatedTables, run: testGenerated},
 			{name: "refusals", tables: refusalTables, run: testRefusals},
 			{name: "effects", tables: effectTables, run: testEffects},
+			{name: "columns", tables: joinTables, run: testJoinColumns},
+			{name: "corrected", tables: joinTables, run: testCorrected},
 			{name: "keys", tables: keyTables, run: testKeys},
 			{name: "inheritance", tables: inheritanceTables, run: testInheritance},
 			{name: "moves", tables: moveTables, run: testMoves},
