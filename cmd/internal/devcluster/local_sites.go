@@ -7,7 +7,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"dragg/cluster/admin"
@@ -68,6 +71,16 @@ func nodesOf(sites []*localSite) (out []*localNode) {
 // siteAddress returns the address under which the other sites reach a site in the simulated network.
 func siteAddress(name string) string { return fmt.Sprintf("%s:%d", name, cli.AlphaNodePort) }
 
+// proxySettings returns the environment of a site. Only its proxy knows the names of the other sites, so NO_PROXY=* must not apply.
+func proxySettings(proxy string) []string {
+	env := []string{"HTTPS_PROXY=" + proxy}
+	for _, name := range []string{"NO_PROXY", "no_proxy"} {
+		hosts := slices.DeleteFunc(strings.Split(os.Getenv(name), ","), func(host string) bool { return strings.TrimSpace(host) == "*" })
+		env = append(env, name+"="+strings.Join(hosts, ","))
+	}
+	return env
+}
+
 // startSites starts the databases and waits until they are ready.
 func (l *localFlags) startSites(
 	ctx context.Context, f *serve.Flags, network *netfault.Network, out *lineMux,
@@ -80,7 +93,7 @@ func (l *localFlags) startSites(
 		}
 		network.Publish(name, siteAddress(name), f.LocalAddress(cli.AlphaNodePort+i))
 		args := append([]string{"up"}, f.NodeArgs(name, i, memory)...)
-		n := &localNode{name: name, args: append(args, l.alphaFlags...), env: []string{"HTTPS_PROXY=" + proxy}}
+		n := &localNode{name: name, args: append(args, l.alphaFlags...), env: proxySettings(proxy)}
 		for _, port := range []int{cli.AlphaGRPCPort, cli.AlphaHTTPPort, cli.AlphaNodePort, cli.ZeroHTTPPort, cli.ZeroNodePort} {
 			n.addresses = append(n.addresses, f.Port(port+i))
 		}
