@@ -30,6 +30,9 @@ run-stages = set -- $(1); failed=; while (($$\#)); do stage=$$1; shift; began=$$
 # make lint runs vet.
 TEST := $(GO) test -vet=off
 
+# With fewer collections, the compiler takes a sixth less time. The servers of the system tests keep their own setting.
+lint lint-short test-unit released-programs: export GOGC ?= 400
+
 # The packages with the most concurrency.
 RACE_PACKAGES := $(addprefix ./,raftgroup raftgroup/transport zero/... cluster/... internal/netfault internal/rpc alpha alpha/shard \
   alpha/internal/transaction internal/turn posting posting/cache query storage/... systest/workload)
