@@ -312,6 +312,8 @@ func (r *execution) fetchEdges(c *level, src []graph.UID, push bool, continuatio
 	} else if first := firstEdges(c.Node); push && first.First > 0 {
 		t.Page = first
 		return r.selectEdges(c, t, continuation)
+	} else if push {
+		t.Within = listedUIDs(c.Filter)
 	}
 	return r.rounds.enqueue(c, []task.Task{t}, func(c *level, res []task.Result) error {
 		c.takeEdges(&res[0])
@@ -320,6 +322,15 @@ func (r *execution) fetchEdges(c *level, src []graph.UID, push bool, continuatio
 		}
 		return r.filterAndOrder(c, paged, continuation)
 	})
+}
+
+// listedUIDs returns the uids of a filter such as uid(0x1, 0x2), and the empty set for other filters. With them, the tablet need not
+// return the other edges of a hub, or read their facets.
+func listedUIDs(f *plan.Filter) uidset.Set {
+	if f == nil || f.Op != dql.FilterFunc || f.Fn.Kind != plan.EvaluatesUIDs || len(f.Fn.Vars) > 0 {
+		return uidset.Set{}
+	}
+	return uidset.FromSorted(f.Fn.UIDs)
 }
 
 // edgesTask returns the task for the edges of a field, without its frontier.

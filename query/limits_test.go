@@ -297,3 +297,27 @@ func planned(t *testing.T, f *naiveRunner, text string) *plan.Plan {
 	}
 	return plan
 }
+
+// hintRunner records the uids to which the tasks limit their edges.
+type hintRunner struct {
+	*naiveRunner
+	within []graph.UID
+}
+
+func (h *hintRunner) Run(ctx context.Context, ts graph.Timestamp, batch []task.Task) ([]task.Result, error) {
+	for i := range batch {
+		h.within = append(h.within, batch[i].Within.Slice()...)
+	}
+	return h.naiveRunner.Run(ctx, ts, batch)
+}
+
+// A filter with a list of uids spares the tablet the other edges, but only if no other edge can pass.
+func TestListedUIDsLimitEdges(t *testing.T) {
+	for filter, want := range map[string]string{"uid(3, 2, 3)": "[0x2 0x3]", "NOT uid(2)": "[]", "uid(2) OR has(age)": "[]"} {
+		h := &hintRunner{naiveRunner: oneGraph(t)}
+		p := planned(t, h.naiveRunner, "{ q(func: uid(1)) { friend @filter("+filter+") @facets { uid } } }")
+		if _, err := Execute(t.Context(), p, h, 1, Options{}); err != nil || fmt.Sprint(h.within) != want {
+			t.Errorf("%s: got %v and error %v, want %s", filter, h.within, err, want)
+		}
+	}
+}
