@@ -74,10 +74,15 @@ func (re *receiver) receiveOwn(w *batch, t *Transaction) {
 	re.toCompare.reach(t.Applied)
 	answered := map[*outRow]bool{}
 	rows := joinMoves(sent, t.Rows)
+	keys := keysChangedBy(sent)
 	for i, s := range match(sent, rows) {
 		r := &rows[i]
 		if s == nil {
 			re.aside.supersede(r)
+			if re.scanner != nil && keys.cascadeTo(re.mapping.Tables[r.Table], r) {
+				re.toCompare.add(r.oldID(), r.id())
+				continue
+			}
 		} else {
 			answered[s] = true
 			_, isContested := re.answers.contested[r.id()]
@@ -108,6 +113,35 @@ func (re *receiver) receiveOwn(w *batch, t *Transaction) {
 		}
 	}
 	maps.DeleteFunc(re.answers.contested, func(_ rowID, mark string) bool { return mark == t.Applied })
+}
+
+// changedKeys contains the keys that nodes have given up, also by their deletion, and the keys that they have taken instead.
+type changedKeys struct{ freed, taken map[rowID]bool }
+
+func keysChangedBy(sent []*outRow) changedKeys {
+	k := changedKeys{map[rowID]bool{}, map[rowID]bool{}}
+	for _, s := range sent {
+		if s.Op == Delete {
+			k.freed[s.id()] = true
+		} else if s.OldKey != nil {
+			k.freed[s.oldID()], k.taken[s.id()] = true, true
+		}
+	}
+	return k
+}
+
+// cascadeTo reports whether a foreign key may have caused a change because of these keys. The adapter compares such a row instead of
+// copying it. Edges follow their nodes anyway, and by now the keys may name other nodes, whose edges a copy would replace.
+func (k changedKeys) cascadeTo(t *TableMapping, r *Row) (found bool) {
+	switch {
+	case len(k.freed) == 0:
+	case t.Edge != "" && (r.Op == Delete || r.OldKey != nil):
+		ends := t.endpoints(r.oldID().key)
+		found = k.freed[ends[0]] || k.freed[ends[1]]
+	case r.Op == Update && r.OldKey == nil:
+		t.references(r.Values, func(to rowID, _ []string) { found = found || k.taken[to] })
+	}
+	return found
 }
 
 // joinMoves returns the rows of a transaction of Apply with one update for each new key that the database reports as a deletion and an

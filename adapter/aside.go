@@ -142,10 +142,7 @@ func (a *asideRows) refusedColumns(targets map[string]target, id rowID, uid grap
 	if c == nil {
 		return nil, nil
 	}
-	for _, p := range c.Predicates {
-		columns = append(columns, targets[p].columns...)
-	}
-	return append(columns, c.Columns...), c.Was
+	return c.columns(targets), c.Was
 }
 
 // leavers returns, by uid, a refused change that removes a reference to the node. It omits those that are among rows.
@@ -243,6 +240,23 @@ func (a *asideRows) supersede(by *Row) (found bool) {
 		}
 	}
 	return found
+}
+
+// dropOverwritten removes the columns that a change of the database overwrites in the graph from the refused changes of its row.
+func (a *asideRows) dropOverwritten(sd *sides, by *Row) {
+	if len(a.held) == 0 || by.Op != Update && by.Op != Insert {
+		return
+	}
+	for _, r := range a.held[by.oldID()] {
+		if r.OldKey != "" { // the change does not reach a node that has another key
+			continue
+		}
+		r.Change.dropColumns(sd.mapping.Tables[by.Table], sd.targets, func(name string) bool {
+			_, ok := by.Values[name]
+			return ok && by.hasChanged(name)
+		})
+		a.unsaved[r] = true
+	}
 }
 
 // maxKeptBytes is the size up to which a refusal keeps a value.

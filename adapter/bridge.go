@@ -154,7 +154,7 @@ func newBridge(c Config, m *meter) *Bridge {
 	}
 	receive := &receiver{
 		sides: both, state: current, aside: aside, toCompare: toCompare, inDatabase: inDatabase, answers: open, images: recent,
-		stateStore: store, graphWriter: toGraph, databaseWriter: toDatabase,
+		stateStore: store, graphWriter: toGraph, databaseWriter: toDatabase, sender: send,
 	}
 	inspect := &inspector{
 		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, images: recent, readErrors: readErrors,

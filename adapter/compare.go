@@ -160,7 +160,7 @@ func (c *comparison) compareRow(w *batch, id rowID) bool {
 		c.discardRefusals(id)
 	} else {
 		delete(d.rows, id)
-		n, isHeld := len(missing), len(c.aside.held[id]) > 0
+		n, isHeld := len(missing), c.isSetAside(id)
 		if missing = slices.DeleteFunc(missing, func(m cell) bool { return c.waitsFor(m.rowID) }); isHeld || len(missing) < n {
 			d.blocked[id] = true
 		}
@@ -174,6 +174,11 @@ func (c *comparison) compareRow(w *batch, id rowID) bool {
 		d.rows[id] = tries + 1
 	}
 	return true
+}
+
+// isSetAside reports whether the database has refused a change of a row. An edge may have been refused under the former key of an end.
+func (c *comparison) isSetAside(id rowID) bool {
+	return len(c.aside.held[id]) > 0 || c.now[id] != nil && c.aside.changeOf(c.now[id].edge) != nil
 }
 
 // waitsFor reports whether a reference to a row is left as it is. It may lead to the node whose deletion or new key is set aside.

@@ -120,6 +120,8 @@ type Row struct {
 	Time time.Time
 	// Problem is the reason why Read cannot decode the change, or "". The Bridge sets such a row aside until it is inserted or deleted.
 	Problem string
+	// Earlier is only set for Apply. If the row combines several transactions, it has the times of the columns that were written before Time.
+	Earlier map[string]time.Time
 }
 
 // Op is a kind of change.

@@ -56,6 +56,9 @@ func (dw *databaseWriter) deliver(ctx context.Context, rows []*outRow, upto grap
 	rows = slices.Clone(rows)
 	for refusals := 0; ; refusals++ {
 		for dw.blocked(rows) {
+			if err := dw.noteFormerValues(ctx, rows); err != nil {
+				return err
+			}
 			rows = slices.DeleteFunc(rows, func(r *outRow) bool {
 				if r.problem != nil {
 					dw.setAside(r)

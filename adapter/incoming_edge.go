@@ -56,9 +56,10 @@ func (m *mutation) relate(c *rowChange, from, predicate, to string) {
 	if len(m.stored) > 0 {
 		stored, exists = m.stored[pair{predicate, parseUID(from), parseUID(to)}]
 	}
+	_, _, isMoved := m.abandoned(c) // the row comes from another pair, and brings all its columns
 	facets := slices.Clone(stored.facets)
 	for name, key := range c.table.Facets {
-		if exists && c.changed != nil && !c.changed[name] && !c.isRenamed() {
+		if exists && c.changed != nil && !c.changed[name] && !isMoved {
 			continue
 		}
 		facets = slices.DeleteFunc(facets, func(f graph.Facet) bool { return f.Key == key })

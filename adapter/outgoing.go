@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"dragg/graph"
-	"dragg/protos/pb"
 	"dragg/schema"
 )
 
@@ -43,115 +42,6 @@ func (m *Mapping) targets() (out map[string]target, err error) {
 		}
 	}
 	return out, err
-}
-
-// nodeID identifies a graph node as a row of a table, or an edge as a row of a join table.
-type nodeID struct {
-	Table string    `json:"table"`
-	Node  graph.UID `json:"node"`
-	To    graph.UID `json:"to,omitempty"` // target of the edge
-}
-
-// graphChange is the change that some transactions have made to a node or an edge. The graph stores it for a row that is set aside.
-type graphChange struct {
-	nodeID
-	Time       time.Time        `json:"time"`
-	IsNew      bool             `json:"new,omitempty"`     // the node had no type or no key before, or the edge is new
-	IsRemoved  bool             `json:"removed,omitempty"` // the type or the edge was removed
-	OldKey     *string          `json:"old_key,omitempty"` // key before the transactions, if they have changed or deleted it
-	Predicates []string         `json:"predicates,omitempty"`
-	Leaves     []graph.UID      `json:"leaves,omitempty"` // former targets of the changed edges of a node
-	Facets     map[string]Value `json:"facets,omitempty"` // by column
-	// IsUpdate reports that the edge was neither created nor removed. Only the columns in Columns have changed then.
-	IsUpdate bool     `json:"update,omitempty"`
-	Columns  []string `json:"columns,omitempty"`
-	// Was contains the values that the database still has, by column, if it has refused the change; see noteFormerValues.
-	Was map[string]Value `json:"was,omitempty"`
-
-	hasTypeChange, hasKeyChange bool
-	// before is the timestamp before the first change of a stand-in or a further relationship of the pair, or 0.
-	before    graph.Timestamp
-	isStandIn bool // set for an edge that is older than its row
-}
-
-// follow adds an earlier change that the database has not received.
-func (c *graphChange) follow(earlier *graphChange) {
-	c.Was = maps.Clone(earlier.Was)
-	if c.To != 0 {
-		c.OldKey, c.IsNew = earlier.OldKey, earlier.IsNew
-		c.IsRemoved = c.IsRemoved || c.IsUpdate && c.Facets == nil && earlier.IsRemoved
-		c.IsUpdate = c.IsUpdate && earlier.IsUpdate
-		c.Columns = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Columns, earlier.Columns))))
-		return
-	}
-	c.IsNew, c.IsRemoved = earlier.IsNew, c.IsRemoved || earlier.IsRemoved
-	if earlier.OldKey != nil {
-		c.OldKey = earlier.OldKey
-	}
-	c.Predicates = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Predicates, earlier.Predicates))))
-	c.Leaves = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Leaves, earlier.Leaves))))
-}
-
-// changesOf groups the changes of some transactions by their row.
-func (sd *sides) changesOf(txns []*pb.Transaction) (out []*graphChange) {
-	byID := map[nodeID]*graphChange{}
-	for _, txn := range txns {
-		touch := func(id nodeID) *graphChange {
-			if byID[id] == nil {
-				byID[id] = &graphChange{nodeID: id, IsUpdate: id.To != 0}
-				out = append(out, byID[id])
-			}
-			byID[id].Time = graph.Timestamp(txn.CommitTs).Time()
-			return byID[id]
-		}
-		for _, c := range txn.Changes {
-			uid := graph.UID(c.Uid)
-			to, isMapped := sd.targets[c.Predicate]
-			switch {
-			case c.Predicate == schema.TypePredicate:
-				for name, t := range sd.mapping.Tables {
-					if t.Edge == "" && (c.Before.GetText() == t.Type || c.After.GetText() == t.Type) {
-						touch(nodeID{name, uid, 0}).changeType(c)
-					}
-				}
-			case schema.IsCompanion(c.Predicate):
-				if id, ok := sd.rowOfFurther(c); ok {
-					touch(id).noteFurther(txn)
-				}
-			case !isMapped || c.Lang != "":
-			case to.columns != nil:
-				touch(nodeID{to.table, uid, 0}).changeValue(c, sd.mapping.Tables[to.table])
-			case c.After == nil:
-				row := touch(nodeID{to.table, uid, parseUID(c.Before.GetText())})
-				row.IsRemoved, row.IsUpdate = true, false
-			default:
-				touch(nodeID{to.table, uid, parseUID(c.After.Text)}).setEdge(txn, c, sd.mapping.Tables[to.table])
-			}
-		}
-	}
-	return out
-}
-
-func (c *graphChange) changeType(of *pb.Change) {
-	c.IsNew = c.IsNew || !c.hasTypeChange && of.Before == nil
-	c.IsRemoved, c.hasTypeChange = c.IsRemoved || of.After == nil, true
-}
-
-func (c *graphChange) changeValue(of *pb.Change, t *TableMapping) {
-	if !slices.Contains(c.Predicates, of.Predicate) {
-		c.Predicates = append(c.Predicates, of.Predicate)
-	}
-	if of.Before.GetType() == "uid" {
-		c.Leaves = append(c.Leaves, parseUID(of.Before.Text))
-	}
-	if of.Predicate != t.Key || c.hasKeyChange {
-		return
-	}
-	if c.hasKeyChange = true; of.Before == nil {
-		c.IsNew = true
-	} else {
-		c.OldKey = &of.Before.Text
-	}
 }
 
 // outRow is a row on its way to the database.
@@ -203,7 +93,7 @@ func (se *sender) rowsOf(ctx context.Context, changes []*graphChange, at graph.T
 			convert = x.edgeRow
 		}
 		if r := convert(c); r != nil {
-			r.change, r.time = c, c.Time
+			r.change, r.time, r.Earlier = c, c.Time, c.earlierTimes()
 			rows = append(rows, r)
 		}
 	}
@@ -346,10 +236,8 @@ func (x *translation) nodeRow(c *graphChange) *outRow {
 func (x *translation) describeUpdate(r *outRow, c *graphChange) {
 	t := x.mapping.Tables[c.Table]
 	changed := map[string]bool{}
-	for _, p := range c.Predicates {
-		for _, name := range x.targets[p].columns {
-			changed[name] = true
-		}
+	for _, name := range c.columns(x.targets) {
+		changed[name] = true
 	}
 	old := r.graphKey
 	if c.OldKey != nil && len(keyValues(*c.OldKey, len(old))) == len(old) {

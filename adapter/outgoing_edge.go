@@ -19,33 +19,41 @@ func (c *graphChange) setEdge(txn *pb.Transaction, of *pb.Change, t *TableMappin
 	c.IsRemoved, c.Facets = false, t.columnsOfEdge(of.After)
 	_, wasStandIn := facetText(of.Before, schema.StandInFacet)
 	if _, isStandIn := facetText(of.After, schema.StandInFacet); wasStandIn || isStandIn {
-		c.noteFurther(txn)
-	} else {
-		c.noteColumns(t.columnsOfEdge(of.Before))
+		c.noteFurther(txn, of, t)
+	} else if changed := otherColumns(t.columnsOfEdge(of.Before), c.Facets); len(changed) > 0 {
+		c.addColumns(changed)
+		c.noteTime(txn, changed...)
+	}
+	if of.Before == nil {
+		c.noteTime(txn, slices.Collect(maps.Keys(t.Facets))...)
 	}
 }
 
-// noteColumns records the columns in which c.Facets differs from earlier values.
-func (c *graphChange) noteColumns(earlier map[string]Value) {
-	for name, v := range c.Facets {
-		if was := earlier[name]; (v.Null != was.Null || v.Text != was.Text) && !slices.Contains(c.Columns, name) {
-			c.Columns = append(c.Columns, name)
+// otherColumns returns the columns in which two versions of an edge differ.
+func otherColumns(before, after map[string]Value) (out []string) {
+	for name, v := range after {
+		if was := before[name]; v.Null != was.Null || v.Text != was.Text {
+			out = append(out, name)
 		}
 	}
+	return out
 }
 
-func (c *graphChange) noteFurther(txn *pb.Transaction) {
+func (c *graphChange) addColumns(columns []string) {
+	c.Columns = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Columns, columns))))
+}
+
+// noteFurther adds the change of a stand-in or a further relationship. readRelationships finds out whether it has changed the row.
+func (c *graphChange) noteFurther(txn *pb.Transaction, of *pb.Change, t *TableMapping) {
 	c.before = cmp.Or(c.before, graph.Timestamp(txn.CommitTs)-1)
+	if changed := otherColumns(t.columnsOfEdge(of.Before), t.columnsOfEdge(of.After)); len(changed) > 0 {
+		c.noteTime(txn, changed...)
+	}
 }
 
 // columnsOfEdge returns the columns of a join table from an edge in the change stream, which may be nil.
 func (t *TableMapping) columnsOfEdge(edge *pb.Object) map[string]Value {
-	out := map[string]Value{}
-	for column, key := range t.Facets {
-		text, ok := facetText(edge, key)
-		out[column] = Value{Text: withoutZoneName(text, t.column(column).Type), Null: !ok}
-	}
-	return out
+	return t.facetColumns(func(_ int, key string) (string, bool) { return facetText(edge, key) })
 }
 
 func facetText(edge *pb.Object, key string) (string, bool) {
@@ -98,7 +106,8 @@ func (x *translation) readRelationships(ctx context.Context, at graph.Timestamp)
 			return err
 		}
 		for _, p := range pairs {
-			open[p].noteColumns(earlier[p].columns(x.mapping.Tables[open[p].Table]))
+			c := open[p]
+			c.addColumns(otherColumns(earlier[p].columns(x.mapping.Tables[c.Table]), c.Facets))
 		}
 	}
 	for p, c := range open {

@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -99,7 +100,7 @@ func (o *ownWrites) add(m *Mapping, r *Row, mark string, at time.Time) {
 		o.rows[r.oldID()], t.rows = ownRow{mark: mark, existence: mark}, append(t.rows, r.oldID())
 	}
 	record := func(c cell) {
-		o.cells[c], t.cells = ownWrite{Write{r.Values[c.column], at}, mark}, append(t.cells, c)
+		o.cells[c], t.cells = ownWrite{Write{r.Values[c.column], cmp.Or(r.Earlier[c.column], at)}, mark}, append(t.cells, c)
 	}
 	m.changedCells(r, false, record)
 	if table := m.Tables[r.Table]; table != nil && table.Edge != "" {

@@ -191,6 +191,7 @@ type nodeState struct {
 	isRow   bool             // the node has the type of the table
 	columns map[string]Value // values of the columns that have a predicate or a facet, without the key predicate
 	refs    []nodeRef        // targets, in the order of the edges of the mapping
+	edge    nodeID           // only set for a join table
 }
 
 // selection returns the fields of a query for stateOf.
@@ -246,21 +247,10 @@ func (t *TableMapping) facetSelection() string {
 
 // facetsOf returns the columns of a join table from the target of an edge in the result of a query.
 func (t *TableMapping) facetsOf(f fields) map[string]Value {
-	out := map[string]Value{}
-	for i, c := range t.table.Columns {
-		if raw := f["f"+strconv.Itoa(i)]; t.Facets[c.Name] != "" {
-			out[c.Name] = Value{Text: withoutZoneName(textOf(raw), c.Type), Null: raw == nil}
-		}
-	}
-	return out
-}
-
-// withoutZoneName returns the text of a facet for a column of a type. Databases do not understand the [Europe/Oslo] after a datetime.
-func withoutZoneName(text, typ string) string {
-	if typ == "datetime" {
-		text, _, _ = strings.Cut(text, "[")
-	}
-	return text
+	return t.facetColumns(func(column int, _ string) (string, bool) {
+		raw, ok := f["f"+strconv.Itoa(column)]
+		return textOf(raw), ok
+	})
 }
 
 // nested returns the nodes in a field.
@@ -295,7 +285,7 @@ func (r *reader) rows(ctx context.Context, ids []rowID) (map[rowID]*nodeState, e
 			if t.Edge != "" {
 				for _, to := range f.nested("e") {
 					row := t.joinRow(f.ref().key, to.ref().key)
-					out[row.id()] = &nodeState{isRow: true, columns: t.facetsOf(to)}
+					out[row.id()] = &nodeState{isRow: true, columns: t.facetsOf(to), edge: nodeID{tables[i], f.ref().uid, to.ref().uid}}
 					if to["s"] != nil {
 						standIns[pair{t.Edge, f.ref().uid, to.ref().uid}] = row.id()
 					}

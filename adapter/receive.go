@@ -64,6 +64,7 @@ type receiver struct {
 	stateStore     *stateStore
 	graphWriter    *graphWriter
 	databaseWriter *databaseWriter
+	sender         *sender
 
 	state      *state
 	aside      *asideRows
@@ -168,6 +169,7 @@ func (re *receiver) receiveRows(ctx context.Context, w *batch, t *Transaction) (
 				continue
 			}
 		}
+		re.aside.dropOverwritten(re.sides, r)
 		w.add(re.graphWriter, r, at)
 	}
 	return again, nil

@@ -37,13 +37,24 @@ type relationship struct {
 
 // columns returns the values that the relationship has for the columns of a join table.
 func (rel relationship) columns(t *TableMapping) map[string]Value {
+	return t.facetColumns(func(_ int, key string) (string, bool) {
+		if i := slices.IndexFunc(rel.facets, func(f graph.Facet) bool { return f.Key == key }); i >= 0 {
+			return rel.facets[i].Value.Text(), true
+		}
+		return "", false
+	})
+}
+
+// facetColumns returns the columns of a join table. facet returns the text for the index of a column and the key of its facet.
+func (t *TableMapping) facetColumns(facet func(column int, key string) (text string, ok bool)) map[string]Value {
 	out := map[string]Value{}
-	for column, key := range t.Facets {
-		out[column] = Value{Null: true}
-		for _, f := range rel.facets {
-			if f.Key == key {
-				out[column] = Value{Text: withoutZoneName(f.Value.Text(), t.column(column).Type)}
+	for i, c := range t.table.Columns {
+		if key := t.Facets[c.Name]; key != "" {
+			text, ok := facet(i, key)
+			if c.Type == "datetime" { // databases do not understand the [Europe/Oslo] after it
+				text, _, _ = strings.Cut(text, "[")
 			}
+			out[c.Name] = Value{Text: text, Null: !ok}
 		}
 	}
 	return out

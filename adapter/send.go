@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -103,7 +104,7 @@ func (se *sender) sendTogether(ctx context.Context, txns []*pb.Transaction) erro
 	changes := se.changesOf(txns)
 	for _, c := range changes {
 		if earlier := se.aside.changeOf(c.nodeID); earlier != nil {
-			c.follow(earlier)
+			c.follow(earlier, se.targets)
 		}
 	}
 	err := se.sendChanges(ctx, changes, graph.Timestamp(txns[len(txns)-1].CommitTs), len(txns) > 1)
@@ -140,11 +141,6 @@ func (se *sender) sendChanges(ctx context.Context, changes []*graphChange, upto 
 	} else if err := se.databaseWriter.deliver(ctx, rows, upto); err != nil {
 		return err
 	}
-	if upto > se.state.sent { // a retry has no new values
-		if err := se.noteFormerValues(ctx, rows, se.state.sent); err != nil {
-			return err
-		}
-	}
 	se.state.sent = upto
 	se.aside.settle(changes, rows)
 	return se.graphWriter.flush(ctx, w, false)
@@ -161,7 +157,8 @@ func (se *sender) resolve(ctx context.Context, rows []*outRow) (out []*outRow, a
 				se.toCompare.recordDeletion(se.mapping.Tables[r.Table], r.id(), r.change.Node)
 			}
 			rest, repeat, err := se.inGraph.unknown(se.mapping, &r.Row, func(column string, own Write) (bool, error) {
-				c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: own, Graph: Write{r.Values[column], r.time}}
+				written := Write{r.Values[column], cmp.Or(r.Earlier[column], r.time)}
+				c := &Conflict{Table: r.Table, Key: r.Key, Column: column, Database: own, Graph: written}
 				database, err := se.databaseWins(ctx, c)
 				return !database, err
 			})

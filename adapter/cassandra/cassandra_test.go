@@ -264,7 +264,10 @@ func (c *cluster) testWrites(t *testing.T) {
 	p.Mutate(second, `uid(n) <written.v> "graph" .`, "")
 	c.Exec(t, "UPDATE written SET v = 'database' WHERE p = 1 AND c = 2", "UPDATE written SET v = 'database' WHERE p = 7 AND c = 1")
 	p.Mutate(`n as var(func: eq(written.key, "7,1"))`, `uid(n) <written.v> "graph" .`, "")
+	p.Mutate(second, `uid(n) <written.l> "4" .`, "") // it does not make the write of v later
 	p.Start()
+	c.awaitValue(t, "SELECT toJson(l) FROM written WHERE p = 1 AND c = 2", "[4]")
+	c.awaitValue(t, "SELECT v FROM written WHERE p = 1 AND c = 2", "database")
 	c.awaitValue(t, "SELECT v FROM written WHERE p = 7", "graph")
 	awaitRows(p, "written", "database", "graph")
 }

@@ -116,6 +116,9 @@ func (d *Database) write(ctx context.Context, t *table, r *adapter.Row) error {
 	if r.Op == adapter.Delete {
 		return d.remove(ctx, t, r.Key, at-1)
 	}
+	if len(r.Earlier) > 0 && r.Changed != nil && r.OldKey == nil {
+		return d.writeByTime(ctx, t, r)
+	}
 	was, err := d.get(ctx, t, r.Key)
 	if err != nil {
 		return err
@@ -161,6 +164,23 @@ func (d *Database) write(ctx context.Context, t *table, r *adapter.Row) error {
 		return err
 	}
 	return d.remove(ctx, t, r.OldKey, at-1)
+}
+
+// writeByTime writes each column of an update with its own time, so that an old write of the graph does not replace a later one.
+func (d *Database) writeByTime(ctx context.Context, t *table, r *adapter.Row) error {
+	columns := map[int64][]string{}
+	for _, name := range r.Changed {
+		at := cmp.Or(r.Earlier[name], r.Time).UnixMicro()
+		columns[at] = append(columns[at], name)
+	}
+	for _, at := range slices.Sorted(maps.Keys(columns)) {
+		part := *r
+		part.Changed, part.Time, part.Earlier = columns[at], time.UnixMicro(at), nil
+		if err := d.write(ctx, t, &part); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func idOf(r *adapter.Row) string { return fmt.Sprintf("%s %q", r.Table, r.Key) }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/dgraph-io/dgo/v250/protos/api"
@@ -13,8 +14,10 @@ import (
 
 	"dragg/adapter"
 	"dragg/adapter/adaptertest"
+	"dragg/adapter/postgres"
 	"dragg/internal/await"
 	"dragg/internal/seed"
+	"dragg/protos/pb"
 	"dragg/systest/embedded"
 	"dragg/systest/servers"
 )
@@ -25,6 +28,7 @@ type shop struct {
 	*testing.T
 	db     *servers.Postgres
 	stream *sync.RWMutex // while it is locked, the adapter receives no changes of the graph
+	log    *sync.RWMutex // the same for the database
 }
 
 // heldGraph is a connection whose streams wait for a lock.
@@ -35,7 +39,7 @@ type heldGraph struct {
 
 func (g heldGraph) NewStream(ctx context.Context, d *grpc.StreamDesc, method string, o ...grpc.CallOption) (grpc.ClientStream, error) {
 	stream, err := g.ClientConnInterface.NewStream(ctx, d, method, o...)
-	return heldStream{stream, g.lock}, err
+	return &heldStream{stream, g.lock}, err
 }
 
 type heldStream struct {
@@ -43,11 +47,36 @@ type heldStream struct {
 	lock *sync.RWMutex
 }
 
-func (s heldStream) RecvMsg(m any) error {
+func (s *heldStream) SendMsg(m any) error {
+	if r, ok := m.(*pb.FollowRequest); ok && r.Once { // the adapter can still start
+		s.lock = &sync.RWMutex{}
+	}
+	return s.ClientStream.SendMsg(m)
+}
+
+func (s *heldStream) RecvMsg(m any) error {
 	err := s.ClientStream.RecvMsg(m)
 	s.lock.RLock()
 	defer s.lock.RUnlock()
 	return err
+}
+
+// heldDatabase is a database whose transactions wait for a lock, except in the first call of Read, with which the adapter starts.
+type heldDatabase struct {
+	*postgres.Database
+	lock  *sync.RWMutex
+	reads atomic.Int32
+}
+
+func (d *heldDatabase) Read(ctx context.Context, tables []string, after string, send func(*adapter.Transaction) error) error {
+	isFirst := d.reads.Add(1) == 1
+	return d.Database.Read(ctx, tables, after, func(t *adapter.Transaction) error {
+		if !isFirst {
+			d.lock.RLock()
+			defer d.lock.RUnlock()
+		}
+		return send(t)
+	})
 }
 
 // newShop creates tables in a database, and proposes their mapping.
@@ -55,7 +84,15 @@ func newShop(t *testing.T, db *servers.Postgres, name, statements string) *shop 
 	t.Helper()
 	db.Exec(statements)
 	graph := heldGraph{embedded.ForTest(t).Connect(t), &sync.RWMutex{}}
-	return &shop{adaptertest.NewPair(t, graph, name, opener(db)), t, db, graph.lock}
+	log := &sync.RWMutex{}
+	open := func(name string, described []adapter.Table) (adapter.Database, error) {
+		d, err := opener(db)(name, described)
+		if err != nil {
+			return nil, err
+		}
+		return &heldDatabase{Database: d.(*postgres.Database), lock: log}, nil
+	}
+	return &shop{adaptertest.NewPair(t, graph, name, open), t, db, graph.lock, log}
 }
 
 // awaitRow waits until an SQL query returns a text.
@@ -124,6 +161,11 @@ func TestCases(t *testing.T) {
 			{name: "effects", tables: effectTables, run: testEffects},
 			{name: "columns", tables: joinTables, run: testJoinColumns},
 			{name: "corrected", tables: joinTables, run: testCorrected},
+			{name: "reverted", tables: conflictTables, run: testReverted},
+			{name: "graph_first", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, true) }},
+			{name: "database_first", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, false) }},
+			{name: "rekeyed", tables: conflictTables, run: testRekeyedEnd},
+			{name: "cascades", tables: conflictTables, run: testOwnCascades},
 			{name: "keys", tables: keyTables, run: testKeys},
 			{name: "inheritance", tables: inheritanceTables, run: testInheritance},
 			{name: "moves", tables: moveTables, run: testMoves},
