@@ -12,7 +12,7 @@ import (
 
 // maxUnrelatedIfs is the number of if statements in the programs whose first statement has nothing to do with their condition. It may
 // only shrink.
-const maxUnrelatedIfs = 220
+const maxUnrelatedIfs = 219
 
 // An if such as "if total += n; err != nil" hides a side effect. Its first statement belongs on a line of its own.
 func TestIfHidesNoSideEffect(t *testing.T) {
