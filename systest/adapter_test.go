@@ -62,12 +62,19 @@ type adapterTest struct {
 // newAdapterGraph returns a test with only the graph.
 func newAdapterGraph(t testing.TB) *adapterTest {
 	t.Helper()
+	return newAdapterGraphOf(t, &Dragg{})
+}
+
+// newAdapterGraphOf is like newAdapterGraph for a database with further flags, which it starts.
+func newAdapterGraphOf(t testing.TB, db *Dragg) *adapterTest {
+	t.Helper()
 	ctx := guarded(t)
 	bin, err := Binary(1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := &adapterTest{TB: t, ctx: ctx, db: &Dragg{Bin: bin, Data: t.TempDir()}}
+	db.Bin, db.Data = bin, t.TempDir()
+	a := &adapterTest{TB: t, ctx: ctx, db: db}
 	if err := a.db.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -85,17 +92,23 @@ func newAdapterGraph(t testing.TB) *adapterTest {
 func newAdapterTest(t testing.TB, other otherDatabase, statements string) *adapterTest {
 	t.Helper()
 	a := newAdapterGraph(t)
-	a.shop = other
-	a.shop.Exec(statements)
-	out, err := runDragg(t, "adapter", "init", a.shop.Address(), "--name", "shop")
-	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	if err := os.WriteFile(a.mapping, []byte(out), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	a.propose(other, statements)
 	a.start()
 	return a
+}
+
+// propose creates tables in the other database, and writes their mapping file.
+func (a *adapterTest) propose(other otherDatabase, statements string) {
+	a.Helper()
+	a.shop = other
+	a.shop.Exec(statements)
+	out, err := runDragg(a.TB, "adapter", "init", a.shop.Address(), "--name", "shop")
+	if err != nil {
+		a.Fatalf("%v\n%s", err, out)
+	}
+	if err := os.WriteFile(a.mapping, []byte(out), 0o600); err != nil {
+		a.Fatal(err)
+	}
 }
 
 // start starts the adapter.
