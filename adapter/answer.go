@@ -79,9 +79,9 @@ func (re *receiver) receiveOwn(w *batch, t *Transaction) {
 		r := &rows[i]
 		if s == nil {
 			re.aside.supersede(r)
-			if re.scanner != nil && keys.cascadeTo(re.mapping.Tables[r.Table], r) {
+			if rest := keys.withoutCascade(re.mapping.Tables[r.Table], r); rest != r && re.scanner != nil {
 				re.toCompare.add(r.oldID(), r.id())
-				continue
+				r = rest
 			}
 		} else {
 			answered[s] = true
@@ -130,18 +130,24 @@ func keysChangedBy(sent []*outRow) changedKeys {
 	return k
 }
 
-// cascadeTo reports whether a foreign key may have caused a change because of these keys. The adapter compares such a row instead of
-// copying it. Edges follow their nodes anyway, and by now the keys may name other nodes, whose edges a copy would replace.
-func (k changedKeys) cascadeTo(t *TableMapping, r *Row) (found bool) {
+// withoutCascade returns the part of a change that foreign keys cannot have made because of these keys, or nil. The adapter compares the
+// other part instead of copying it. Edges follow their nodes anyway, and by now the keys may name other nodes, whose edges a copy would
+// replace.
+func (k changedKeys) withoutCascade(t *TableMapping, r *Row) *Row {
 	switch {
 	case len(k.freed) == 0:
 	case t.Edge != "" && (r.Op == Delete || r.OldKey != nil):
-		ends := t.endpoints(r.oldID().key)
-		found = k.freed[ends[0]] || k.freed[ends[1]]
+		if ends := t.endpoints(r.oldID().key); k.freed[ends[0]] || k.freed[ends[1]] {
+			return nil
+		}
 	case r.Op == Update && r.OldKey == nil:
-		t.references(r.Values, func(to rowID, _ []string) { found = found || k.taken[to] })
+		t.references(r.Values, func(to rowID, columns []string) {
+			if k.taken[to] {
+				r = r.without(columns)
+			}
+		})
 	}
-	return found
+	return r
 }
 
 // joinMoves returns the rows of a transaction of Apply with one update for each new key that the database reports as a deletion and an
@@ -236,6 +242,9 @@ func (t *TableMapping) news(sent *outRow, r *Row, isContested bool) *Row {
 	if isContested {
 		if out.Changed = nil; sent.Op == Insert {
 			out.Op = Insert
+		}
+		if t.Edge != "" && sent.Changed != nil { // the row is not new, so its columns still conflict one by one
+			out.Changed = slices.Sorted(maps.Keys(r.Values))
 		}
 		return &out
 	}

@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -60,6 +61,8 @@ type asideRows struct {
 	unsaved    map[*refusal]bool    // false if it was removed
 	keepValues bool
 	released   []*refusal // those that have left byDatabase, so that their rows can be compared again
+	// accepted has the changes that the database has accepted after all, while its log still has older updates of their rows.
+	accepted map[nodeID]*refusal
 	// changed has the time of the last write to the database that may remove the cause of a refusal, by table.
 	changed map[string]time.Time
 }
@@ -67,7 +70,7 @@ type asideRows struct {
 func newAsideRows() *asideRows {
 	return &asideRows{
 		byDatabase: map[nodeID]*refusal{}, byGraph: map[rowID]*refusal{}, held: map[rowID][]*refusal{}, unsaved: map[*refusal]bool{},
-		changed: map[string]time.Time{},
+		changed: map[string]time.Time{}, accepted: map[nodeID]*refusal{},
 	}
 }
 
@@ -131,18 +134,6 @@ func (a *asideRows) changeOf(id nodeID) *graphChange {
 
 func (a *asideRows) contains(r *outRow) bool {
 	return r.change != nil && a.changeOf(r.change.nodeID) == r.change
-}
-
-// refusedColumns returns the columns of a row whose values the database has refused, and graphChange.Was. uid is 0 for an edge.
-func (a *asideRows) refusedColumns(targets map[string]target, id rowID, uid graph.UID) (columns []string, was map[string]Value) {
-	c := a.changeOf(nodeID{id.table, uid, 0})
-	if held := a.held[id]; uid == 0 && len(held) > 0 {
-		c = held[0].Change
-	}
-	if c == nil {
-		return nil, nil
-	}
-	return c.columns(targets), c.Was
 }
 
 // leavers returns, by uid, a refused change that removes a reference to the node. It omits those that are among rows.
@@ -215,6 +206,7 @@ func (a *asideRows) settle(changes []*graphChange, rows []*outRow) {
 	}
 	for _, c := range changes {
 		if r := a.byDatabase[c.nodeID]; r != nil && !isRefused[c.nodeID] {
+			a.accepted[c.nodeID] = cmp.Or(a.accepted[c.nodeID], r)
 			a.remove(r)
 		}
 	}
@@ -240,23 +232,6 @@ func (a *asideRows) supersede(by *Row) (found bool) {
 		}
 	}
 	return found
-}
-
-// dropOverwritten removes the columns that a change of the database overwrites in the graph from the refused changes of its row.
-func (a *asideRows) dropOverwritten(sd *sides, by *Row) {
-	if len(a.held) == 0 || by.Op != Update && by.Op != Insert {
-		return
-	}
-	for _, r := range a.held[by.oldID()] {
-		if r.OldKey != "" { // the change does not reach a node that has another key
-			continue
-		}
-		r.Change.dropColumns(sd.mapping.Tables[by.Table], sd.targets, func(name string) bool {
-			_, ok := by.Values[name]
-			return ok && by.hasChanged(name)
-		})
-		a.unsaved[r] = true
-	}
 }
 
 // maxKeptBytes is the size up to which a refusal keeps a value.

@@ -135,7 +135,7 @@ const maxLateTargets = 8
 func (c *comparison) compareRow(w *batch, id rowID) bool {
 	d := c.toCompare
 	tries, isRepair := d.rows[id], c.request != nil && c.request.Repair
-	if c.touched[id] || c.truncated[id.table] || !reflect.DeepEqual(c.now[id], c.sent[id]) || c.inGraph.rows[id].mark != "" {
+	if c.isOutdated(c.mapping.Tables[id.table], id) || !reflect.DeepEqual(c.now[id], c.sent[id]) || c.inGraph.rows[id].mark != "" {
 		if c.request == nil {
 			d.add(id)
 		} else {
@@ -176,9 +176,9 @@ func (c *comparison) compareRow(w *batch, id rowID) bool {
 	return true
 }
 
-// isSetAside reports whether the database has refused a change of a row. An edge may have been refused under the former key of an end.
+// isSetAside reports whether the database has refused a change of a row, perhaps under a former key.
 func (c *comparison) isSetAside(id rowID) bool {
-	return len(c.aside.held[id]) > 0 || c.now[id] != nil && c.aside.changeOf(c.now[id].edge) != nil
+	return len(c.aside.held[id]) > 0 || c.now[id] != nil && c.aside.changeOf(c.now[id].id) != nil
 }
 
 // waitsFor reports whether a reference to a row is left as it is. It may lead to the node whose deletion or new key is set aside.
@@ -232,7 +232,7 @@ func (c *comparison) correct(w *batch, id rowID, fix *Row, missing []cell) {
 		stored = &Row{Table: id.table, Key: keyValues(id.key, len(t.table.Key)), Op: Delete}
 	}
 	c.graphWriter.screen(stored)
-	c.images.remember(c.mapping.Tables[stored.Table], stored)
+	c.images.correct(t, stored)
 	for _, m := range missing {
 		c.aside.leaveOut(stored, m.column, fmt.Errorf("it refers to row %s of table %s, which the graph does not have", m.key, m.table), true)
 	}

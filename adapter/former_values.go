@@ -3,7 +3,6 @@ package adapter
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"dragg/graph"
@@ -15,7 +14,7 @@ import (
 //
 //   - Usually, it had the values of the graph at the last transaction that the database has confirmed (state.echoed).
 //   - If the adapter has copied a value to the graph after that, for example just before a restart, it had that value.
-//   - If it has refused a value, it still had the value before that (graphChange.Was).
+//   - If it has refused a value, it still had the value before that (graphChange.Former).
 //
 // The present state of the graph does not tell, because it contains writes of clients that the database has not received.
 
@@ -23,21 +22,30 @@ import (
 // the new key of a row.
 type copyTimes map[cell]graph.Timestamp
 
-// readCopyTimes returns the adapter's writes to the graph after a timestamp. It returns none if the graph no longer has this history.
-func (se *sender) readCopyTimes(ctx context.Context, after graph.Timestamp) (copyTimes, error) {
+// readCopyTimes returns the adapter's writes to the graph between two timestamps, as far as the graph has this history.
+func (se *sender) readCopyTimes(ctx context.Context, after, upto graph.Timestamp) (copyTimes, error) {
 	out := copyTimes{}
 	visit := func(t *pb.Transaction) error {
-		if se.stateStore.storedTime(t, writtenPredicate).IsZero() || len(out) >= maxImages {
+		at := graph.Timestamp(t.CommitTs)
+		if at > upto || len(out) >= maxImages {
+			return errCopied
+		}
+		if se.stateStore.storedTime(t, writtenPredicate).IsZero() {
 			return nil
 		}
-		at := graph.Timestamp(t.CommitTs)
 		rows, err := se.rowsOf(ctx, se.changesOf([]*pb.Transaction{t}), at, false)
 		for _, r := range rows {
 			se.mapping.changedCells(&r.Row, r.Changed == nil || r.OldKey != nil, func(c cell) { out[c] = at })
 		}
+		if err == nil && at == upto { // the next transaction may be large
+			return errCopied
+		}
 		return err
 	}
-	return out, se.stateStore.readHistory(ctx, after, func() error { return se.follow(ctx, after, true, visit) })
+	if after >= upto {
+		return nil, nil
+	}
+	return out, se.stateStore.readHistory(ctx, after, func() error { return ignoreEnd(se.follow(ctx, after, true, visit)) })
 }
 
 // columnsByTime groups the mapped columns of an update by the timestamp at which the graph had their former values.
@@ -65,13 +73,13 @@ func (times copyTimes) columnsByTime(t *TableMapping, r *Row, confirmed graph.Ti
 	return out
 }
 
-// compareWithHistory returns the changed columns of some updates. It omits the rows that the history of the graph lacks.
-func (re *receiver) compareWithHistory(ctx context.Context, rows []*Row) (map[*Row][]string, error) {
-	confirmed := timestampOf(re.state.echoed)
-	groups, wanted := make([]map[graph.Timestamp][]string, len(rows)), map[graph.Timestamp][]rowID{}
-	for i, r := range rows {
-		groups[i] = re.images.copied.columnsByTime(re.mapping.Tables[r.Table], r, confirmed)
-		for at := range groups[i] {
+// compareWithHistory returns the changed columns of some updates, each given with the last confirmed transaction before it. It omits
+// the rows that the history of the graph lacks.
+func (re *receiver) compareWithHistory(ctx context.Context, rows map[*Row]graph.Timestamp) (map[*Row][]string, error) {
+	groups, wanted := map[*Row]map[graph.Timestamp][]string{}, map[graph.Timestamp][]rowID{}
+	for r, confirmed := range rows {
+		groups[r] = re.images.copied.columnsByTime(re.mapping.Tables[r.Table], r, confirmed)
+		for at := range groups[r] {
 			wanted[at] = append(wanted[at], r.oldID())
 		}
 	}
@@ -83,67 +91,36 @@ func (re *receiver) compareWithHistory(ctx context.Context, rows []*Row) (map[*R
 		}
 	}
 	out := map[*Row][]string{}
-	for i, r := range rows {
+	for r, confirmed := range rows {
 		if confirmed < re.images.forgotten {
 			re.toCompare.add(r.id())
 		}
 		out[r] = []string{}
-		for at, columns := range groups[i] {
+		for at, columns := range groups[r] {
 			s := states[at][r.oldID()]
 			if s == nil {
 				delete(out, r)
 				break
 			}
-			out[r] = append(out[r], re.changedAmong(columns, r, s)...)
+			out[r] = append(out[r], re.changedAmong(columns, r, s, at)...)
 		}
 	}
 	return out, nil
 }
 
-// changedAmong returns which of some columns an update has changed. s is the state of the row in which the graph had their former values.
-func (re *receiver) changedAmong(columns []string, r *Row, s *nodeState) []string {
+// changedAmong returns which of some columns an update has changed. s is the row in the graph at the timestamp of their former values.
+func (re *receiver) changedAmong(columns []string, r *Row, s *nodeState, at graph.Timestamp) []string {
 	t := re.mapping.Tables[r.Table]
-	refused, was := re.aside.refusedColumns(re.targets, r.oldID(), s.uid)
-	if len(refused) > 0 {
-		re.toCompare.add(r.id())
-	}
-	different := t.differences(s, r.Values, re.toCompare.isAlias)
+	values := t.storable(r.Values, func(string, error) { re.toCompare.add(r.id()) }) // the comparison reports what the graph lacks
+	different := t.differences(s, values, re.toCompare.isAlias)
 	return slices.DeleteFunc(columns, func(name string) bool {
-		_, isWritten := re.inDatabase.cells[cell{r.oldID(), name}] // the update precedes an accepted write, whose value is in was
-		if isWritten || !slices.Contains(refused, name) {
+		former, isRefused := re.aside.formerOf(re.targets, s.id, name, at)
+		if !isRefused {
 			return !slices.Contains(different, name)
 		}
-		old, isKnown := was[name]
-		return !isKnown || t.column(name).same(old, r.Values[name])
+		re.toCompare.add(r.id())
+		return former == "" || former == t.column(name).digest(r.Values[name])
 	})
-}
-
-// noteFormerValues stores the values that refused updates have replaced in the graph. Otherwise changedAmong could not recognize a later
-// write of the database to such a column, and a retry would overwrite it.
-func (dw *databaseWriter) noteFormerValues(ctx context.Context, rows []*outRow) error {
-	refused := map[rowID]*outRow{}
-	for _, r := range rows {
-		// A retry has no new values.
-		if r.problem != nil && r.Changed != nil && r.change != nil && r.whole == nil && !dw.aside.contains(r) {
-			refused[r.oldID()] = r
-		}
-	}
-	if dw.scanner == nil || len(refused) == 0 {
-		return nil
-	}
-	states, err := dw.stateStore.formerRows(ctx, dw.state.sent, slices.Collect(maps.Keys(refused)))
-	for id, r := range refused {
-		if states[id] == nil {
-			continue
-		}
-		t := dw.mapping.Tables[id.table]
-		r.change.dropColumns(t, dw.targets, func(name string) bool { return !r.hasChanged(name) }) // they have lost a conflict
-		was := t.values(states[id], &graphChange{})
-		maps.DeleteFunc(was, func(name string, v Value) bool { return !r.hasChanged(name) || v.size() > maxKeptBytes })
-		maps.Copy(was, r.change.Was)
-		r.change.Was = was
-	}
-	return err
 }
 
 // formerRows returns the states of some rows at a timestamp. It returns none if the graph no longer has this version.

@@ -31,11 +31,12 @@ type graphChange struct {
 	// IsUpdate reports that the edge was neither created nor removed. Only the columns in Columns have changed then.
 	IsUpdate bool     `json:"update,omitempty"`
 	Columns  []string `json:"columns,omitempty"`
-	// Was contains the values that the database still has, by column, if it has refused the change; see noteFormerValues.
-	Was map[string]Value `json:"was,omitempty"`
+	// Times has the time of the last write of each column. Time is the latest of them, and applies to the columns that are missing.
+	Times map[string]time.Time `json:"times,omitempty"`
+	// Former describes the values that the database still has, by column, if it has refused the change; see noteFormerValues.
+	Former map[string]formerValue `json:"former,omitempty"`
 
-	// times has the time of the last write of each column. Time is the latest of them. A stored change has only Time.
-	times                       map[string]time.Time
+	further                     []furtherWrite
 	hasTypeChange, hasKeyChange bool
 	// before is the timestamp before the first change of a stand-in or a further relationship of the pair, or 0.
 	before    graph.Timestamp
@@ -44,15 +45,20 @@ type graphChange struct {
 
 // noteTime records that a transaction has written some columns, or has created or removed the row.
 func (c *graphChange) noteTime(txn *pb.Transaction, columns ...string) {
-	c.Time = graph.Timestamp(txn.CommitTs).Time()
+	at := graph.Timestamp(txn.CommitTs).Time()
+	if at.After(c.Time) {
+		c.Time = at
+	}
 	for _, name := range columns {
-		c.times[name] = c.Time
+		if at.After(c.Times[name]) {
+			c.Times[name] = at
+		}
 	}
 }
 
 // earlierTimes returns the value for Row.Earlier.
 func (c *graphChange) earlierTimes() (out map[string]time.Time) {
-	for name, at := range c.times {
+	for name, at := range c.Times {
 		if at.Before(c.Time) {
 			if out == nil {
 				out = map[string]time.Time{}
@@ -69,7 +75,7 @@ func (c *graphChange) dropColumns(t *TableMapping, targets map[string]target, is
 	c.Predicates = slices.DeleteFunc(c.Predicates, func(p string) bool { return !slices.ContainsFunc(targets[p].columns, isKept) })
 	c.Columns = slices.DeleteFunc(c.Columns, isObsolete)
 	remaining := c.columns(targets)
-	maps.DeleteFunc(c.Was, func(name string, _ Value) bool { return !slices.Contains(remaining, name) })
+	maps.DeleteFunc(c.Former, func(name string, _ formerValue) bool { return !slices.Contains(remaining, name) })
 }
 
 // columns returns the changed columns.
@@ -82,9 +88,9 @@ func (c *graphChange) columns(targets map[string]target) (out []string) {
 
 // follow adds an earlier change that the database has not received.
 func (c *graphChange) follow(earlier *graphChange, targets map[string]target) {
-	c.Was = maps.Clone(earlier.Was)
+	c.Former = maps.Clone(earlier.Former)
 	for _, name := range earlier.columns(targets) {
-		c.times[name] = cmp.Or(c.times[name], earlier.times[name], earlier.Time)
+		c.Times[name] = cmp.Or(c.Times[name], earlier.Times[name], earlier.Time)
 	}
 	if c.To != 0 {
 		c.OldKey, c.IsNew = earlier.OldKey, earlier.IsNew
@@ -107,7 +113,7 @@ func (sd *sides) changesOf(txns []*pb.Transaction) (out []*graphChange) {
 	for _, txn := range txns {
 		touch := func(id nodeID) *graphChange {
 			if byID[id] == nil {
-				byID[id] = &graphChange{nodeID: id, IsUpdate: id.To != 0, times: map[string]time.Time{}}
+				byID[id] = &graphChange{nodeID: id, IsUpdate: id.To != 0, Times: map[string]time.Time{}}
 				byID[id].noteTime(txn)
 				out = append(out, byID[id])
 			}

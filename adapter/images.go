@@ -1,6 +1,7 @@
 package adapter
 
 import (
+	"cmp"
 	"context"
 	"hash/maphash"
 	"slices"
@@ -17,7 +18,7 @@ type images struct {
 	aged         graph.Timestamp // last commit of the adapter when newer became older
 	// forgotten is the last commit with which the adapter may have written a row that has no image.
 	forgotten graph.Timestamp
-	copied    copyTimes // the unconfirmed writes of the adapter before isNeeded was set
+	copied    copyTimes // the unconfirmed writes of the adapter that had no image when isNeeded was set
 }
 
 // image has a hash of the value of each column, or 0 if the value is unknown.
@@ -62,9 +63,6 @@ func (m *images) of(t *TableMapping, r *Row, was image) image {
 
 // remember stores the image of a row after a change.
 func (m *images) remember(t *TableMapping, r *Row) {
-	if !m.isNeeded {
-		return
-	}
 	var was image
 	if r.Op == Update {
 		was = m.get(r.oldID())
@@ -72,10 +70,18 @@ func (m *images) remember(t *TableMapping, r *Row) {
 	m.newer[r.id()] = m.of(t, r, was)
 }
 
+// correct replaces the image of a row by the result of a scan.
+func (m *images) correct(t *TableMapping, r *Row) {
+	if m.isNeeded || m.get(r.id()) != nil {
+		m.remember(t, r)
+	}
+}
+
 // age drops the oldest images if there are too many. committed is the adapter's last commit, and confirmed is the last transaction of the
 // graph that the database has confirmed.
 func (m *images) age(committed, confirmed graph.Timestamp) {
-	if len(m.newer) >= maxImages || len(m.newer) >= usualImages && confirmed >= m.aged {
+	m.forgotten = cmp.Or(m.forgotten, committed) // an earlier run has left no images
+	if len(m.newer) >= maxImages || len(m.newer) >= usualImages && (confirmed >= m.aged || !m.isNeeded) {
 		m.older, m.newer = m.newer, map[rowID]image{}
 		m.forgotten, m.aged = max(m.forgotten, m.aged), committed
 	}
@@ -109,19 +115,20 @@ func (re *receiver) narrow(ctx context.Context, pieces []*piece) (err error) {
 	m, confirmed := re.images, timestampOf(re.state.echoed)
 	m.age(re.state.committed, confirmed)
 	if !m.isNeeded && slices.ContainsFunc(pieces, func(p *piece) bool { return slices.ContainsFunc(p.Rows, lacksChanged) }) {
-		if m.copied, err = re.sender.readCopyTimes(ctx, confirmed); err != nil {
+		if m.copied, err = re.sender.readCopyTimes(ctx, confirmed, m.forgotten); err != nil {
 			return err
 		}
-		m.isNeeded, m.forgotten = true, re.state.committed
+		m.isNeeded = true
 	}
-	var withoutImage []*Row
+	withoutImage := map[*Row]graph.Timestamp{}
 	for _, p := range pieces {
+		confirmed = max(confirmed, timestampOf(p.Applied))
 		for i := range p.Rows {
 			r := &p.Rows[i]
 			t := re.mapping.Tables[r.Table]
 			if lacksChanged(*r) && p.Applied == "" {
 				if r.Changed = m.changedColumns(t, r); r.Changed == nil {
-					withoutImage = append(withoutImage, r)
+					withoutImage[r] = confirmed
 				}
 			}
 			m.remember(t, r)

@@ -19,6 +19,7 @@ type inspection struct {
 	mark      string
 	isReached bool
 	touched   map[rowID]bool
+	rekeyed   map[rowID]bool // touched keys that a row has given up, or has taken instead of another key
 	truncated map[string]bool
 }
 
@@ -30,7 +31,23 @@ func (d *rowsToCompare) touch(r *Row) {
 		d.open.truncated[r.Table] = true
 	default:
 		d.open.touched[r.id()], d.open.touched[r.oldID()] = true, true
+		if r.Op == Delete || r.OldKey != nil {
+			d.open.rekeyed[r.id()], d.open.rekeyed[r.oldID()] = true, true
+		}
 	}
+}
+
+// isOutdated reports whether a row may have changed since the scan, also through a foreign key.
+func (in *inspection) isOutdated(t *TableMapping, id rowID) bool {
+	found := in.touched[id] || in.truncated[id.table]
+	if t.Edge != "" {
+		ends := t.endpoints(id.key)
+		return found || in.rekeyed[ends[0]] || in.rekeyed[ends[1]]
+	}
+	if r := in.rows[id]; r != nil {
+		t.references(r.Values, func(to rowID, _ []string) { found = found || in.rekeyed[to] })
+	}
+	return found
 }
 
 // reach records that Read has returned a transaction of the adapter.
@@ -111,7 +128,7 @@ func (ins *inspector) inspect(ctx context.Context) error {
 			return err
 		}
 	}
-	in := &inspection{touched: map[rowID]bool{}, truncated: map[string]bool{}}
+	in := &inspection{touched: map[rowID]bool{}, rekeyed: map[rowID]bool{}, truncated: map[string]bool{}}
 	if len(d.requests) > 0 && (len(d.rows) == 0 || time.Now().Before(d.due) || !d.requests[0].yields()) {
 		in.request = d.requests[0]
 		in.ids = in.request.Rows[:min(len(in.request.Rows), d.size)]

@@ -19,7 +19,10 @@ func (c *graphChange) setEdge(txn *pb.Transaction, of *pb.Change, t *TableMappin
 	c.IsRemoved, c.Facets = false, t.columnsOfEdge(of.After)
 	_, wasStandIn := facetText(of.Before, schema.StandInFacet)
 	if _, isStandIn := facetText(of.After, schema.StandInFacet); wasStandIn || isStandIn {
-		c.noteFurther(txn, of, t)
+		c.noteBefore(txn)
+		if wasStandIn != isStandIn {
+			c.noteTime(txn, slices.Collect(maps.Keys(t.Facets))...)
+		}
 	} else if changed := otherColumns(t.columnsOfEdge(of.Before), c.Facets); len(changed) > 0 {
 		c.addColumns(changed)
 		c.noteTime(txn, changed...)
@@ -43,11 +46,35 @@ func (c *graphChange) addColumns(columns []string) {
 	c.Columns = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Columns, columns))))
 }
 
-// noteFurther adds the change of a stand-in or a further relationship. readRelationships finds out whether it has changed the row.
-func (c *graphChange) noteFurther(txn *pb.Transaction, of *pb.Change, t *TableMapping) {
+func (c *graphChange) noteBefore(txn *pb.Transaction) {
 	c.before = cmp.Or(c.before, graph.Timestamp(txn.CommitTs)-1)
-	if changed := otherColumns(t.columnsOfEdge(of.Before), t.columnsOfEdge(of.After)); len(changed) > 0 {
-		c.noteTime(txn, changed...)
+}
+
+// furtherWrite is a change of the columns of a further relationship.
+type furtherWrite struct {
+	txn     *pb.Transaction
+	uid     graph.UID
+	columns []string
+}
+
+// noteFurther adds the change of a further relationship. readRelationships finds out whether that relationship is the row.
+func (c *graphChange) noteFurther(txn *pb.Transaction, of *pb.Change, t *TableMapping) {
+	c.noteBefore(txn)
+	columns := slices.Collect(maps.Keys(t.Facets))
+	if of.Before != nil && of.After != nil {
+		columns = otherColumns(t.columnsOfEdge(of.Before), t.columnsOfEdge(of.After))
+	}
+	if len(columns) > 0 {
+		c.further = append(c.further, furtherWrite{txn, parseUID(cmp.Or(of.After, of.Before).GetText()), columns})
+	}
+}
+
+// noteTimesOf records the times of the writes to a relationship that is, or was, the row.
+func (c *graphChange) noteTimesOf(rel relationship) {
+	for _, w := range c.further {
+		if w.uid == rel.further {
+			c.noteTime(w.txn, w.columns...)
+		}
 	}
 }
 
@@ -99,6 +126,7 @@ func (x *translation) readRelationships(ctx context.Context, at graph.Timestamp)
 	}
 	for p, rel := range present {
 		open[p].Facets = rel.columns(x.mapping.Tables[open[p].Table])
+		open[p].noteTimesOf(rel)
 	}
 	for before, pairs := range updated {
 		earlier, err := x.reader(before).relationships(ctx, pairs)
@@ -107,6 +135,7 @@ func (x *translation) readRelationships(ctx context.Context, at graph.Timestamp)
 		}
 		for _, p := range pairs {
 			c := open[p]
+			c.noteTimesOf(earlier[p])
 			c.addColumns(otherColumns(earlier[p].columns(x.mapping.Tables[c.Table]), c.Facets))
 		}
 	}
@@ -114,7 +143,7 @@ func (x *translation) readRelationships(ctx context.Context, at graph.Timestamp)
 		if _, exists := present[p]; !exists && (c.before != 0 || c.isStandIn) { // a stand-in without relationships is no row
 			c.IsUpdate, c.Columns = true, nil
 		}
-		c.before = 0 // if the row is set aside, the graph need not keep that snapshot
+		c.before, c.further = 0, nil // if the row is set aside, the graph need not keep that snapshot
 	}
 	return nil
 }

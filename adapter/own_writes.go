@@ -100,7 +100,12 @@ func (o *ownWrites) add(m *Mapping, r *Row, mark string, at time.Time) {
 		o.rows[r.oldID()], t.rows = ownRow{mark: mark, existence: mark}, append(t.rows, r.oldID())
 	}
 	record := func(c cell) {
-		o.cells[c], t.cells = ownWrite{Write{r.Values[c.column], cmp.Or(r.Earlier[c.column], at)}, mark}, append(t.cells, c)
+		w := Write{r.Values[c.column], cmp.Or(r.Earlier[c.column], at)}
+		// A correction that repeats the write of a client must not let an older write win against it.
+		if was, ok := o.cells[c]; ok && at.IsZero() && (c.column == "" || m.Tables[r.Table].column(c.column).same(was.Value, w.Value)) {
+			w.Time = was.Time
+		}
+		o.cells[c], t.cells = ownWrite{w, mark}, append(t.cells, c)
 	}
 	m.changedCells(r, false, record)
 	if table := m.Tables[r.Table]; table != nil && table.Edge != "" {
@@ -192,4 +197,18 @@ func (r Row) only(columns []string) Row {
 	r.Changed = append([]string{}, columns...)
 	slices.Sort(r.Changed)
 	return r
+}
+
+// without returns the row without some of its changed columns.
+func (r *Row) without(columns []string) *Row {
+	if len(columns) == 0 {
+		return r
+	}
+	var rest []string
+	for name := range r.Values {
+		if r.hasChanged(name) && !slices.Contains(columns, name) {
+			rest = append(rest, name)
+		}
+	}
+	return new(r.only(rest))
 }

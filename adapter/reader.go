@@ -191,7 +191,7 @@ type nodeState struct {
 	isRow   bool             // the node has the type of the table
 	columns map[string]Value // values of the columns that have a predicate or a facet, without the key predicate
 	refs    []nodeRef        // targets, in the order of the edges of the mapping
-	edge    nodeID           // only set for a join table
+	id      nodeID           // only set by reader.rows
 }
 
 // selection returns the fields of a query for stateOf.
@@ -285,12 +285,13 @@ func (r *reader) rows(ctx context.Context, ids []rowID) (map[rowID]*nodeState, e
 			if t.Edge != "" {
 				for _, to := range f.nested("e") {
 					row := t.joinRow(f.ref().key, to.ref().key)
-					out[row.id()] = &nodeState{isRow: true, columns: t.facetsOf(to), edge: nodeID{tables[i], f.ref().uid, to.ref().uid}}
+					out[row.id()] = &nodeState{isRow: true, columns: t.facetsOf(to), id: nodeID{tables[i], f.ref().uid, to.ref().uid}}
 					if to["s"] != nil {
 						standIns[pair{t.Edge, f.ref().uid, to.ref().uid}] = row.id()
 					}
 				}
 			} else if s := t.stateOf(f); s.isRow {
+				s.id = nodeID{tables[i], s.uid, 0}
 				out[rowID{tables[i], s.key}] = s
 			}
 		}

@@ -79,6 +79,7 @@ func (re *receiver) receive(ctx context.Context, pieces []*piece) error {
 	for _, p := range pieces {
 		p.Rows = re.accept(p.Rows)
 	}
+	re.aside.forgetAccepted(re.inDatabase)
 	if err := re.narrow(ctx, pieces); err != nil {
 		return err
 	}
@@ -169,7 +170,9 @@ func (re *receiver) receiveRows(ctx context.Context, w *batch, t *Transaction) (
 				continue
 			}
 		}
-		re.aside.dropOverwritten(re.sides, r)
+		if r, err = re.resolveRefused(ctx, r, at); err != nil {
+			return nil, err
+		}
 		w.add(re.graphWriter, r, at)
 	}
 	return again, nil

@@ -141,9 +141,15 @@ func (se *sender) sendChanges(ctx context.Context, changes []*graphChange, upto 
 	} else if err := se.databaseWriter.deliver(ctx, rows, upto); err != nil {
 		return err
 	}
+	// If the last rows were refused, the database lacks the position. The receiver needs it to tell which writes have come later.
+	lacksPosition := len(rows) > 0 && upto > max(se.state.sent, se.state.applied)
 	se.state.sent = upto
 	se.aside.settle(changes, rows)
-	return se.graphWriter.flush(ctx, w, false)
+	err := se.graphWriter.flush(ctx, w, false)
+	if err == nil && lacksPosition {
+		_, err = se.databaseWriter.apply(ctx, nil, upto)
+	}
+	return err
 }
 
 // resolve returns the parts of rows that win against the writes of the adapter to the graph, and those that it must write there again.
@@ -152,6 +158,7 @@ func (se *sender) resolve(ctx context.Context, rows []*outRow) (out []*outRow, a
 		se.compareSent(r)
 		if r.problem == nil && se.inGraph.touches(&r.Row) {
 			r.isContested = true
+			se.restoreRefused(r)
 			se.toCompare.add(r.id(), r.oldID())
 			if r.Op == Delete && r.change.To == 0 { // the row may remain, with a new node
 				se.toCompare.recordDeletion(se.mapping.Tables[r.Table], r.id(), r.change.Node)

@@ -64,6 +64,7 @@ func TestAdapterRelationships(t *testing.T) {
 
 	t.Log("a later change of another relationship does not win against the database")
 	a.kill()
+	queryCypher(t, d, items+"WHERE r.quantity IS NULL SET r.quantity = 7")
 	a.shop.Exec("UPDATE item SET quantity = 12")
 	queryCypher(t, d, items+"WHERE r.quantity = 201 SET r.quantity = 300")
 	a.start()

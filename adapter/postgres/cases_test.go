@@ -27,24 +27,27 @@ type shop struct {
 	*adaptertest.Pair
 	*testing.T
 	db     *servers.Postgres
-	stream *sync.RWMutex // while it is locked, the adapter receives no changes of the graph
-	log    *sync.RWMutex // the same for the database
+	stream *sync.RWMutex  // while it is locked, the adapter receives no changes of the graph
+	log    *sync.RWMutex  // the same for the database
+	free   *atomic.Uint64 // timestamp up to which the changes of the graph pass the lock
 }
 
 // heldGraph is a connection whose streams wait for a lock.
 type heldGraph struct {
 	grpc.ClientConnInterface
 	lock *sync.RWMutex
+	free *atomic.Uint64
 }
 
 func (g heldGraph) NewStream(ctx context.Context, d *grpc.StreamDesc, method string, o ...grpc.CallOption) (grpc.ClientStream, error) {
 	stream, err := g.ClientConnInterface.NewStream(ctx, d, method, o...)
-	return &heldStream{stream, g.lock}, err
+	return &heldStream{stream, g.lock, g.free}, err
 }
 
 type heldStream struct {
 	grpc.ClientStream
 	lock *sync.RWMutex
+	free *atomic.Uint64
 }
 
 func (s *heldStream) SendMsg(m any) error {
@@ -56,6 +59,9 @@ func (s *heldStream) SendMsg(m any) error {
 
 func (s *heldStream) RecvMsg(m any) error {
 	err := s.ClientStream.RecvMsg(m)
+	if t, ok := m.(*pb.Transaction); ok && t.CommitTs <= s.free.Load() {
+		return err
+	}
 	s.lock.RLock()
 	defer s.lock.RUnlock()
 	return err
@@ -83,7 +89,7 @@ func (d *heldDatabase) Read(ctx context.Context, tables []string, after string, 
 func newShop(t *testing.T, db *servers.Postgres, name, statements string) *shop {
 	t.Helper()
 	db.Exec(statements)
-	graph := heldGraph{embedded.ForTest(t).Connect(t), &sync.RWMutex{}}
+	graph := heldGraph{embedded.ForTest(t).Connect(t), &sync.RWMutex{}, &atomic.Uint64{}}
 	log := &sync.RWMutex{}
 	open := func(name string, described []adapter.Table) (adapter.Database, error) {
 		d, err := opener(db)(name, described)
@@ -92,7 +98,7 @@ func newShop(t *testing.T, db *servers.Postgres, name, statements string) *shop 
 		}
 		return &heldDatabase{Database: d.(*postgres.Database), lock: log}, nil
 	}
-	return &shop{adaptertest.NewPair(t, graph, name, open), t, db, graph.lock, log}
+	return &shop{adaptertest.NewPair(t, graph, name, open), t, db, graph.lock, log, graph.free}
 }
 
 // awaitRow waits until an SQL query returns a text.
@@ -162,8 +168,14 @@ func TestCases(t *testing.T) {
 			{name: "columns", tables: joinTables, run: testJoinColumns},
 			{name: "corrected", tables: joinTables, run: testCorrected},
 			{name: "reverted", tables: conflictTables, run: testReverted},
-			{name: "graph_first", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, true) }},
-			{name: "database_first", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, false) }},
+			{name: "graph_first", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, 3) }},
+			{name: "database_first", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, 0) }},
+			{name: "database_between", tables: conflictTables, run: func(s *shop) { testLaterWriteWins(s, 1) }},
+			{name: "earlier", tables: conflictTables, run: testEarlierThanRefused},
+			{name: "former", tables: formerTables, run: testFormerValues},
+			{name: "divided", tables: conflictTables, run: testDivided},
+			{name: "winner", tables: conflictTables, run: testRefusedWinner},
+			{name: "accepted", tables: conflictTables, run: testAcceptedAfterUpdate},
 			{name: "rekeyed", tables: conflictTables, run: testRekeyedEnd},
 			{name: "cascades", tables: conflictTables, run: testOwnCascades},
 			{name: "keys", tables: keyTables, run: testKeys},

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/dgraph-io/dgo/v250/protos/api"
+
 	"dragg/adapter"
 	"dragg/internal/await"
 )
@@ -49,8 +51,12 @@ func (s *shop) awaitReceived(tick int) {
 // awaitSent is like awaitReceived for the other direction.
 func (s *shop) awaitSent(tick int) {
 	s.Helper()
-	s.Mutate("", fmt.Sprintf("_:c <dgraph.type> \"clock\" .\n_:c <clock.id> \"%d\" .", tick), "")
+	s.Mutate("", tickQuads(tick), "")
 	s.awaitRow(fmt.Sprintf("SELECT count(*) FROM clock WHERE id = %d", tick), "1")
+}
+
+func tickQuads(tick int) string {
+	return fmt.Sprintf("_:c <dgraph.type> \"clock\" .\n_:c <clock.id> \"%d\" .", tick)
 }
 
 func holding(lock *sync.RWMutex, do func()) {
@@ -60,7 +66,8 @@ func holding(lock *sync.RWMutex, do func()) {
 }
 
 // Each row gets one of all sequences of three writes while the adapter is stopped, after one of four changes just before the stop.
-func testLaterWriteWins(s *shop, isGraphFirst bool) {
+// The adapter then sends the first early transactions of the graph, receives those of the database, and sends the rest.
+func testLaterWriteWins(s *shop, early int) {
 	writes := []string{"graph n", "graph w", "graph x", "database n", "database w", "revert n"}
 	const sequences = 6 * 6 * 6
 	writesOf := func(id int) []string { return []string{writes[id%6], writes[id/6%6], writes[id/36%6]} }
@@ -96,14 +103,23 @@ func testLaterWriteWins(s *shop, isGraphFirst bool) {
 			}
 		}
 		s.setBoth(carts)
+		if step == early-1 {
+			r, err := s.Client.Query(s.Context(), &api.Request{Mutations: []*api.Mutation{{SetNquads: []byte(tickQuads(9))}}, CommitNow: true})
+			if err != nil {
+				s.Fatal(err)
+			}
+			s.free.Store(r.Txn.CommitTs)
+		}
 		s.db.Exec(statements)
 	}
 
-	if isGraphFirst {
-		holding(s.log, func() { s.Start(); s.awaitSent(2) })
-	} else {
-		holding(s.stream, func() { s.Start(); s.awaitReceived(2) })
-	}
+	holding(s.stream, func() {
+		holding(s.log, func() {
+			s.Start()
+			s.awaitRow("SELECT count(*) FROM clock WHERE id = 9", fmt.Sprint(min(early, 1)))
+		})
+		s.awaitReceived(2)
+	})
 	s.awaitSent(3)
 	s.awaitReceived(4)
 	for _, table := range []string{"cart", "item"} {
@@ -130,12 +146,102 @@ func testReverted(s *shop) {
 	s.db.Exec(updateBoth("w = 1"))
 	s.Start()
 	s.awaitReceived(3)
+	s.acceptRefused()
+	s.awaitRow(bothTables, "-1 1, -1 1, -1 1, -1 1")
+}
+
+const bothTables = "SELECT string_agg(n || ' ' || w, ', ' ORDER BY id) FROM (SELECT id, n, w FROM cart UNION ALL SELECT id, n, w FROM item) t"
+
+// acceptRefused drops the checks, and waits until the database has the rows that were set aside.
+func (s *shop) acceptRefused() {
+	s.Helper()
 	s.db.Exec("ALTER TABLE cart DROP CONSTRAINT cart_n_check; ALTER TABLE item DROP CONSTRAINT item_n_check")
 	if err := adapter.Retry(s.Context(), s.Client, s.Mapping.Name); err != nil {
 		s.Fatal(err)
 	}
 	s.AwaitSetAside()
-	s.awaitRow("SELECT string_agg(n || ' ' || w, ', ') FROM (SELECT n, w FROM cart UNION ALL SELECT n, w FROM item) t", "-1 1, -1 1, -1 1, -1 1")
+}
+
+// A refused change wins against an earlier write of the database, and loses against a later one, also if it includes a new key.
+func testEarlierThanRefused(s *shop) {
+	s.addCarts(1, 2)
+	s.Start()
+	holding(s.log, func() {
+		s.db.Exec(updateBoth("w = 7 WHERE id = 1"))
+		s.setBoth(map[int]map[string]int{1: {"n": -1, "w": 9}, 2: {"n": -1, "w": 9}})
+		s.awaitSent(1)
+	})
+	s.Mutate("c as var(func: eq(cart.id, 2))", `uid(c) <cart.id> "20" .`, "")
+	s.AwaitSetAside("cart 1 database", "cart 20 database", "item 1,1 database", "item 20,1 database")
+	s.db.Exec(updateBoth("w = 42 WHERE id = 2"))
+	s.awaitReceived(2)
+	s.acceptRefused()
+	s.awaitRow(bothTables, "-1 9, -1 9, -1 42, -1 42")
+}
+
+// A write wins a conflict but is refused. It survives a further write that has seen the losing value, and a new key from the database.
+func testRefusedWinner(s *shop) {
+	s.addCarts(1, 1)
+	s.Start()
+	s.Stop()
+	s.db.Exec(updateBoth("w = 40"))
+	s.setBoth(map[int]map[string]int{1: {"n": -1, "w": 22}})
+	holding(s.stream, func() {
+		s.Start()
+		s.awaitReceived(1)
+		s.setBoth(map[int]map[string]int{1: {"n": -2, "w": 40}}) // it changes only n
+	})
+	s.awaitSent(2)
+	s.awaitSent(3) // it follows the adapter's own writes
+	s.db.Exec("UPDATE cart SET id = 70")
+	s.AwaitSetAside("cart 70 database", "item 70,1 database")
+	s.acceptRefused()
+	s.awaitRow(bothTables, "-2 22, -2 22")
+}
+
+// The database accepts a corrected change before the adapter receives an update that still shows the former values.
+func testAcceptedAfterUpdate(s *shop) {
+	s.addCarts(1, 1)
+	s.Start()
+	s.setBoth(map[int]map[string]int{1: {"n": -1, "w": 1}})
+	s.awaitSent(1)
+	s.Stop()
+	s.setBoth(map[int]map[string]int{1: {"n": 31, "w": 1}})
+	s.db.Exec(updateBoth("w = 42"))
+	holding(s.log, func() { s.Start(); s.awaitSent(2) })
+	s.awaitReceived(3)
+	s.awaitRow(bothTables, "31 42, 31 42")
+}
+
+const formerTables = conflictTables + `; ALTER TABLE cart ADD note text, ADD ratio float8;
+	INSERT INTO cart VALUES (1, 1, 1, repeat('a', 70000), 'NaN')`
+
+// The adapter sees which columns of a refused change the database writes, also if their former values were large or left out.
+func testFormerValues(s *shop) {
+	s.Start()
+	s.Mutate("c as var(func: has(cart.id))", "uid(c) <cart.n> \"-1\" .\nuid(c) <cart.note> \"graph\" .\nuid(c) <cart.ratio> \"5\" .", "")
+	s.awaitSent(1)
+	s.db.Exec("UPDATE cart SET note = 'later'")
+	s.awaitReceived(2)
+	s.acceptRefused()
+	s.awaitRow("SELECT concat_ws(' ', n, note, ratio) FROM cart", "-1 later 5")
+}
+
+// After a restart, the adapter knows that the database has the first part of a transaction whose last part it has refused.
+func testDivided(s *shop) {
+	s.addCarts(0, 40)
+	s.Start()
+	s.Mutate("a as var(func: eq(cart.id, 0)) b as var(func: gt(cart.id, 0))", "uid(a) <cart.n> \"10\" .\nuid(b) <cart.n> \"-1\" .", "")
+	s.awaitRow("SELECT n FROM cart WHERE id = 0", "10")
+	s.awaitReceived(1) // this write may precede the last part
+	s.awaitReceived(2)
+	s.Stop()
+	s.Mutate("a as var(func: eq(cart.id, 0))", `uid(a) <cart.n> "11" .`, "")
+	s.db.Exec("UPDATE cart SET w = 52 WHERE id = 0")
+	s.Start()
+	s.awaitReceived(3)
+	s.acceptRefused()
+	s.awaitRow("SELECT n || ' ' || w FROM cart WHERE id = 0", "11 52")
 }
 
 // The graph changes an edge before it receives the new key of its start.
