@@ -77,6 +77,7 @@ func (re *receiver) receiveOwn(w *batch, t *Transaction) {
 	keys := keysChangedBy(sent)
 	for i, s := range match(sent, rows) {
 		r := &rows[i]
+		re.trackRefused(r)
 		if s == nil {
 			re.aside.supersede(r)
 			if rest := keys.withoutCascade(re.mapping.Tables[r.Table], r); rest != r && re.scanner != nil {

@@ -146,7 +146,7 @@ func newBridge(c Config, m *meter) *Bridge {
 	}
 	toDatabase := &databaseWriter{
 		sides: both, state: current, aside: aside, toCompare: toCompare, inDatabase: inDatabase, answers: open, meter: m,
-		stateStore: store,
+		inGraph: inGraph, stateStore: store,
 	}
 	send := &sender{
 		sides: both, state: current, aside: aside, toCompare: toCompare, inGraph: inGraph, stateStore: store, graphWriter: toGraph,

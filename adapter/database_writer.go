@@ -21,6 +21,7 @@ type databaseWriter struct {
 	state      *state
 	aside      *asideRows
 	toCompare  *rowsToCompare
+	inGraph    *ownWrites
 	inDatabase *ownWrites
 	answers    *answers
 	meter      *meter

@@ -141,6 +141,9 @@ func (re *receiver) receiveRows(ctx context.Context, w *batch, t *Transaction) (
 	for i := range t.Rows {
 		r := &t.Rows[i]
 		at := re.answers.timeOf(r, t.Time)
+		if re.losesAgainstRefused(r, at) {
+			continue
+		}
 		re.aside.supersede(r)
 		if r.Op == Truncate {
 			for id := range re.inDatabase.rows {

@@ -25,8 +25,8 @@ func (re *receiver) resolveRefused(ctx context.Context, r *Row, at time.Time) (*
 		c := refused.Change
 		var overwritten, kept []string
 		for _, name := range c.columns(re.targets) {
-			v, ok := r.Values[name]
-			if !ok || !r.hasChanged(name) || slices.Contains(t.table.Key, name) {
+			_, ok := r.Values[name]
+			if !ok || !t.isMapped[name] || !r.hasChanged(name) || slices.Contains(t.table.Key, name) {
 				continue
 			}
 			wins, err := re.winsAgainstRefused(ctx, r, name, at, refused)
@@ -37,14 +37,56 @@ func (re *receiver) resolveRefused(ctx context.Context, r *Row, at time.Time) (*
 				overwritten = append(overwritten, name)
 			} else {
 				kept = append(kept, name)
-				c.setFormer(name, formerValue{Digest: t.column(name).digest(v)})
 			}
-			re.aside.unsaved[refused] = true
 		}
 		c.dropColumns(t, re.targets, func(name string) bool { return slices.Contains(overwritten, name) })
 		r = r.without(kept)
 	}
+	re.trackRefused(r)
+	re.aside.rekey(r)
 	return r, nil
+}
+
+// trackRefused gives the refused changes of a row the values that the row now has in the database.
+func (re *receiver) trackRefused(r *Row) {
+	a, t := re.aside, re.mapping.Tables[r.Table]
+	if len(a.held) == 0 || r.Op != Update && r.Op != Insert {
+		return
+	}
+	for _, refused := range a.ofDatabaseRow(t, r.oldID()) {
+		refused.Change.noteStored(t, re.targets, r)
+		a.unsaved[refused] = true
+	}
+}
+
+// rekey moves the refused changes of a row to the key that a client of the database has given it. Another row may take the old key.
+func (a *asideRows) rekey(by *Row) {
+	for _, r := range a.held[by.oldID()] {
+		if by.OldKey == nil || r.OldKey != "" {
+			continue
+		}
+		a.remove(r)
+		r.Key, r.Rows = by.id().key, []rowID{by.id()}
+		if r.Change.OldKey != nil {
+			r.Change.OldKey = new(r.Key)
+		}
+		a.insert(r)
+		a.unsaved[r] = true
+	}
+}
+
+// losesAgainstRefused reports whether a change deletes a row of a join table, and is older than a refused change of that row.
+func (re *receiver) losesAgainstRefused(r *Row, at time.Time) bool {
+	return r.Op == Delete && slices.ContainsFunc(re.aside.held[r.id()], func(refused *refusal) bool {
+		c := refused.Change
+		return c.To != 0 && !refused.IsDeletion && !re.isConfirmed(c.Time) && !at.After(c.Time)
+	})
+}
+
+// isConfirmed reports whether the log of the database has passed a write of the graph. All further changes are later, whatever the clocks
+// say.
+func (re *receiver) isConfirmed(written time.Time) bool {
+	return !timestampOf(re.state.echoed).Time().Before(written)
 }
 
 // winsAgainstRefused reports whether a column of a change of the database replaces the value of a refused change.
@@ -52,11 +94,11 @@ func (re *receiver) winsAgainstRefused(ctx context.Context, r *Row, column strin
 	t, c := re.mapping.Tables[r.Table], refused.Change
 	inGraph := Write{Time: cmp.Or(c.Times[column], c.Time)}
 	switch {
-	case r.Op == Insert:
+	case r.Op == Insert && t.Edge == "":
 		return true, nil
-	case r.Changed == nil && c.Former[column].Digest == t.column(column).digest(r.Values[column]): // the column has not changed
+	case lacksChanged(*r) && c.Former[column].Digest == t.column(column).digest(r.Values[column]): // the column has not changed
 		return false, nil
-	case !timestampOf(re.state.echoed).Time().Before(inGraph.Time): // the log shows that the update is later, whatever the clocks say
+	case re.isConfirmed(inGraph.Time):
 		return true, nil
 	}
 	if _, needsValue := re.cfg.Database.(Resolver); needsValue {
@@ -137,6 +179,15 @@ func (c *graphChange) setFormer(column string, v formerValue) {
 	c.Former[column] = v
 }
 
+// noteStored takes the former values from a row as the database has stored it.
+func (c *graphChange) noteStored(t *TableMapping, targets map[string]target, r *Row) {
+	for _, name := range c.columns(targets) {
+		if v, ok := r.Values[name]; ok && t.isMapped[name] {
+			c.setFormer(name, formerValue{Digest: t.column(name).digest(v)})
+		}
+	}
+}
+
 // formerOf reports whether the state of a row at a timestamp has a refused value in a column. If so, it also returns the digest of the
 // value in the database, or "" if that is unknown.
 func (a *asideRows) formerOf(targets map[string]target, id nodeID, column string, at graph.Timestamp) (digest string, isRefused bool) {
@@ -174,10 +225,13 @@ func (dw *databaseWriter) noteFormerValues(ctx context.Context, rows []*outRow) 
 		if states[id] == nil {
 			continue
 		}
-		t := dw.mapping.Tables[id.table]
+		t, earlier := dw.mapping.Tables[id.table], dw.aside.changeOf(r.change.nodeID)
 		r.change.dropColumns(t, dw.targets, func(name string) bool { return !r.hasChanged(name) }) // they have lost a conflict
 		for name, v := range t.values(states[id], &graphChange{}) {
-			if r.hasChanged(name) && r.change.Former[name].Digest == "" {
+			if own, ok := dw.inGraph.cells[cell{id, name}]; ok { // the adapter has copied it after that snapshot
+				v = own.Value
+			}
+			if r.hasChanged(name) && (earlier == nil || !slices.Contains(earlier.columns(dw.targets), name)) {
 				r.change.setFormer(name, formerValue{t.column(name).digest(v), dw.state.sent})
 			}
 		}

@@ -55,6 +55,11 @@ func (se *sender) tryAgain(ctx context.Context, list []*refusal) error {
 	var changes []*graphChange
 	w := &batch{}
 	for _, r := range list {
+		// The snapshot of a retry still has the old key, and the update of a missing row would count as a success.
+		if slices.ContainsFunc(r.Rows, func(id rowID) bool { return se.inGraph.rows[id].existence != "" }) {
+			r.tried = time.Time{}
+			continue
+		}
 		r.tried, r.backoff = time.Now(), min(2*max(r.backoff, minBackoff), maxBackoff)
 		switch {
 		case r.Change != nil:

@@ -240,6 +240,7 @@ func (sa *starter) recover(ctx context.Context, stored storedState) error {
 	s := sa.state
 	s.sent, s.sequence = timestampOf(mark), sequenceOf(mark)
 	s.applied, s.mark = s.sent, mark
+	sa.upgradeRefusals(ctx)
 	marks, err := sa.recoverDatabase(ctx)
 	if err != nil {
 		return err

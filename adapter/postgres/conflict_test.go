@@ -1,6 +1,7 @@
 package postgres_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"strings"
@@ -179,7 +180,7 @@ func testEarlierThanRefused(s *shop) {
 	s.awaitRow(bothTables, "-1 9, -1 9, -1 42, -1 42")
 }
 
-// A write wins a conflict but is refused. It survives a further write that has seen the losing value, and a new key from the database.
+// A write wins a conflict but is refused. It survives a further write that has seen the losing value, a restart, and a new key.
 func testRefusedWinner(s *shop) {
 	s.addCarts(1, 1)
 	s.Start()
@@ -193,6 +194,8 @@ func testRefusedWinner(s *shop) {
 	})
 	s.awaitSent(2)
 	s.awaitSent(3) // it follows the adapter's own writes
+	s.Stop()
+	s.Start()
 	s.db.Exec("UPDATE cart SET id = 70")
 	s.AwaitSetAside("cart 70 database", "item 70,1 database")
 	s.acceptRefused()
@@ -211,6 +214,72 @@ func testAcceptedAfterUpdate(s *shop) {
 	holding(s.log, func() { s.Start(); s.awaitSent(2) })
 	s.awaitReceived(3)
 	s.awaitRow(bothTables, "31 42, 31 42")
+}
+
+// The refused changes that 08dd9995 has stored give way to a later write of their columns, and to no other.
+func testUpgradedRefusals(s *shop) {
+	s.addCarts(1, 2)
+	s.Start()
+	s.setBoth(map[int]map[string]int{1: {"n": -1, "w": 10}, 2: {"n": -1, "w": 10}})
+	s.awaitSent(1)
+	s.Stop()
+	var found struct{ Q []struct{ UID, Text string } }
+	r, err := s.Client.Query(s.Context(), &api.Request{Query: "{ q(func: has(adapter.refusal)) { uid text: adapter.refusal } }"})
+	if err != nil || json.Unmarshal(r.Json, &found) != nil || len(found.Q) != 4 {
+		s.Fatal(r, err)
+	}
+	for _, n := range found.Q {
+		var stored map[string]any
+		if err := json.Unmarshal([]byte(n.Text), &stored); err != nil {
+			s.Fatal(err)
+		}
+		for _, field := range []string{"update", "columns", "times", "former"} {
+			delete(stored["change"].(map[string]any), field)
+		}
+		text, _ := json.Marshal(stored)
+		s.Mutate("", fmt.Sprintf("<%s> <adapter.refusal> %q .", n.UID, text), "")
+	}
+	s.Start()
+	s.setBoth(map[int]map[string]int{1: {"n": -1, "w": 11}})
+	s.awaitSent(2)
+	s.db.Exec(updateBoth("n = n WHERE id = 1") + updateBoth("n = 7 WHERE id = 2"))
+	s.awaitReceived(3)
+	s.acceptRefused()
+	s.awaitRow(bothTables, "-1 11, -1 11, 7 10, 7 10")
+}
+
+// The refused change of an edge survives an earlier replacement of its row, and a later row that takes its former key.
+func testRefusedAndReplaced(s *shop) {
+	s.addCarts(1, 1)
+	s.Start()
+	holding(s.log, func() {
+		s.db.Exec("DELETE FROM item; INSERT INTO item VALUES (1, 1, 11, 11)")
+		s.setItem(1, "n=-1, w=1")
+		s.awaitSent(1)
+	})
+	s.db.Exec("UPDATE cart SET id = 100; INSERT INTO cart VALUES (1); INSERT INTO item VALUES (1, 1, 4, 4)")
+	s.awaitReceived(2)
+	s.acceptRefused()
+	s.awaitRow("SELECT string_agg(n || ' ' || w, ', ' ORDER BY id) FROM item", "4 4, -1 11")
+}
+
+// A cascade that the adapter has caused is no later write of a refused reference.
+func testRefusedReference(s *shop) {
+	s.addCarts(1, 2)
+	s.db.Exec("INSERT INTO wheel VALUES (1, 1); ALTER TABLE wheel ADD CONSTRAINT full_cart CHECK (cart_id <> 2)")
+	s.Start()
+	s.Mutate("w as var(func: has(wheel.id)) c as var(func: eq(cart.id, 2))", "uid(w) <wheel.cart> uid(c) .", "")
+	s.awaitSent(1)
+	s.Mutate("c as var(func: eq(cart.id, 1))", `uid(c) <cart.id> "100" .`, "")
+	s.awaitSent(2)
+	s.awaitReceived(3)
+	s.Stop()
+	s.Start()
+	s.db.Exec("UPDATE wheel SET id = id")
+	s.awaitReceived(4)
+	s.db.Exec("ALTER TABLE wheel DROP CONSTRAINT full_cart")
+	s.acceptRefused()
+	s.awaitRow("SELECT cart_id FROM wheel", "2")
 }
 
 const formerTables = conflictTables + `; ALTER TABLE cart ADD note text, ADD ratio float8;
