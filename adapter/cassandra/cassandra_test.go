@@ -124,8 +124,9 @@ func TestCassandra(t *testing.T) {
 		"CREATE TABLE interrupted"+columns, "CREATE TABLE neighbors"+columns,
 		"CREATE TABLE chosen (id uuid PRIMARY KEY, v text, at timestamp) WITH cdc = true", "CREATE TABLE unlogged_rows (id int PRIMARY KEY)",
 		"CREATE TABLE counted (id int PRIMARY KEY, n counter) WITH cdc = true", "CREATE TYPE address (city text)",
+		"CREATE TABLE pairs (p int, c int, v text, t tuple<int, text>, s text STATIC, PRIMARY KEY (p, c)) WITH cdc = true",
 		"CREATE TABLE typed (id int PRIMARY KEY, a list<frozen<address>>) WITH cdc = true")
-	c.StartDebezium(t, c.kafka)
+	c.StartDebezium(t, c.kafka) // it can miss the first changes of a table that is created later
 	t.Run("cases", func(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"direct": c.testDirect, "topics": c.testTopics, "writes": c.testWrites, "types": c.testTypes,
@@ -209,8 +210,7 @@ func (c *cluster) testTopics(t *testing.T) {
 
 // testTypes tests the types that Run does not draw, and changes of a table.
 func (c *cluster) testTypes(t *testing.T) {
-	c.Exec(t, "CREATE TABLE pairs (p int, c int, v text, t tuple<int, text>, s text STATIC, PRIMARY KEY (p, c)) WITH cdc = true",
-		"INSERT INTO pairs (p, c, v, t) VALUES (1, 1, 'a', (1, 'x'))", "INSERT INTO pairs (p, s) VALUES (2, 'only static')")
+	c.Exec(t, "INSERT INTO pairs (p, c, v, t) VALUES (1, 1, 'a', (1, 'x'))", "INSERT INTO pairs (p, s) VALUES (2, 'only static')")
 	p := c.pair(t, "pairs")
 	p.Start()
 	c.Exec(t, "UPDATE pairs SET v = 'b', t = (2, 'y'), s = 's' WHERE p = 1 AND c = 1")
