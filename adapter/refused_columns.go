@@ -17,6 +17,9 @@ import (
 
 // resolveRefused returns the part of a change of the database that wins against the refused changes of its row. at is its time.
 func (re *receiver) resolveRefused(ctx context.Context, r *Row, at time.Time) (*Row, error) {
+	if r.OldKey != nil && re.inDatabase.touches(r) {
+		re.aside.reopen(r.oldID())
+	}
 	if len(re.aside.held) == 0 || r.Op != Update && r.Op != Insert {
 		return r, nil
 	}
@@ -56,6 +59,17 @@ func (re *receiver) trackRefused(r *Row) {
 	for _, refused := range a.ofDatabaseRow(t, r.oldID()) {
 		refused.Change.noteStored(t, re.targets, r)
 		a.unsaved[refused] = true
+	}
+}
+
+// reopen sets a change aside again that the database has only seemed to accept, because its row had just given up the key id.
+func (a *asideRows) reopen(id rowID) {
+	for node, r := range a.accepted {
+		if node.To == 0 && !r.IsDeletion && !r.Change.IsNew && a.byDatabase[node] == nil && slices.Equal(r.Rows, []rowID{id}) {
+			delete(a.accepted, node)
+			a.insert(r)
+			a.unsaved[r] = true
+		}
 	}
 }
 

@@ -195,8 +195,11 @@ func testRefusedWinner(s *shop) {
 	s.awaitSent(2)
 	s.awaitSent(3) // it follows the adapter's own writes
 	s.Stop()
-	s.Start()
 	s.db.Exec("UPDATE cart SET id = 70")
+	holding(s.log, func() {
+		s.Start()
+		s.AwaitSetAside("item 1,1 database") // the retry of the cart has missed its row
+	})
 	s.AwaitSetAside("cart 70 database", "item 70,1 database")
 	s.acceptRefused()
 	s.awaitRow(bothTables, "-2 22, -2 22")
