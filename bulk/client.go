@@ -113,7 +113,7 @@ func (c *client) define(ctx context.Context, all []*schema.Predicate) error {
 	var text []byte
 	for _, p := range all {
 		if _, ok := c.node.Schema().Predicate(p.Name); !ok {
-			text = p.AppendText(text)
+			text = append(p.AppendText(text), '\n')
 		}
 	}
 	if len(text) == 0 {
