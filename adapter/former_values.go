@@ -24,6 +24,9 @@ type copyTimes map[cell]graph.Timestamp
 
 // readCopyTimes returns the adapter's writes to the graph between two timestamps, as far as the graph has this history.
 func (se *sender) readCopyTimes(ctx context.Context, after, upto graph.Timestamp) (copyTimes, error) {
+	if after >= upto {
+		return nil, nil
+	}
 	out := copyTimes{}
 	visit := func(t *pb.Transaction) error {
 		at := graph.Timestamp(t.CommitTs)
@@ -41,9 +44,6 @@ func (se *sender) readCopyTimes(ctx context.Context, after, upto graph.Timestamp
 			return errCopied
 		}
 		return err
-	}
-	if after >= upto {
-		return nil, nil
 	}
 	return out, se.stateStore.readHistory(ctx, after, func() error { return ignoreEnd(se.follow(ctx, after, true, visit)) })
 }

@@ -38,6 +38,7 @@ func (re *receiver) resolveRefused(ctx context.Context, r *Row, at time.Time) (*
 			}
 			if wins {
 				overwritten = append(overwritten, name)
+				re.aside.unsaved[refused] = true
 			} else {
 				kept = append(kept, name)
 			}
@@ -57,8 +58,11 @@ func (re *receiver) trackRefused(r *Row) {
 		return
 	}
 	for _, refused := range a.ofDatabaseRow(t, r.oldID()) {
+		before := maps.Clone(refused.Change.Former)
 		refused.Change.noteStored(t, re.targets, r)
-		a.unsaved[refused] = true
+		if !maps.Equal(before, refused.Change.Former) {
+			a.unsaved[refused] = true
+		}
 	}
 }
 
@@ -167,15 +171,11 @@ func (c *Column) digest(v Value) string {
 	v, _ = c.storable(v) // the graph lacks the rest
 	var texts []string
 	if c.List {
-		texts = slices.Clone(v.List)
+		texts = v.List
 	} else if !v.Null {
 		texts = []string{v.Text}
 	}
-	for i := range texts {
-		texts[i] = c.Normal(texts[i])
-	}
-	slices.Sort(texts)
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q", slices.Compact(texts)))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q", c.normalSet(texts)))
 	return fmt.Sprintf("%x", sum[:16])
 }
 

@@ -83,14 +83,16 @@ func (c *Column) same(a, b Value) bool {
 	if !c.List {
 		return a.Null == b.Null && (a.Null || a.Text == b.Text || c.Normal(a.Text) == c.Normal(b.Text))
 	}
-	set := func(v Value) (out []string) {
-		for _, text := range v.List {
-			out = append(out, c.Normal(text))
-		}
-		slices.Sort(out)
-		return slices.Compact(out)
+	return slices.Equal(a.List, b.List) || slices.Equal(c.normalSet(a.List), c.normalSet(b.List))
+}
+
+// normalSet returns the distinct results of Normal for some texts, in ascending order.
+func (c *Column) normalSet(texts []string) (out []string) {
+	for _, text := range texts {
+		out = append(out, c.Normal(text))
 	}
-	return slices.Equal(a.List, b.List) || slices.Equal(set(a), set(b))
+	slices.Sort(out)
+	return slices.Compact(out)
 }
 
 // storable returns the part of a value that the graph can store, and the reason if that is not all of it.
